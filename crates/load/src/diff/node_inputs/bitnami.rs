@@ -1,6 +1,6 @@
-//! What the pods of Bitnami's chart get: its version, and all values that are not for other pods.
+//! Collects the inputs of the pods of Bitnami's Kafka chart: the chart version, and all values except those for the other role.
 
-use super::fields::{self, RestartExceptions, is_among};
+use super::fields::{self, RestartExceptions, is_at_or_below};
 use super::index::AppliedObject;
 use super::references::{ObjectReferences, ReferenceContext};
 use crate::platform::kubernetes::objects::ChartInput;
@@ -10,11 +10,12 @@ use kraftlint_knowledge::bitnami_chart;
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::InputSubject;
 
-/// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
-/// the settings, as the addresses of `externalAccess` do, is compared there.
-const VALUES: RestartExceptions = RestartExceptions {
-    // If `heapOpts` at the top reaches a pod, it is compared as its variable.
-    left_out: &[
+/// The chart values that are ignored, or that only affect other objects or a StatefulSet outside its pod template.
+///
+/// If such a value also changes Kafka's settings, as the addresses of `externalAccess` do, the plan sees that in the settings.
+const VALUE_EXCEPTIONS: RestartExceptions = RestartExceptions {
+    // If the top-level `heapOpts` applies to a pod, it is compared as an environment variable.
+    ignored: &[
         "broker.replicaCount",
         "controller.replicaCount",
         "replicaCount",
@@ -50,58 +51,84 @@ const VALUES: RestartExceptions = RestartExceptions {
     ],
 };
 
-/// The pods mount these, and have no checksum of them.
-const UNWATCHED: [&str; 3] = ["log4j", "log4j2", "secretConfig"];
+/// The values that the pods mount as files without a checksum annotation, so that changing them does not roll the pods.
+const UNWATCHED_VALUES: [&str; 3] = ["log4j", "log4j2", "secretConfig"];
 
-/// These go into `server.properties`, of which the pods have a checksum.
-const SETTINGS: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
+/// The values that go into `server.properties`, for which the pod template has a checksum annotation.
+const SETTINGS_VALUES: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
 
-/// `set` is the sketch of the StatefulSet of one role.
-pub(super) fn parts<'o>(
-    cx: &ReferenceContext<'_, 'o>,
-    set: &AppliedObject<'o>,
-    chart: &'o ChartInput,
-) -> InputParts {
-    let (role, other_role) = match set.object.name().ends_with("-controller") {
-        true => ("controller.", ["broker", "externalAccess.broker"]),
-        false => ("broker.", ["controller", "externalAccess.controller"]),
-    };
-    let takes = |path: &str| {
-        if is_among(path.strip_prefix(role).unwrap_or(path), &UNWATCHED) {
+/// Where the chart's values distinguish the pods of one role, controller or broker, from those of the other.
+struct RolePaths {
+    /// The prefix of the values for this role.
+    prefix: &'static str,
+    /// The paths that only apply to the other role.
+    other_role: [&'static str; 2],
+}
+
+impl RolePaths {
+    fn for_stateful_set(name: &str) -> RolePaths {
+        if name.ends_with("-controller") {
+            RolePaths { prefix: "controller.", other_role: ["broker", "externalAccess.broker"] }
+        } else {
+            RolePaths { prefix: "broker.", other_role: ["controller", "externalAccess.controller"] }
+        }
+    }
+
+    /// Returns how a change to the value at `path` takes effect for this role, or `None` if it is ignored.
+    fn effect_of_change(&self, path: &str) -> Option<TakesEffect> {
+        if is_at_or_below(path.strip_prefix(self.prefix).unwrap_or(path), &UNWATCHED_VALUES) {
             return Some(TakesEffect::ManualRestart);
         }
-        if is_among(path, &other_role) { None } else { VALUES.takes(path) }
-    };
+        if is_at_or_below(path, &self.other_role) {
+            return None;
+        }
+        VALUE_EXCEPTIONS.effect_of_change(path)
+    }
+}
 
-    let mut parts = fields::of(&chart.values, takes);
-    parts.retain(|path, part| !is_default(chart, path, part));
-    // A label of the pods has it.
+/// Returns the inputs of the pods of `stateful_set`, which kraftlint has derived from the values of the `chart` for one role.
+pub(super) fn inputs<'o>(
+    cx: &ReferenceContext<'_, 'o>,
+    stateful_set: &AppliedObject<'o>,
+    chart: &'o ChartInput,
+) -> InputParts {
+    let role = RolePaths::for_stateful_set(stateful_set.object.name());
+    let mut parts = fields::to_parts(&chart.values, |path| role.effect_of_change(path));
+    parts.retain(|path, part| !is_chart_default(chart, path, part));
+
+    // The chart version is in a label of the pods.
     if let Some(version) = &chart.version {
         InputSubject::field("chart version")
             .add_to(&mut parts, InputPart::value(version.clone(), TakesEffect::Restart));
     }
 
-    // It stands apart, because it says nothing about the other values.
+    // An unchanged definition hides changes to its sibling parts. This one only covers some values, so it gets its own group.
     let mut template = InputParts::new();
-    fields::add_definition(in_template(&chart.values, role, set.object.kind.span()), &mut template);
+    fields::add_definition(
+        pod_template_lines(&chart.values, &role, stateful_set.object.kind.span()),
+        &mut template,
+    );
     parts.insert("pod template".to_owned(), InputPart::shared(template));
 
     let mut references = ObjectReferences::default();
     for (key, value) in chart.values.entries() {
-        if takes(key.as_str()) == Some(TakesEffect::Restart) {
-            references.find(key.as_str(), value);
+        if role.effect_of_change(key.as_str()) == Some(TakesEffect::Restart) {
+            references.scan(key.as_str(), value);
         }
     }
-    references.add(cx, set, TakesEffect::ManualRestart, &mut parts);
+    references.add_to_parts(cx, stateful_set, TakesEffect::ManualRestart, &mut parts);
     parts
 }
 
-/// What changes the template of the pods even if Kafka gets the same settings.
-fn in_template(values: &YamlValue, role: &str, place: Span) -> Vec<Text> {
-    let both = |key: &str| [values.at(&format!("{role}{key}")), values.at(key)];
+/// Returns a line for each value that changes the pod template even if Kafka's effective settings stay the same.
+fn pod_template_lines(values: &YamlValue, role: &RolePaths, span: Span) -> Vec<Text> {
+    let role_and_global = |key: &str| [values.at(&format!("{}{key}", role.prefix)), values.at(key)];
 
+    // Settings are given either as the text of a property file or as a mapping.
     let mut lines = Vec::new();
-    for settings in SETTINGS.into_iter().flat_map(both).filter(|settings| settings.kind().is_some()) {
+    for settings in
+        SETTINGS_VALUES.into_iter().flat_map(role_and_global).filter(|settings| settings.kind().is_some())
+    {
         lines.extend(settings.as_str().lines().map(str::to_owned));
         lines.extend(settings.entries().iter().map(|(key, value)| format!("{key}={}", value.as_str())));
     }
@@ -109,21 +136,22 @@ fn in_template(values: &YamlValue, role: &str, place: Span) -> Vec<Text> {
     lines.order();
     lines.dedup();
 
-    for variable in both("extraEnvVars").into_iter().flat_map(YamlValue::list) {
+    for variable in role_and_global("extraEnvVars").into_iter().flat_map(YamlValue::list) {
         lines.push(format!("{}={}", variable.str("name"), variable.str("value")));
     }
-    // The first content brings a volume.
-    for key in UNWATCHED {
-        if both(key).iter().any(|value| value.kind().is_some() && !value.as_str().is_empty()) {
+
+    // Setting an unwatched value for the first time adds a volume to the pods.
+    for key in UNWATCHED_VALUES {
+        if role_and_global(key).iter().any(|value| value.kind().is_some() && !value.as_str().is_empty()) {
             lines.push(key.to_owned());
         }
     }
-    lines.into_iter().map(|line| Text::decoded(line, place)).collect()
+    lines.into_iter().map(|line| Text::decoded(line, span)).collect()
 }
 
-/// Helm merges mappings, so an empty one changes nothing either.
-fn is_default(chart: &ChartInput, path: &str, part: &InputPart) -> bool {
+/// Returns `true` if `part` repeats the chart's default for `path`, or is `{}`, which changes nothing because Helm merges mappings.
+fn is_chart_default(chart: &ChartInput, path: &str, part: &InputPart) -> bool {
     let InputContent::Values(values) = &part.content else { return false };
-    let [only] = values.as_slice() else { return false };
-    [bitnami_chart::default(path, chart.newest), "{}"].contains(&only.as_str())
+    let [value] = values.as_slice() else { return false };
+    [bitnami_chart::default(path, chart.newest), "{}"].contains(&value.as_str())
 }

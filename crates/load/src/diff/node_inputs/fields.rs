@@ -1,4 +1,6 @@
-//! Turns a tree of YAML into one part for each of its values.
+//! Turns the fields of a YAML tree into input parts, one for each path, and decides by its path how a field takes effect.
+//!
+//! A path looks like `spec.containers[kafka].image`.
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -6,11 +8,11 @@ use kraftlint_model::diff::node_inputs::{DEFINITION, InputContent, InputPart, In
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::wildcard;
 
-/// The keys that tell the items of a list apart, so that a new item does not rename the others.
+/// The keys whose value identifies a list item in a path. With indexes, inserting an item would rename all later ones.
 const NAMING_KEYS: [&str; 4] = ["mountPath", "name", "metadata.name", "id"];
 
-/// Elsewhere, as in `emptyDir: {}`, an empty mapping switches something on.
-const SAME_IF_EMPTY: [&str; 8] = [
+/// The path suffixes at which `{}` is the same as no value. Elsewhere, as in `emptyDir: {}`, it switches something on.
+const IGNORED_IF_EMPTY: [&str; 8] = [
     "affinity",
     "annotations",
     "config",
@@ -21,8 +23,8 @@ const SAME_IF_EMPTY: [&str; 8] = [
     "securityContext",
 ];
 
-/// What names an object, what Kubernetes writes itself, and what only says which tool applied it.
-const BOOKKEEPING: [&str; 13] = [
+/// The paths that are never compared: they identify the object, are written by Kubernetes, or record which tool applied it.
+const BOOKKEEPING_PATHS: [&str; 13] = [
     "apiVersion",
     "kind",
     "status",
@@ -38,89 +40,130 @@ const BOOKKEEPING: [&str; 13] = [
     "metadata.labels.app.kubernetes.io/managed-by",
 ];
 
-/// The paths whose change takes no restart. Each also stands for those below it; `*` is any text.
-pub(super) struct RestartExceptions {
-    pub(super) left_out: &'static [&'static str],
-    pub(super) no_restart: &'static [&'static str],
+/// The value of a field that has no fields below it.
+struct Leaf {
+    path: String,
+    /// A single scalar, or the items of a list of scalars.
+    values: Vec<Text>,
 }
 
-impl RestartExceptions {
-    /// `None` if a change of `path` is no difference.
-    pub(super) fn takes(&self, path: &str) -> Option<TakesEffect> {
-        if is_among(path, self.left_out) {
-            return None;
-        }
-        Some(if is_among(path, self.no_restart) { TakesEffect::NoRestart } else { TakesEffect::Restart })
-    }
-}
-
-/// Is `path` at or below one of these?
-pub(super) fn is_among(path: &str, patterns: &[&str]) -> bool {
-    let parents = path.match_indices(['.', '[']).filter_map(|(end, _)| path.get(..end));
-    parents.chain([path]).any(|path| patterns.iter().any(|pattern| wildcard::matches(pattern, '*', path)))
-}
-
-/// The values below `root` by their paths. `takes` leaves one out with `None`.
-pub(super) fn of(root: &YamlValue, takes: impl Fn(&str) -> Option<TakesEffect>) -> InputParts {
+/// Returns a part for each value below `root`, named by its path.
+///
+/// `effect_of_change` tells how a change at a path takes effect, or returns `None` to skip the path.
+pub(super) fn to_parts(
+    root: &YamlValue,
+    effect_of_change: impl Fn(&str) -> Option<TakesEffect>,
+) -> InputParts {
     let mut leaves = Vec::new();
     flatten(root, "", &mut leaves);
 
     let mut parts = InputParts::new();
-    for (path, values) in leaves.into_iter().filter(|(path, _)| !is_among(path, &BOOKKEEPING)) {
-        if let Some(takes) = takes(&path) {
-            InputSubject::Field(path).add_to(&mut parts, InputPart::new(InputContent::Values(values), takes));
+    for Leaf { path, values } in leaves {
+        if !is_at_or_below(&path, &BOOKKEEPING_PATHS)
+            && let Some(effect) = effect_of_change(&path)
+        {
+            InputSubject::Field(path)
+                .add_to(&mut parts, InputPart::new(InputContent::Values(values), effect));
         }
     }
     parts
 }
 
-/// Adds what the platform compares to decide on a new container.
+/// Adds the [`DEFINITION`] part: the `words` that the platform compares to decide whether to recreate a container.
 pub(super) fn add_definition(words: Vec<Text>, parts: &mut InputParts) {
     InputSubject::Definition(DEFINITION)
         .add_to(parts, InputPart::new(InputContent::Values(words), TakesEffect::Restart));
 }
 
-fn flatten(value: &YamlValue, path: &str, out: &mut Vec<(String, Vec<Text>)>) {
+/// A platform's exceptions to the rule that changing a field restarts the node, as patterns for [`is_at_or_below`].
+pub(super) struct RestartExceptions {
+    /// The paths that are not compared.
+    pub(super) ignored: &'static [&'static str],
+    /// The paths that change while the node keeps running.
+    pub(super) no_restart: &'static [&'static str],
+}
+
+impl RestartExceptions {
+    /// Returns how a change at `path` takes effect, or `None` if the path is ignored.
+    pub(super) fn effect_of_change(&self, path: &str) -> Option<TakesEffect> {
+        if is_at_or_below(path, self.ignored) {
+            None
+        } else if is_at_or_below(path, self.no_restart) {
+            Some(TakesEffect::NoRestart)
+        } else {
+            Some(TakesEffect::Restart)
+        }
+    }
+}
+
+/// Returns `true` if `path` or one of its parents matches one of the `patterns`, in which `*` stands for any text.
+pub(super) fn is_at_or_below(path: &str, patterns: &[&str]) -> bool {
+    let parents = path.match_indices(['.', '[']).filter_map(|(end, _)| path.get(..end));
+    parents.chain([path]).any(|path| patterns.iter().any(|pattern| wildcard::matches(pattern, '*', path)))
+}
+
+/// Appends the leaves of the `value` at `path`. Null values are skipped.
+fn flatten(value: &YamlValue, path: &str, leaves: &mut Vec<Leaf>) {
+    let leaf = |text: Text| Leaf { path: path.to_owned(), values: vec![text] };
     match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => {}
-        YamlValue::Scalar(text, _) => out.push((path.to_owned(), vec![text.clone()])),
-        YamlValue::Unknown(place) => out.push((path.to_owned(), vec![Text::hole(*place)])),
-        YamlValue::List(items, _) => flatten_list(items, path, out),
-        YamlValue::Map(entries, place) => {
-            if entries.is_empty() && !ends_with_any(path, &SAME_IF_EMPTY) {
-                out.push((path.to_owned(), vec![Text::decoded("{}", *place)]));
+        YamlValue::Scalar(text, _) => leaves.push(leaf(text.clone())),
+        YamlValue::Unknown(span) => leaves.push(leaf(Text::hole(*span))),
+        YamlValue::List(items, _) => flatten_list(items, path, leaves),
+        YamlValue::Map(entries, span) => {
+            if entries.is_empty() && !ends_with_any(path, &IGNORED_IF_EMPTY) {
+                leaves.push(leaf(Text::decoded("{}", *span)));
             }
-            let dot = if path.is_empty() { "" } else { "." };
+
+            let separator = if path.is_empty() { "" } else { "." };
             for (key, value) in entries {
-                let is_in_path = entries.len() > 1
+                // `containers[kafka].name` would only repeat its path. An item with no other key keeps it, or it would vanish.
+                let repeats_path = entries.len() > 1
                     && NAMING_KEYS.contains(&key.as_str())
                     && path.ends_with(&format!("[{}]", value.as_str()));
-                if !is_in_path {
-                    flatten(value, &format!("{path}{dot}{}", key.as_str()), out);
+                if !repeats_path {
+                    flatten(value, &format!("{path}{separator}{}", key.as_str()), leaves);
                 }
             }
         }
     }
 }
 
-fn flatten_list(items: &[YamlValue], path: &str, out: &mut Vec<(String, Vec<Text>)>) {
-    let scalars: Option<Vec<Text>> = items.iter().map(|item| item.scalar().cloned()).collect();
-    if let Some(scalars) = scalars {
-        out.extend((!scalars.is_empty()).then(|| (path.to_owned(), scalars)));
+/// Appends a list of scalars as one leaf, and any other list item by item.
+fn flatten_list(items: &[YamlValue], path: &str, leaves: &mut Vec<Leaf>) {
+    if items.is_empty() {
+        return;
+    }
+    if items.iter().all(|item| item.scalar().is_some()) {
+        let values = items.iter().filter_map(YamlValue::scalar).cloned().collect();
+        leaves.push(Leaf { path: path.to_owned(), values });
         return;
     }
 
-    // Unlike other named items, these run in their order.
+    // The paths of named items do not show their order, which matters for init containers.
     if path.ends_with("initContainers") {
-        out.push((path.to_owned(), items.iter().filter_map(|item| item.text("name")).collect()));
+        let names = items.iter().filter_map(|item| item.text("name")).collect();
+        leaves.push(Leaf { path: path.to_owned(), values: names });
     }
-    let mut seen = HashSet::default();
-    for (at, item) in items.iter().enumerate() {
-        let path = match NAMING_KEYS.iter().map(|key| item.str(key)).find(|name| !name.is_empty()) {
-            Some(name) if seen.insert(name) => format!("{path}[{name}]"),
-            Some(name) => format!("{path}[{name} {at}]"),
-            None => format!("{path}[{at}]"),
+
+    let mut used_names = HashSet::default();
+    for (index, item) in items.iter().enumerate() {
+        let item_path = match NAMING_KEYS.iter().map(|key| item.str(key)).find(|name| !name.is_empty()) {
+            Some(name) if used_names.insert(name) => format!("{path}[{name}]"),
+            Some(name) => format!("{path}[{name} {index}]"),
+            None => format!("{path}[{index}]"),
         };
-        flatten(item, &path, out);
+        flatten(item, &item_path, leaves);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_at_or_below;
+
+    #[test]
+    fn a_pattern_covers_the_paths_below_it() {
+        assert!(is_at_or_below("spec.volumes[data].name", &["spec.volumes"]));
+        assert!(!is_at_or_below("spec.volumesFrom", &["spec.volumes"]));
     }
 }

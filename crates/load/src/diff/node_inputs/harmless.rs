@@ -1,134 +1,179 @@
-//! The commands that leave all nodes alone: they are for other services, or only add a topic.
+//! Recognises commands that cannot affect a node, because they only concern other Compose services, or only create or show topics.
 
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::text::HOLE;
 
-/// The options of `up` whose value is a service. With them, it still starts all others.
-const NAMING_A_SERVICE: [&str; 4] = ["--attach", "--exit-code-from", "--no-attach", "--scale"];
+/// The options of `up` that take a service as their value, without restricting the command to that service.
+const OPTIONS_WITH_SERVICE_VALUE: [&str; 4] = ["--attach", "--exit-code-from", "--no-attach", "--scale"];
 
-/// What a service has to do with the nodes.
+/// How a service is related to the nodes, from the loosest relation to the closest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Tie {
-    None,
-    /// Compose starts a node with it, or a service that can get at the data.
-    Depends,
-    /// It mounts the data of a node, or Docker's socket.
-    HasAccess,
-    IsNode,
+enum Relation {
+    Unrelated,
+    /// Starting the service also starts a node, or a service with access to a node's data.
+    Dependent,
+    /// The service can write to the data of a node, or mounts Docker's socket.
+    HasDataAccess,
+    Node,
 }
 
+/// Decides whether a command is harmless, based on the services that it names.
 pub(super) struct HarmlessCommands<'m> {
-    /// If several projects have a service of one name, the closest tie counts.
-    services: HashMap<&'m str, Tie>,
+    /// The relation of each service, by its name. If several projects use one name, the closest relation applies.
+    relations: HashMap<&'m str, Relation>,
 }
 
 impl<'m> HarmlessCommands<'m> {
     pub(super) fn new(model: &'m Model) -> HarmlessCommands<'m> {
-        let mut services = HashMap::default();
-        for (at, project) in model.deployments.entries().filter(|(_, project)| !project.is_kubernetes()) {
-            for (name, tie) in ties(model, project, &Vec::from_iter(model.nodes_of(at))) {
-                let known = services.entry(name).or_insert(tie);
-                *known = tie.max(*known);
+        let mut relations = HashMap::default();
+        for (project_ref, project) in
+            model.deployments.entries().filter(|(_, project)| !project.is_kubernetes())
+        {
+            let nodes = Vec::from_iter(model.nodes_of(project_ref));
+            for (service, relation) in service_relations(model, project, &nodes) {
+                let closest = relations.entry(service).or_insert(relation);
+                *closest = relation.max(*closest);
             }
         }
-        HarmlessCommands { services }
+        HarmlessCommands { relations }
     }
 
-    pub(super) fn has_command(&self, command: &Command) -> bool {
+    /// Returns `true` if `command` leaves all nodes and their data alone.
+    pub(super) fn is_harmless(&self, command: &Command) -> bool {
         let words = BareCommand::of(command).texts();
-        match CommandLine::of(&words).and_then(|line| words.get(line.verb..)?.split_first()) {
+        let compose_call = CommandLine::of(&words).and_then(|line| words.get(line.verb..)?.split_first());
+        match compose_call {
             // In some releases of Compose, `down -v api` removes all volumes.
             Some((&"down", _)) => false,
-            Some((verb, rest)) => self.has_compose_call(verb, rest),
-            None if command.delegates && command.has_word("exec") => {
-                only_adds_topic(&Vec::from_iter(command.texts().skip_while(|word| !is_topics_tool(word))))
-            }
-            None => only_adds_topic(&words),
+            Some((verb, arguments)) => self.is_harmless_compose_call(verb, arguments),
+            // For example, `docker exec kafka kafka-topics.sh --create …`.
+            None if command.delegates && command.has_word("exec") => only_creates_or_shows_topics(
+                &Vec::from_iter(command.texts().skip_while(|word| !is_topics_tool(word))),
+            ),
+            None => only_creates_or_shows_topics(&words),
         }
     }
 
-    /// For Compose with this verb, and these words after it.
-    pub(super) fn has_compose_call(&self, verb: &str, rest: &[&str]) -> bool {
-        let first_service = rest.iter().position(|word| self.services.contains_key(word));
-        let (own, inside) = match first_service {
-            Some(at) if matches!(verb, "exec" | "run") => rest.split_at(at + 1),
-            _ => (rest, &[][..]),
+    /// Returns `true` if `docker compose VERB ARGUMENTS` leaves all nodes and their data alone.
+    pub(super) fn is_harmless_compose_call(&self, verb: &str, arguments: &[&str]) -> bool {
+        let first_service = arguments.iter().position(|word| self.relations.contains_key(word));
+        let (compose_arguments, container_command) = match first_service {
+            Some(index) if matches!(verb, "exec" | "run") => arguments.split_at(index + 1),
+            _ => (arguments, &[][..]),
         };
-        if verb == "exec" && only_adds_topic(inside) {
+        if verb == "exec" && only_creates_or_shows_topics(container_command) {
             return true;
         }
 
-        // Any container may have Kafka's tools, and delete a topic.
-        let runs_tool = inside.iter().any(|word| word.contains("kafka-")) && !only_adds_topic(inside);
-        let Some(closest) = self.closest_tie(own).filter(|_| !runs_tool) else { return false };
-        if verb == "exec" {
-            return closest < Tie::HasAccess;
+        // Any container may have Kafka's tools, and use them to delete a topic.
+        let runs_kafka_tool = container_command.iter().any(|word| word.contains("kafka-"));
+        if runs_kafka_tool && !only_creates_or_shows_topics(container_command) {
+            return false;
         }
-        if !matches!(verb, "create" | "run" | "up") {
-            return closest < Tie::IsNode;
+
+        let Some(closest) = self.closest_relation(compose_arguments) else { return false };
+        match verb {
+            "exec" => closest < Relation::HasDataAccess,
+            "create" | "run" | "up" => starts_only_unrelated_services(compose_arguments, closest),
+            _ => closest < Relation::Node,
         }
-        let does_more = own.iter().any(|word| {
-            matches!(*word, "-v" | "--remove-orphans")
-                || word.starts_with("--volume")
-                || word.starts_with(['$', '{', '%', HOLE])
-        });
-        !does_more && (closest == Tie::None || closest == Tie::Depends && own.contains(&"--no-deps"))
     }
 
-    /// `None` if the words choose no service, so that the command is for all.
-    fn closest_tie(&self, words: &[&str]) -> Option<Tie> {
-        let with_previous = words.iter().zip([""].iter().chain(words));
-        let chosen = with_previous.filter(|(_, previous)| !NAMING_A_SERVICE.contains(previous));
-        chosen.filter_map(|(word, _)| self.services.get(word)).copied().max()
+    /// Returns the closest relation among the services that `arguments` select, or `None` if the command is for all services.
+    fn closest_relation(&self, arguments: &[&str]) -> Option<Relation> {
+        let mut closest = None;
+        let mut previous = "";
+        for &word in arguments {
+            if !OPTIONS_WITH_SERVICE_VALUE.contains(&previous) {
+                closest = closest.max(self.relations.get(word).copied());
+            }
+            previous = word;
+        }
+        closest
     }
 }
 
-fn ties<'m>(model: &'m Model, project: &'m Deployment, nodes: &[&'m Node]) -> HashMap<&'m str, Tie> {
-    let dirs = nodes.iter().flat_map(|node| model.data_dirs(node));
-    let disks = Vec::from_iter(dirs.filter_map(|dir| Some(&dir.mount?.source)));
-    let of_nodes =
+/// Returns `true` if `create`, `run` or `up` with these `arguments` touches no node. `closest` is the relation of the selected services.
+fn starts_only_unrelated_services(arguments: &[&str], closest: Relation) -> bool {
+    // A mount may expose a node's data, an orphan may be a node, and a variable may expand to anything.
+    let may_reach_further = arguments.iter().any(|word| {
+        matches!(*word, "-v" | "--remove-orphans")
+            || word.starts_with("--volume")
+            || word.starts_with(['$', '{', '%', HOLE])
+    });
+    if may_reach_further {
+        return false;
+    }
+    match closest {
+        Relation::Unrelated => true,
+        Relation::Dependent => arguments.contains(&"--no-deps"),
+        Relation::HasDataAccess | Relation::Node => false,
+    }
+}
+
+/// Returns how each service of `project` is related to the project's `nodes`.
+fn service_relations<'m>(
+    model: &'m Model,
+    project: &'m Deployment,
+    nodes: &[&'m Node],
+) -> HashMap<&'m str, Relation> {
+    let data_dirs = nodes.iter().flat_map(|node| model.data_dirs(node));
+    let data_sources = Vec::from_iter(data_dirs.filter_map(|dir| Some(&dir.mount?.source)));
+    let node_services =
         HashSet::from_iter(nodes.iter().filter_map(|node| Some(model.process_of(node)?.name.as_str())));
 
-    let (mut ties, mut dependents) = (HashMap::default(), HashMap::<_, Vec<&str>>::default());
+    let mut relations = HashMap::default();
+    let mut dependents: HashMap<&str, Vec<&str>> = HashMap::default();
     for service in &project.processes {
         let name = service.name.as_str();
-        let tie = match of_nodes.contains(name) {
-            true => Tie::IsNode,
-            false if service.mounts.iter().any(|mount| gives_access(mount, &disks)) => Tie::HasAccess,
-            false => Tie::None,
+        let relation = if node_services.contains(name) {
+            Relation::Node
+        } else if service.mounts.iter().any(|mount| gives_data_access(mount, &data_sources)) {
+            Relation::HasDataAccess
+        } else {
+            Relation::Unrelated
         };
-        ties.insert(name, tie);
+        relations.insert(name, relation);
         for needed in service.needed_services() {
             dependents.entry(needed).or_default().push(name);
         }
     }
 
-    let mut open = Vec::from_iter(ties.iter().filter(|(_, tie)| **tie > Tie::None).map(|(name, _)| *name));
-    while let Some(name) = open.pop() {
+    // Whatever needs a related service, directly or not, is at least a dependent.
+    let related = relations.iter().filter(|(_, relation)| **relation > Relation::Unrelated);
+    let mut pending = Vec::from_iter(related.map(|(name, _)| *name));
+    while let Some(name) = pending.pop() {
         for dependent in dependents.remove(name).unwrap_or_default() {
-            ties.entry(dependent).and_modify(|tie| *tie = Tie::Depends.max(*tie));
-            open.push(dependent);
+            relations.entry(dependent).and_modify(|relation| *relation = Relation::Dependent.max(*relation));
+            pending.push(dependent);
         }
     }
-    ties
+    relations
 }
 
-fn gives_access(mount: &Mount, disks: &[&MountSource]) -> bool {
-    let overlaps = |disk: &&MountSource| match (disk, &mount.source) {
-        (MountSource::Volume(one), MountSource::Volume(other)) => one.as_str() == other.as_str(),
-        (MountSource::Bind(one, _), MountSource::Bind(other, _)) => {
-            let (one, other) = (path::normalise(one.as_str()), path::normalise(other.as_str()));
-            path::is_below(&one, &other) || path::is_below(&other, &one)
+/// Returns `true` if `mount` is Docker's socket, or is writable and overlaps one of the nodes' `data_sources`.
+fn gives_data_access(mount: &Mount, data_sources: &[&MountSource]) -> bool {
+    if mount.path().ends_with("docker.sock") {
+        return true;
+    }
+    !mount.read_only && data_sources.iter().any(|data_source| sources_overlap(data_source, &mount.source))
+}
+
+fn sources_overlap(first: &MountSource, second: &MountSource) -> bool {
+    match (first, second) {
+        (MountSource::Volume(first), MountSource::Volume(second)) => first.as_str() == second.as_str(),
+        (MountSource::Bind(first, _), MountSource::Bind(second, _)) => {
+            let (first, second) = (path::normalise(first.as_str()), path::normalise(second.as_str()));
+            path::is_below(&first, &second) || path::is_below(&second, &first)
         }
         _ => false,
-    };
-    mount.path().ends_with("docker.sock") || !mount.read_only && disks.iter().any(overlaps)
+    }
 }
 
-/// The tool takes one action at a time. Those that only show topics count too.
-fn only_adds_topic(command: &[&str]) -> bool {
+/// Returns `true` for a call of `kafka-topics` that creates, describes or lists topics, and neither alters nor deletes any.
+fn only_creates_or_shows_topics(command: &[&str]) -> bool {
     command.first().is_some_and(|program| is_topics_tool(program))
         && command.iter().any(|word| matches!(*word, "--create" | "--describe" | "--list"))
         && !command.iter().any(|word| matches!(*word, "--alter" | "--delete"))

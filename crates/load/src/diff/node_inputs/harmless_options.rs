@@ -1,96 +1,136 @@
-//! The options of Compose that only change what it prints, or how long it waits.
+//! Finds and masks the options of Compose that only change what it prints or how long it waits, such as `--progress plain`.
 
 use std::ops::Range;
 
-/// What stands in for each byte of such an option. Without it, the rest of a command reads as if the option had never been there.
-pub(super) const GAP: char = '\u{1}';
+/// The character that replaces each byte of a masked option, so that offsets stay valid.
+///
+/// Removing it leaves the command as if the option had never been written.
+pub(super) const OPTION_MASK: char = '\u{1}';
 
-/// The places of these options in the `code` of a file, each with its value and with the blanks before it.
+/// Returns the byte ranges of the harmless options in the `code` of `file`, each with its value and the whitespace before it.
 pub(super) fn find(file: &str, code: &str) -> Vec<Range<usize>> {
     if !["--wait", "--quiet-pull", "--progress"].iter().any(|option| code.contains(option)) {
         return Vec::new();
     }
-    let mut found = Vec::new();
-    for command in commands(code) {
-        // `--wait` also detaches, and a unit whose command ends is stopped.
-        let may_wait =
-            !file.ends_with(".service") || command.iter().any(|word| matches!(word.text, "-d" | "--detach"));
-        found.extend(in_command(&command, may_wait));
-    }
-    found
+    split_commands(code).iter().flat_map(|command| find_in_command(file, command)).collect()
 }
 
-/// `code` with a [`GAP`] for each byte at these `places`. Its lines stay.
-pub(super) fn without(code: &str, places: &[Range<usize>]) -> String {
+/// Returns `code` with each byte in `ranges` replaced by [`OPTION_MASK`]. Line breaks are kept.
+pub(super) fn mask(code: &str, ranges: &[Range<usize>]) -> String {
     let mut bytes = code.as_bytes().to_vec();
-    for place in places {
-        let own = bytes.get_mut(place.clone()).unwrap_or_default();
-        own.iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = GAP as u8);
+    for range in ranges {
+        for byte in bytes.get_mut(range.clone()).unwrap_or_default() {
+            if *byte != b'\n' {
+                *byte = OPTION_MASK as u8;
+            }
+        }
     }
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// A word, without the quotes and brackets at its end.
+/// A word of a command, without trailing quotes, parentheses and commas.
 struct Word<'c> {
     text: &'c str,
-    /// Where the word before it ends.
-    start: usize,
+    /// The offset at which the previous word ends.
+    previous_end: usize,
     end: usize,
 }
 
-/// The words of each command. A line that ends in a backslash goes on in the next one.
-fn commands(code: &str) -> Vec<Vec<Word<'_>>> {
-    let (mut all, mut words) = (Vec::new(), Vec::new());
-    let (mut at, mut start, mut is_continued) = (0, 0, false);
+/// Splits `code` into commands, and these into words. A line that ends in a backslash continues on the next line.
+fn split_commands(code: &str) -> Vec<Vec<Word<'_>>> {
+    let mut commands = Vec::new();
+    let mut words = Vec::new();
+    let mut offset = 0;
+    let mut previous_end = 0;
+    let mut follows_backslash = false;
+
     for piece in code.split_inclusive([' ', '\t', '\n', ';', '&', '|']) {
-        let whole = piece.trim_end_matches([' ', '\t', '\r', '\n', ';', '&', '|']);
-        if !whole.is_empty() {
-            is_continued = whole == "\\";
+        let token = piece.trim_end_matches([' ', '\t', '\r', '\n', ';', '&', '|']);
+        if token == "\\" {
+            follows_backslash = true;
+        } else if !token.is_empty() {
+            follows_backslash = false;
+            let text = token.trim_end_matches(['"', '\'', ')', ',']);
+            words.push(Word { text, previous_end, end: offset + text.len() });
+            previous_end = offset + token.len();
         }
-        if !whole.is_empty() && !is_continued {
-            let text = whole.trim_end_matches(['"', '\'', ')', ',']);
-            words.push(Word { text, start, end: at + text.len() });
-            start = at + whole.len();
+
+        let ends_command = piece.ends_with([';', '&', '|']) || (piece.ends_with('\n') && !follows_backslash);
+        if ends_command {
+            commands.push(std::mem::take(&mut words));
         }
-        if piece.ends_with([';', '&', '|']) || piece.ends_with('\n') && !is_continued {
-            all.push(std::mem::take(&mut words));
-        }
-        at += piece.len();
+        offset += piece.len();
     }
-    all.push(words);
-    all
+    commands.push(words);
+    commands
 }
 
-fn in_command(words: &[Word<'_>], may_wait: bool) -> Vec<Range<usize>> {
-    let is_program = |word: &str| word.to_ascii_lowercase().contains("compose") || word.contains('$');
-    let behind_program = words.iter().skip_while(|word| !is_program(word.text)).skip(1);
-    // What follows these is a command for a container.
-    let mut words = behind_program.take_while(|word| !matches!(word.text, "exec" | "run"));
+/// Returns the ranges of the harmless options in `command`, if it runs Compose with `build`, `down`, `pull` or `up`.
+fn find_in_command(file: &str, command: &[Word<'_>]) -> Vec<Range<usize>> {
+    // `--wait` implies `--detach`, and systemd stops a unit whose command exits. So it matters unless the unit detaches anyway.
+    let is_wait_harmless =
+        !file.ends_with(".service") || command.iter().any(|word| matches!(word.text, "-d" | "--detach"));
 
-    let (mut found, mut is_up, mut has_verb) = (Vec::new(), false, false);
-    while let Some(word) = words.next() {
+    let after_program = command.iter().skip_while(|word| !may_be_compose(word.text)).skip(1);
+    // The words after `exec` or `run` may belong to the command in the container.
+    let mut arguments = after_program.take_while(|word| !matches!(word.text, "exec" | "run"));
+
+    let mut ranges = Vec::new();
+    let mut is_up = false;
+    let mut has_supported_verb = false;
+    while let Some(word) = arguments.next() {
         is_up |= word.text == "up";
-        has_verb |= matches!(word.text, "build" | "down" | "pull" | "up");
-        let (option, value) =
-            word.text.split_once('=').map_or((word.text, None), |(name, value)| (name, Some(value)));
-        let last = match (option, value) {
-            ("--wait", None) if is_up && may_wait => Some(word),
+        has_supported_verb |= matches!(word.text, "build" | "down" | "pull" | "up");
+
+        let (option, inline_value) = match word.text.split_once('=') {
+            Some((option, value)) => (option, Some(value)),
+            None => (word.text, None),
+        };
+        let last_word = match (option, inline_value) {
+            ("--wait", None) if is_up && is_wait_harmless => Some(word),
             ("--quiet-pull", None) if is_up => Some(word),
             ("--wait-timeout", _) if !is_up => None,
-            ("--progress" | "--wait-timeout", Some(value)) => is_plain(option, value).then_some(word),
+            ("--progress" | "--wait-timeout", Some(value)) if is_valid_value(option, value) => Some(word),
             ("--progress" | "--wait-timeout", None) => {
-                words.next().filter(|value| is_plain(option, value.text))
+                arguments.next().filter(|value| is_valid_value(option, value.text))
             }
             _ => None,
         };
-        found.extend(last.map(|last| word.start..last.end));
+        if let Some(last_word) = last_word {
+            ranges.push(word.previous_end..last_word.end);
+        }
     }
-    if has_verb { found } else { Vec::new() }
+    if has_supported_verb { ranges } else { Vec::new() }
 }
 
-fn is_plain(option: &str, value: &str) -> bool {
+/// Returns `true` for a word such as `docker-compose`, or a variable such as `$(DC)`.
+fn may_be_compose(word: &str) -> bool {
+    word.to_ascii_lowercase().contains("compose") || word.contains('$')
+}
+
+/// Returns `true` if `value` is a literal that Compose accepts for `--progress` or `--wait-timeout`.
+fn is_valid_value(option: &str, value: &str) -> bool {
     match option {
         "--progress" => matches!(value, "auto" | "json" | "plain" | "quiet" | "tty"),
         _ => value.parse::<u32>().is_ok(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{OPTION_MASK, find, mask};
+
+    fn strip(file: &str, code: &str) -> String {
+        mask(code, &find(file, code)).replace(OPTION_MASK, "")
+    }
+
+    #[test]
+    fn masks_options_with_their_values() {
+        assert_eq!(strip("deploy", "docker compose --progress plain up --wait"), "docker compose up");
+    }
+
+    #[test]
+    fn keeps_wait_in_a_unit_that_stays_attached() {
+        assert_eq!(strip("kafka.service", "docker compose up --wait"), "docker compose up --wait");
     }
 }

@@ -1,4 +1,6 @@
-//! Finds the objects of Kubernetes that others name. Several environments often use the same names.
+//! An index that resolves references between Kubernetes objects, such as from a pod to its ConfigMap.
+//!
+//! The environments in a repository often use the same names, so a lookup prefers the objects in the nearest folder.
 
 use super::fields;
 use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects};
@@ -7,60 +9,64 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::InputSubject;
 
-/// An object, and where it is applied.
+/// The maximum length of an object's name in Kubernetes.
+const MAX_NAME_LENGTH: usize = 253;
+
+/// The pseudo-kind that finds a Service, NetworkPolicy or PodDisruptionBudget by the value of the first label that it selects.
+pub(super) const BY_SELECTED_LABEL: &str = "selector";
+
+/// The pseudo-kind that finds a workload by the name of a ConfigMap that it mounts.
+pub(super) const BY_MOUNTED_CONFIG_MAP: &str = "volume";
+
+/// The pseudo-kind that finds a Job, CronJob or Pod by a claim that it can write to, or by the set of pods that owns the claim.
+pub(super) const BY_WRITABLE_CLAIM: &str = "claim";
+
+/// A Kubernetes object, and the folder from which it is applied.
 #[derive(Clone, Copy)]
 pub(super) struct AppliedObject<'o> {
     pub(super) object: &'o KubernetesObject,
-    /// All of the object, or one generator of a kustomization.
+    /// The whole object, or the entry of one generator if the object is a kustomization.
     pub(super) root: &'o YamlValue,
     pub(super) folder: &'o str,
-    pub(super) is_made: bool,
+    /// Whether a chart or an overlay generated the object.
+    pub(super) is_generated: bool,
 }
 
 impl AppliedObject<'_> {
-    /// `Service kafka`
-    /// Adds it as an object that changes while the nodes keep running.
+    /// Adds the object to `parts` under a title such as `Service kafka`. Changing its fields does not restart the nodes.
     pub(super) fn add_without_restart(&self, parts: &mut InputParts) {
-        let fields = fields::of(self.root, |_| Some(TakesEffect::NoRestart));
+        let fields = fields::to_parts(self.root, |_| Some(TakesEffect::NoRestart));
         let subject = InputSubject::object(self.object.kind.as_str(), self.object.name());
         subject.add_to(parts, InputPart::object(fields, self.object.title().span()));
     }
 
-    /// May the two be applied to the same namespace?
-    pub(super) fn may_meet(&self, other: &AppliedObject<'_>) -> bool {
-        let (own, theirs) = (self.object.namespace(), other.object.namespace());
-        let is_apart = self.is_made && other.is_made && self.folder != other.folder;
-        !is_apart && (own == theirs || own.is_empty() || theirs.is_empty())
+    /// Returns `true` if the two objects may be applied to the same namespace.
+    fn may_share_namespace(&self, other: &AppliedObject<'_>) -> bool {
+        let are_generated_separately = self.is_generated && other.is_generated && self.folder != other.folder;
+        if are_generated_separately {
+            return false;
+        }
+        let (namespace, other_namespace) = (self.object.namespace(), other.object.namespace());
+        namespace == other_namespace || namespace.is_empty() || other_namespace.is_empty()
     }
 }
 
-/// The objects by the kind and name of what they become.
+/// The applied objects, by the kind and name that others use to refer to them. A SealedSecret is found as a Secret, for example.
 pub(super) struct ObjectIndex<'o> {
-    pub(super) all: Vec<AppliedObject<'o>>,
-    /// Each object is here for its folder and for all above it.
-    below: HashMap<Key<'o>, Vec<AppliedObject<'o>>>,
-    by_title: HashMap<Span, Vec<AppliedObject<'o>>>,
+    pub(super) objects: Vec<AppliedObject<'o>>,
+    /// Each object is listed under its own folder and under every folder above that.
+    by_key: HashMap<Key<'o>, Vec<AppliedObject<'o>>>,
+    by_name_span: HashMap<Span, Vec<AppliedObject<'o>>>,
     folders_with_nodes: HashSet<String>,
 }
 
 #[derive(PartialEq, Eq, Hash)]
 struct Key<'o> {
     folder: &'o str,
+    /// A Kubernetes kind, or a pseudo-kind such as [`BY_SELECTED_LABEL`].
     kind: &'o str,
     name: &'o str,
 }
-
-/// Kubernetes refuses a longer name.
-const LONGEST_NAME: usize = 253;
-
-/// The kind under which an object is found by the value of a label that it selects.
-pub(super) const SELECTING: &str = "selector";
-
-/// The kind under which a workload is found by the name of a ConfigMap that it mounts.
-pub(super) const MOUNTING: &str = "volume";
-
-/// The kind under which a job is found by a claim that it may write to, or by the set of pods that owns it.
-pub(super) const CLAIMING: &str = "claim";
 
 impl<'o> ObjectIndex<'o> {
     pub(super) fn new(
@@ -69,107 +75,144 @@ impl<'o> ObjectIndex<'o> {
         objects: &'o KubernetesObjects,
     ) -> ObjectIndex<'o> {
         let mut index = ObjectIndex {
-            all: Vec::new(),
-            below: HashMap::default(),
-            by_title: HashMap::default(),
+            objects: Vec::new(),
+            by_key: HashMap::default(),
+            by_name_span: HashMap::default(),
             folders_with_nodes: model.nodes.iter().map(|node| node.folder.clone()).collect(),
         };
-        let plain = objects.plain().count();
-        for (at, (folder, object)) in objects.applied(sources).enumerate() {
-            index.add(AppliedObject { object, root: &object.root, folder, is_made: at >= plain });
+
+        // `applied` yields the objects from plain manifests first, and then the generated ones.
+        let plain_count = objects.plain().count();
+        for (position, (folder, object)) in objects.applied(sources).enumerate() {
+            index.add(AppliedObject {
+                object,
+                root: &object.root,
+                folder,
+                is_generated: position >= plain_count,
+            });
         }
         index
     }
 
-    fn add(&mut self, one: AppliedObject<'o>) {
-        let AppliedObject { object, root, .. } = one;
-        self.all.push(one);
-        self.by_title.entry(object.title().span()).or_default().push(one);
-
-        for volume in object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
-            self.insert(MOUNTING, volume.str("configMap.name"), one);
-            if matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod") {
-                self.add_claim(volume.at("persistentVolumeClaim"), one);
-            }
-        }
-        match object.kind.as_str() {
-            "Kustomization" => {
-                for (key, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
-                    for root in root.items(key) {
-                        self.insert(kind, root.str("name"), AppliedObject { root, ..one });
-                    }
-                }
-            }
-            "Certificate" => self.insert("Secret", root.str("spec.secretName"), one),
-            "ExternalSecret" if root.has("spec.target.name") => {
-                self.insert("Secret", root.str("spec.target.name"), one)
-            }
-            "ExternalSecret" | "SealedSecret" => self.insert("Secret", object.name(), one),
-            "HorizontalPodAutoscaler" => {
-                self.insert(object.kind.as_str(), root.str("spec.scaleTargetRef.name"), one)
-            }
-            "NetworkPolicy" | "PodDisruptionBudget" | "Service" => {
-                self.insert(SELECTING, selector(root).next().map_or("", |(_, value)| value), one);
-            }
-            kind => self.insert(kind, object.name(), one),
-        }
+    /// Returns the objects whose name is written at `span`. There are several if they are modelled on the values of one chart.
+    pub(super) fn named_at(&self, span: Span) -> &[AppliedObject<'o>] {
+        self.by_name_span.get(&span).map_or(&[], Vec::as_slice)
     }
 
-    /// The claims of a set of pods are called `TEMPLATE-SET-NUMBER`, and both names may have dashes.
-    fn add_claim(&mut self, claim: &'o YamlValue, job: AppliedObject<'o>) {
-        let name = claim.str("claimName");
-        if name.is_empty() || name.len() > LONGEST_NAME || claim.is_true("readOnly") {
-            return;
-        }
-        self.insert(CLAIMING, name, job);
-
-        let numbered = name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok());
-        let Some((mut rest, _)) = numbered else { return };
-        while let Some((_, set)) = rest.split_once('-') {
-            self.insert(CLAIMING, set, job);
-            rest = set;
-        }
-    }
-
-    fn insert(&mut self, kind: &'o str, name: &'o str, one: AppliedObject<'o>) {
-        for folder in around(one.folder) {
-            self.below.entry(Key { folder, kind, name }).or_default().push(one);
-        }
-    }
-
-    /// The objects whose name is at this place. Only the sketches of a chart share one.
-    pub(super) fn titled(&self, name: Span) -> &[AppliedObject<'o>] {
-        self.by_title.get(&name).map_or(&[], Vec::as_slice)
-    }
-
-    /// Those that `from` may mean, in the nearest folder that has any.
-    pub(super) fn nearest(&self, from: &AppliedObject<'o>, kind: &str, name: &str) -> Vec<AppliedObject<'o>> {
-        let is_of_other_cluster = |one: &AppliedObject<'_>| {
-            let is_beside = one.folder != from.folder && !path::is_below(from.folder, one.folder);
-            is_beside
-                && [from.folder, one.folder].iter().all(|folder| self.folders_with_nodes.contains(*folder))
-        };
-
-        for folder in around(from.folder) {
-            let mut found = self.below.get(&Key { folder, kind, name }).cloned().unwrap_or_default();
-            found.retain(|one| one.may_meet(from) && !is_of_other_cluster(one));
-            if !found.is_empty() {
-                return found;
+    /// Returns the objects that `referrer` may mean by `kind` and `name`, from the nearest enclosing folder that has any.
+    pub(super) fn find_nearest(
+        &self,
+        referrer: &AppliedObject<'o>,
+        kind: &str,
+        name: &str,
+    ) -> Vec<AppliedObject<'o>> {
+        for folder in enclosing_folders(referrer.folder) {
+            let mut matches = self.by_key.get(&Key { folder, kind, name }).cloned().unwrap_or_default();
+            matches.retain(|target| {
+                target.may_share_namespace(referrer) && !self.is_in_other_cluster(target, referrer)
+            });
+            if !matches.is_empty() {
+                return matches;
             }
         }
         Vec::new()
     }
+
+    /// Returns `true` if both folders have their own nodes and the folder of `target` does not enclose that of `referrer`,
+    /// as with `staging/` and `prod/`.
+    fn is_in_other_cluster(&self, target: &AppliedObject<'_>, referrer: &AppliedObject<'_>) -> bool {
+        let encloses_referrer =
+            target.folder == referrer.folder || path::is_below(referrer.folder, target.folder);
+        !encloses_referrer
+            && self.folders_with_nodes.contains(referrer.folder)
+            && self.folders_with_nodes.contains(target.folder)
+    }
+
+    fn add(&mut self, applied: AppliedObject<'o>) {
+        let object = applied.object;
+        self.objects.push(applied);
+        self.by_name_span.entry(object.title().span()).or_default().push(applied);
+
+        for volume in object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
+            self.insert(BY_MOUNTED_CONFIG_MAP, volume.str("configMap.name"), applied);
+            if matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod") {
+                self.insert_by_claim(volume.at("persistentVolumeClaim"), applied);
+            }
+        }
+        self.insert_by_kind(applied);
+    }
+
+    /// Lists an object under the objects that it creates, the workload that it scales, the label that it selects, or else itself.
+    fn insert_by_kind(&mut self, applied: AppliedObject<'o>) {
+        let AppliedObject { object, root, .. } = applied;
+        match object.kind.as_str() {
+            "Kustomization" => {
+                for (key, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
+                    for generator in root.items(key) {
+                        self.insert(
+                            kind,
+                            generator.str("name"),
+                            AppliedObject { root: generator, ..applied },
+                        );
+                    }
+                }
+            }
+            "Certificate" => self.insert("Secret", root.str("spec.secretName"), applied),
+            "ExternalSecret" if root.has("spec.target.name") => {
+                self.insert("Secret", root.str("spec.target.name"), applied)
+            }
+            "ExternalSecret" | "SealedSecret" => self.insert("Secret", object.name(), applied),
+            "HorizontalPodAutoscaler" => {
+                self.insert(object.kind.as_str(), root.str("spec.scaleTargetRef.name"), applied)
+            }
+            "NetworkPolicy" | "PodDisruptionBudget" | "Service" => {
+                let first_value = selected_labels(root).next().map_or("", |(_, value)| value);
+                self.insert(BY_SELECTED_LABEL, first_value, applied);
+            }
+            kind => self.insert(kind, object.name(), applied),
+        }
+    }
+
+    /// Lists a `job` under the name of a writable `claim`, and under each set of pods that may own the claim.
+    ///
+    /// Such claims are called `TEMPLATE-SET-ORDINAL`. Both names may contain dashes, so `data-my-kafka-0` may belong to
+    /// `my-kafka` or to `kafka`.
+    fn insert_by_claim(&mut self, claim: &'o YamlValue, job: AppliedObject<'o>) {
+        let name = claim.str("claimName");
+        if name.is_empty() || name.len() > MAX_NAME_LENGTH || claim.is_true("readOnly") {
+            return;
+        }
+        self.insert(BY_WRITABLE_CLAIM, name, job);
+
+        let Some((mut rest, ordinal)) = name.rsplit_once('-') else { return };
+        if ordinal.parse::<u32>().is_err() {
+            return;
+        }
+        while let Some((_, set_name)) = rest.split_once('-') {
+            self.insert(BY_WRITABLE_CLAIM, set_name, job);
+            rest = set_name;
+        }
+    }
+
+    fn insert(&mut self, kind: &'o str, name: &'o str, applied: AppliedObject<'o>) {
+        for folder in enclosing_folders(applied.folder) {
+            self.by_key.entry(Key { folder, kind, name }).or_default().push(applied);
+        }
+    }
 }
 
-/// The labels that an object asks of pods, without those that Kubernetes gives to each of them.
-pub(super) fn selector(root: &YamlValue) -> impl Iterator<Item = (&str, &str)> {
-    let places = ["spec.selector", "spec.selector.matchLabels", "spec.podSelector.matchLabels"];
-    let labels = places.into_iter().flat_map(|place| root.at(place).entries());
+/// Returns the keys and values of the labels that an object selects pods by.
+///
+/// Labels that Kubernetes adds itself, such as `statefulset.kubernetes.io/pod-name`, are skipped: no pod template has them.
+pub(super) fn selected_labels(root: &YamlValue) -> impl Iterator<Item = (&str, &str)> {
+    let selector_paths = ["spec.selector", "spec.selector.matchLabels", "spec.podSelector.matchLabels"];
+    let labels = selector_paths.into_iter().flat_map(|path| root.at(path).entries());
     labels
         .filter(|(key, value)| value.scalar().is_some() && !key.as_str().contains("kubernetes.io/pod-"))
         .map(|(key, value)| (key.as_str(), value.as_str()))
 }
 
-fn around(folder: &str) -> impl Iterator<Item = &str> {
+/// Returns `folder` and each folder above it, ending with the root, `""`.
+fn enclosing_folders(folder: &str) -> impl Iterator<Item = &str> {
     path::upwards(folder).filter(|folder| !folder.is_empty()).chain([""])
 }

@@ -1,7 +1,7 @@
-//! Finds the object that a node comes from. All pods of a workload or a pool share its parts.
+//! Collects the inputs of nodes on Kubernetes, starting from the workload or the operator's resource that defines each node.
 
 use super::files::InputOpener;
-use super::index::{AppliedObject, CLAIMING, MOUNTING, ObjectIndex};
+use super::index::{AppliedObject, BY_MOUNTED_CONFIG_MAP, BY_WRITABLE_CLAIM, ObjectIndex};
 use super::references::ReferenceContext;
 use super::{bitnami, operators, workload};
 use crate::platform::kubernetes::objects::KubernetesObjects;
@@ -11,22 +11,26 @@ use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_model::{Operator, OperatorMember, StrimziCluster};
 
+/// Collects the inputs once for each workload or node pool, and shares them among its nodes.
 pub(super) struct KubernetesInputs<'c> {
     cx: ReferenceContext<'c, 'c>,
     model: &'c Model,
     objects: &'c KubernetesObjects,
-    /// By their first nodes.
-    strimzi: HashMap<NodeRef, &'c StrimziCluster>,
-    confluent: InstalledOperators,
-    managed: HashMap<Span, InputPart>,
-    known: HashMap<Pods<'c>, InputPart>,
+    /// The Strimzi clusters, by their first node.
+    strimzi_clusters: HashMap<NodeRef, &'c StrimziCluster>,
+    confluent_operators: InstalledOperators,
+    /// The topics and users of each Kafka resource, by the span of its name.
+    managed_objects: HashMap<Span, InputPart>,
+    cache: HashMap<PodGroup<'c>, InputPart>,
 }
 
-/// What the pods of one workload or pool have in common.
+/// Identifies the pods of one workload or node pool.
 #[derive(PartialEq, Eq, Hash)]
-struct Pods<'c> {
-    title: Span,
+struct PodGroup<'c> {
+    /// The span of the name of the defining object.
+    name_span: Span,
     folder: &'c str,
+    /// The name of the workload or the pool.
     name: &'c str,
 }
 
@@ -40,101 +44,119 @@ impl<'c> KubernetesInputs<'c> {
         let index = ObjectIndex::new(&opener.reader.sources, model, objects);
         let clusters = model.strimzi().flat_map(|strimzi| &strimzi.clusters);
         KubernetesInputs {
-            strimzi: clusters.map(|cluster| (cluster.node, cluster)).collect(),
-            confluent: InstalledOperators::find(&CONFLUENT, opener.reader, candidates, objects),
-            managed: operators::managed(&index),
-            known: HashMap::default(),
+            strimzi_clusters: clusters.map(|cluster| (cluster.node, cluster)).collect(),
+            confluent_operators: InstalledOperators::find(&CONFLUENT, opener.reader, candidates, objects),
+            managed_objects: operators::managed_objects_by_cluster(&index),
+            cache: HashMap::default(),
             cx: ReferenceContext { opener, index },
             model,
             objects,
         }
     }
 
-    /// `None` if the node does not run in Kubernetes.
-    pub(super) fn of(&mut self, node: &'c Node) -> Option<InputPart> {
-        let origin = self.origin(node)?;
-        let name = node.member.as_ref().map_or(origin.object.name(), |member| &member.pool);
-        let pods = Pods { title: origin.object.title().span(), folder: origin.folder, name };
-        if let Some(known) = self.known.get(&pods) {
-            return Some(known.clone());
+    /// Returns the inputs of `node` as one shared part, or `None` if the node does not run on Kubernetes.
+    pub(super) fn inputs_for(&mut self, node: &'c Node) -> Option<InputPart> {
+        let owner = self.defining_object(node)?;
+        let name = node.member.as_ref().map_or(owner.object.name(), |member| &member.pool);
+        let group = PodGroup { name_span: owner.object.title().span(), folder: owner.folder, name };
+        if let Some(cached) = self.cache.get(&group) {
+            return Some(cached.clone());
         }
 
-        let mut parts = match (&node.member, self.objects.chart_inputs.get(origin.folder)) {
-            (Some(member), _) => self.of_operator(&origin, node, member),
-            (None, Some(chart)) if origin.is_made => bitnami::parts(&self.cx, &origin, chart),
-            (None, _) => workload::parts(&self.cx, &origin),
+        let mut parts = match (&node.member, self.objects.chart_inputs.get(owner.folder)) {
+            (Some(member), _) => self.operator_inputs(&owner, node, member),
+            (None, Some(chart)) if owner.is_generated => bitnami::inputs(&self.cx, &owner, chart),
+            (None, _) => workload::inputs(&self.cx, &owner),
         };
-        self.add_jobs(&origin, name, &mut parts);
-        Some(self.known.entry(pods).or_insert(InputPart::shared(parts)).clone())
+        self.add_jobs_with_data_access(&owner, name, &mut parts);
+        Some(self.cache.entry(group).or_insert(InputPart::shared(parts)).clone())
     }
 
-    /// Adds the jobs that can write to the claims of these pods.
-    fn add_jobs(&self, origin: &AppliedObject<'c>, pool: &str, parts: &mut InputParts) {
-        let of_strimzi = format!("{}-{pool}", origin.object.name());
-        let mut names = vec![origin.object.name(), &of_strimzi];
-        for volume in origin.object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
+    /// Adds the jobs that can write to the claims of the pods that `owner` defines.
+    fn add_jobs_with_data_access(&self, owner: &AppliedObject<'c>, pool: &str, parts: &mut InputParts) {
+        // Strimzi calls the pods of a pool `CLUSTER-POOL-ID`.
+        let strimzi_pod_set = format!("{}-{pool}", owner.object.name());
+        let mut names = vec![owner.object.name(), &strimzi_pod_set];
+        for volume in owner.object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
             names.push(volume.str("persistentVolumeClaim.claimName"));
         }
 
-        for job in names.into_iter().flat_map(|name| self.cx.index.nearest(origin, CLAIMING, name)) {
-            if !std::ptr::eq(job.object, origin.object) {
-                job.add_without_restart(parts);
+        for name in names {
+            for job in self.cx.index.find_nearest(owner, BY_WRITABLE_CLAIM, name) {
+                // A node that is a bare Pod is listed as a writer of its own claim.
+                if !std::ptr::eq(job.object, owner.object) {
+                    job.add_without_restart(parts);
+                }
             }
         }
     }
 
-    /// Its workload, or the resource of its operator.
-    fn origin(&self, node: &Node) -> Option<AppliedObject<'c>> {
+    /// Returns the workload or the operator's resource that defines `node`.
+    fn defining_object(&self, node: &Node) -> Option<AppliedObject<'c>> {
         let index = &self.cx.index;
         if node.member.is_some() {
-            return index.titled(node.anchor).first().copied();
+            return index.named_at(node.anchor).first().copied();
         }
-        let Some(process) = self.model.process_of(node) else { return self.user_of_file(node) };
+        let Some(process) = self.model.process_of(node) else {
+            return self.workload_using_embedded_file(node);
+        };
 
-        let (name, folder) =
-            (&process.workload().name, &self.model.deployments.get(node.process?.deployment)?.folder);
-        let mut workloads = index.titled(name.span()).iter().filter(|one| one.object.pod().is_some());
-        workloads.find(|one| one.folder == folder && one.object.name() == name.as_str()).copied()
+        let name = &process.workload().name;
+        let folder = &self.model.deployments.get(node.process?.deployment)?.folder;
+        let mut workloads =
+            index.named_at(name.span()).iter().filter(|applied| applied.object.pod().is_some());
+        workloads
+            .find(|workload| workload.folder == folder && workload.object.name() == name.as_str())
+            .copied()
     }
 
-    /// For a node that is only known from a file inside a manifest: the workload that has or mounts the file.
-    fn user_of_file(&self, node: &Node) -> Option<AppliedObject<'c>> {
+    /// Returns the workload of a node that is only known from a property file inside a manifest.
+    ///
+    /// The workload either contains the file, or mounts the ConfigMap that does.
+    fn workload_using_embedded_file(&self, node: &Node) -> Option<AppliedObject<'c>> {
         let mut objects = self.objects.of(node.anchor.file).iter();
-        let around =
-            objects.find(|object| object.root.place().is_some_and(|all| all.contains(node.anchor)))?;
-        let around = self.cx.index.titled(around.title().span()).first()?;
-        if around.object.pod().is_some() {
-            return Some(*around);
+        let enclosing =
+            objects.find(|object| object.root.place().is_some_and(|span| span.contains(node.anchor)))?;
+        let enclosing = self.cx.index.named_at(enclosing.title().span()).first()?;
+        if enclosing.object.pod().is_some() {
+            return Some(*enclosing);
         }
-        self.cx.index.nearest(around, MOUNTING, around.object.name()).first().copied()
+        self.cx.index.find_nearest(enclosing, BY_MOUNTED_CONFIG_MAP, enclosing.object.name()).first().copied()
     }
 
-    fn of_operator(&self, resource: &AppliedObject<'c>, node: &Node, member: &OperatorMember) -> InputParts {
-        let cluster = self.strimzi.get(&member.first);
-        let (mut parts, release) = match member.operator {
-            Operator::Confluent => {
-                (operators::confluent(&self.cx, resource), self.confluent.near(resource.folder))
-            }
+    /// Returns the inputs of a node that an operator creates from `resource`.
+    fn operator_inputs(
+        &self,
+        resource: &AppliedObject<'c>,
+        node: &Node,
+        member: &OperatorMember,
+    ) -> InputParts {
+        let (mut parts, operator_release) = match member.operator {
+            Operator::Confluent => (
+                operators::confluent_inputs(&self.cx, resource),
+                self.confluent_operators.near(resource.folder),
+            ),
             Operator::Strimzi => {
-                let pool = cluster.and_then(|cluster| self.pool(cluster, &member.pool));
+                let cluster = self.strimzi_clusters.get(&member.first);
+                let pool = cluster.and_then(|cluster| self.find_pool(cluster, &member.pool));
                 let release = cluster.and_then(|cluster| cluster.operator.as_ref());
-                (operators::strimzi(&self.cx, resource, pool, node), release)
+                (operators::strimzi_inputs(&self.cx, resource, pool, node), release)
             }
         };
 
-        // Each release has images of its own.
-        if let Some(release) = release {
+        // Each release of an operator has its own images, so upgrading the operator restarts the pods.
+        if let Some(release) = operator_release {
             InputSubject::Field(format!("{:?} release", member.operator))
                 .add_to(&mut parts, InputPart::value(release.clone(), TakesEffect::Restart));
         }
-        if let Some(managed) = self.managed.get(&node.anchor) {
+        if let Some(managed) = self.managed_objects.get(&node.anchor) {
             parts.insert("topics and users".to_owned(), managed.clone());
         }
         parts
     }
 
-    fn pool(&self, cluster: &StrimziCluster, name: &str) -> Option<&AppliedObject<'c>> {
+    fn find_pool(&self, cluster: &StrimziCluster, name: &str) -> Option<&AppliedObject<'c>> {
         let pool = cluster.pools.iter().find(|pool| pool.name.as_str() == name)?;
-        self.cx.index.titled(pool.name.span()).iter().find(|one| one.object.is("KafkaNodePool"))
+        self.cx.index.named_at(pool.name.span()).iter().find(|applied| applied.object.is("KafkaNodePool"))
     }
 }

@@ -27,8 +27,11 @@ use std::cell::LazyCell;
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use files::InputOpener;
+use host::host_files::HostFiles;
 use kubernetes::KubernetesInputs;
 
+/// Records in the `model` what a plan compares: the inputs of each node, the files that belong with unread input, whatever
+/// deploys Kafka, and the lines in other files that may affect a node.
 pub(crate) fn collect(
     reader: &Reader<'_>,
     model: &mut Model,
@@ -36,35 +39,45 @@ pub(crate) fn collect(
     candidates: &[(Candidate, FileId)],
 ) {
     let opener = InputOpener::new(reader, model);
-    let mut kubernetes = KubernetesInputs::new(&opener, model, objects, candidates);
+    let inputs = inputs_by_node(&opener, model, objects, candidates);
+    let unread_inputs = unread::related_files(&opener, model, objects);
+    model.applied.deployers = deployers::collect(&opener, model, objects, candidates);
 
-    let disk = LazyCell::new(|| host::host_files::HostFiles::new(&opener, model));
+    let search = unfollowed::search_files(reader, model, objects);
+    model.applied.searched = search.files;
+    model.applied.doubts.extend(search.doubt);
+
+    model.unread_inputs = unread_inputs;
+    model.update_nodes(inputs, |node, parts| node.inputs = parts);
+}
+
+fn inputs_by_node(
+    opener: &InputOpener<'_>,
+    model: &Model,
+    objects: &KubernetesObjects,
+    candidates: &[(Candidate, FileId)],
+) -> Vec<(NodeRef, InputParts)> {
+    let mut kubernetes = KubernetesInputs::new(opener, model, objects, candidates);
+    // This lists all files, which is only needed if a node runs directly on a machine.
+    let host_files = LazyCell::new(|| HostFiles::new(opener, model));
 
     let mut inputs = Vec::new();
     for node in &model.nodes {
         let mut parts = InputParts::new();
-        if let Some(objects) = kubernetes.of(node) {
-            parts.insert("objects".to_owned(), objects);
+        if let Some(pod_inputs) = kubernetes.inputs_for(node) {
+            parts.insert("objects".to_owned(), pod_inputs);
         } else if let Some(process) = model.process_of(node) {
-            container::add_preparations(&opener, model, node, &mut parts);
-            container::add(&opener, model, node, process, &mut parts);
+            container::add_init_services(opener, model, node, &mut parts);
+            container::add_inputs(opener, model, node, process, &mut parts);
         }
 
-        if let Some(deliveries) = node.host.as_ref().and_then(|host| reader.deliveries.get(&host.folder)) {
-            host::ansible::add(&opener, node, deliveries, &mut parts);
+        let deliveries = node.host.as_ref().and_then(|host| opener.reader.deliveries.get(&host.folder));
+        if let Some(deliveries) = deliveries {
+            host::ansible::add_inputs(opener, node, deliveries, &mut parts);
         } else if node.process.is_none() {
-            disk.add(node, &mut parts);
+            host_files.add_inputs(node, &mut parts);
         }
         inputs.push((node.at, parts));
     }
-
-    let of_unread = unread::files(&opener, model, objects);
-    let deployers = deployers::find(&opener, model, objects, candidates);
-    drop((kubernetes, disk));
-    model.applied.deployers = deployers;
-    let (searched, doubt) = unfollowed::find(reader, model, objects);
-    model.applied.searched = searched;
-    model.applied.doubts.extend(doubt);
-    model.unread_inputs = of_unread;
-    model.update_nodes(inputs, |node, parts| node.inputs = parts);
+    inputs
 }

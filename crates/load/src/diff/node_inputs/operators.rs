@@ -1,8 +1,9 @@
-//! What the pods of an operator get: its resources for them, and what these refer to.
+//! Collects the inputs of pods that Strimzi or Confluent for Kubernetes creates: the custom resources, the objects that these
+//! refer to, and the topics and users of the cluster.
 
 use std::sync::Arc;
 
-use super::fields::{self, RestartExceptions, is_among};
+use super::fields::{self, RestartExceptions, is_at_or_below};
 use super::index::{AppliedObject, ObjectIndex};
 use super::references::{ObjectReferences, ReferenceContext};
 use crate::shared::prelude::*;
@@ -11,11 +12,11 @@ use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::InputSubject;
 
-/// For `spec.kafka` of a Kafka, and for the `spec` of a KafkaNodePool.
-const STRIMZI: RestartExceptions = RestartExceptions {
-    left_out: &["replicas", "roles"],
+/// Strimzi's exceptions, relative to `spec.kafka` of a Kafka or to `spec` of a KafkaNodePool.
+const STRIMZI_EXCEPTIONS: RestartExceptions = RestartExceptions {
+    ignored: &["replicas", "roles"],
     no_restart: &[
-        // It depends on the key, so the plan asks for each setting.
+        // Whether a restart is needed depends on the key, so the plan decides that for each setting.
         "config",
         "listeners*.annotations",
         "listeners*.externalTrafficPolicy",
@@ -40,91 +41,115 @@ const STRIMZI: RestartExceptions = RestartExceptions {
     ],
 };
 
-/// What Strimzi only reads for nodes that come or go.
-const STRIMZI_ANNOTATIONS: [&str; 2] =
+/// The annotations that Strimzi only reads when it adds or removes nodes.
+const SCALING_ANNOTATIONS: [&str; 2] =
     ["metadata.annotations.strimzi.io/next-node-ids", "metadata.annotations.strimzi.io/remove-node-ids"];
 
-/// The keys of `spec.kafka` that a pool replaces with its own.
-const OF_POOL: [&str; 3] = ["jvmOptions", "resources", "storage"];
+/// The keys of `spec.kafka` that a KafkaNodePool can override.
+const OVERRIDABLE_BY_POOL: [&str; 3] = ["jvmOptions", "resources", "storage"];
 
-const CONFLUENT: RestartExceptions = RestartExceptions {
-    left_out: &["spec.replicas"],
+/// The exceptions of Confluent for Kubernetes, relative to the root of the resource.
+const CONFLUENT_EXCEPTIONS: RestartExceptions = RestartExceptions {
+    ignored: &["spec.replicas"],
     no_restart: &["metadata", "spec.dataVolumeCapacity", "spec.headlessService", "spec.pdb"],
 };
 
-/// The kinds that an operator applies to a cluster while it runs.
-const MANAGED: [&str; 4] = ["ConfluentRolebinding", "KafkaRebalance", "KafkaTopic", "KafkaUser"];
+/// The kinds that an operator applies to a running cluster.
+const MANAGED_KINDS: [&str; 4] = ["ConfluentRolebinding", "KafkaRebalance", "KafkaTopic", "KafkaUser"];
 
-pub(super) fn strimzi<'o>(
+/// The keys of a `spec` whose ConfigMaps and Secrets an operator passes on to the pods without watching them.
+const UNWATCHED_KEYS: [&str; 4] = ["mountedSecrets", "mountedVolumes", "podTemplate", "template"];
+
+/// Returns the inputs that a Strimzi `node` gets from its Kafka resource and its node pool.
+pub(super) fn strimzi_inputs<'o>(
     cx: &ReferenceContext<'_, 'o>,
     kafka: &AppliedObject<'o>,
     pool: Option<&AppliedObject<'o>>,
     node: &Node,
 ) -> InputParts {
-    let is_for_others = |key: &str| {
-        let is_replaced = OF_POOL.contains(&key) && pool.is_some_and(|pool| pool.root.at("spec").has(key));
-        is_replaced || (key == "listeners" && node.is_controller() && !node.is_broker())
+    let is_unused_by_node = |key: &str| {
+        let is_overridden =
+            OVERRIDABLE_BY_POOL.contains(&key) && pool.is_some_and(|pool| pool.root.at("spec").has(key));
+        is_overridden || (key == "listeners" && node.is_controller() && !node.is_broker())
     };
 
     let mut parts = InputParts::new();
-    add_strimzi(cx, kafka, "spec.kafka", is_for_others, &mut parts);
+    add_strimzi_resource(cx, kafka, "spec.kafka", is_unused_by_node, &mut parts);
     if let Some(pool) = pool {
-        add_strimzi(cx, pool, "spec", |_| false, &mut parts);
+        add_strimzi_resource(cx, pool, "spec", |_| false, &mut parts);
     }
-    // The brokers get its metrics reporter.
-    if let Some(place) = kafka.root.span("spec.cruiseControl") {
+
+    // Enabling Cruise Control adds its metrics reporter to the brokers.
+    if let Some(span) = kafka.root.span("spec.cruiseControl") {
         InputSubject::field("Cruise Control")
-            .add_to(&mut parts, InputPart::value(Text::decoded("true", place), TakesEffect::Restart));
+            .add_to(&mut parts, InputPart::value(Text::decoded("true", span), TakesEffect::Restart));
     }
     parts
 }
 
-/// `for_pods` is the path of what the `resource` says about Kafka's pods.
-fn add_strimzi<'o>(
+/// Adds the fields of a Strimzi `resource`, and the objects that its pod section refers to.
+///
+/// `pod_section` is the path of the mapping that configures Kafka's pods. `is_unused_key` selects the keys to skip in it.
+fn add_strimzi_resource<'o>(
     cx: &ReferenceContext<'_, 'o>,
     resource: &AppliedObject<'o>,
-    for_pods: &str,
-    is_for_others: impl Fn(&str) -> bool,
+    pod_section: &str,
+    is_unused_key: impl Fn(&str) -> bool,
     parts: &mut InputParts,
 ) {
-    let start = format!("{for_pods}.");
-    let takes = |path: &str| match path.strip_prefix(&start) {
-        Some(below) if below.split(['.', '[']).next().is_some_and(&is_for_others) => None,
-        Some(below) => STRIMZI.takes(below),
-        None if is_among(path, &STRIMZI_ANNOTATIONS) => None,
-        None if path.contains("labels.app.kubernetes.io/") && !path.ends_with("/part-of") => {
-            Some(TakesEffect::NoRestart)
-        }
-        // The pods inherit the other labels.
-        None if is_among(path, &["metadata.labels", "spec.clientsCa", "spec.clusterCa"]) => {
-            Some(TakesEffect::Restart)
-        }
-        None => Some(TakesEffect::NoRestart),
+    let prefix = format!("{pod_section}.");
+    let effect_of_change = |path: &str| match path.strip_prefix(&prefix) {
+        Some(relative) if relative.split(['.', '[']).next().is_some_and(&is_unused_key) => None,
+        Some(relative) => STRIMZI_EXCEPTIONS.effect_of_change(relative),
+        None => effect_outside_pod_section(path),
     };
-    let own = InputPart::object(fields::of(resource.root, takes), resource.object.title().span());
-    InputSubject::object(resource.object.kind.as_str(), "").add_to(parts, own);
+    let fields =
+        InputPart::object(fields::to_parts(resource.root, effect_of_change), resource.object.title().span());
+    InputSubject::object(resource.object.kind.as_str(), "").add_to(parts, fields);
 
-    for (key, value) in resource.root.at(for_pods).entries() {
-        if let Some(takes) = takes(&format!("{start}{key}")) {
-            // The exporter reloads its rules.
-            let takes = if key.as_str() == "metricsConfig" { TakesEffect::NoRestart } else { takes };
-            add_references(cx, resource, key.as_str(), value, takes, parts);
-        }
+    for (key, value) in resource.root.at(pod_section).entries() {
+        let Some(effect) = effect_of_change(&format!("{prefix}{key}")) else { continue };
+        // The metrics exporter reloads its rules from the ConfigMap.
+        let effect = if key.as_str() == "metricsConfig" { TakesEffect::NoRestart } else { effect };
+        add_referenced_objects(cx, resource, key.as_str(), value, effect, parts);
     }
 }
 
-pub(super) fn confluent<'o>(cx: &ReferenceContext<'_, 'o>, resource: &AppliedObject<'o>) -> InputParts {
-    let mut parts = fields::of(resource.root, |path| CONFLUENT.takes(path));
+/// Returns how a change to the rest of a Strimzi resource takes effect, or `None` if `path` is ignored.
+fn effect_outside_pod_section(path: &str) -> Option<TakesEffect> {
+    if is_at_or_below(path, &SCALING_ANNOTATIONS) {
+        return None;
+    }
+    // The pods inherit the labels of the resource, except for `app.kubernetes.io/*` other than `part-of`.
+    if path.contains("labels.app.kubernetes.io/") && !path.ends_with("/part-of") {
+        return Some(TakesEffect::NoRestart);
+    }
+    if is_at_or_below(path, &["metadata.labels", "spec.clientsCa", "spec.clusterCa"]) {
+        return Some(TakesEffect::Restart);
+    }
+    Some(TakesEffect::NoRestart)
+}
+
+/// Returns the inputs that the pods of a Confluent for Kubernetes `resource` get.
+pub(super) fn confluent_inputs<'o>(
+    cx: &ReferenceContext<'_, 'o>,
+    resource: &AppliedObject<'o>,
+) -> InputParts {
+    let mut parts = fields::to_parts(resource.root, |path| CONFLUENT_EXCEPTIONS.effect_of_change(path));
     for (key, value) in resource.root.at("spec").entries() {
-        add_references(cx, resource, key.as_str(), value, TakesEffect::Restart, &mut parts);
+        add_referenced_objects(cx, resource, key.as_str(), value, TakesEffect::Restart, &mut parts);
     }
 
-    // Source: docs.confluent.io/operator/2.7/co-manage-authentication.html.
+    // Credentials take effect in their own ways; see docs.confluent.io/operator/2.7/co-manage-authentication.html.
     for (key, value) in resource.root.at("spec.listeners").walk() {
         match key {
-            "jaasConfig" => reload_users(parts.get_mut(&format!("Secret {}", value.str("secretRef")))),
+            "jaasConfig" => {
+                if let Some(secret) = parts.get_mut(&format!("Secret {}", value.str("secretRef"))) {
+                    mark_users_as_reloadable(secret);
+                }
+            }
             "jaasConfigPassThrough" => {
-                add_references(cx, resource, key, value, TakesEffect::ManualRestart, &mut parts)
+                add_referenced_objects(cx, resource, key, value, TakesEffect::ManualRestart, &mut parts)
             }
             _ => {}
         }
@@ -132,45 +157,53 @@ pub(super) fn confluent<'o>(cx: &ReferenceContext<'_, 'o>, resource: &AppliedObj
     parts
 }
 
-/// The brokers read their users again while they run.
-fn reload_users(secret: Option<&mut InputPart>) {
-    if let Some(InputPart { content: InputContent::Object(keys, _), .. }) = secret
+/// Marks `plain-users.json` in a `secret` as needing no restart, because the brokers reload it while they run.
+fn mark_users_as_reloadable(secret: &mut InputPart) {
+    if let InputContent::Object(keys, _) = &mut secret.content
         && let Some(users) = Arc::make_mut(keys).get_mut("plain-users.json")
     {
         users.takes = TakesEffect::NoRestart;
     }
 }
 
-/// An operator watches what it reads itself, but not what it only passes on to the pods.
-fn add_references<'o>(
+/// Adds the ConfigMaps and Secrets that the `value` of `key` refers to. `effect` applies unless the key is among the [`UNWATCHED_KEYS`].
+fn add_referenced_objects<'o>(
     cx: &ReferenceContext<'_, 'o>,
-    from: &AppliedObject<'o>,
+    resource: &AppliedObject<'o>,
     key: &str,
     value: &'o YamlValue,
-    takes: TakesEffect,
+    effect: TakesEffect,
     parts: &mut InputParts,
 ) {
-    let is_passed_on = ["mountedSecrets", "mountedVolumes", "podTemplate", "template"].contains(&key);
+    let effect = if UNWATCHED_KEYS.contains(&key) { TakesEffect::ManualRestart } else { effect };
     let mut references = ObjectReferences::default();
-    references.find(key, value);
-    references.add(cx, from, if is_passed_on { TakesEffect::ManualRestart } else { takes }, parts);
+    references.scan(key, value);
+    references.add_to_parts(cx, resource, effect, parts);
 }
 
-/// The topics and users of each resource Kafka, by the place of its name.
-pub(super) fn managed(index: &ObjectIndex<'_>) -> HashMap<Span, InputPart> {
-    let clusters = index.all.iter().filter(|one| one.object.is("Kafka"));
-    let in_folder: HashMap<&str, &str> = clusters.map(|one| (one.folder, one.object.name())).collect();
+/// Returns the topics, users and other [`MANAGED_KINDS`] of each Kafka resource, by the span of the resource's name.
+pub(super) fn managed_objects_by_cluster(index: &ObjectIndex<'_>) -> HashMap<Span, InputPart> {
+    let clusters = index.objects.iter().filter(|applied| applied.object.is("Kafka"));
+    let cluster_by_folder: HashMap<&str, &str> =
+        clusters.map(|kafka| (kafka.folder, kafka.object.name())).collect();
 
-    let mut found: HashMap<Span, InputParts> = HashMap::default();
-    for one in index.all.iter().filter(|one| MANAGED.contains(&one.object.kind.as_str())) {
-        let label = one.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
-        let named =
-            [label, one.root.str("spec.kafkaClusterRef.name")].into_iter().find(|name| !name.is_empty());
-        let near = || path::upwards(one.folder).find_map(|folder| in_folder.get(folder).copied());
-
-        for kafka in index.nearest(one, "Kafka", named.or_else(near).unwrap_or("kafka")) {
-            one.add_without_restart(found.entry(kafka.object.title().span()).or_default());
+    let mut by_cluster: HashMap<Span, InputParts> = HashMap::default();
+    for managed in
+        index.objects.iter().filter(|applied| MANAGED_KINDS.contains(&applied.object.kind.as_str()))
+    {
+        for kafka in index.find_nearest(managed, "Kafka", cluster_name(managed, &cluster_by_folder)) {
+            managed.add_without_restart(by_cluster.entry(kafka.object.title().span()).or_default());
         }
     }
-    found.into_iter().map(|(kafka, parts)| (kafka, InputPart::shared(parts))).collect()
+    by_cluster.into_iter().map(|(cluster, parts)| (cluster, InputPart::shared(parts))).collect()
+}
+
+/// Returns the cluster that a `managed` object names. Falls back to the cluster in the nearest enclosing folder, and then to `kafka`.
+fn cluster_name<'o>(managed: &AppliedObject<'o>, cluster_by_folder: &HashMap<&str, &'o str>) -> &'o str {
+    let strimzi_label = managed.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
+    let confluent_reference = managed.root.str("spec.kafkaClusterRef.name");
+    if let Some(name) = [strimzi_label, confluent_reference].into_iter().find(|name| !name.is_empty()) {
+        return name;
+    }
+    path::upwards(managed.folder).find_map(|folder| cluster_by_folder.get(folder).copied()).unwrap_or("kafka")
 }

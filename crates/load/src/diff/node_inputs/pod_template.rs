@@ -1,4 +1,4 @@
-//! The template of a pod as the API server stores it. Any difference in that replaces the pods.
+//! Normalises a pod template as the Kubernetes API server does. The pods are only replaced if the normalised template changes.
 //!
 //! `oracle/platforms` compares this with a real server.
 
@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::size::SizeNotation;
 
-/// The values that are the same as none: the end of the key above, the key, and the value.
+/// The defaults of the API server, as (suffix of the parent key, key, value). Writing a default is the same as omitting the key.
 const DEFAULTS: &[(&str, &str, &str)] = &[
     ("spec", "dnsPolicy", "ClusterFirst"),
     ("spec", "hostIPC", "false"),
@@ -38,69 +38,78 @@ const DEFAULTS: &[(&str, &str, &str)] = &[
     ("secret", "defaultMode", "420"),
 ];
 
-/// Any other mapping is stored even if it is empty.
-const SAME_IF_EMPTY: [&str; 7] =
+/// The keys for which an empty mapping is the same as none. The server stores any other mapping even if it is empty.
+const IGNORED_IF_EMPTY: [&str; 7] =
     ["annotations", "labels", "limits", "metadata", "nodeSelector", "requests", "resources"];
 
-/// Its keys and values. The order counts in a list, but not in a mapping.
-pub(super) fn stored(workload: &KubernetesObject, pod: &YamlValue) -> Vec<Text> {
-    let mut stored =
-        Stored { words: vec![workload.kind.clone()], is_compared_as_text: !workload.is("Deployment") };
-    // The labels of a single pod change while it runs.
+/// Returns the keys and values of the `pod` template of `workload` as a flat list, with sorted keys and without defaults.
+pub(super) fn normalised_words(workload: &KubernetesObject, pod: &YamlValue) -> Vec<Text> {
+    let mut normaliser = Normaliser {
+        words: vec![workload.kind.clone()],
+        compares_quantities_as_text: !workload.is("Deployment"),
+    };
+    // The labels of a bare Pod can change while it runs, so only its spec is compared.
     if workload.is("Pod") {
-        stored.add("spec", pod.at("spec"));
+        normaliser.add_value("spec", pod.at("spec"));
     } else {
-        stored.add("template", pod);
+        normaliser.add_value("template", pod);
     }
-    stored.words
+    normaliser.words
 }
 
-struct Stored {
+struct Normaliser {
     words: Vec<Text>,
-    is_compared_as_text: bool,
+    /// Whether `1Ki` differs from `1024`. Only a Deployment compares quantities by their value.
+    compares_quantities_as_text: bool,
 }
 
-impl Stored {
-    fn add(&mut self, key: &str, value: &YamlValue) {
+impl Normaliser {
+    /// Adds the `value` of `key`. A closing bracket marks the end of each list and mapping.
+    fn add_value(&mut self, key: &str, value: &YamlValue) {
+        // Init containers have the same defaults as other containers.
         let key = if key == "initContainers" { "containers" } else { key };
         match value {
             YamlValue::Missing => {}
-            YamlValue::Unknown(place) => self.words.push(Text::hole(*place)),
+            YamlValue::Unknown(span) => self.words.push(Text::hole(*span)),
             YamlValue::Scalar(..) => self.words.extend(value.parsed()),
-            YamlValue::List(items, place) => {
-                items.iter().for_each(|item| self.add(key, item));
-                self.words.push(Text::decoded("]", *place));
+            YamlValue::List(items, span) => {
+                for item in items.iter() {
+                    self.add_value(key, item);
+                }
+                self.words.push(Text::decoded("]", *span));
             }
-            YamlValue::Map(_, place) => {
+            YamlValue::Map(_, span) => {
                 self.add_entries(key, value);
-                self.words.push(Text::decoded("}", *place));
+                self.words.push(Text::decoded("}", *span));
             }
         }
     }
 
-    fn add_entries(&mut self, above: &str, mapping: &YamlValue) {
+    fn add_entries(&mut self, parent_key: &str, mapping: &YamlValue) {
         let mut entries = Vec::from_iter(mapping.entries());
         entries.order_by_key(|(key, _)| key.as_str().to_owned());
 
         for (key, value) in entries {
-            let is_usual_pull =
-                key.as_str() == "imagePullPolicy" && value.as_str() == pull_policy(mapping.str("image"));
-            if is_usual_pull || is_default(above, key.as_str(), value) {
+            let is_default_pull_policy = key.as_str() == "imagePullPolicy"
+                && value.as_str() == default_pull_policy(mapping.str("image"));
+            if is_default_pull_policy || is_same_as_omitted(parent_key, key.as_str(), value) {
                 continue;
             }
 
             self.words.push(key.clone());
-            let is_quantity = ["limits", "requests"].contains(&above) || key.as_str() == "sizeLimit";
-            if is_quantity && let Some(quantity) = self.quantity(value.as_str()) {
+            let is_quantity = ["limits", "requests"].contains(&parent_key) || key.as_str() == "sizeLimit";
+            if is_quantity && let Some(quantity) = self.normalise_quantity(value.as_str()) {
                 self.words.push(Text::decoded(quantity, key.span()));
             } else {
-                self.add(key.as_str(), value);
+                self.add_value(key.as_str(), value);
             }
         }
     }
 
-    /// The server writes `1000m` as `1` and `1024Mi` as `1Gi`, but keeps binary and decimal units apart.
-    fn quantity(&self, text: &str) -> Option<String> {
+    /// Returns one spelling for all quantities that the server treats as equal, or `None` if `text` is not a quantity.
+    ///
+    /// The server stores `1000m` as `1` and `1024Mi` as `1Gi`, but does not convert between binary and decimal units.
+    fn normalise_quantity(&self, text: &str) -> Option<String> {
         if let Some(thousandths) = text.strip_suffix('m') {
             return Some((thousandths.parse::<f64>().ok()? / 1000.0).to_string());
         }
@@ -108,28 +117,38 @@ impl Stored {
             return Some(number.to_string());
         }
 
-        let unit = if self.is_compared_as_text && text.ends_with('i') { "i" } else { "" };
-        Some(format!("{}{unit}", SizeNotation::Kubernetes.bytes(text)?))
+        let binary_marker = if self.compares_quantities_as_text && text.ends_with('i') { "i" } else { "" };
+        Some(format!("{}{binary_marker}", SizeNotation::Kubernetes.bytes(text)?))
     }
 }
 
-fn is_default(above: &str, key: &str, value: &YamlValue) -> bool {
+/// Returns `true` if the server stores the same template with and without this entry.
+fn is_same_as_omitted(parent_key: &str, key: &str, value: &YamlValue) -> bool {
     match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => true,
         YamlValue::Unknown(_) => false,
         YamlValue::List(items, _) => items.is_empty(),
         YamlValue::Map(entries, _) => {
-            let may_go = SAME_IF_EMPTY.contains(&key) || (above, key) == ("spec", "securityContext");
-            may_go && entries.iter().all(|(own, value)| is_default(key, own.as_str(), value))
+            // The server gives every pod an empty `securityContext`, but not every container.
+            let is_ignored_if_empty =
+                IGNORED_IF_EMPTY.contains(&key) || (parent_key, key) == ("spec", "securityContext");
+            is_ignored_if_empty
+                && entries.iter().all(|(child_key, child)| is_same_as_omitted(key, child_key.as_str(), child))
         }
         YamlValue::Scalar(..) => {
-            let row = DEFAULTS.iter().find(|(end, own, _)| *own == key && above.ends_with(end));
-            row.is_some_and(|(.., default)| value.parsed().is_some_and(|text| text.as_str() == *default))
+            let Some(default) = default_value(parent_key, key) else { return false };
+            value.parsed().is_some_and(|text| text.as_str() == default)
         }
     }
 }
 
-fn pull_policy(image: &str) -> &'static str {
+fn default_value(parent_key: &str, key: &str) -> Option<&'static str> {
+    let (.., default) =
+        DEFAULTS.iter().find(|(suffix, name, _)| *name == key && parent_key.ends_with(suffix))?;
+    Some(*default)
+}
+
+fn default_pull_policy(image: &str) -> &'static str {
     let is_latest = image.ends_with(":latest") || !path::file_name(image).contains(':');
     if is_latest { "Always" } else { "IfNotPresent" }
 }

@@ -1,4 +1,4 @@
-//! The ConfigMaps and Secrets that a pod, a resource or the values of a chart refer to.
+//! Finds the ConfigMaps and Secrets that a pod, an operator's resource or a chart's values refer to, and adds them as inputs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,145 +11,198 @@ use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 
-/// Stands for all keys of an object.
-const ALL: &str = "";
+/// The key that stands for all keys of an object. It is empty, like the `subPath` of a mount of the whole volume.
+const ALL_KEYS: &str = "";
 
-/// How each object is used, by its kind and name.
+/// Where the referenced objects and files are looked up.
+pub(super) struct ReferenceContext<'c, 'o> {
+    pub(super) opener: &'c InputOpener<'c>,
+    pub(super) index: ObjectIndex<'o>,
+}
+
+/// The references to ConfigMaps and Secrets that have been found so far.
 #[derive(Default)]
-pub(super) struct ObjectReferences<'o>(BTreeMap<(&'static str, &'o str), Uses<'o>>);
+pub(super) struct ObjectReferences<'o>(BTreeMap<Target<'o>, Usage<'o>>);
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Target<'o> {
+    kind: &'static str,
+    name: &'o str,
+}
 
 #[derive(Default)]
-struct Uses<'o> {
+struct Usage<'o> {
+    /// The keys of the object that are used, which may include [`ALL_KEYS`].
     keys: BTreeSet<&'o str>,
     /// The paths of the fields that name the object.
     referrers: Vec<String>,
 }
 
 impl<'o> ObjectReferences<'o> {
-    /// Looks at the `value` of a `field` and all below it. A key such as `existingSecret` tells the kind.
-    pub(super) fn find(&mut self, field: &str, value: &'o YamlValue) {
-        self.find_files(field, value, &[ALL]);
+    /// Records the references in the `value` of `field`, at any depth. They are recognised by keys such as `existingSecret`.
+    pub(super) fn scan(&mut self, field: &str, value: &'o YamlValue) {
+        self.scan_with_default_keys(field, value, &[ALL_KEYS]);
     }
 
-    /// The same for a volume of which only these files are mounted.
-    pub(super) fn find_files(&mut self, field: &str, value: &'o YamlValue, files: &[&'o str]) {
-        let key = field.rsplit('.').next().unwrap_or_default();
-        let names = [value.as_str(), value.str("name"), value.str("secretName")];
-        let Some(object) = kind_of(key).zip(names.into_iter().find(|name| !name.is_empty())) else {
-            value.list().iter().for_each(|item| self.find_files(field, item, files));
-            for (key, below) in value.entries() {
-                self.find_files(&format!("{field}.{key}"), below, files);
+    /// Like [`Self::scan`], but a reference that selects no keys itself only uses `default_keys`, such as the `subPath`s of a volume.
+    pub(super) fn scan_with_default_keys(
+        &mut self,
+        field: &str,
+        value: &'o YamlValue,
+        default_keys: &[&'o str],
+    ) {
+        let Some(target) = referenced_object(field, value) else {
+            for item in value.list() {
+                self.scan_with_default_keys(field, item, default_keys);
+            }
+            for (key, child) in value.entries() {
+                self.scan_with_default_keys(&format!("{field}.{key}"), child, default_keys);
             }
             return;
         };
 
-        let Uses { keys, referrers } = self.0.entry(object).or_default();
+        let Usage { keys, referrers } = self.0.entry(target).or_default();
         referrers.push(field.to_owned());
         match value.items("items") {
             [] if value.has("key") => keys.extend([value.str("key")]),
-            [] => keys.extend(files),
+            [] => keys.extend(default_keys),
             items => keys.extend(items.iter().map(|item| item.str("key"))),
         }
     }
 
-    /// Adds those that are in the files.
-    pub(super) fn add(
+    /// Adds each referenced object that is among the checked files to `parts`, looking it up from the folder of `referrer`.
+    pub(super) fn add_to_parts(
         self,
         cx: &ReferenceContext<'_, 'o>,
-        from: &AppliedObject<'o>,
-        takes: TakesEffect,
+        referrer: &AppliedObject<'o>,
+        effect: TakesEffect,
         parts: &mut InputParts,
     ) {
-        for ((kind, name), Uses { keys, referrers }) in self.0 {
-            for (at, one) in cx.index.nearest(from, kind, name).iter().enumerate() {
-                let content = match one.object.kind.as_str() {
-                    "ConfigMap" | "Secret" => data(one, &keys, takes),
-                    "Kustomization" => generated(cx.opener, one, takes),
-                    _ => hidden(fields::of(one.root.at("spec"), |_| Some(takes))),
+        for (Target { kind, name }, Usage { keys, referrers }) in self.0 {
+            for (index, target) in cx.index.find_nearest(referrer, kind, name).iter().enumerate() {
+                let content = match target.object.kind.as_str() {
+                    "ConfigMap" | "Secret" => data_parts(target, &keys, effect),
+                    "Kustomization" => generator_parts(cx.opener, target, effect),
+                    // An object that results in a Secret, such as a SealedSecret.
+                    _ => hide_values(fields::to_parts(target.root.at("spec"), |_| Some(effect))),
                 };
-                let number = if at == 0 { String::new() } else { format!(" #{}", at + 1) };
-                let name = if one.is_made { without_hash(name) } else { name };
-                let subject = InputSubject::object(kind, &format!("{name}{number}"));
 
-                let earlier = parts.get(&subject.to_string()).map_or(&[][..], |part| &part.referrers);
-                let referrers = [earlier, &referrers].concat();
-                let object = InputPart::object(content, one.object.title().span());
+                // If several objects match, the later ones are numbered: `Secret tls #2`.
+                let suffix = if index == 0 { String::new() } else { format!(" #{}", index + 1) };
+                let name = if target.is_generated { strip_kustomize_hash(name) } else { name };
+                let subject = InputSubject::object(kind, &format!("{name}{suffix}"));
+
+                let earlier_referrers =
+                    parts.get(&subject.to_string()).map_or(&[][..], |part| &part.referrers);
+                let referrers = [earlier_referrers, &referrers].concat();
+                let object = InputPart::object(content, target.object.title().span());
                 subject.add_to(parts, InputPart { referrers, ..object });
             }
         }
     }
 }
 
-/// Where objects and files are looked up.
-pub(super) struct ReferenceContext<'c, 'o> {
-    pub(super) opener: &'c InputOpener<'c>,
-    pub(super) index: ObjectIndex<'o>,
+/// Returns the object that a field names, as in `existingSecret: tls` or `configMap: {name: kafka}`.
+fn referenced_object<'o>(field: &str, value: &'o YamlValue) -> Option<Target<'o>> {
+    let kind = referenced_kind(field.rsplit('.').next().unwrap_or_default())?;
+    let name = [value.as_str(), value.str("name"), value.str("secretName")]
+        .into_iter()
+        .find(|name| !name.is_empty())?;
+    Some(Target { kind, name })
 }
 
-fn kind_of(key: &str) -> Option<&'static str> {
-    let lower = key.to_ascii_lowercase();
-    if lower.contains("configmap") || key.ends_with("CM") {
+fn referenced_kind(key: &str) -> Option<&'static str> {
+    let lowercase = key.to_ascii_lowercase();
+    // Bitnami's chart has keys such as `extraEnvVarsCM`.
+    if lowercase.contains("configmap") || key.ends_with("CM") {
         return Some("ConfigMap");
     }
-    // Only the kubelet reads those for a registry.
-    (lower.contains("secret") && !lower.contains("pullsecret")).then_some("Secret")
+    // Only the kubelet reads `imagePullSecrets`.
+    if lowercase.contains("secret") && !lowercase.contains("pullsecret") {
+        return Some("Secret");
+    }
+    None
 }
 
-fn data(one: &AppliedObject<'_>, keys: &BTreeSet<&str>, takes: TakesEffect) -> InputParts {
+/// Returns a part for each of the `used_keys` of a ConfigMap or a Secret.
+fn data_parts(source: &AppliedObject<'_>, used_keys: &BTreeSet<&str>, effect: TakesEffect) -> InputParts {
     let mut parts = InputParts::new();
     for field in ["binaryData", "data", "stringData"] {
-        let is_encoded = field == "data" && one.object.is("Secret");
-        for (key, value) in one.root.at(field).entries() {
-            if !keys.contains(ALL) && !keys.contains(key.as_str()) {
+        let is_base64 = field == "data" && source.object.is("Secret");
+        for (key, value) in source.root.at(field).entries() {
+            if !used_keys.contains(ALL_KEYS) && !used_keys.contains(key.as_str()) {
                 continue;
             }
             let Some(mut text) = value.scalar().cloned().or(value.place().map(Text::hole)) else { continue };
-            if is_encoded && let Some(plain) = decoded(text.as_str()) {
-                text = Text::decoded(plain, text.span());
+            if is_base64 && let Some(plaintext) = decoded(text.as_str()) {
+                text = Text::decoded(plaintext, text.span());
             }
             InputSubject::File(FileRoute::Inside, key.as_str().to_owned())
-                .add_to(&mut parts, InputPart::new(InputContent::Text(text), takes));
+                .add_to(&mut parts, InputPart::new(InputContent::Text(text), effect));
         }
     }
     parts
 }
 
-/// What a generator of a kustomization that was not built says, and the files that it names.
-fn generated(opener: &InputOpener<'_>, one: &AppliedObject<'_>, takes: TakesEffect) -> InputParts {
-    // A hash in the name changes the pods.
-    let is_fixed = one.root.is_true("options.disableNameSuffixHash")
-        || one.object.root.is_true("generatorOptions.disableNameSuffixHash");
-    let takes = if is_fixed { takes } else { TakesEffect::Restart };
+/// Returns the fields of a `generator` in a kustomization that was not built, and the files that the generator reads.
+fn generator_parts(
+    opener: &InputOpener<'_>,
+    generator: &AppliedObject<'_>,
+    effect: TakesEffect,
+) -> InputParts {
+    // By default, the generated name ends in a hash of the content, so new content changes the pod template.
+    let has_fixed_name = generator.root.is_true("options.disableNameSuffixHash")
+        || generator.object.root.is_true("generatorOptions.disableNameSuffixHash");
+    let effect = if has_fixed_name { effect } else { TakesEffect::Restart };
 
-    let mut parts = hidden(fields::of(one.root, |_| Some(takes)));
-    for entry in [one.root.texts("files"), one.root.texts("envs")].concat() {
+    let mut parts = hide_values(fields::to_parts(generator.root, |_| Some(effect)));
+    for entry in [generator.root.texts("files"), generator.root.texts("envs")].concat() {
+        // An entry is either `PATH` or `KEY=PATH`.
         let name = entry.as_str().rsplit('=').next().unwrap_or_default();
-        let file = opener.part(&path::join(one.folder, name), entry.span(), takes);
+        let file = opener.open_part(&path::join(generator.folder, name), entry.span(), effect);
         InputSubject::File(FileRoute::Inside, name.to_owned()).add_to(&mut parts, file);
     }
     parts
 }
 
-/// The same parts, with values that are never shown.
-fn hidden(mut parts: InputParts) -> InputParts {
+/// Turns the values of each part into [`InputContent::Text`], which a plan never shows, because they may be secrets.
+fn hide_values(mut parts: InputParts) -> InputParts {
     for part in parts.values_mut() {
         let InputContent::Values(values) = &part.content else { continue };
-        let Some(mut all) = values.first().map(|first| Text::at(first.span())) else { continue };
+        let Some(first) = values.first() else { continue };
+
+        let mut lines = Text::at(first.span());
         for value in values {
-            all.push(value.slice());
-            all.push_decoded("\n", value.span());
+            lines.push(value.slice());
+            lines.push_decoded("\n", value.span());
         }
-        part.content = InputContent::Text(all);
+        part.content = InputContent::Text(lines);
     }
     parts
 }
 
-/// Kustomize ends a generated name with ten of these characters, which change with the content.
-fn without_hash(name: &str) -> &str {
+/// Removes the content hash that Kustomize appends to a generated name, so that both revisions use the same name.
+fn strip_kustomize_hash(name: &str) -> &str {
+    const HASH_LENGTH: usize = 10;
+    const HASH_ALPHABET: &str = "2456789bcdfghkmt";
+
     match name.rsplit_once('-') {
-        Some((start, hash)) if hash.len() == 10 && hash.chars().all(|c| "2456789bcdfghkmt".contains(c)) => {
-            start
+        Some((stem, hash))
+            if hash.len() == HASH_LENGTH && hash.chars().all(|c| HASH_ALPHABET.contains(c)) =>
+        {
+            stem
         }
         _ => name,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::strip_kustomize_hash;
+
+    #[test]
+    fn strips_only_a_hash() {
+        assert_eq!(strip_kustomize_hash("kafka-5t8c9bh2gk"), "kafka");
+        assert_eq!(strip_kustomize_hash("kafka-properties"), "kafka-properties");
     }
 }

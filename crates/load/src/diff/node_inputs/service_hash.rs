@@ -1,14 +1,14 @@
-//! What Compose hashes of a service. With another hash, `docker compose up` recreates the container.
+//! Models what Compose hashes of a service. If the hash changes, `docker compose up` recreates the container.
 //!
-//! `oracle/platforms` compares this with the real program. Commands and names are left to the plan, which
-//! lists each change to them.
+//! `oracle/platforms` compares this with the real program. Commands and names are omitted, because the plan lists every change
+//! to them anyway.
 
 use crate::shared::prelude::*;
 use kraftlint_reading::container::{MountKind, OtherOption, PortMapping};
 use kraftlint_reading::duration;
 use kraftlint_reading::size::SizeNotation;
 
-/// The values that are the same as none, with the end of the option's name.
+/// The defaults of Compose, as (suffix of the option's name, value). Writing a default does not change the hash.
 const DEFAULTS: [(&str, &str); 7] = [
     ("].bind.create_host_path", "true"),
     ("].mode", "ingress"),
@@ -19,9 +19,11 @@ const DEFAULTS: [(&str, &str); 7] = [
     ("tty", "false"),
 ];
 
-/// The names and values. The order counts for ports and mounts, but not for variables.
-pub(super) fn hashed(process: &Process, options: &[&OtherOption]) -> Vec<Text> {
-    let word = |word: String| Text::decoded(word, process.name.span());
+/// Returns the image, variables, ports, mounts and other `options` of a service as a flat list of normalised words.
+///
+/// The order of ports and mounts affects the hash, but the order of variables does not.
+pub(super) fn hashed_words(process: &Process, options: &[&OtherOption]) -> Vec<Text> {
+    let to_text = |word: String| Text::decoded(word, process.name.span());
     let mut words = Vec::from_iter(process.image.clone());
 
     let mut variables = Vec::from_iter(&process.environment);
@@ -32,34 +34,42 @@ pub(super) fn hashed(process: &Process, options: &[&OtherOption]) -> Vec<Text> {
     }
 
     for PortMapping { published, target, protocol, .. } in &process.instance.ports {
-        let published = published.map_or(0, |range| range.start);
-        words.push(word(format!("{published}:{}/{protocol}", target.start)));
+        // As in Docker, host port 0 means that any free port is used.
+        let host_port = published.map_or(0, |range| range.start);
+        words.push(to_text(format!("{host_port}:{}/{protocol}", target.start)));
     }
+
     for mount in &process.mounts {
-        words.push(word(path::normalise(mount.target.as_str())));
+        words.push(to_text(path::normalise(mount.target.as_str())));
         if let (MountKind::Volume(_), MountSource::Bind(source, _)) = (mount.kind, &mount.source) {
-            words.push(word(path::normalise(source.as_str())));
+            words.push(to_text(path::normalise(source.as_str())));
         }
     }
 
     for OtherOption { name, value, .. } in options {
-        if !DEFAULTS.iter().any(|(end, default)| name.ends_with(end) && value.as_str() == *default) {
-            words.push(word(name.clone()));
-            words.push(amount(name, value.as_str()).map_or_else(|| value.clone(), word));
+        if !is_default(name, value.as_str()) {
+            words.push(to_text(name.clone()));
+            words.push(normalise_amount(name, value.as_str()).map_or_else(|| value.clone(), to_text));
         }
     }
     words
 }
 
-/// A size, a time or a number, however it is written.
-fn amount(name: &str, text: &str) -> Option<String> {
-    match name.split_once('.').unwrap_or((name, "")) {
+fn is_default(option: &str, value: &str) -> bool {
+    DEFAULTS.iter().any(|(suffix, default)| option.ends_with(suffix) && value == *default)
+}
+
+/// Returns the value of a size, duration or CPU option as a plain number, so that `1g` equals `1024m`.
+///
+/// Returns `None` for other options, and for values that do not parse.
+fn normalise_amount(option: &str, value: &str) -> Option<String> {
+    match option.split_once('.').unwrap_or((option, "")) {
         ("mem_limit" | "mem_reservation" | "memswap_limit" | "shm_size", _)
         | ("deploy", "resources.limits.memory" | "resources.reservations.memory") => {
-            Some(SizeNotation::Docker.bytes(text)?.to_string())
+            Some(SizeNotation::Docker.bytes(value)?.to_string())
         }
-        ("healthcheck" | "stop_grace_period", _) => Some(duration::seconds(text)?.to_string()),
-        ("cpus", _) | ("deploy", "resources.limits.cpus") => Some(text.parse::<f64>().ok()?.to_string()),
+        ("healthcheck" | "stop_grace_period", _) => Some(duration::seconds(value)?.to_string()),
+        ("cpus", _) | ("deploy", "resources.limits.cpus") => Some(value.parse::<f64>().ok()?.to_string()),
         _ => None,
     }
 }

@@ -1,134 +1,166 @@
-//! The files that count with one that was not read. While they stay the same, it is no doubt about a change.
+//! Finds the files that belong with an input that kraftlint could not read, such as the templates and values of a chart.
+//!
+//! As long as these files are the same in both revisions, the unread input does not make a plan uncertain.
 
 use std::cell::LazyCell;
 
-use super::files::{InputOpener, is_never_read};
+use super::files::{InputOpener, is_irrelevant_to_nodes};
 use super::unrelated::{self, UnrelatedParts};
 use crate::platform::kubernetes::kustomize::components;
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use kraftlint_model::UnreadKind;
 use kraftlint_model::diff::node_inputs::InputFile;
+use kraftlint_reading::comments;
 
-pub(super) fn files(
+/// Returns, for each file with unread input, the files whose text a plan compares in its place.
+///
+/// The list is empty for a file that the plan already compares by its effect on the nodes.
+pub(super) fn related_files(
     opener: &InputOpener<'_>,
     model: &Model,
     objects: &KubernetesObjects,
 ) -> HashMap<FileId, Vec<InputFile>> {
     let sources = &opener.reader.sources;
+    let compared_by_effect = files_compared_by_effect(model);
+    let mut related: HashMap<FileId, Vec<InputFile>> =
+        compared_by_effect.iter().map(|file| (*file, Vec::new())).collect();
 
-    // What these say about nodes is compared, even if they refer to something that is not here.
-    let mut compared = model.files_of_deployments();
-    for release in model.bitnami_releases.iter().filter(|release| release.folder.is_some()) {
-        compared.extend(&release.files);
-    }
-    let mut found: HashMap<FileId, Vec<InputFile>> =
-        compared.iter().map(|file| (*file, Vec::new())).collect();
-
+    // A file that was cut short by a limit gets no entry, so the plan compares its own text.
     for gap in &model.left_out {
-        found.remove(&gap.span.file);
+        related.remove(&gap.span.file);
     }
+    // If no objects were generated from a Bitnami release, each of its files depends on all of them.
     for release in model.bitnami_releases.iter().filter(|release| release.folder.is_none()) {
         for file in &release.files {
-            found
+            related
                 .entry(*file)
                 .or_default()
-                .extend(release.files.iter().map(|one| InputFile::of(sources, *one)));
+                .extend(release.files.iter().map(|id| InputFile::of(sources, *id)));
         }
     }
 
     let unrelated = LazyCell::new(|| UnrelatedParts::new(opener.reader, model, objects));
     for unread in &model.unread {
         let file = sources.origin(unread.span).file;
-        let own = InputFile::of(sources, file);
-        let mut all = match unread.form {
-            UnreadKind::Overlay => of_overlay(opener, objects, &unrelated, file),
-            UnreadKind::Pod => vec![unrelated::manifest(own, objects, unread.span)],
-            _ => [open(opener, &names(opener, file, &unread.form)), vec![own]].concat(),
+        let mut files = match &unread.form {
+            UnreadKind::Overlay => overlay_files(opener, objects, &unrelated, file),
+            UnreadKind::Pod => {
+                vec![unrelated::blank_other_workloads(InputFile::of(sources, file), objects, unread.span)]
+            }
+            kind => file_with_companions(opener, model, file, kind),
         };
-
-        match unread.form {
-            UnreadKind::Overlay | UnreadKind::Release => {
-                all.retain(|one| one.id.is_none_or(|id| id == file || !compared.contains(&id)))
-            }
-            UnreadKind::Chart(_) => {
-                let values = model.applied.unread_values.get(sources.name(file));
-                all.extend(open(opener, values.map_or(&[], Vec::as_slice)));
-                all = unrelated::chart(opener.reader, all);
-            }
-            _ => {}
+        if matches!(unread.form, UnreadKind::Overlay | UnreadKind::Release) {
+            files.retain(|input| input.id.is_none_or(|id| id == file || !compared_by_effect.contains(&id)));
         }
-        found.insert(file, all);
+        related.insert(file, files);
     }
-    found
+    related
 }
 
-fn open(opener: &InputOpener<'_>, names: &[String]) -> Vec<InputFile> {
-    names.iter().filter(|name| !is_never_read(name)).filter_map(|name| opener.file(name).ok()).collect()
+/// Returns the files whose effect on the nodes is compared, even if they refer to something that is missing.
+fn files_compared_by_effect(model: &Model) -> HashSet<FileId> {
+    let mut files = model.files_of_deployments();
+    for release in model.bitnami_releases.iter().filter(|release| release.folder.is_some()) {
+        files.extend(&release.files);
+    }
+    files
 }
 
-/// A kustomization and its components, with the files that they name for the nodes.
-fn of_overlay(
+/// Returns the kustomization `file` and its components without their entries for other programs, and the files that they still name.
+fn overlay_files(
     opener: &InputOpener<'_>,
     objects: &KubernetesObjects,
     unrelated: &UnrelatedParts<'_>,
     file: FileId,
 ) -> Vec<InputFile> {
-    let (reader, sources) = (opener.reader, &opener.reader.sources);
+    let sources = &opener.reader.sources;
     let mut layers = Vec::new();
     for object in objects.of(file) {
-        let found = components(reader, objects, &object.root, Some(path::parent(sources.name(file))));
-        layers.extend(found.here.iter().filter_map(|(_, root)| root.place()).map(|place| place.file));
+        let included =
+            components(opener.reader, objects, &object.root, Some(path::parent(sources.name(file))));
+        layers.extend(included.here.iter().filter_map(|(_, root)| root.place()).map(|span| span.file));
     }
     layers.push(file);
 
-    let mut all = Vec::new();
+    let mut files = Vec::new();
     for layer in layers {
-        let kept = unrelated.kustomization(InputFile::of(sources, layer));
-        let text = kept.content.as_str().to_owned();
-        let mut names = named_in(&kept.name, &kraftlint_reading::comments::blank(&kept.name, &text));
+        let kustomization = unrelated.blank_unrelated_entries(InputFile::of(sources, layer));
+        let code = comments::blank(&kustomization.name, kustomization.content.as_str()).into_owned();
+        let mut names = mentioned_paths(&kustomization.name, &code);
 
-        // Its resources are read without it.
+        // The manifests in `resources` are read and compared without the overlay.
+        let folder = path::parent(&kustomization.name);
         let resources = objects.of(layer).iter().flat_map(|object| object.root.items("resources"));
         let resources: HashSet<String> =
-            resources.map(|one| path::join(path::parent(&kept.name), one.as_str())).collect();
+            resources.map(|resource| path::join(folder, resource.as_str())).collect();
         names.retain(|name| !resources.contains(name));
 
-        all.extend(open(opener, &names));
-        all.push(kept);
+        files.extend(open_relevant_files(opener, &names));
+        files.push(kustomization);
     }
-    all
+    files
 }
 
-fn names(opener: &InputOpener<'_>, file: FileId, form: &UnreadKind) -> Vec<String> {
+/// Returns the unread `file` together with the files that an input of this `kind` depends on.
+fn file_with_companions(
+    opener: &InputOpener<'_>,
+    model: &Model,
+    file: FileId,
+    kind: &UnreadKind,
+) -> Vec<InputFile> {
+    let sources = &opener.reader.sources;
+    let mut files = open_relevant_files(opener, &companion_paths(opener, file, kind));
+    files.push(InputFile::of(sources, file));
+    if !matches!(kind, UnreadKind::Chart(_)) {
+        return files;
+    }
+
+    if let Some(external_values) = model.applied.unread_values.get(sources.name(file)) {
+        files.extend(open_relevant_files(opener, external_values));
+    }
+    unrelated::blank_other_images(opener.reader, files)
+}
+
+fn companion_paths(opener: &InputOpener<'_>, file: FileId, kind: &UnreadKind) -> Vec<String> {
     let sources = &opener.reader.sources;
     let folder = path::parent(sources.name(file));
-    match form {
+    match kind {
         UnreadKind::Chart(values) => {
             let values = values.iter().map(|name| path::join(folder, name));
-            values.chain(opener.names_below(folder)).collect()
+            values.chain(opener.files_below(folder)).collect()
         }
         UnreadKind::NotRendered { inputs, .. } => {
             let inputs = inputs.iter().map(|input| sources.name(*input).to_owned());
-            inputs.chain(opener.names_below(folder)).collect()
+            inputs.chain(opener.files_below(folder)).collect()
         }
-        UnreadKind::Inventory => below(opener, folder, &["group_vars", "host_vars"]),
-        // These have the variables of a role.
-        UnreadKind::Template => below(opener, path::parent(folder), &["defaults", "vars"]),
-        UnreadKind::Release => named_in(sources.name(file), opener.reader.code(file).as_str()),
+        UnreadKind::Inventory => files_in_subfolders(opener, folder, &["group_vars", "host_vars"]),
+        // A template in `ROLE/templates` uses the variables of its Ansible role.
+        UnreadKind::Template => files_in_subfolders(opener, path::parent(folder), &["defaults", "vars"]),
+        UnreadKind::Release => mentioned_paths(sources.name(file), opener.reader.code(file).as_str()),
         _ => Vec::new(),
     }
 }
 
-fn below(opener: &InputOpener<'_>, parent: &str, folders: &[&str]) -> Vec<String> {
-    let folders = folders.iter().map(|name| path::join(parent, name)).filter(|name| opener.is_folder(name));
-    folders.flat_map(|folder| opener.names_below(&folder)).collect()
+/// Opens the files with these `names`, skipping documentation and whatever cannot be read.
+fn open_relevant_files(opener: &InputOpener<'_>, names: &[String]) -> Vec<InputFile> {
+    names
+        .iter()
+        .filter(|name| !is_irrelevant_to_nodes(name))
+        .filter_map(|name| opener.open_file(name).ok())
+        .collect()
 }
 
-/// The words in the `code` of a file that may be the paths of its values or patches.
-fn named_in(file: &str, code: &str) -> Vec<String> {
+fn files_in_subfolders(opener: &InputOpener<'_>, parent: &str, subfolders: &[&str]) -> Vec<String> {
+    let folders =
+        subfolders.iter().map(|name| path::join(parent, name)).filter(|folder| opener.is_folder(folder));
+    folders.flat_map(|folder| opener.files_below(&folder)).collect()
+}
+
+/// Returns the words in the `code` of `file` that look like paths, resolved against the file's folder.
+fn mentioned_paths(file: &str, code: &str) -> Vec<String> {
     let words = code.split(|c: char| !c.is_alphanumeric() && !"./-_".contains(c));
     let paths = words.filter(|word| word.contains(['.', '/']) && word.contains(char::is_alphabetic));
-    // What precedes the slash is mostly a variable with the folder of the script.
+    // A leading slash usually follows a variable with the script's folder, as in `${DIR}/values.yaml`.
     paths.map(|word| path::join(path::parent(file), word.trim_start_matches('/'))).collect()
 }

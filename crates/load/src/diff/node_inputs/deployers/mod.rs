@@ -1,9 +1,14 @@
-//! Collects whatever deploys Kafka, without the parts that are harmless or compared elsewhere.
+//! Collects the commands and Kubernetes objects that deploy Kafka, without the parts that are harmless or compared elsewhere.
 //!
-//! Nothing here imitates these tools. If anything differs between two revisions, the plan is uncertain.
+//! kraftlint does not model what these tools do. If any remaining part differs between two revisions, the plan is uncertain.
 
+mod call_graph;
+mod classify;
 mod commands;
+mod env_files;
+mod object_fields;
 mod objects;
+mod paths;
 mod variables;
 mod words;
 
@@ -16,39 +21,42 @@ use crate::shared::search::kafka_signs::OPERATOR_KINDS;
 use kraftlint_model::Platform;
 use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
 
-pub(super) fn find(
+/// Returns a part for each file or folder that takes part in deploying Kafka, by its path.
+pub(super) fn collect(
     opener: &InputOpener<'_>,
     model: &Model,
-    all: &KubernetesObjects,
+    objects: &KubernetesObjects,
     candidates: &[(Candidate, FileId)],
 ) -> InputParts {
-    let mut deployed = files_of_kafka(&opener.reader.sources, model, all);
+    let mut kafka_files = files_defining_kafka(&opener.reader.sources, model, objects);
 
-    let mut by_path: BTreeMap<String, InputParts> = BTreeMap::new();
-    objects::add(opener, model, all, &mut deployed, &mut by_path);
-    commands::add(opener, model, candidates, &deployed, &mut by_path);
-    add_services_without_image(model, &mut by_path);
-    by_path.into_iter().map(|(path, parts)| (path, InputPart::shared(parts))).collect()
+    let mut parts_by_path: BTreeMap<String, InputParts> = BTreeMap::new();
+    objects::add_deploying_objects(opener, model, objects, &mut kafka_files, &mut parts_by_path);
+    commands::add_deploying_commands(opener, model, candidates, &kafka_files, &mut parts_by_path);
+    add_services_without_image(model, &mut parts_by_path);
+    parts_by_path.into_iter().map(|(path, parts)| (path, InputPart::shared(parts))).collect()
 }
 
-/// Compose refuses a project if any service lacks an image. No rule says so if another file may give it one.
-fn add_services_without_image(model: &Model, found: &mut BTreeMap<String, InputParts>) {
-    for (at, project) in model.deployments.entries() {
-        if !matches!(project.platform, Platform::Compose) || model.nodes_of(at).next().is_none() {
+/// Adds the services that have neither an image nor a build, in the Compose projects with nodes.
+///
+/// Compose refuses to start such a project, but no rule reports that if another file may provide the image.
+fn add_services_without_image(model: &Model, parts_by_path: &mut BTreeMap<String, InputParts>) {
+    for (project_ref, project) in model.deployments.entries() {
+        if !matches!(project.platform, Platform::Compose) || model.nodes_of(project_ref).next().is_none() {
             continue;
         }
-        for service in project.processes.iter().filter(|one| one.image.is_none() && one.build.is_none()) {
+        for service in
+            project.processes.iter().filter(|service| service.image.is_none() && service.build.is_none())
+        {
             let part = InputPart::value(service.name.clone(), TakesEffect::NoRestart);
-            found
-                .entry(project.folder.clone())
-                .or_default()
-                .insert(format!("the service {}", service.name), part);
+            let parts = parts_by_path.entry(project.folder.clone()).or_default();
+            parts.insert(format!("the service {}", service.name), part);
         }
     }
 }
 
-/// The files that define a node, a topic or a user, whether they were read or not.
-fn files_of_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects) -> HashSet<FileId> {
+/// Returns the files that define a node, a topic or a user, including those that could not be read.
+fn files_defining_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects) -> HashSet<FileId> {
     let mut files = Vec::from_iter(model.unread.iter().map(|unread| unread.span.file));
     for node in &model.nodes {
         files.push(node.anchor.file);
@@ -70,7 +78,7 @@ fn files_of_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects)
     }
 
     let mut files: HashSet<FileId> = files.into_iter().map(|file| sources.template_of(file)).collect();
-    // Deployers and commands name the folder of a chart, and not its templates.
+    // Deployment tools refer to the folder of a chart, not to its templates, so `Chart.yaml` is added for those.
     for file in files.clone() {
         let mut folders = path::folders_above(sources.name(file));
         files.extend(folders.find_map(|folder| sources.find(&path::child(folder, "Chart.yaml"))));

@@ -1,75 +1,98 @@
-//! The words of a script, a makefile or a pipeline that may decide what it does.
+//! Reduces a script, a makefile or a pipeline to the words that may affect what it does.
 
-use crate::diff::node_inputs::harmless_options::{self, GAP};
+use crate::diff::node_inputs::harmless_options::{self, OPTION_MASK};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::{Role, is_makefile, role_of};
 
-/// These only arrange the other words. They are left behind by a harmless command.
+/// The words that only separate or introduce commands. They are dropped, because they remain when a harmless command is blanked out.
 const PUNCTUATION: [&str; 8] = ["&&", "-", ";", "@", "\\", "run:", ">", "|"];
 
-/// The starts of the lines that are for people, or that fetch one of GitHub's own actions.
-const HARMLESS_LINES: [&str; 6] =
+/// The prefixes of the lines that do not change what is deployed, such as descriptions and uses of GitHub's own actions.
+const HARMLESS_LINE_PREFIXES: [&str; 6] =
     [".PHONY", "Description=", "Documentation=", "desc:", "timeout-minutes:", "uses: actions/"];
 
-/// All of them, without comments, harmless options and the places that are `left_out`.
-pub(super) fn of(reader: &Reader<'_>, file: FileId, left_out: &[Span]) -> Vec<Text> {
+/// Returns the words of `file`, without comments, harmless lines and options, and the `ignored_spans`.
+pub(super) fn significant_words(reader: &Reader<'_>, file: FileId, ignored_spans: &[Span]) -> Vec<Text> {
     let name = reader.sources.name(file);
-    let code = without(reader, file, left_out);
-    let code = harmless_options::without(&code, &harmless_options::find(name, &code));
+    let code = code_without_spans(reader, file, ignored_spans);
+    let code = harmless_options::mask(&code, &harmless_options::find(name, &code));
 
-    let mut uses: HashMap<&str, usize> = HashMap::default();
-    for name in code.split(|c: char| !is_in_name(c)) {
-        *uses.entry(name).or_default() += 1;
-    }
-    let exports_all = code.lines().any(|line| line.trim() == "export" || line.starts_with(".EXPORT_ALL"));
-    let is_for_other_targets = |line: &str| {
-        is_makefile(name)
-            && !exports_all
-            && assigned(line).is_some_and(|variable| uses.get(variable) == Some(&1))
-    };
+    // A make variable that only the ignored targets use now occurs once, in its assignment.
+    let unused_variables = if is_makefile(name) { unused_make_variables(&code) } else { HashSet::default() };
 
-    let (mut words, mut start) = (Vec::new(), 0);
+    let mut words = Vec::new();
+    let mut offset = 0;
     for line in code.split_inclusive('\n') {
-        let counts = !is_harmless(name, line) && !is_for_other_targets(line);
-        for piece in line.split_inclusive(char::is_whitespace) {
-            let (word, end) = (piece.trim_end().replace(GAP, ""), start + piece.trim_end().len());
-            if counts && !word.is_empty() && !PUNCTUATION.contains(&word.as_str()) {
-                words.push(Text::decoded(word, Span::new(file, start..end)));
-            }
-            start += piece.len();
+        let sets_unused_variable =
+            assigned_make_variable(line).is_some_and(|variable| unused_variables.contains(variable));
+        if !is_harmless_line(name, line) && !sets_unused_variable {
+            push_words(file, line, offset, &mut words);
         }
+        offset += line.len();
     }
     words
 }
 
-/// The code of a file with blanks at these `places`. A command that feeds a pipe stays.
-fn without(reader: &Reader<'_>, file: FileId, places: &[Span]) -> String {
+/// Appends the words of a `line` that starts at `offset` in `file`.
+fn push_words(file: FileId, line: &str, mut offset: usize, words: &mut Vec<Text>) {
+    for piece in line.split_inclusive(char::is_whitespace) {
+        let masked_word = piece.trim_end();
+        let word = masked_word.replace(OPTION_MASK, "");
+        if !word.is_empty() && !PUNCTUATION.contains(&word.as_str()) {
+            words.push(Text::decoded(word, Span::new(file, offset..offset + masked_word.len())));
+        }
+        offset += piece.len();
+    }
+}
+
+/// Returns the text of `file` with spaces in place of its comments and of the `spans`.
+fn code_without_spans(reader: &Reader<'_>, file: FileId, spans: &[Span]) -> String {
     let code = reader.code(file);
+    // Shell comments are removed from any file, since a pipeline has them inside its scripts.
     let mut bytes = comments::blank(".sh", code.as_str()).as_bytes().to_vec();
-    for place in places {
-        let rest = code.as_str().get(place.range().end..).and_then(|rest| rest.lines().next());
-        let is_whole_lines = code.as_str().get(place.range()).is_some_and(|text| text.contains('\n'));
-        if !is_whole_lines && rest.is_some_and(|rest| rest.contains(" | ")) {
+    for span in spans {
+        // A command that feeds a pipe is kept: in `echo "$MANIFEST" | kubectl apply -f -`, `echo` is not harmless.
+        let is_multiline = code.as_str().get(span.range()).is_some_and(|text| text.contains('\n'));
+        let rest_of_line = code.as_str().get(span.range().end..).and_then(|rest| rest.lines().next());
+        if !is_multiline && rest_of_line.is_some_and(|rest| rest.contains(" | ")) {
             continue;
         }
-        for byte in bytes.get_mut(place.range()).unwrap_or_default() {
-            *byte = if *byte == b'\n' { b'\n' } else { b' ' };
+
+        for byte in bytes.get_mut(span.range()).unwrap_or_default() {
+            if *byte != b'\n' {
+                *byte = b' ';
+            }
         }
     }
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-fn is_harmless(file: &str, line: &str) -> bool {
-    let is_title = role_of(file) == Some(Role::Yaml)
-        && (line.starts_with("name:") || line.trim_start().starts_with("- name:"));
-    let line = line.trim_start_matches([' ', '-']);
-    is_title || starts_with_any(line, &HARMLESS_LINES)
+/// Returns the names that occur only once in a `makefile`. If it exports all variables, any program may use them, so there are none.
+fn unused_make_variables(makefile: &str) -> HashSet<&str> {
+    let exports_all = makefile.lines().any(|line| line.trim() == "export" || line.starts_with(".EXPORT_ALL"));
+    if exports_all {
+        return HashSet::default();
+    }
+
+    let mut counts: HashMap<&str, usize> = HashMap::default();
+    for name in makefile.split(|c: char| !is_in_name(c)) {
+        *counts.entry(name).or_default() += 1;
+    }
+    counts.into_iter().filter(|(_, count)| *count == 1).map(|(name, _)| name).collect()
 }
 
-/// `TAG` for the line `TAG ?= 1.2` of a makefile.
-fn assigned(line: &str) -> Option<&str> {
-    let name = line.split_once('=')?.0.trim_end_matches([' ', ':', '?', '+']);
+/// Returns `true` for the name of a workflow or a step, and for a line with one of the [`HARMLESS_LINE_PREFIXES`].
+fn is_harmless_line(file: &str, line: &str) -> bool {
+    let is_title = role_of(file) == Some(Role::Yaml)
+        && (line.starts_with("name:") || line.trim_start().starts_with("- name:"));
+    is_title || starts_with_any(line.trim_start_matches([' ', '-']), &HARMLESS_LINE_PREFIXES)
+}
+
+/// Returns `TAG` for the line `TAG ?= 1.2` of a makefile.
+fn assigned_make_variable(line: &str) -> Option<&str> {
+    let (target, _) = line.split_once('=')?;
+    let name = target.trim_end_matches([' ', ':', '?', '+']);
     name.chars().all(is_in_name).then_some(name)
 }

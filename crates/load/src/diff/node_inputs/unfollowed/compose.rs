@@ -1,147 +1,108 @@
-//! Whether a statement in any language runs Compose, and for which nodes.
+//! Guesses from its words whether a statement in any language runs Compose, and which nodes that affects.
 
-use std::sync::Arc;
-
-use super::statements::{CodeLine, Statement, words};
-use super::variables::assignment;
-use super::wrappers::WrapperFunctions;
-use crate::diff::node_inputs::harmless::HarmlessCommands;
+use super::concerned_nodes::ConcernedNodes;
+use super::projects::CallableProjects;
+use super::statements::{CodeLine, Statement, split_words};
+use super::variables::parse_assignment;
+use super::wrappers::WrapperScope;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::PROJECT_NAME;
-use kraftlint_model::Platform;
-use kraftlint_reading::compose::{CommandLine, is_default_file};
+use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::words::is_listed;
 
-pub(super) const FILE_LIST: &str = "COMPOSE_FILE";
+/// The variable that lists the files of a Compose project.
+pub(super) const COMPOSE_FILE: &str = "COMPOSE_FILE";
 
-/// These act on containers or volumes. Other verbs show something, or are about images.
-const VERBS: [&str; 12] =
+/// The variables that change which project, files or services Compose acts on.
+const PROJECT_VARIABLES: [&str; 4] = [COMPOSE_FILE, PROJECT_NAME, "COMPOSE_ENV_FILES", "COMPOSE_PROFILES"];
+
+/// The options that select a project or its files.
+const PROJECT_OPTIONS: [&str; 5] = ["-f", "--file", "-p", "--project-name", "--env-file"];
+
+/// The verbs of Compose that act on containers or volumes.
+const MUTATING_VERBS: [&str; 12] =
     ["cp", "create", "down", "exec", "kill", "pause", "restart", "rm", "run", "scale", "stop", "up"];
 
-/// The words before a working directory.
-const ENTERING: &str = "\
+/// The commands, options and keys that are followed by a working directory.
+const DIRECTORY_KEYWORDS: &str = "\
     --project-directory cd chdir cwd dir project_src pushd working-directory working_directory \
     workingDirectory WorkingDirectory";
 
-/// Of each call, so that a long line costs no more than its length.
-const MOST_WORDS: usize = 100;
+/// The maximum number of words that are examined for each call, so that the time stays linear in the length of a line.
+const MAX_WORDS_PER_CALL: usize = 100;
 
-pub(super) type CalledNodes = Arc<Vec<NodeRef>>;
-
-/// The nodes behind each name. The list is empty if only other programs are.
-type Table<'p> = HashMap<&'p str, CalledNodes>;
-
-pub(super) struct CallableProjects<'p> {
-    reader: &'p Reader<'p>,
-    by_file: Table<'p>,
-    /// Those that Compose finds by itself.
-    by_folder: Table<'p>,
-    /// By the last part of the path of their files and folders, and by their own names.
-    by_name: Table<'p>,
-    wrappers: WrapperFunctions,
-    harmless: HarmlessCommands<'p>,
-    all: CalledNodes,
-}
-
-/// A file that may run Compose.
+/// A file whose statements may run Compose.
 pub(super) struct ComposeCaller<'c> {
     projects: &'c CallableProjects<'c>,
     file: &'c str,
-    /// It sources another file, so it may call the functions of any.
-    has_library: bool,
-    /// The nodes for a command that names neither a file nor a folder.
-    usual: &'c CalledNodes,
-}
-
-impl<'p> CallableProjects<'p> {
-    pub(super) fn new(reader: &'p Reader<'p>, model: &'p Model) -> CallableProjects<'p> {
-        let (by_file, by_folder, by_name, all) = Default::default();
-        let wrappers = WrapperFunctions::find(reader);
-        let mut found = CallableProjects {
-            reader,
-            by_file,
-            by_folder,
-            by_name,
-            wrappers,
-            harmless: HarmlessCommands::new(model),
-            all,
-        };
-        for (at, project) in model.deployments.entries() {
-            if matches!(project.platform, Platform::Compose) {
-                found.add(project, &Vec::from_iter(model.nodes_of(at).map(|node| node.at)));
-            }
-        }
-        found
-    }
-
-    fn add(&mut self, project: &'p Deployment, nodes: &[NodeRef]) {
-        let folder = project.home.as_ref().unwrap_or(&project.folder);
-        let defining = project.processes.iter().map(|service| service.file);
-        for file in distinct(project.files.iter().copied().chain(defining)) {
-            let file = self.reader.sources.name(file);
-            add_to(&mut self.by_file, file, nodes);
-            add_to(&mut self.by_name, path::file_name(file), nodes);
-            if is_default_file(path::file_name(file)) || project.home.is_some() {
-                add_to(&mut self.by_folder, folder, nodes);
-            }
-        }
-
-        for name in project.name.as_deref().into_iter().chain([path::file_name(folder)]) {
-            add_to(&mut self.by_name, name, nodes);
-        }
-        Arc::make_mut(&mut self.all).extend(nodes);
-    }
-
-    /// A quick test for a whole file.
-    pub(super) fn may_be_in(&self, text: &str) -> bool {
-        !self.all.is_empty()
-            && (contains_any(text, &["ompose", "COMPOSE", "prune"]) || self.wrappers.may_be_in(text))
-    }
-
-    /// All nodes, if the statement removes every volume that is not in use at that moment.
-    pub(super) fn pruned_by(&self, text: &str) -> Option<&CalledNodes> {
-        let prunes =
-            text.contains("volume prune") || text.contains("system prune") && text.contains("--volumes");
-        (prunes && !self.all.is_empty()).then_some(&self.all)
-    }
-
-    /// It is not known how far a `cd` in another line reaches, so that can only add nodes.
-    pub(super) fn caller<'c>(&'c self, file: &'c str, lines: &[CodeLine]) -> ComposeCaller<'c> {
-        let nearest = path::folders_above(file).find_map(|folder| self.by_folder.get(folder));
-        let has_library = lines.iter().any(|line| matches!(words(&line.text).next(), Some("source" | ".")));
-        let caller = ComposeCaller { projects: self, file, has_library, usual: &self.all };
-
-        let entered = lines.iter().filter_map(|line| caller.entered_in(&line.text));
-        let usual = with_nodes(nearest.into_iter().chain(entered)).unwrap_or(&self.all);
-        ComposeCaller { usual, ..caller }
-    }
+    wrapper_scope: WrapperScope,
+    /// The nodes that a command affects if it selects no project.
+    default_nodes: &'c ConcernedNodes,
 }
 
 impl<'c> ComposeCaller<'c> {
-    pub(super) fn nodes_for(&self, statement: &Statement<'_>) -> Option<&'c CalledNodes> {
+    pub(super) fn new(
+        projects: &'c CallableProjects<'c>,
+        file: &'c str,
+        lines: &[CodeLine],
+    ) -> ComposeCaller<'c> {
+        let sources_other_file =
+            lines.iter().any(|line| matches!(split_words(&line.text).next(), Some("source" | ".")));
+        let wrapper_scope = if sources_other_file { WrapperScope::AnyFile } else { WrapperScope::SameFile };
+        let caller = ComposeCaller { projects, file, wrapper_scope, default_nodes: &projects.all_nodes };
+
+        // It is unknown how far a `cd` on another line reaches, so it can add nodes but never rule them out.
+        let nearest_project = path::folders_above(file).find_map(|folder| projects.by_folder.get(folder));
+        let entered_projects = lines.iter().filter_map(|line| caller.nodes_in_entered_folder(&line.text));
+        match prefer_non_empty(nearest_project.into_iter().chain(entered_projects)) {
+            Some(default_nodes) => ComposeCaller { default_nodes, ..caller },
+            None => caller,
+        }
+    }
+
+    /// Returns the nodes that `statement` may change through Compose, if there are any.
+    pub(super) fn affected_nodes(&self, statement: &Statement<'_>) -> Option<&'c ConcernedNodes> {
         let text = statement.text.as_str();
-        if !self.projects.may_be_in(text) || text.trim_start_matches("- ").starts_with("name:") {
+        // The title of a step, such as `- name: Run docker compose up`, is not a command.
+        if !self.projects.may_be_called_in(text) || text.trim_start_matches("- ").starts_with("name:") {
             return None;
         }
 
-        let mut here = self.usual;
+        let mut nodes_in_working_dir = self.default_nodes;
         for command in text.split([';', '&', '|']) {
-            here = self.entered_in(command).unwrap_or(here);
+            nodes_in_working_dir = self.nodes_in_entered_folder(command).unwrap_or(nodes_in_working_dir);
 
-            let unwrapped = self.projects.wrappers.unwrap_call(command, self.file, self.has_library);
-            let command = unwrapped.as_deref().unwrap_or(command);
-            let (all, is_value) = (Vec::from_iter(words(command)), assignment(command).is_some());
-            for (at, word) in all.iter().enumerate().filter(|(_, word)| is_about_compose(word)) {
-                let rest = all.get(at + 1..all.len().min(at + MOST_WORDS))?;
-                // The words that are cut off may have the verb, or name any project or service.
-                let is_call = rest.first().is_some_and(|next| next.starts_with('-') || VERBS.contains(next));
-                if is_call && all.len() > at + MOST_WORDS {
-                    return Some(&self.projects.all);
-                }
-                if !self.acts(word, rest, is_value) {
-                    continue;
-                }
-                let nodes = self.named_by(word, rest).unwrap_or(here);
+            let expanded = self.projects.wrappers.expand_call(command, self.file, self.wrapper_scope);
+            if let Some(nodes) =
+                self.nodes_affected_by_command(expanded.as_deref().unwrap_or(command), nodes_in_working_dir)
+            {
+                return Some(nodes);
+            }
+        }
+        None
+    }
+
+    /// Returns the nodes of the first Compose call in `command` that may change any.
+    fn nodes_affected_by_command(
+        &self,
+        command: &str,
+        nodes_in_working_dir: &'c ConcernedNodes,
+    ) -> Option<&'c ConcernedNodes> {
+        let words = Vec::from_iter(split_words(command));
+        let is_assignment = parse_assignment(command).is_some();
+        for (index, program) in words.iter().enumerate().filter(|(_, word)| mentions_compose(word)) {
+            let limit = index + MAX_WORDS_PER_CALL;
+            let arguments = words.get(index + 1..words.len().min(limit))?;
+
+            // The words beyond the limit may contain the verb, or select any project or service.
+            let looks_like_call =
+                arguments.first().is_some_and(|next| next.starts_with('-') || MUTATING_VERBS.contains(next));
+            if looks_like_call && words.len() > limit {
+                return Some(&self.projects.all_nodes);
+            }
+
+            if self.may_change_nodes(program, arguments, is_assignment) {
+                let nodes = self.nodes_selected_by(program, arguments).unwrap_or(nodes_in_working_dir);
                 if !nodes.is_empty() {
                     return Some(nodes);
                 }
@@ -150,88 +111,95 @@ impl<'c> ComposeCaller<'c> {
         None
     }
 
-    /// May `program` change a node with these arguments? The value of a variable needs no verb.
-    fn acts(&self, program: &str, arguments: &[&str], is_value: bool) -> bool {
-        let is_module = matches!(program.rsplit('.').next(), Some("docker_compose" | "docker_compose_v2"));
-        if is_module || [FILE_LIST, PROJECT_NAME, "COMPOSE_ENV_FILES", "COMPOSE_PROFILES"].contains(&program)
-        {
+    /// Returns `true` if `program`, a word that mentions Compose, may change a node when it is followed by these `arguments`.
+    fn may_change_nodes(&self, program: &str, arguments: &[&str], is_assignment: bool) -> bool {
+        let is_ansible_module =
+            matches!(program.rsplit('.').next(), Some("docker_compose" | "docker_compose_v2"));
+        if is_ansible_module || PROJECT_VARIABLES.contains(&program) {
             return true;
         }
 
-        let Some(line) = command_line(arguments) else { return false };
-        let has_options = ["-f", "--file", "-p", "--project-name", "--env-file"]
-            .iter()
-            .any(|option| line.values(option).next().is_some());
+        let Some(line) = parse_arguments(arguments) else { return false };
+        let selects_project = PROJECT_OPTIONS.iter().any(|option| line.values(option).next().is_some());
+        // The index of the verb counts the program, which `arguments` lacks.
         match arguments.get(line.verb - 1..).unwrap_or_default() {
-            [verb, rest @ ..] if VERBS.contains(verb) => !self.projects.harmless.has_compose_call(verb, rest),
-            [variable, rest @ ..] if variable.starts_with(['$', '{', '%', '*']) => {
-                has_options || rest.iter().any(|word| VERBS.contains(word))
+            [verb, rest @ ..] if MUTATING_VERBS.contains(verb) => {
+                !self.projects.harmless.is_harmless_compose_call(verb, rest)
             }
-            [] => has_options && is_value,
-            // The value of an option may have had blanks.
-            rest => has_options && rest.iter().any(|word| VERBS.contains(word)),
+            // A variable may hold the verb or further options, as in `docker compose $FLAGS up`.
+            [variable, rest @ ..] if variable.starts_with(['$', '{', '%', '*']) => {
+                selects_project || has_mutating_verb(rest)
+            }
+            // `DC="docker compose -f prod.yml"` gets its verb where the variable is used.
+            [] => selects_project && is_assignment,
+            // If the value of an option contains spaces, the real verb comes later.
+            rest => selects_project && has_mutating_verb(rest),
         }
     }
 
-    /// The nodes of the files or the project that a command names. `None` if these do not tell.
-    fn named_by(&self, program: &str, arguments: &[&str]) -> Option<&'c CalledNodes> {
-        let line = command_line(arguments)?;
-        let files = if program == FILE_LIST { arguments.to_vec() } else { line.files().collect() };
-        let of_files = files.iter().filter_map(|file| self.at(&self.projects.by_file, file));
+    /// Returns the nodes of the files or the project name in `arguments`, or `None` if these select no known project.
+    fn nodes_selected_by(&self, program: &str, arguments: &[&str]) -> Option<&'c ConcernedNodes> {
+        let projects = self.projects;
+        let line = parse_arguments(arguments)?;
+        let files = if program == COMPOSE_FILE { arguments.to_vec() } else { line.files().collect() };
+        let selected_by_file =
+            files.iter().filter_map(|file| projects.resolve_path(&projects.by_file, self.file, file));
 
         let names = line.values("-p").chain(line.values("--project-name"));
-        with_nodes(of_files.chain(names.filter_map(|name| self.projects.by_name.get(name))))
+        let selected_by_name = names.filter_map(|name| projects.by_name.get(name));
+        prefer_non_empty(selected_by_file.chain(selected_by_name))
     }
 
-    /// The nodes of the project whose folder this text makes the working directory.
-    fn entered_in(&self, text: &str) -> Option<&'c CalledNodes> {
-        let folder = words(text).skip_while(|word| !is_listed(word, ENTERING)).nth(1)?;
-        self.at(&self.projects.by_folder, folder.trim_end_matches('/'))
-    }
-
-    /// A path starts in the folder of the caller, or in one above it. On a server, only its end is the same.
-    fn at(&self, table: &'c Table<'c>, written: &str) -> Option<&'c CalledNodes> {
-        let by_name = self.projects.by_name.get(path::file_name(written));
-        if written.starts_with('/') {
-            return by_name;
-        }
-
-        for name in path::folders_above(self.file).map(|folder| path::join(folder, written)) {
-            if let Some(nodes) = table.get(name.as_str()) {
-                return Some(nodes);
-            }
-            if self.projects.reader.files.kind(&name) == Kind::Directory {
-                return None;
-            }
-        }
-        by_name
+    /// Returns the nodes of the project in the folder that `text` makes the working directory, as `cd kafka` does.
+    fn nodes_in_entered_folder(&self, text: &str) -> Option<&'c ConcernedNodes> {
+        let folder = split_words(text).skip_while(|word| !is_listed(word, DIRECTORY_KEYWORDS)).nth(1)?;
+        self.projects.resolve_path(&self.projects.by_folder, self.file, folder.trim_end_matches('/'))
     }
 }
 
-/// For a statement that runs Compose.
-pub(super) fn removes_volumes(text: &str) -> bool {
-    let is_option = |word: &str| {
-        word == "--volumes" || word.starts_with('-') && !word.starts_with("--") && word.contains('v')
-    };
-    text.split([';', '&', '|'])
-        .any(|command| words(command).skip_while(|word| !matches!(*word, "down" | "rm")).any(is_option))
+/// Returns `true` if a `statement` that runs Compose has `down` or `rm` followed by an option that removes volumes.
+pub(super) fn removes_volumes(statement: &str) -> bool {
+    statement.split([';', '&', '|']).any(|command| {
+        split_words(command).skip_while(|word| !matches!(*word, "down" | "rm")).any(is_volumes_option)
+    })
 }
 
-fn add_to<'p>(table: &mut Table<'p>, name: &'p str, nodes: &[NodeRef]) {
-    Arc::make_mut(table.entry(name).or_default()).extend(nodes);
+/// Returns `true` for `--volumes`, `-v`, and combined short options such as `-fsv`.
+fn is_volumes_option(word: &str) -> bool {
+    let is_short_option = word.starts_with('-') && !word.starts_with("--");
+    word == "--volumes" || (is_short_option && word.contains('v'))
 }
 
-/// The first list that is not empty, or else any.
-fn with_nodes<'n>(lists: impl Iterator<Item = &'n CalledNodes>) -> Option<&'n CalledNodes> {
+fn has_mutating_verb(words: &[&str]) -> bool {
+    words.iter().any(|word| MUTATING_VERBS.contains(word))
+}
+
+/// Returns the first of the `lists` that has nodes, or the first list if none has.
+fn prefer_non_empty<'n>(lists: impl Iterator<Item = &'n ConcernedNodes>) -> Option<&'n ConcernedNodes> {
     lists.min_by_key(|nodes| nodes.is_empty())
 }
 
-/// The program, or a variable, a module or a task that is named after it.
-fn is_about_compose(word: &str) -> bool {
+/// Returns `true` for the Compose program, and for a variable, module or task that is named after it.
+///
+/// PHP's Composer and the names of Compose files do not count.
+fn mentions_compose(word: &str) -> bool {
     let name = path::file_name(word).to_ascii_lowercase();
     name.contains("compose") && !contains_any(&name, &["composer", ".yml", ".yaml"])
 }
 
-fn command_line<'w>(arguments: &[&'w str]) -> Option<CommandLine<'w>> {
+/// Parses the `arguments` that follow the Compose program.
+fn parse_arguments<'w>(arguments: &[&'w str]) -> Option<CommandLine<'w>> {
     CommandLine::of(&[&["compose"], arguments].concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::removes_volumes;
+
+    #[test]
+    fn only_down_and_rm_remove_volumes() {
+        assert!(removes_volumes("docker compose down -v"));
+        assert!(removes_volumes("docker compose rm -fsv kafka"));
+        assert!(!removes_volumes("docker compose run -v data:/data api"));
+    }
 }

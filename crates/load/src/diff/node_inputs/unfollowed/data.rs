@@ -1,4 +1,4 @@
-//! The words by which a line may name the data of a node.
+//! Recognises the words by which a line may refer to the data of a node: paths, volumes and claims.
 //!
 //! A common name such as `./data` only counts if the command deletes or moves it.
 
@@ -6,71 +6,62 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
 
-use super::statements::words;
+use super::concerned_nodes::ConcernedNodes;
+use super::prefix_filter::BytePairFilter;
+use super::statements::split_words;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::disks::{DataDir, Disk};
+use kraftlint_reading::text::HOLE;
 use kraftlint_reading::words::is_listed;
 
-/// The words that make a line count although its path could be anybody's, such as `./data` or `/mnt`.
-const REMOVING: &str = "\
+/// The programs, options and functions that delete or move files.
+const DESTRUCTIVE_WORDS: &str = "\
     --delete -delete Remove-Item del mv rimraf rm rmdir rmSync rmtree RemoveAll shred tmpreaper tmpwatch \
     truncate umount";
 
+/// The minimum length of the literal prefix of a pattern. A shorter one, such as `/`, would match too much.
+const MIN_PREFIX_LENGTH: usize = 2;
+
+/// How reliably a name identifies the data of a node.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+enum Specificity {
+    /// Other programs may use the same name, such as `/data`.
+    #[default]
+    Common,
+    /// Hardly anything else has the name, such as `/var/lib/kafka`.
+    Distinctive,
+}
+
+impl Specificity {
+    fn distinctive_if(condition: bool) -> Specificity {
+        if condition { Specificity::Distinctive } else { Specificity::Common }
+    }
+}
+
+/// The nodes whose data has a certain name.
 #[derive(Default)]
 struct Owners {
-    nodes: Arc<Vec<NodeRef>>,
-    /// Hardly anything else has this name.
-    is_distinct: bool,
-}
-
-#[derive(Default)]
-pub(super) struct DataNames {
-    /// Absolute, or as the project or the node has them.
-    paths: BTreeMap<String, Owners>,
-    /// Claims and volumes. Those of Compose are also here without their project, as `_data`.
-    volumes: HashMap<String, Owners>,
-    beginnings: Beginnings,
-    /// The length of the longest name. Nothing longer is looked up, so a long word costs no more than its length.
-    longest: usize,
-}
-
-/// The first two bytes of each name. Even a pattern must have them, and most text has none.
-#[derive(Default)]
-struct Beginnings {
-    /// For each first byte, the second ones.
-    pairs: Vec<Vec<u8>>,
-    /// A name starts with a folder of one letter, so any text may have it.
-    is_open: bool,
-}
-
-impl Beginnings {
-    fn new<'n>(names: impl Iterator<Item = &'n String>) -> Beginnings {
-        let mut all = Beginnings { pairs: vec![Vec::new(); 256], is_open: false };
-        for start in distinct(names.map(|name| name.as_bytes().first_chunk::<2>())) {
-            let Some(&[first, second]) = start.filter(|[_, second]| *second != b'/') else {
-                all.is_open = true;
-                continue;
-            };
-            if let Some(seconds) = all.pairs.get_mut(usize::from(first)) {
-                seconds.push(second);
-            }
-        }
-        all
-    }
-
-    fn are_in(&self, text: &str) -> bool {
-        let is_one = |(first, second): (u8, u8)| {
-            self.pairs.get(usize::from(first)).is_some_and(|seconds| seconds.contains(&second))
-        };
-        self.is_open || text.bytes().zip(text.bytes().skip(1)).any(is_one)
-    }
+    nodes: ConcernedNodes,
+    specificity: Specificity,
 }
 
 impl Owners {
-    fn add(&mut self, node: &Node, is_distinct: bool) {
+    fn add(&mut self, node: &Node, specificity: Specificity) {
         Arc::make_mut(&mut self.nodes).push(node.at);
-        self.is_distinct |= is_distinct;
+        self.specificity = self.specificity.max(specificity);
     }
+}
+
+/// The names of the data directories, volumes and claims of all nodes.
+#[derive(Default)]
+pub(super) struct DataNames {
+    /// The data directories, both as the node sees them and as they are on the host.
+    paths: BTreeMap<String, Owners>,
+    /// The claims and volumes. A Compose volume is also listed without its project, as `_data` for `shop_data`.
+    volumes: HashMap<String, Owners>,
+    prefix_filter: BytePairFilter,
+    /// The length of the longest name. Longer parts of a word are not looked up, so the time stays linear in its length.
+    max_name_length: usize,
 }
 
 impl DataNames {
@@ -82,145 +73,181 @@ impl DataNames {
                 names.add_volume(node, &dir);
             }
         }
-        names.beginnings = Beginnings::new(names.paths.keys().chain(names.volumes.keys()));
-        names.longest = names.paths.keys().chain(names.volumes.keys()).map(String::len).max().unwrap_or(0);
+        names.prefix_filter = BytePairFilter::new(names.paths.keys().chain(names.volumes.keys()));
+        names.max_name_length =
+            names.paths.keys().chain(names.volumes.keys()).map(String::len).max().unwrap_or(0);
         names
     }
 
+    /// Returns `true` if `text` contains any name of a node's data, even a common one. This is fast enough for whole files.
+    pub(super) fn may_be_named_in(&self, text: &str) -> bool {
+        let candidates = text.split_ascii_whitespace().filter(|part| self.prefix_filter.may_match(part));
+        candidates.flat_map(split_words).any(|word| self.find_owners(word, Specificity::Common).is_some())
+    }
+
+    /// Returns the nodes that own the first data that `statement` names.
+    pub(super) fn owners_named_in(&self, statement: &str) -> Option<&ConcernedNodes> {
+        if !self.may_be_named_in(statement) {
+            return None;
+        }
+        let is_destructive = deletes_or_moves(statement);
+        for word in split_words(statement) {
+            // `*.log` also matches Kafka's segment files, so a rule that rotates such files destroys data.
+            let may_destroy_data = is_destructive || word.ends_with("*.log");
+            let required = if may_destroy_data { Specificity::Common } else { Specificity::Distinctive };
+            if let Some(owners) = self.find_owners(word, required) {
+                return Some(&owners.nodes);
+            }
+        }
+        None
+    }
+
     fn add_paths(&mut self, model: &Model, node: &Node, dir: &DataDir<'_>) {
-        let mut add = |name: String, is_distinct| self.paths.entry(name).or_default().add(node, is_distinct);
-        // Many containers have a `/data`.
-        add(path::normalise(dir.path), is_for_kafka(dir.path) && has_parts(dir.path));
+        let mut add = |name: String, specificity| self.paths.entry(name).or_default().add(node, specificity);
+        // Many containers have a `/data`, so a path as the node sees it is only distinctive if it mentions Kafka.
+        add(
+            path::normalise(dir.path),
+            Specificity::distinctive_if(mentions_kafka(dir.path) && is_compound(dir.path)),
+        );
         if !matches!(dir.disk, Disk::Machine | Disk::Temporary) || dir.inside.is_empty() {
             return;
         }
 
-        let on_host = match dir.mount.map(|mount| &mount.source) {
-            Some(MountSource::Bind(written, _)) => path::join(written.as_str(), dir.below_mount()),
+        let host_path = match dir.mount.map(|mount| &mount.source) {
+            Some(MountSource::Bind(source, _)) => path::join(source.as_str(), dir.below_mount()),
             _ => dir.inside.clone(),
         };
-        let on_host = without_start(&on_host);
-        add(on_host.to_owned(), has_parts(on_host));
+        let host_path = strip_base_folder(&host_path);
+        add(host_path.to_owned(), Specificity::distinctive_if(is_compound(host_path)));
 
-        // The folder of a project usually has its name.
-        if let Some(project) = model.deployment_of(node.process).and_then(|project| project.name.as_ref()) {
-            add(path::join(project, on_host), true);
+        // The folder of a project usually has the project's name, so `./data` may be written as `shop/data`.
+        if let Some(project_name) =
+            model.deployment_of(node.process).and_then(|project| project.name.as_ref())
+        {
+            add(path::join(project_name, host_path), Specificity::Distinctive);
         }
     }
 
     fn add_volume(&mut self, node: &Node, dir: &DataDir<'_>) {
         let (Disk::Volume(name) | Disk::Claim(name)) = &dir.disk else { return };
         let name = path::file_name(name);
-        self.volumes.entry(name.to_owned()).or_default().add(node, has_parts(name));
+        self.volumes
+            .entry(name.to_owned())
+            .or_default()
+            .add(node, Specificity::distinctive_if(is_compound(name)));
 
         if let Some(MountSource::Volume(key)) = dir.mount.map(|mount| &mount.source) {
-            self.volumes.entry(format!("_{key}")).or_default().add(node, false);
+            self.volumes.entry(format!("_{key}")).or_default().add(node, Specificity::Common);
         }
     }
 
-    /// A quick test for a whole file.
-    pub(super) fn may_be_in(&self, text: &str) -> bool {
-        let likely = text.split_ascii_whitespace().filter(|part| self.beginnings.are_in(part));
-        likely.flat_map(words).any(|word| self.owners(word, true).is_some())
-    }
-
-    /// The nodes whose data this statement names.
-    pub(super) fn named_in(&self, text: &str) -> Option<&Arc<Vec<NodeRef>>> {
-        if !self.may_be_in(text) {
-            return None;
-        }
-        let removes = removes(text);
-        let owners = words(text).find_map(|word| self.owners(word, removes || word.ends_with("*.log")))?;
-        Some(&owners.nodes)
-    }
-
-    /// With `is_harmful`, names that could be anybody's count, too.
-    fn owners(&self, word: &str, is_harmful: bool) -> Option<&Owners> {
-        // The file system makes this folder, and Kafka wants it gone.
+    /// Returns the owners of the volume or directory that `word` refers to by a name with at least the `required` specificity.
+    fn find_owners(&self, word: &str, required: Specificity) -> Option<&Owners> {
+        // The file system creates this folder, and Kafka only starts once it is deleted.
         if word.ends_with("/lost+found") {
             return None;
         }
-
-        let counts = |owners: &&Owners| is_harmful || owners.is_distinct;
-        if let Some(owners) = word.split('/').find_map(|name| self.volume(name).filter(counts)) {
-            return Some(owners);
+        for component in word.split('/') {
+            if let Some(owners) = self.volume_owners(component)
+                && owners.specificity >= required
+            {
+                return Some(owners);
+            }
         }
-        // A single word is more often a host, a service or a user.
-        if !word.contains('/') && !is_harmful {
+
+        // A word without a slash is more often a host, a service or a user than a directory.
+        let accepts_common_names = required == Specificity::Common;
+        if !word.contains('/') && !accepts_common_names {
             return None;
         }
 
-        // It may be the default in `${DIR:-/srv/kafka}`.
-        let word = without_start(word.trim_start_matches('-').trim_end_matches('}'));
-        self.around(word).filter(counts).or_else(|| self.in_other_folder(word)).or_else(|| {
-            self.below(word).filter(|_| is_harmful || (is_for_kafka(word) && word.starts_with('/')))
-        })
+        // The word may be the default in `${DIR:-/srv/kafka}`, which is split at the colon.
+        let path = strip_base_folder(word.trim_start_matches('-').trim_end_matches('}'));
+        if let Some(owners) = self.owners_of_enclosing_dir(path)
+            && owners.specificity >= required
+        {
+            return Some(owners);
+        }
+        if let Some(owners) = self.owners_by_path_suffix(path) {
+            return Some(owners);
+        }
+        let is_absolute_kafka_path = path.starts_with('/') && mentions_kafka(path);
+        if accepts_common_names || is_absolute_kafka_path { self.owners_of_dir_below(path) } else { None }
     }
 
-    fn volume(&self, name: &str) -> Option<&Owners> {
-        // Docker keeps the files of each volume in a folder `_data`.
+    /// Returns the owners of the volume or claim `name`. The volume `data` of a Compose project matches with any project's prefix.
+    fn volume_owners(&self, name: &str) -> Option<&Owners> {
+        // Docker keeps the files of every volume in a folder `_data`, which is not the name of a volume.
         if name.starts_with('_') {
             return None;
         }
-        let mut ends = name
-            .match_indices('_')
-            .filter_map(|(at, _)| name.get(at..))
-            .skip_while(|end| end.len() > self.longest);
-        self.volumes.get(name).or_else(|| ends.find_map(|end| self.volumes.get(end)))
+        if let Some(owners) = self.volumes.get(name) {
+            return Some(owners);
+        }
+        let suffixes = name.match_indices('_').filter_map(|(offset, _)| name.get(offset..));
+        suffixes
+            .skip_while(|suffix| suffix.len() > self.max_name_length)
+            .find_map(|suffix| self.volumes.get(suffix))
     }
 
-    /// The directory that has this path, or is above it.
-    fn around(&self, word: &str) -> Option<&Owners> {
-        let slashes = word.match_indices('/').take_while(|(at, _)| *at <= self.longest);
-        let folders = slashes.filter_map(|(at, _)| word.get(..at));
-        folders.chain([word]).filter(|name| !name.is_empty()).find_map(|name| self.paths.get(name))
+    /// Returns the owners of the data directory that is `path` or contains it.
+    fn owners_of_enclosing_dir(&self, path: &str) -> Option<&Owners> {
+        let slashes = path.match_indices('/').take_while(|(offset, _)| *offset <= self.max_name_length);
+        let parents = slashes.filter_map(|(offset, _)| path.get(..offset));
+        parents.chain([path]).filter(|dir| !dir.is_empty()).find_map(|dir| self.paths.get(dir))
     }
 
-    /// `/srv/shop/kafka-data` may be the directory `./kafka-data`.
-    fn in_other_folder(&self, word: &str) -> Option<&Owners> {
-        let ends = word.match_indices('/').filter_map(|(at, _)| word.get(at + 1..));
-        ends.filter_map(|end| self.around(end)).find(|owners| owners.is_distinct)
+    /// Returns the owners of a distinctive relative directory within `path`: `/srv/shop/kafka-data` may be `./kafka-data`.
+    fn owners_by_path_suffix(&self, path: &str) -> Option<&Owners> {
+        let suffixes = path.match_indices('/').filter_map(|(offset, _)| path.get(offset + 1..));
+        suffixes
+            .filter_map(|suffix| self.owners_of_enclosing_dir(suffix))
+            .find(|owners| owners.specificity == Specificity::Distinctive)
     }
 
-    /// A directory inside this folder, or one that this pattern may match.
-    fn below(&self, word: &str) -> Option<&Owners> {
-        let start = match word.split_once(['*', '?', '$', '{']) {
-            Some((start, _)) => start.to_owned(),
-            None => path::child(word, ""),
+    /// Returns the owners of a data directory that is inside the folder `pattern`, or that its wildcards or variables may match.
+    fn owners_of_dir_below(&self, pattern: &str) -> Option<&Owners> {
+        let prefix = match pattern.split_once(['*', '?', '$', '{']) {
+            Some((literal, _)) => literal.to_owned(),
+            None => path::child(pattern, ""),
         };
-        // `/tmp/$NAME` and `/tmp/*.tgz` are for something else.
-        let rest = word.strip_prefix(&start).and_then(|rest| rest.split('/').next()).unwrap_or_default();
-        let is_for_others = !matches!(rest, "" | "*" | "**") && start.ends_with('/') && !is_for_kafka(&start);
-        if start.len() < 2 || is_for_others {
+
+        // `/tmp/$NAME` and `/tmp/*.tgz` select particular files in a folder that is not Kafka's.
+        let next_component =
+            pattern.strip_prefix(&prefix).and_then(|rest| rest.split('/').next()).unwrap_or_default();
+        let selects_other_files =
+            !matches!(next_component, "" | "*" | "**") && prefix.ends_with('/') && !mentions_kafka(&prefix);
+        if prefix.len() < MIN_PREFIX_LENGTH || selects_other_files {
             return None;
         }
 
-        let from_start = (Bound::Included(start.as_str()), Bound::Unbounded);
-        let (name, owners) = self.paths.range::<str, _>(from_start).next()?;
-        name.starts_with(&start).then_some(owners)
+        let from_prefix = (Bound::Included(prefix.as_str()), Bound::Unbounded);
+        let (dir, owners) = self.paths.range::<str, _>(from_prefix).next()?;
+        dir.starts_with(&prefix).then_some(owners)
     }
 }
 
-/// `data` for `./data`, `../data`, `~/data` and `$PWD/data`.
-fn without_start(mut word: &str) -> &str {
-    while let Some((first, rest)) = word.split_once('/')
-        && (matches!(first, "." | ".." | "~") || first.contains(['$', '}', kraftlint_reading::text::HOLE]))
+/// Returns `true` if `statement` contains a command that deletes or moves files, such as `/bin/rm` or `shutil.rmtree`.
+pub(super) fn deletes_or_moves(statement: &str) -> bool {
+    let mut programs = split_words(statement).filter_map(|word| word.rsplit(['.', '/', '@']).next());
+    programs.any(|program| is_listed(program, DESTRUCTIVE_WORDS))
+}
+
+/// Returns `data` for `./data`, `../data`, `~/data` and `$PWD/data`.
+fn strip_base_folder(mut path: &str) -> &str {
+    while let Some((first, rest)) = path.split_once('/')
+        && (matches!(first, "." | ".." | "~") || first.contains(['$', '}', HOLE]))
     {
-        word = rest;
+        path = rest;
     }
-    word
+    path
 }
 
-/// Does this statement delete or move something?
-pub(super) fn removes(text: &str) -> bool {
-    let mut programs = words(text).filter_map(|word| word.rsplit(['.', '/', '@']).next());
-    programs.any(|program| is_listed(program, REMOVING))
-}
-
-fn is_for_kafka(name: &str) -> bool {
+fn mentions_kafka(name: &str) -> bool {
     contains_any(name, &["kafka", "kraft"])
 }
 
-fn has_parts(name: &str) -> bool {
+/// Returns `true` if `name` contains a separator, as `broker-data` does, and so is more than a single word.
+fn is_compound(name: &str) -> bool {
     name.contains(['/', '-', '_'])
 }

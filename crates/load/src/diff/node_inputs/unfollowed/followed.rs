@@ -1,9 +1,9 @@
-//! The lines that need no search: the plan compares them by what they do, or they belong to a test.
+//! Identifies the lines that the text search skips, because the plan compares them by their effect or they belong to a test.
 
 use std::ops::RangeInclusive;
 
-use super::compose::FILE_LIST;
-use super::data::removes;
+use super::compose::COMPOSE_FILE;
+use super::data::deletes_or_moves;
 use super::statements::Statement;
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
@@ -12,21 +12,13 @@ use crate::shared::shell::routines::RoutinePurpose;
 use kraftlint_model::diff::unfollowed_lines::LineRelevance;
 use kraftlint_reading::source::role_of;
 
+/// The files and lines that kraftlint has interpreted.
 pub(super) struct FollowedLines<'f> {
     reader: &'f Reader<'f>,
     /// The files that define or start a node.
-    files: HashSet<FileId>,
-    /// The lines in other files that give a node its directories, or a job its claims.
-    lines: HashMap<FileId, HashSet<usize>>,
-}
-
-/// The same for one file, by the numbers of its lines.
-#[derive(Default)]
-pub(super) struct InFile {
-    defines_node: bool,
-    lines: HashSet<usize>,
-    is_test: bool,
-    tests: HashSet<usize>,
+    node_files: HashSet<FileId>,
+    /// The 1-based numbers of the lines that set a node's data directories or a job's claims.
+    storage_lines: HashMap<FileId, HashSet<usize>>,
 }
 
 impl<'f> FollowedLines<'f> {
@@ -36,71 +28,117 @@ impl<'f> FollowedLines<'f> {
         objects: &KubernetesObjects,
     ) -> FollowedLines<'f> {
         let sources = &reader.sources;
-        let mut found = FollowedLines { reader, files: HashSet::default(), lines: HashMap::default() };
-
-        for node in &model.nodes {
-            found.files.insert(sources.template_of(node.anchor.file));
-            let scripts = &node.handling.scripts;
-            found.files.extend(scripts.iter().map(|script| sources.template_of(script.file)));
-
-            if let Some(project) = model.deployment_of(node.process).filter(|one| !one.is_kubernetes()) {
-                found.files.extend(project.files.iter().chain(&project.env_files));
-            }
-            for setting in node.settings.iter().filter(|setting| setting.key().contains("log.dir")) {
-                let place = sources.origin(setting.value.span());
-                found.lines.entry(place.file).or_default().extend(line_numbers(sources, place));
-            }
+        FollowedLines {
+            reader,
+            node_files: node_files(sources, model),
+            storage_lines: storage_lines(sources, model, objects),
         }
-
-        let jobs = objects.all.iter().filter(|one| matches!(one.kind.as_str(), "CronJob" | "Job" | "Pod"));
-        for volume in jobs.filter_map(|job| job.pod()).flat_map(|pod| pod.items("spec.volumes")) {
-            let Some(place) = volume.span("persistentVolumeClaim.claimName") else { continue };
-            found.lines.entry(place.file).or_default().extend(line_numbers(sources, place));
-        }
-
-        // One job may start a Kafka for its tests, while another deploys.
-        found.files.retain(|file| pipelines::top(sources.name(*file)).is_none());
-        found
     }
 
-    pub(super) fn in_file(&self, name: &str) -> InFile {
+    /// Returns the lines to skip in the file at the path `name`.
+    pub(super) fn in_file(&self, name: &str) -> FollowedInFile {
+        let is_test_file = by_name::is_source(name) && by_name::is_test(path::file_name(name));
+        let Some(file) = self.reader.sources.find(name) else {
+            return FollowedInFile { is_test_file, ..FollowedInFile::default() };
+        };
+        FollowedInFile {
+            is_node_file: self.node_files.contains(&file),
+            storage_lines: self.storage_lines.get(&file).cloned().unwrap_or_default(),
+            is_test_file,
+            test_lines: self.test_lines(file, name),
+        }
+    }
+
+    /// Returns the numbers of the lines in the routines of `file` that are tests, such as a `test` target.
+    fn test_lines(&self, file: FileId, name: &str) -> HashSet<usize> {
         let sources = &self.reader.sources;
-        let is_test = by_name::is_source(name) && by_name::is_test(path::file_name(name));
-        let mut found = InFile { is_test, ..InFile::default() };
-        let Some(file) = sources.find(name) else { return found };
-
-        found.defines_node = self.files.contains(&file);
-        found.lines = self.lines.get(&file).cloned().unwrap_or_default();
-
         let role = if by_name::is_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
-        let Some(role) = role else { return found };
-        for routine in
-            self.reader.routines(role, file).iter().filter(|one| one.purpose == RoutinePurpose::Test)
-        {
-            found.tests.extend(line_numbers(sources, routine.place));
-        }
-        found
+        let Some(role) = role else { return HashSet::default() };
+
+        let routines = self.reader.routines(role, file);
+        let tests = routines.iter().filter(|routine| routine.purpose == RoutinePurpose::Test);
+        tests.flat_map(|test| line_numbers(sources, test.place)).collect()
     }
 }
 
-impl InFile {
-    pub(super) fn has(&self, statement: &Statement<'_>, reason: LineRelevance) -> bool {
-        let line = &statement.number;
-        let is_compared = self.defines_node || self.lines.contains(line);
+/// The interpreted lines and the tests of a single file. Line numbers start at 1.
+#[derive(Default)]
+pub(super) struct FollowedInFile {
+    is_node_file: bool,
+    storage_lines: HashSet<usize>,
+    is_test_file: bool,
+    test_lines: HashSet<usize>,
+}
+
+impl FollowedInFile {
+    /// Returns `true` if `statement` can be skipped although it concerns a node for this `reason`.
+    pub(super) fn covers(&self, statement: &Statement<'_>, reason: LineRelevance) -> bool {
+        if self.is_test_file {
+            return true;
+        }
+        let line = statement.first_line.number;
+        let is_compared_by_effect = self.is_node_file || self.storage_lines.contains(&line);
+        let is_in_test = self.test_lines.contains(&line);
+
         match reason {
-            // The file of a node may also have a job or another service.
+            // A node's file may also define a job or another service that deletes the data.
             LineRelevance::NamesData | LineRelevance::LongValue => {
-                self.is_test || (is_compared && !removes(&statement.text))
+                is_compared_by_effect && !deletes_or_moves(&statement.text)
             }
-            _ if self.is_test || self.tests.contains(line) => true,
-            LineRelevance::CallsRemoval | LineRelevance::SetsVariable => false,
-            // A file that leaves the list may still be read with the others, as their overlay.
-            LineRelevance::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
+            LineRelevance::CallsRemoval | LineRelevance::SetsVariable => is_in_test,
+            // A file that is removed from `COMPOSE_FILE` may still be loaded as an overlay, which would hide the change.
+            LineRelevance::RunsCompose => {
+                is_in_test || (is_compared_by_effect && !statement.text.contains(COMPOSE_FILE))
+            }
         }
     }
 }
 
-fn line_numbers(sources: &Sources, place: Span) -> RangeInclusive<usize> {
-    let file = sources.file(place.file);
-    file.line_of(place.start) + 1..=file.line_of(place.end.saturating_sub(1)) + 1
+fn node_files(sources: &Sources, model: &Model) -> HashSet<FileId> {
+    let mut files = HashSet::default();
+    for node in &model.nodes {
+        files.insert(sources.template_of(node.anchor.file));
+        files.extend(node.handling.scripts.iter().map(|script| sources.template_of(script.file)));
+        if let Some(project) = model.deployment_of(node.process)
+            && !project.is_kubernetes()
+        {
+            files.extend(project.files.iter().chain(&project.env_files));
+        }
+    }
+
+    // A pipeline must still be searched: one job may start a Kafka container for its tests, while another deploys.
+    files.retain(|file| pipelines::top(sources.name(*file)).is_none());
+    files
+}
+
+fn storage_lines(
+    sources: &Sources,
+    model: &Model,
+    objects: &KubernetesObjects,
+) -> HashMap<FileId, HashSet<usize>> {
+    let mut lines: HashMap<FileId, HashSet<usize>> = HashMap::default();
+    let mut add = |span: Span| lines.entry(span.file).or_default().extend(line_numbers(sources, span));
+
+    for node in &model.nodes {
+        // This matches `log.dir`, `log.dirs` and `metadata.log.dir`.
+        for setting in node.settings.iter().filter(|setting| setting.key().contains("log.dir")) {
+            add(sources.origin(setting.value.span()));
+        }
+    }
+
+    let jobs = objects.all.iter().filter(|object| matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod"));
+    for volume in jobs.filter_map(|job| job.pod()).flat_map(|pod| pod.items("spec.volumes")) {
+        if let Some(span) = volume.span("persistentVolumeClaim.claimName") {
+            add(span);
+        }
+    }
+    lines
+}
+
+/// Returns the 1-based numbers of the lines that `span` touches.
+fn line_numbers(sources: &Sources, span: Span) -> RangeInclusive<usize> {
+    let file = sources.file(span.file);
+    let first = file.line_of(span.start) + 1;
+    let last = file.line_of(span.end.saturating_sub(1)) + 1;
+    first..=last
 }

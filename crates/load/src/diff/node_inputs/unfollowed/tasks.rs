@@ -1,166 +1,138 @@
-//! The tasks that remove the data of a node, and the lines that call them.
+//! Records the tasks that remove the data of a node, and recognises the statements that call them.
 //!
-//! A task is a script, or a named part of any file: a script of npm, a target of make, a function. Only indentation and
-//! names count, so no format needs a reader.
+//! A task is a script, or a named part of any file, such as an npm script, a make target or a function.
 
-use super::compose::CalledNodes;
-use super::statements::CodeLine;
+use super::concerned_nodes::ConcernedNodes;
+use super::task_names::{declared_name, is_reference_keyword, task_words};
 use crate::shared::prelude::*;
+use kraftlint_reading::source::is_makefile;
+use kraftlint_reading::words::is_listed;
 
-/// The programs that take the name of a task.
-const RUNNERS: &str = "\
+/// The programs that take the name of a task as an argument.
+const TASK_RUNNERS: &str = "\
     MAKE bun composer concurrently deno fab gmake gradle gradlew grunt gulp inv invoke just mage make mise npm \
     npm-run-all nx pdm pipenv pnpm poe rake run-p run-s task turbo yarn";
 
-/// In its own file, a task is also named after these words.
-const REFERRING: &str = "call dependsOn depends deps extends finalizedBy needs reference";
-
-/// These stand before the name of a function.
-const DECLARING: &str = "async const def export fn func function private public static task void";
-
-/// The parts of a task, or of a list of them.
-const STRUCTURE: &str = "\
-    catch cmd cmds command commands dir else except finally for if jobs name node pipeline post run script scripts sh \
-    shell stage stages steps tasks try while";
-
+/// The tasks that remove the data of a node, directly or by calling another task.
 #[derive(Default)]
 pub(super) struct ErasingTasks {
-    /// By the name of the task, and then by its file. The name of a script is that of its file.
-    by_name: HashMap<String, Vec<Task>>,
+    /// The tasks with each name, at most one for each file. A script is listed under its file name.
+    tasks_by_name: HashMap<String, Vec<Task>>,
 }
 
 struct Task {
     file: String,
-    nodes: CalledNodes,
+    /// The nodes whose data the task removes.
+    nodes: ConcernedNodes,
+}
+
+/// What the words before a name say about it.
+#[derive(Clone, Copy)]
+struct CallContext {
+    /// Whether the name follows a task runner, which can run a task from any file.
+    follows_runner: bool,
+    /// Whether the name follows a keyword such as `needs`, or is a prerequisite of a make target.
+    follows_reference: bool,
 }
 
 impl ErasingTasks {
-    /// Adds the tasks with these `names`. Returns whether one of them is new.
-    pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &CalledNodes) -> bool {
-        let script = is_runnable(file).then(|| path::file_name(file));
-        let mut has_new = false;
-        for name in names.iter().copied().filter(|name| !is_job(name, file)).chain(script) {
-            let known = self.by_name.entry(name.to_owned()).or_default();
-            if known.iter().all(|task| task.file != file) {
-                known.push(Task { file: file.to_owned(), nodes: nodes.clone() });
-                has_new = true;
+    /// Records that the tasks with these `names` in `file` remove the data of `nodes`, as does the file itself if it is a script.
+    ///
+    /// Returns `true` if one of them is new.
+    pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &ConcernedNodes) -> bool {
+        let script_name = is_runnable(file).then(|| path::file_name(file));
+        let mut has_new_task = false;
+        for name in names.iter().copied().filter(|name| !is_pipeline_job(name, file)).chain(script_name) {
+            let tasks = self.tasks_by_name.entry(name.to_owned()).or_default();
+            if tasks.iter().all(|task| task.file != file) {
+                tasks.push(Task { file: file.to_owned(), nodes: nodes.clone() });
+                has_new_task = true;
             }
         }
-        has_new
+        has_new_task
     }
 
-    /// A quick test for a whole file.
-    pub(super) fn may_be_in(&self, text: &str) -> bool {
-        !self.by_name.is_empty() && words(text).any(|word| self.by_name.contains_key(path::file_name(word)))
+    /// Returns `true` if `text` mentions the name of a task. This is fast enough for whole files.
+    pub(super) fn may_be_called_in(&self, text: &str) -> bool {
+        !self.tasks_by_name.is_empty()
+            && task_words(text).any(|word| self.tasks_by_name.contains_key(path::file_name(word)))
     }
 
-    /// The nodes of a task that this statement in `file` calls.
-    pub(super) fn called_by(&self, file: &str, statement: &str) -> Option<&CalledNodes> {
-        if !self.may_be_in(statement) || statement.starts_with(".PHONY") {
+    /// Returns the nodes of the first task that a `statement` in `file` calls.
+    pub(super) fn nodes_erased_by_call(&self, file: &str, statement: &str) -> Option<&ConcernedNodes> {
+        if !self.may_be_called_in(statement) || statement.starts_with(".PHONY") {
             return None;
         }
-        // The line that names a task does not call it.
-        let body = match head(statement) {
-            Some(own) if !is_in(REFERRING, own) && own != "task" => statement.split_once(own)?.1,
+        // Declaring a task does not call it. `needs: reset` and `task: reset` only look like declarations.
+        let body = match declared_name(statement) {
+            Some(name) if !is_reference_keyword(name) && name != "task" => statement.split_once(name)?.1,
             _ => statement,
         };
-        // `deploy: build reset`
-        let lists_targets = body.starts_with(':') && has_targets(file);
-        body.split([';', '&', '|']).find_map(|command| self.in_command(file, command, lists_targets))
+        // For example, `deploy: build reset`.
+        let lists_prerequisites = body.starts_with(':') && has_make_style_targets(file);
+
+        body.split([';', '&', '|']).find_map(|command| {
+            let context = CallContext {
+                follows_runner: command.contains("npm:"),
+                follows_reference: lists_prerequisites,
+            };
+            self.find_called_task(file, command, context).map(|task| &task.nodes)
+        })
     }
 
-    fn in_command(&self, file: &str, command: &str, lists_targets: bool) -> Option<&CalledNodes> {
-        let (mut follows_runner, mut follows_reference) = (command.contains("npm:"), lists_targets);
-        for (position, word) in words(command).enumerate() {
+    /// Returns the first task that a single `command` in `file` calls. `context` applies to the command's first word.
+    fn find_called_task(&self, file: &str, command: &str, mut context: CallContext) -> Option<&Task> {
+        for (position, word) in task_words(command).enumerate() {
             let name = path::file_name(word);
-            for task in self.by_name.get(name).into_iter().flatten() {
-                let is_call = if path::file_name(&task.file) == name {
-                    may_lead_to(word, &task.file) && !only_handles_file(command)
+            for task in self.tasks_by_name.get(name).into_iter().flatten() {
+                let is_script = path::file_name(&task.file) == name;
+                let is_call = if is_script {
+                    may_refer_to_script(word, &task.file) && !handles_script_without_running(command)
                 } else {
-                    let is_local_call =
-                        position == 0 || follows_reference || command.contains(&format!("{name}("));
-                    name == word && (follows_runner || task.file == file && is_local_call)
+                    let is_in_call_position =
+                        position == 0 || context.follows_reference || command.contains(&format!("{name}("));
+                    let is_local_call = task.file == file && is_in_call_position;
+                    name == word && (context.follows_runner || is_local_call)
                 };
                 if is_call {
-                    return Some(&task.nodes);
+                    return Some(task);
                 }
             }
-            follows_runner |= is_in(RUNNERS, name);
-            follows_reference |= is_in(REFERRING, name);
+            context.follows_runner |= is_listed(name, TASK_RUNNERS);
+            context.follows_reference |= is_reference_keyword(name);
         }
         None
     }
 }
 
-/// The tasks that the current line is in, while a file is read from the top.
-#[derive(Default)]
-pub(super) struct EnclosingTasks<'l>(Vec<&'l CodeLine>);
-
-impl<'l> EnclosingTasks<'l> {
-    pub(super) fn enter(&mut self, line: &'l CodeLine) {
-        // A brace on a line of its own belongs to the line above.
-        if line.text != "{" {
-            self.0.truncate(self.0.partition_point(|outer| outer.indent < line.indent));
-            self.0.push(line);
-        }
-    }
-
-    pub(super) fn names(&self) -> Vec<&'l str> {
-        let mut names = Vec::from_iter(self.0.iter().filter_map(|line| head(&line.text)));
-        names.retain(|name| ![STRUCTURE, REFERRING, DECLARING].iter().any(|list| is_in(list, name)));
-        // npm runs `prereset` and `postreset` with `reset`.
-        let hooked = names.iter().filter_map(|name| name.strip_prefix("pre").or(name.strip_prefix("post")));
-        names.extend(Vec::from_iter(hooked));
-        names
-    }
-}
-
-/// `reset` in `reset:`, `"reset": "…"`, `reset = "…"`, `reset() {` and `def reset(all):`.
-fn head(line: &str) -> Option<&str> {
-    let name = words(line).next()?;
-    let rest = line.split_once(name)?.1.trim_start_matches(['"', '\'', ' ']);
-    if rest.starts_with([':', '=']) {
-        return Some(name);
-    }
-    if is_in(DECLARING, name) && (name != "task" || line.ends_with('{')) {
-        return words(line).find(|word| !is_in(DECLARING, word));
-    }
-    (line.ends_with(':') || rest.starts_with("()") && rest.contains('{')).then_some(name)
-}
-
-/// Unlike other words, the name of a task may have a colon inside: `db:reset`.
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    let parts = text.split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_' | '.' | ':' | '/'));
-    let bare = parts.map(|part| part.trim_start_matches("npm:").trim_matches(':'));
-    bare.filter(|word| !matches!(*word, "" | "-"))
-}
-
-/// A pipeline runs its jobs by itself. Only a template of GitLab, such as `.reset`, waits for a call.
-fn is_job(name: &str, file: &str) -> bool {
+/// Returns `true` if `name` is a job that its pipeline runs by itself. A GitLab template such as `.reset` only runs when it is used.
+fn is_pipeline_job(name: &str, file: &str) -> bool {
     let is_pipeline = by_name::is_yaml(file) && !file.to_ascii_lowercase().contains("taskfile");
     is_pipeline && !name.starts_with('.')
 }
 
-fn has_targets(file: &str) -> bool {
-    kraftlint_reading::source::is_makefile(file) || file.to_ascii_lowercase().ends_with("justfile")
+fn has_make_style_targets(file: &str) -> bool {
+    is_makefile(file) || file.to_ascii_lowercase().ends_with("justfile")
 }
 
+/// Returns `true` if a command can run `file` as a whole, unlike a file of tasks such as a `Makefile`.
 fn is_runnable(file: &str) -> bool {
-    let is_script = by_name::is_for_shell(file) && !file.ends_with("file");
-    is_script || by_name::is_for_windows(file) || by_name::is_source(file)
+    let is_shell_script = by_name::is_for_shell(file) && !file.ends_with("file");
+    is_shell_script || by_name::is_for_windows(file) || by_name::is_source(file)
 }
 
-/// A word without a folder or an extension may mean anything.
-fn may_lead_to(written: &str, file: &str) -> bool {
-    let [folder, own] = [written, file].map(|name| path::file_name(path::parent(name)));
-    let is_open = !folder.contains(char::is_lowercase) || written.starts_with('/');
-    written.contains(['.', '/']) && (is_open || folder == own)
+/// Returns `true` if a `word` that ends in the file name of `script` may be a path to it.
+fn may_refer_to_script(word: &str, script: &str) -> bool {
+    // A word with neither a folder nor an extension may mean anything.
+    if !word.contains(['.', '/']) {
+        return false;
+    }
+    let written_folder = path::file_name(path::parent(word));
+    // The folder is not named in `./reset.sh` or `$DIR/reset.sh`, and may have another name on a server.
+    let may_be_any_folder = !written_folder.contains(char::is_lowercase) || word.starts_with('/');
+    may_be_any_folder || written_folder == path::file_name(path::parent(script))
 }
 
-fn only_handles_file(command: &str) -> bool {
-    words(command).any(|word| matches!(word, "ADD" | "COPY" | "chmod" | "shellcheck" | "shfmt"))
-}
-
-fn is_in(list: &str, word: &str) -> bool {
-    list.split(' ').any(|known| known == word)
+fn handles_script_without_running(command: &str) -> bool {
+    task_words(command).any(|word| matches!(word, "ADD" | "COPY" | "chmod" | "shellcheck" | "shfmt"))
 }
