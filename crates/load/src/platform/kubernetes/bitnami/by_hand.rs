@@ -1,14 +1,17 @@
-//! Values that no file installs. Their keys show that they are for this chart, and for which versions.
+//! Recognises values for Bitnami's chart by their keys, and infers the chart version from those keys.
+//!
+//! This is needed if no file installs the values, so that they are presumably installed by hand, or if the chart is not identified.
 
 use super::super::installs::{ChartInstall, InstalledChart};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::{self, ChartVersion, KeyReplacement};
+use kraftlint_knowledge::helm::is_typo;
 use kraftlint_model::ChartValue;
 
-/// A file without any of these is not parsed.
-const WORDS: [&str; 8] = [
+/// A file is only parsed if it contains one of these words.
+const MARKER_WORDS: [&str; 8] = [
     "interbroker",
     "minId",
     "controllerOnly",
@@ -19,8 +22,8 @@ const WORDS: [&str; 8] = [
     "quorumBootstrapServers",
 ];
 
-/// Only charts for Kafka have these keys.
-const RARE: [&str; 7] = [
+/// Keys that only charts for Kafka have.
+const KAFKA_ONLY_KEYS: [&str; 7] = [
     "broker.minId",
     "controller.controllerOnly",
     "controller.minId",
@@ -30,83 +33,108 @@ const RARE: [&str; 7] = [
     "sasl.interbroker",
 ];
 
-/// These need another sign of Kafka.
-const USUAL: [&str; 4] =
+/// Keys that charts for other software may have too, so that another sign of Kafka is needed.
+const AMBIGUOUS_KEYS: [&str; 4] =
     ["broker.replicaCount", "controller.replicaCount", "listeners.client", "overrideConfiguration"];
 
-pub(super) fn install(reader: &Reader<'_>, name: &str, file: FileId) -> Option<ChartInstall> {
-    if reader.is_manifest_or_workflow(file) || !reader.mentions(file, &WORDS) {
-        return None;
-    }
-    let values =
-        YamlValue::documents(&reader.yaml(file)).into_iter().find(|one| !one.entries().is_empty())?;
-    if !is_sure(&values) && (!fits_chart(name, &values) || may_be_layer(reader, name)) {
+/// Returns an installation with the values in `file`, whose path is `name`, if they appear to be for Bitnami's chart.
+pub(super) fn install_from_values(reader: &Reader<'_>, name: &str, file: FileId) -> Option<ChartInstall> {
+    if reader.is_manifest_or_workflow(file) || !reader.mentions(file, &MARKER_WORDS) {
         return None;
     }
 
-    let mut install =
-        ChartInstall::new(InstalledChart::Bitnami, values.entries().first()?.0.span(), path::parent(name));
+    let values = YamlValue::documents(&reader.yaml(file))
+        .into_iter()
+        .find(|document| !document.entries().is_empty())?;
+    let is_recognised = is_certainly_for_chart(&values)
+        || (is_probably_for_chart(name, &values) && !may_only_override_base_values(reader, name));
+    if !is_recognised {
+        return None;
+    }
+
+    let (first_key, _) = values.entries().first()?;
+    let mut install = ChartInstall::new(InstalledChart::Bitnami, first_key.span(), path::parent(name));
     install.is_by_hand = true;
     install.add_file(reader, file);
     Some(install)
 }
 
-/// Do the values show that a chart which is not here is this one? It may come from a mirror.
-pub(super) fn is_recognised(install: &ChartInstall) -> bool {
-    match &install.chart {
-        InstalledChart::Local(name) => kafka_signs::names_server(name) && is_sure(&install.values),
-        _ => is_sure(&install.values) || fits_chart(install.name.as_deref().unwrap_or(""), &install.values),
+/// Returns `true` if the values of `install` show that its chart, which is not among the files, is Bitnami's, perhaps from a mirror.
+pub(super) fn has_bitnami_values(install: &ChartInstall) -> bool {
+    if let InstalledChart::Local(chart_path) = &install.chart {
+        return kafka_signs::names_server(chart_path) && is_certainly_for_chart(&install.values);
     }
+    is_certainly_for_chart(&install.values)
+        || is_probably_for_chart(install.name.as_deref().unwrap_or(""), &install.values)
 }
 
-fn is_sure(values: &YamlValue) -> bool {
-    let has_image =
-        InstalledChart::remote(&values.str("image.repository").replace("legacy", ""), "").is_some();
-    let has_roles = values.has("controller.replicaCount") || values.has("listeners.client");
-    (has_image && has_roles) || bitnami_chart::has_own_keys(|key| values.has(key))
+/// Returns `true` if `values` have Bitnami's image together with a typical key, or several keys that identify the chart.
+fn is_certainly_for_chart(values: &YamlValue) -> bool {
+    // `bitnamilegacy/kafka` is treated as `bitnami/kafka`.
+    let repository = values.str("image.repository").replace("legacy", "");
+    let has_bitnami_image = InstalledChart::remote(&repository, "").is_some();
+    let has_typical_key = values.has("controller.replicaCount") || values.has("listeners.client");
+    (has_bitnami_image && has_typical_key) || bitnami_chart::has_own_keys(|key| values.has(key))
 }
 
-/// They are for Kafka, and have no key that the chart lacks.
-fn fits_chart(name: &str, values: &YamlValue) -> bool {
+/// Returns `true` if `values` are for Kafka, and their main sections have no key that is foreign to the chart.
+///
+/// `name` is the path of the values file, or the name of the release.
+fn is_probably_for_chart(name: &str, values: &YamlValue) -> bool {
+    is_for_kafka(name, values)
+        && has_only_chart_keys(values, "")
+        && ["controller", "broker", "listeners", "kraft"]
+            .into_iter()
+            .all(|key| has_only_chart_keys(values.get(key), key))
+}
+
+fn is_for_kafka(name: &str, values: &YamlValue) -> bool {
     let has_any = |keys: &[&str]| keys.iter().any(|key| values.has(key));
-    let stem = path::file_name(name).split('.').next().unwrap_or(name).replace("values", "");
-    let says_kafka =
-        kafka_signs::names_server(&stem) || values.has("kraft") || values.has("listeners.client");
-    let has_settings = values.walk().any(|(key, value)| has_setting(key) || has_setting(value.as_str()));
-    if !(has_any(&RARE) || (has_any(&USUAL) && (says_kafka || has_settings))) {
+    if has_any(&KAFKA_ONLY_KEYS) {
+        return true;
+    }
+    if !has_any(&AMBIGUOUS_KEYS) {
         return false;
     }
 
-    ["", "controller", "broker", "listeners", "kraft"].into_iter().all(|section| {
-        let entries = if section.is_empty() { values.entries() } else { values.get(section).entries() };
-        entries.iter().all(|(key, _)| is_key_of(section, key.as_str()))
-    })
+    let stem = path::file_name(name).split('.').next().unwrap_or(name).replace("values", "");
+    kafka_signs::names_server(&stem)
+        || has_any(&["kraft", "listeners.client"])
+        || values
+            .walk()
+            .any(|(key, value)| mentions_kafka_setting(key) || mentions_kafka_setting(value.as_str()))
 }
 
-fn has_setting(text: &str) -> bool {
+fn mentions_kafka_setting(text: &str) -> bool {
     contains_any(text, &["replication.factor", "message.max.bytes", "insync.replicas"])
 }
 
-fn is_key_of(section: &str, key: &str) -> bool {
-    bitnami_chart::keys_below(section)
-        .any(|known| known == key || kraftlint_knowledge::helm::is_typo(key, known))
+/// Returns `true` if each key of `section` is a key that the chart has below `section_path`, or a typo of one.
+fn has_only_chart_keys(section: &YamlValue, section_path: &str) -> bool {
+    let is_chart_key = |key: &str| {
+        bitnami_chart::keys_below(section_path).any(|chart_key| chart_key == key || is_typo(key, chart_key))
+    };
+    section.entries().iter().all(|(key, _)| is_chart_key(key.as_str()))
 }
 
-/// `values-dev.yaml` may only have what differs from the `values.yaml` beside it.
-fn may_be_layer(reader: &Reader<'_>, name: &str) -> bool {
+/// Returns `true` if a file such as `values-dev.yaml` may only contain what differs from a `values.yaml` next to it.
+fn may_only_override_base_values(reader: &Reader<'_>, name: &str) -> bool {
     let base = path::child(path::parent(name), "values.yaml");
-    base != name && reader.sources.find(&base).is_some_and(|file| reader.mentions(file, &WORDS))
+    base != name && reader.sources.find(&base).is_some_and(|file| reader.mentions(file, &MARKER_WORDS))
 }
 
-/// The versions that read most of the keys. Values without roles may be for one that is too old to be known.
-pub(super) fn keep_fitting(versions: &mut Vec<ChartVersion>, values: &[ChartValue]) {
+/// Keeps only the `versions` that ignore the fewest of `values`, not counting keys that have no replacement.
+///
+/// Does nothing if a version before 24 is possible, because such values may be for a version that is too old to be known.
+pub(super) fn retain_best_matching_versions(versions: &mut Vec<ChartVersion>, values: &[ChartValue]) {
     if versions.iter().any(|version| *version < ChartVersion::WITH_ROLES) {
         return;
     }
-    let ignored = |version: &ChartVersion| {
-        let unknown = values.iter().filter_map(|value| bitnami_chart::unknown(&value.path, *version));
-        unknown.filter(|unknown| unknown.instead != KeyReplacement::Nothing).count()
+
+    let count_ignored_keys = |version: &ChartVersion| {
+        let reasons = values.iter().filter_map(|value| bitnami_chart::unknown(&value.path, *version));
+        reasons.filter(|reason| reason.instead != KeyReplacement::Nothing).count()
     };
-    let fewest = versions.iter().map(ignored).min();
-    versions.retain(|version| Some(ignored(version)) == fewest);
+    let fewest = versions.iter().map(count_ignored_keys).min();
+    versions.retain(|version| Some(count_ignored_keys(version)) == fewest);
 }

@@ -1,4 +1,4 @@
-//! Finds where the chart is installed, and with which values.
+//! Finds where Bitnami's chart for Kafka is installed, and with which values.
 
 use super::super::installs::{self, ChartInstall, InstalledChart};
 use super::super::kustomize::KustomizeOverlays;
@@ -7,85 +7,127 @@ use super::by_hand;
 use super::umbrella::UmbrellaChart;
 use crate::shared::prelude::*;
 
-pub(super) fn installs(
+/// A chart whose `Chart.yaml` is among the files.
+enum LocalChart {
+    /// The chart depends on Bitnami's chart for Kafka.
+    Umbrella(UmbrellaChart),
+    Unrelated,
+}
+
+/// Returns the installations that commands and resources describe, followed by those of charts and values that no file installs.
+pub(super) fn find_installs(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     overlays: &KustomizeOverlays,
     objects: &KubernetesObjects,
 ) -> Vec<ChartInstall> {
-    let yaml = || {
-        candidates
-            .iter()
-            .filter(|(candidate, _)| candidate.role == Role::Yaml)
-            .map(|(candidate, file)| (candidate.path.as_str(), *file))
-    };
-    let written = installs::find(reader, candidates, overlays, objects);
-    let mut charts: HashMap<&str, Option<UmbrellaChart>> = HashMap::default();
-    for (name, file) in yaml() {
-        if path::file_name(name) == "Chart.yaml" {
-            charts.insert(
-                path::parent(name),
-                reader.mentions(file, &["bitnami"]).then(|| UmbrellaChart::read(reader, file)).flatten(),
-            );
-        }
-    }
+    let explicit_installs = installs::find(reader, candidates, overlays, objects);
+    let charts = local_charts_by_folder(reader, candidates);
+    let mut used_files: HashSet<FileId> =
+        explicit_installs.iter().flat_map(|install| install.files.iter().copied()).collect();
 
-    let mut found = Vec::new();
-    let mut used: HashSet<FileId> =
-        written.iter().flat_map(|install| install.files.iter().copied()).collect();
-    for install in written {
+    let mut installs = Vec::new();
+    for install in explicit_installs {
         if install.chart == InstalledChart::Bitnami {
-            found.push(install);
+            installs.push(install);
             continue;
         }
         let folders = install.chart_folders();
         match folders.iter().find_map(|folder| charts.get(folder.as_str())) {
-            Some(Some(umbrella)) => {
-                used.insert(umbrella.file);
-                found.extend(umbrella.parts(reader, &install));
+            Some(LocalChart::Umbrella(umbrella)) => {
+                used_files.insert(umbrella.file);
+                installs.extend(umbrella.kafka_installs(reader, &install));
             }
-            None if by_hand::is_recognised(&install) => found.push(install),
-            _ => {}
+            None if by_hand::has_bitnami_values(&install) => installs.push(install),
+            Some(LocalChart::Unrelated) | None => {}
         }
     }
-    // What no file installs is installed by hand.
-    for (name, file) in yaml().filter(|(_, file)| !used.contains(file) && objects.of(*file).is_empty()) {
+
+    // Charts and values that no file installs are assumed to be installed by hand.
+    for (name, file) in yaml_files(candidates) {
+        if used_files.contains(&file) || !objects.of(file).is_empty() {
+            continue;
+        }
         match path::folders_above(name).find_map(|folder| charts.get(folder)) {
-            Some(Some(umbrella)) => found.extend(of_umbrella(reader, umbrella, name, file)),
-            Some(None) => {}
-            None if objects.is_input(file) => {}
-            None => found.extend(by_hand::install(reader, name, file)),
+            Some(LocalChart::Umbrella(umbrella)) => {
+                installs.extend(implied_installs(reader, umbrella, name, file))
+            }
+            None if !objects.is_input(file) => {
+                installs.extend(by_hand::install_from_values(reader, name, file))
+            }
+            Some(LocalChart::Unrelated) | None => {}
         }
     }
-    name_apart(reader, &mut found);
-    found
+
+    disambiguate_folders(reader, &mut installs);
+    installs
 }
 
-/// `Chart.yaml` stands for the chart with its own values, and each other values file for the chart with that file.
-fn of_umbrella(reader: &Reader<'_>, umbrella: &UmbrellaChart, name: &str, file: FileId) -> Vec<ChartInstall> {
-    let mut whole =
-        ChartInstall::new(InstalledChart::Bitnami, Span::new(umbrella.file, 0..0), &umbrella.folder);
-    if file != umbrella.file {
-        if Some(file) == umbrella.defaults || !path::relative(name, &umbrella.folder).contains("values") {
-            return Vec::new();
+/// Returns the path and the id of each YAML file.
+fn yaml_files(candidates: &[(Candidate, FileId)]) -> impl Iterator<Item = (&str, FileId)> {
+    candidates
+        .iter()
+        .filter(|(candidate, _)| candidate.role == Role::Yaml)
+        .map(|(candidate, file)| (candidate.path.as_str(), *file))
+}
+
+fn local_charts_by_folder<'c>(
+    reader: &mut Reader<'_>,
+    candidates: &'c [(Candidate, FileId)],
+) -> HashMap<&'c str, LocalChart> {
+    let mut charts = HashMap::default();
+    for (name, file) in yaml_files(candidates) {
+        if path::file_name(name) == "Chart.yaml" {
+            let umbrella =
+                if reader.mentions(file, &["bitnami"]) { UmbrellaChart::read(reader, file) } else { None };
+            charts.insert(path::parent(name), umbrella.map_or(LocalChart::Unrelated, LocalChart::Umbrella));
         }
-        whole.add_file(reader, file);
-        whole.folder = without_extension(name).to_owned();
     }
-    if file == umbrella.file || umbrella.is_changed_by(&whole.values) {
-        umbrella.parts(reader, &whole)
+    charts
+}
+
+/// Returns the installations that a file in the folder of an umbrella chart implies.
+///
+/// `Chart.yaml` implies the chart with its default values. A file such as `values-prod.yaml` implies the chart with that file,
+/// provided that the file has values for Kafka.
+fn implied_installs(
+    reader: &Reader<'_>,
+    umbrella: &UmbrellaChart,
+    name: &str,
+    file: FileId,
+) -> Vec<ChartInstall> {
+    let mut install =
+        ChartInstall::new(InstalledChart::Bitnami, Span::new(umbrella.file, 0..0), &umbrella.folder);
+    if file == umbrella.file {
+        return umbrella.kafka_installs(reader, &install);
+    }
+    if Some(file) == umbrella.default_values || !path::relative(name, &umbrella.folder).contains("values") {
+        return Vec::new();
+    }
+
+    install.add_file(reader, file);
+    install.folder = without_extension(name).to_owned();
+    if umbrella.has_kafka_values(&install.values) {
+        umbrella.kafka_installs(reader, &install)
     } else {
         Vec::new()
     }
 }
 
-/// Several releases in one folder are named after their last values file, or after the file that installs them.
-fn name_apart(reader: &Reader<'_>, installs: &mut [ChartInstall]) {
+/// Moves installations that share a folder into subfolders, named after their last values file or else the file that installs them.
+///
+/// The folder names the deployment, and need not exist.
+fn disambiguate_folders(reader: &Reader<'_>, installs: &mut [ChartInstall]) {
     let mut counts: HashMap<String, usize> = HashMap::default();
-    installs.iter().for_each(|install| *counts.entry(install.folder.clone()).or_default() += 1);
-    for install in installs.iter_mut().filter(|install| counts.get(&install.folder) > Some(&1)) {
-        let file = reader.sources.name(install.value_files.last().copied().unwrap_or(install.place.file));
-        install.folder = path::child(&install.folder, without_extension(path::file_name(file)));
+    for install in installs.iter() {
+        *counts.entry(install.folder.clone()).or_default() += 1;
+    }
+
+    for install in installs {
+        if counts.get(&install.folder).is_some_and(|count| *count > 1) {
+            let file = reader.sources.name(install.value_files.last().copied().unwrap_or(install.place.file));
+            install.folder = path::child(&install.folder, without_extension(path::file_name(file)));
+        }
     }
 }
 

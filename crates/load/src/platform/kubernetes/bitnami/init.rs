@@ -1,180 +1,231 @@
-//! What the chart's init container makes of `server.properties` for one pod, in rendered manifests and in those from values alike.
+//! Simulates the chart's init container, which completes `server.properties` for one pod.
 //!
-//! Source: `scripts-configmap.yaml` of versions 24 to 31, and `_init_containers.tpl` of version 32.
+//! This applies both to rendered manifests and to the objects that are generated from values.
+//! Source: `scripts-configmap.yaml` of chart versions 24 to 31, and `_init_containers.tpl` of version 32.
 
 use super::super::workload::WorkloadObject;
 use super::layered_properties::LayeredProperties;
-use super::listeners::OWN_ADDRESS;
-use super::values::made;
+use super::listeners::ADDRESS_PLACEHOLDER;
+use super::texts::generated_text;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::text::HOLE;
 
-/// Where Kafka finds the result.
+/// The path at which Kafka's container mounts the completed file.
 pub(super) const CONFIG_FILE: &str = "/opt/bitnami/kafka/config/server.properties";
 
-/// The volume with the file that the chart has made.
-pub(super) const CONFIG_MAPS: &str = "kafka-configmaps";
+/// The name of the volume with the `server.properties` that the init container starts from.
+pub(super) const CONFIG_MAP_VOLUME: &str = "kafka-configmaps";
 
-/// The volume with the lines that are added at the end.
-pub(super) const SECRET_CONFIG: &str = "kafka-secret-config";
+/// The name of the volume with the secret settings that the init container appends.
+pub(super) const SECRET_CONFIG_VOLUME: &str = "kafka-secret-config";
 
-/// Gives the main process of pod `number` its file, if the workload is from the chart.
-pub(super) fn write_file<'m>(workload: &'m WorkloadObject<'m>, number: Option<usize>, process: &mut Process) {
-    let init =
-        workload.spec.items("initContainers").iter().find(|one| variable(one, "KAFKA_MIN_ID").is_some());
-    let mount = process.mounts.iter_mut().find(|mount| mount.target.as_str() == CONFIG_FILE);
-    if let (Some(container), Some(mount)) = (init, mount)
-        && let Some(file) = (Init { workload, container, number }).file()
+/// Mounts the completed `server.properties` into `process`, if the workload has the chart's init container.
+pub(super) fn mount_server_properties<'m>(
+    workload: &'m WorkloadObject<'m>,
+    ordinal: Option<usize>,
+    process: &mut Process,
+) {
+    let init_containers = workload.spec.items("initContainers");
+    if let Some(container) =
+        init_containers.iter().find(|container| env_value(container, "KAFKA_MIN_ID").is_some())
+        && let Some(mount) = process.mounts.iter_mut().find(|mount| mount.target.as_str() == CONFIG_FILE)
+        && let Some(file) = (InitContainer { workload, container, ordinal }).server_properties()
     {
         (mount.source, mount.kind) = (MountSource::Content(file), MountKind::Config);
     }
 }
 
-fn variable<'v>(container: &'v YamlValue, name: &str) -> Option<&'v Text> {
-    container.items("env").iter().find(|entry| entry.str("name") == name)?.at("value").scalar()
-}
-
-struct Init<'m> {
+/// The chart's init container in one pod.
+struct InitContainer<'m> {
     workload: &'m WorkloadObject<'m>,
     container: &'m YamlValue,
-    number: Option<usize>,
+    /// The pod's index in its StatefulSet, if it is known.
+    ordinal: Option<usize>,
 }
 
-impl<'m> Init<'m> {
-    fn volume(&self, name: &str) -> &'m YamlValue {
-        self.workload
-            .spec
-            .items("volumes")
-            .iter()
-            .find(|volume| volume.str("name") == name)
-            .unwrap_or(&MISSING)
-    }
+impl<'m> InitContainer<'m> {
+    /// Returns the completed file, or `None` if its ConfigMap is not among the manifests.
+    fn server_properties(&self) -> Option<Text> {
+        let config_map = self.volume(CONFIG_MAP_VOLUME).at("configMap.name");
+        let template = self.file_in("ConfigMap", config_map, "server.properties")?;
+        let mut properties = LayeredProperties::default();
+        properties.add_file(&self.replace_placeholders(&template));
 
-    /// A file in the ConfigMap or the Secret that is named at `path` in a volume.
-    fn mounted(&self, kind: &'m str, name: &'m YamlValue, file: &str) -> Option<Text> {
-        let data = self.workload.group.data(kind, name.scalar()?.as_str())?;
-        data.into_iter().find(|(key, _)| key.as_str() == file).map(|(_, text)| text)
-    }
-
-    fn file(&self) -> Option<Text> {
-        let original =
-            self.mounted("ConfigMap", self.volume(CONFIG_MAPS).at("configMap.name"), "server.properties")?;
-        let mut lines = LayeredProperties::default();
-        lines.add(&self.filled_in(&original));
-
-        let first = variable(self.container, "KAFKA_MIN_ID")?;
-        let id = self.plus_number(first);
-        let has_zookeeper = lines.get("zookeeper.connect").is_some();
-        if !has_zookeeper || lines.get("controller.listener.names").is_some() {
-            lines.set("node.id", &id);
+        // A node that migrates from ZooKeeper gets both keys for its id.
+        let id = self.add_ordinal(env_value(self.container, "KAFKA_MIN_ID")?);
+        let has_zookeeper = properties.get("zookeeper.connect").is_some();
+        if !has_zookeeper || properties.get("controller.listener.names").is_some() {
+            properties.set("node.id", &id);
         }
         if has_zookeeper {
-            lines.set("broker.id", &id);
+            properties.set("broker.id", &id);
         }
-        if original.as_str().contains(OWN_ADDRESS) {
-            self.advertise_outside(&mut lines);
+
+        if template.as_str().contains(ADDRESS_PLACEHOLDER)
+            && let Some(advertised) = self.advertised_listeners_with_external(&properties)
+        {
+            properties.set("advertised.listeners", &advertised);
         }
-        if let Some(place) = lines.get("ssl.keystore.location").map(Slice::span) {
-            lines.set("ssl.keystore.password", &Text::hole(place));
-            lines.set("ssl.truststore.password", &Text::hole(place));
+        if let Some(span) = properties.get("ssl.keystore.location").map(Slice::span) {
+            properties.set("ssl.keystore.password", &Text::hole(span));
+            properties.set("ssl.truststore.password", &Text::hole(span));
         }
-        let secret = self.volume(SECRET_CONFIG).at("secret.secretName");
-        match (secret.place(), self.mounted("Secret", secret, "server-secret.properties")) {
-            (_, Some(more)) => lines.add(&more),
-            (Some(place), None) => lines.add_unknown(place),
-            (None, None) => {}
+        self.append_secret_config(&mut properties);
+
+        // Only generated objects have `extraInit`, which lists further commands that may change any setting.
+        for span in self.container.items("extraInit").iter().filter_map(YamlValue::place) {
+            properties.add_unknown(span);
         }
-        self.container
-            .items("extraInit")
-            .iter()
-            .filter_map(YamlValue::place)
-            .for_each(|place| lines.add_unknown(place));
-        Some(lines.text())
+        Some(properties.to_text())
     }
 
-    /// With the address of the pod, and with holes for passwords.
-    fn filled_in(&self, file: &Text) -> Text {
-        let (mut out, mut rest) = (Text::at(file.place()), file.slice());
-        let is_in_word = |c: char| c.is_ascii_alphanumeric() || c == '-';
-        while let Some(at) = rest.as_str().find("-placeholder") {
-            let (before, after) = rest.as_str().split_at(at);
-            let start = before.trim_end_matches(is_in_word).len();
-            let end = rest.as_str().len() - after.trim_start_matches(is_in_word).len();
-            let word = rest.range(start..end);
-            out.push(rest.range(0..start));
-            match word.as_str() {
-                OWN_ADDRESS => out.push(made(&self.address(), word.span()).slice()),
-                text if text.contains("password") || text.contains("secret") => out.push_hole(word.span()),
-                _ => out.push(word),
+    /// Appends the settings from the pod's Secret, or a hole if the pod names a Secret that is not among the manifests.
+    fn append_secret_config(&self, properties: &mut LayeredProperties) {
+        let secret_name = self.volume(SECRET_CONFIG_VOLUME).at("secret.secretName");
+        if let Some(file) = self.file_in("Secret", secret_name, "server-secret.properties") {
+            properties.add_file(&file);
+        } else if let Some(span) = secret_name.place() {
+            properties.add_unknown(span);
+        }
+    }
+
+    fn volume(&self, name: &str) -> &'m YamlValue {
+        let volumes = self.workload.spec.items("volumes");
+        volumes.iter().find(|volume| volume.str("name") == name).unwrap_or(&MISSING)
+    }
+
+    /// Returns the content of a file in the ConfigMap or Secret called `object_name`.
+    fn file_in(&self, kind: &'m str, object_name: &'m YamlValue, file_name: &str) -> Option<Text> {
+        let data = self.workload.group.data(kind, object_name.scalar()?.as_str())?;
+        data.into_iter().find(|(key, _)| key.as_str() == file_name).map(|(_, content)| content)
+    }
+
+    /// Replaces [`ADDRESS_PLACEHOLDER`] with the pod's host name, and words such as `password-placeholder-0` with holes.
+    fn replace_placeholders(&self, template: &Text) -> Text {
+        let is_word_char = |c: char| c.is_ascii_alphanumeric() || c == '-';
+        let mut replaced = Text::at(template.place());
+        let mut rest = template.slice();
+        while let Some(offset) = rest.as_str().find("-placeholder") {
+            let (before, after) = rest.as_str().split_at(offset);
+            let start = before.trim_end_matches(is_word_char).len();
+            let end = rest.as_str().len() - after.trim_start_matches(is_word_char).len();
+            let placeholder = rest.range(start..end);
+
+            replaced.push(rest.range(0..start));
+            match placeholder.as_str() {
+                ADDRESS_PLACEHOLDER => {
+                    replaced.push(generated_text(&self.pod_host(), placeholder.span()).slice())
+                }
+                word if word.contains("password") || word.contains("secret") => {
+                    replaced.push_hole(placeholder.span())
+                }
+                _ => replaced.push(placeholder),
             }
             rest = rest.range(end..rest.as_str().len());
         }
-        out.push(rest);
-        out
+        replaced.push(rest);
+        replaced
     }
 
-    fn address(&self) -> String {
-        let WorkloadObject { group, object, .. } = self.workload;
-        let number = self.number.map_or(HOLE.to_string(), |number| number.to_string());
+    /// Returns the pod's host name, such as `kafka-broker-0.kafka-broker-headless.default.svc.cluster.local`.
+    fn pod_host(&self) -> String {
+        let object = &self.workload.object;
+        let ordinal = self.ordinal.map_or(HOLE.to_string(), |ordinal| ordinal.to_string());
         let service = object.root.str("spec.serviceName");
-        // Before version 32, the rest of the name is in the script.
-        let script = self.mounted("ConfigMap", self.volume("scripts").at("configMap.name"), "kafka-init.sh");
-        let in_script =
-            script.as_ref().and_then(|script| script.as_str().split_once("-headless.")?.1.split('"').next());
-        let by_variables = || {
-            let own = Some(group.namespace_of(object)).filter(|name| !name.is_empty()).unwrap_or("default");
-            let get = |name: &str| variable(self.container, name).map(Text::as_str);
-            format!(
-                "{}.svc.{}",
-                get("MY_POD_NAMESPACE").unwrap_or(own),
-                get("CLUSTER_DOMAIN").unwrap_or("cluster.local")
-            )
-        };
-        format!("{}-{number}.{service}.{}", object.name(), in_script.map_or_else(by_variables, str::to_owned))
+        let domain = self.domain_in_script().unwrap_or_else(|| self.domain_from_variables());
+        format!("{}-{ordinal}.{service}.{domain}", object.name())
     }
 
-    fn plus_number(&self, first: &Text) -> Text {
-        let sum = first
-            .number::<i64>()
-            .zip(self.number)
-            .and_then(|(first, number)| first.checked_add(number.try_into().ok()?));
-        sum.map_or_else(|| Text::hole(first.span()), |sum| Text::decoded(sum.to_string(), first.span()))
+    /// Returns what follows the Service's name in the init script, which is where versions before 32 have the domain.
+    fn domain_in_script(&self) -> Option<String> {
+        let script =
+            self.file_in("ConfigMap", self.volume("scripts").at("configMap.name"), "kafka-init.sh")?;
+        let (_, after_service) = script.as_str().split_once("-headless.")?;
+        after_service.split('"').next().map(str::to_owned)
     }
 
-    /// Adds the listener for clients outside to those that are advertised.
-    fn advertise_outside(&self, lines: &mut LayeredProperties) -> Option<()> {
-        let get = |name: &str| {
-            variable(self.container, &format!("EXTERNAL_ACCESS_{name}"))
-                .filter(|value| !value.as_str().is_empty())
+    /// Returns `NAMESPACE.svc.CLUSTER_DOMAIN` according to the container's environment.
+    fn domain_from_variables(&self) -> String {
+        let WorkloadObject { group, object, .. } = self.workload;
+        let workload_namespace = match group.namespace_of(object) {
+            "" => "default",
+            namespace => namespace,
         };
-        let place = get("ENABLED").or_else(|| get("LISTENER_NAME"))?.span();
-        let own = |list: &str| Some(get(list)?.slice().split(b',').nth(self.number?)?.to_text());
-        let host =
-            get("HOST").filter(|host| !host.as_str().contains("$(")).cloned().or_else(|| own("HOSTS_LIST"));
-        let counted = |port: &Text| {
-            if get("PORT_AUTOINCREMENT").is_some() { self.plus_number(port) } else { port.clone() }
-        };
-        let port = get("PORT").map(counted).or_else(|| own("PORTS_LIST"));
-
-        // It is the only one of the brokers that has no address yet.
-        let (advertised, controllers) =
-            (lines.get("advertised.listeners")?, lines.get("controller.listener.names"));
-        let name_of = |entry: &str| entry.split(':').next().unwrap_or(entry).trim().to_uppercase();
-        let lists = [Some(advertised), controllers].into_iter().flatten();
-        let taken: Vec<String> = lists.flat_map(|list| list.as_str().split(',')).map(name_of).collect();
-        let name =
-            lines.get("listeners")?.as_str().split(',').map(name_of).find(|name| !taken.contains(name))?;
-
-        let (host, port) =
-            (host.unwrap_or_else(|| Text::hole(place)), port.unwrap_or_else(|| Text::hole(place)));
-        let mut all = advertised.to_text();
-        all.push_decoded(&format!(",{name}://"), host.span());
-        all.push(host.slice());
-        all.push_decoded(":", host.span());
-        all.push(port.slice());
-        lines.set("advertised.listeners", &all);
-        Some(())
+        let namespace =
+            env_value(self.container, "MY_POD_NAMESPACE").map_or(workload_namespace, Text::as_str);
+        let cluster_domain =
+            env_value(self.container, "CLUSTER_DOMAIN").map_or("cluster.local", Text::as_str);
+        format!("{namespace}.svc.{cluster_domain}")
     }
+
+    /// Returns the sum of the number `base` and the pod's ordinal, or a hole if either is unknown.
+    fn add_ordinal(&self, base: &Text) -> Text {
+        if let Some(number) = base.number::<i64>()
+            && let Some(ordinal) = self.ordinal.and_then(|ordinal| i64::try_from(ordinal).ok())
+            && let Some(sum) = number.checked_add(ordinal)
+        {
+            return Text::decoded(sum.to_string(), base.span());
+        }
+        Text::hole(base.span())
+    }
+
+    /// Returns `advertised.listeners` with the external listener appended, if the pod has external access.
+    fn advertised_listeners_with_external(&self, properties: &LayeredProperties) -> Option<Text> {
+        let switch = self.external_access("ENABLED").or_else(|| self.external_access("LISTENER_NAME"))?;
+        let host = self.external_host().unwrap_or_else(|| Text::hole(switch.span()));
+        let port = self.external_port().unwrap_or_else(|| Text::hole(switch.span()));
+        let name = external_listener_name(properties)?;
+
+        let mut advertised = properties.get("advertised.listeners")?.to_text();
+        advertised.push_decoded(&format!(",{name}://"), host.span());
+        advertised.push(host.slice());
+        advertised.push_decoded(":", host.span());
+        advertised.push(port.slice());
+        Some(advertised)
+    }
+
+    fn external_host(&self) -> Option<Text> {
+        match self.external_access("HOST") {
+            // A reference such as `$(HOST_IP)` only gets its value in the running pod.
+            Some(host) if !host.as_str().contains("$(") => Some(host.clone()),
+            _ => self.entry_for_pod(self.external_access("HOSTS_LIST")?),
+        }
+    }
+
+    fn external_port(&self) -> Option<Text> {
+        match self.external_access("PORT") {
+            Some(port) if self.external_access("PORT_AUTOINCREMENT").is_some() => {
+                Some(self.add_ordinal(port))
+            }
+            Some(port) => Some(port.clone()),
+            None => self.entry_for_pod(self.external_access("PORTS_LIST")?),
+        }
+    }
+
+    /// Returns the value of the variable `EXTERNAL_ACCESS_{suffix}`, unless it is empty.
+    fn external_access(&self, suffix: &str) -> Option<&'m Text> {
+        env_value(self.container, &format!("EXTERNAL_ACCESS_{suffix}"))
+            .filter(|value| !value.as_str().is_empty())
+    }
+
+    /// Returns the entry at the pod's ordinal in a comma-separated list.
+    fn entry_for_pod(&self, list: &Text) -> Option<Text> {
+        Some(list.slice().split(b',').nth(self.ordinal?)?.to_text())
+    }
+}
+
+/// Returns the name of the external listener: the first listener that is neither advertised yet nor a controller listener.
+fn external_listener_name(properties: &LayeredProperties) -> Option<String> {
+    let name_of = |entry: &str| entry.split(':').next().unwrap_or(entry).trim().to_uppercase();
+    let advertised = properties.get("advertised.listeners")?;
+    let lists = [advertised].into_iter().chain(properties.get("controller.listener.names"));
+    let internal_names: Vec<String> = lists.flat_map(|list| list.as_str().split(',')).map(name_of).collect();
+    properties.get("listeners")?.as_str().split(',').map(name_of).find(|name| !internal_names.contains(name))
+}
+
+/// Returns the literal `value` of a variable in the container's `env`.
+fn env_value<'v>(container: &'v YamlValue, name: &str) -> Option<&'v Text> {
+    container.items("env").iter().find(|entry| entry.str("name") == name)?.at("value").scalar()
 }

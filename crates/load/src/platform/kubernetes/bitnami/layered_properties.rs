@@ -1,53 +1,50 @@
-//! Puts a property file together from parts that keep their places.
+//! Assembles and intersects property files, while each part keeps its span in the user's files.
 
 use crate::shared::prelude::*;
 
-/// The text of a property file in which each part replaces the settings that were there before.
+/// A property file under construction, in which a new setting replaces earlier settings with the same key.
 #[derive(Default)]
-pub(super) struct LayeredProperties(Vec<Text>);
+pub(super) struct LayeredProperties {
+    /// The logical lines, without their final line breaks.
+    lines: Vec<Text>,
+}
 
 impl LayeredProperties {
-    /// Adds the lines of a text.
-    pub(super) fn add(&mut self, text: &Text) {
-        let more = logical(text);
-        let keys: HashSet<&str> = more.iter().filter_map(|line| key_of(line.as_str())).collect();
-        self.0.retain(|line| key_of(line.as_str()).is_none_or(|key| !keys.contains(key)));
-        self.0.extend(more.iter().map(|line| line.to_text()));
+    /// Appends the lines of a property file.
+    pub(super) fn add_file(&mut self, file: &Text) {
+        let new_lines = logical_lines(file);
+        let new_keys: HashSet<&str> = new_lines.iter().filter_map(|line| key_of(line.as_str())).collect();
+        self.lines.retain(|line| key_of(line.as_str()).is_none_or(|key| !new_keys.contains(key)));
+        self.lines.extend(new_lines.iter().map(|line| line.to_text()));
     }
 
-    /// Adds settings whose keys the user has written.
+    /// Appends pairs of a key and a value, both of which keep their spans.
     pub(super) fn add_pairs(&mut self, pairs: &[(Text, Text)]) {
-        self.add(
-            &LayeredProperties(pairs.iter().map(|(key, value)| line(key.slice(), value)).collect()).text(),
-        );
+        let lines = pairs.iter().map(|(key, value)| setting_line(key.slice(), value)).collect();
+        self.add_file(&LayeredProperties { lines }.to_text());
     }
 
-    /// Adds a setting whose key is in none of the user's files.
+    /// Appends a setting whose key is not written in the user's files. The key gets the span of the value.
     pub(super) fn set(&mut self, key: &str, value: &Text) {
-        self.add(&line(Text::decoded(key, value.span()).slice(), value));
+        self.add_file(&setting_line(Text::decoded(key, value.span()).slice(), value));
     }
 
-    /// Adds any number of unknown settings.
-    pub(super) fn add_unknown(&mut self, place: Span) {
-        self.0.push(Text::hole(place));
+    /// Appends a hole that stands for any number of unknown settings.
+    pub(super) fn add_unknown(&mut self, span: Span) {
+        self.lines.push(Text::hole(span));
     }
 
-    /// The value of a setting.
+    /// Returns the trimmed value of the last line with `key`.
     pub(super) fn get(&self, key: &str) -> Option<Slice<'_>> {
-        Some(
-            self.0
-                .iter()
-                .rfind(|line| key_of(line.as_str()) == Some(key))?
-                .slice()
-                .split_once(b'=')?
-                .1
-                .trim(),
-        )
+        let line = self.lines.iter().rfind(|line| key_of(line.as_str()) == Some(key))?;
+        let (_, value) = line.slice().split_once(b'=')?;
+        Some(value.trim())
     }
 
-    pub(super) fn text(&self) -> Text {
-        let mut text = Text::at(self.0.first().map_or(Span::new(FileId(0), 0..0), Text::span));
-        for line in &self.0 {
+    /// Returns the content of the file.
+    pub(super) fn to_text(&self) -> Text {
+        let mut text = Text::at(self.lines.first().map_or(Span::new(FileId(0), 0..0), Text::span));
+        for line in &self.lines {
             text.push(line.slice());
             text.push_decoded("\n", line.span());
         }
@@ -55,51 +52,62 @@ impl LayeredProperties {
     }
 }
 
-fn line(key: Slice<'_>, value: &Text) -> Text {
+/// Returns a property file with the lines that `left` and `right` have in common. Their other settings get holes as values.
+pub(super) fn intersect_files(left: &Text, right: &Text) -> Text {
+    let files = [logical_lines(left), logical_lines(right)];
+    let line_sets = files.each_ref().map(|lines| HashSet::from_iter(lines.iter().map(|line| line.as_str())));
+
+    let mut handled_keys = HashSet::default();
+    let mut lines = Vec::new();
+    for line in files.iter().flatten() {
+        let key = key_of(line.as_str());
+        if !handled_keys.insert(key.unwrap_or(line.as_str())) {
+            continue;
+        }
+
+        match key {
+            Some(key) if !line_sets.iter().all(|set| set.contains(line.as_str())) => {
+                // This key would be taken as a sign of a recent Kafka release. The unknown voters stand in for it.
+                if key != "controller.quorum.bootstrap.servers" {
+                    lines.push(setting_line(line.trim().range(0..key.len()), &Text::hole(line.span())));
+                }
+            }
+            _ => lines.push(line.to_text()),
+        }
+    }
+    LayeredProperties { lines }.to_text()
+}
+
+/// Returns `key=value`.
+fn setting_line(key: Slice<'_>, value: &Text) -> Text {
     let mut line = key.to_text();
     line.push_decoded("=", key.span());
     line.push(value.slice());
     line
 }
 
-/// The lines that are not blank, each with its continuations.
-fn logical(text: &Text) -> Vec<Slice<'_>> {
-    let (mut lines, mut start) = (Vec::new(), 0);
-    for line in text.slice().split(b'\n') {
-        let end = line.bounds().end;
-        if !line.as_str().ends_with('\\') || end == text.as_str().len() {
-            lines.extend(Some(text.slice().range(start..end)).filter(|line| !line.trim().is_empty()));
-            start = end + 1;
+/// Returns the non-blank lines of a property file. A line that ends with a backslash is joined with the next.
+fn logical_lines(file: &Text) -> Vec<Slice<'_>> {
+    let mut lines = Vec::new();
+    let mut start = 0;
+    for physical_line in file.slice().split(b'\n') {
+        let end = physical_line.bounds().end;
+        let is_continued = physical_line.as_str().ends_with('\\') && end != file.as_str().len();
+        if is_continued {
+            continue;
         }
+
+        let line = file.slice().range(start..end);
+        if !line.trim().is_empty() {
+            lines.push(line);
+        }
+        start = end + 1;
     }
     lines
 }
 
-/// `None` for a comment and for an unknown key.
+/// Returns the key of a line, or `None` if the line does not start with a letter, as with a comment or a hole.
 fn key_of(line: &str) -> Option<&str> {
     let key = line.trim_start().split(['=', ':', ' ', '\t']).next()?;
     key.starts_with(|c: char| c.is_ascii_alphabetic()).then_some(key)
-}
-
-/// The lines that two files have in common. The other settings of either are unknown.
-pub(super) fn common(one: &Text, other: &Text) -> Text {
-    let files = [logical(one), logical(other)];
-    let sets = files.each_ref().map(|lines| HashSet::from_iter(lines.iter().map(|line| line.as_str())));
-    let mut seen = HashSet::default();
-    let mut lines = LayeredProperties::default();
-    for own in files.iter().flatten() {
-        let key = key_of(own.as_str());
-        let is_new = seen.insert(key.unwrap_or(own.as_str()));
-        match key {
-            _ if !is_new => {}
-            // Unknown voters stand for it. The key would be taken as a sign of a recent Kafka.
-            Some("controller.quorum.bootstrap.servers")
-                if !sets.iter().all(|set| set.contains(own.as_str())) => {}
-            Some(key) if !sets.iter().all(|set| set.contains(own.as_str())) => {
-                lines.0.push(line(own.trim().range(0..key.len()), &Text::hole(own.span())));
-            }
-            _ => lines.0.push(own.to_text()),
-        }
-    }
-    lines.text()
 }

@@ -1,152 +1,194 @@
-//! The `server.properties` that the chart makes for the pods of a role, before its init container has filled it in.
+//! The `server.properties` that the chart generates for the pods of a role, before the init container completes it.
 
 use super::super::substitution;
 use super::layered_properties::LayeredProperties;
-use super::listeners;
-use super::values::{BitnamiValues, ChartRole, joined, made, printed};
+use super::listener_settings::add_listener_settings;
+use super::texts::{as_helm_prints, generated_text, join_with_commas};
+use super::values::{BitnamiValues, ChartRole};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::{ChartVersion, SETTINGS_OF_22};
 use kraftlint_knowledge::image::{Family, of_family};
+use kraftlint_reading::text::HOLE;
 
-pub(super) fn file(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
-    let mut lines = LayeredProperties::default();
-    let whole = values.either(role, "config");
-    match whole {
-        Some(config) => add(values, config, &mut lines),
-        None => write(values, role, &mut lines),
-    }
-    let added: &[&str] = match whole {
-        Some(_) => &["overrideConfiguration"],
-        None => &["extraConfig", "extraConfigYaml", "overrideConfiguration"],
+/// The first chart version whose voters have the port `service.ports.controller` instead of the container's port.
+const VOTERS_USE_SERVICE_PORT: ChartVersion = ChartVersion(22, 1, 2);
+
+/// The first chart version that derives `log.dir` from `persistence.mountPath`.
+const LOG_DIR_FOLLOWS_MOUNT: ChartVersion = ChartVersion(26, 6, 1);
+
+/// Returns the content of `server.properties` for the pods of `role`.
+pub(super) fn server_properties(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
+    let mut properties = LayeredProperties::default();
+
+    // `config` replaces the generated settings, and also disables `extraConfig`.
+    let user_config = values.role_or_top_level(role, "config");
+    let override_keys: &[&str] = if let Some(config) = user_config {
+        add_user_settings(values, config, &mut properties);
+        &["overrideConfiguration"]
+    } else {
+        add_generated_settings(values, role, &mut properties);
+        &["extraConfig", "extraConfigYaml", "overrideConfiguration"]
     };
-    added
-        .iter()
-        .flat_map(|key| values.both(role, key))
-        .for_each(|settings| add(values, settings, &mut lines));
-    if !values.has_roles() && whole.is_none() {
-        write_variables(values, &mut lines);
+    for settings in override_keys.iter().flat_map(|key| values.top_level_and_role(role, key)) {
+        add_user_settings(values, settings, &mut properties);
     }
-    lines.text()
+
+    if !values.has_roles() && user_config.is_none() {
+        add_settings_from_variables(values, &mut properties);
+    }
+    properties.to_text()
 }
 
-/// Adds the settings of a text or a mapping.
-fn add(values: &BitnamiValues<'_>, settings: &YamlValue, lines: &mut LayeredProperties) {
-    let pair = |(key, value): &(Text, YamlValue)| {
-        (
-            key.clone(),
-            value
-                .parsed()
-                .map(|text| substitution::with_holes(&text))
-                .unwrap_or_else(|| Text::hole(value.place().unwrap_or(key.span()))),
-        )
-    };
+/// Adds settings that the user has written, either as the text of a property file or as a mapping.
+fn add_user_settings(values: &BitnamiValues<'_>, settings: &YamlValue, properties: &mut LayeredProperties) {
     match settings {
-        // Version 32 reads a text as YAML.
-        YamlValue::Scalar(text, _) if values.has_kafka_4() => lines.add_unknown(text.span()),
-        YamlValue::Scalar(text, _) => lines.add(&substitution::with_holes(text)),
-        _ => lines.add_pairs(&Vec::from_iter(settings.entries().iter().map(pair))),
+        // Chart version 32 parses a text as YAML, which is not simulated.
+        YamlValue::Scalar(text, _) if values.has_kafka_4() => properties.add_unknown(text.span()),
+        YamlValue::Scalar(text, _) => properties.add_file(&substitution::with_holes(text)),
+        _ => {
+            let pairs: Vec<_> = settings
+                .entries()
+                .iter()
+                .map(|(key, value)| (key.clone(), setting_value(key, value)))
+                .collect();
+            properties.add_pairs(&pairs);
+        }
     }
 }
 
-fn write(values: &BitnamiValues<'_>, role: ChartRole, lines: &mut LayeredProperties) {
-    listeners::write(values, role, lines);
-    let is_migrating =
-        ["controller", "broker"].iter().any(|role| values.is_on(&format!("{role}.zookeeperMigrationMode")));
+/// Returns the value of an entry in a mapping of settings, or a hole if it is not a scalar.
+fn setting_value(key: &Text, value: &YamlValue) -> Text {
+    match value.parsed() {
+        Some(text) => substitution::with_holes(&text),
+        None => Text::hole(value.place().unwrap_or(key.span())),
+    }
+}
+
+/// Adds the settings that the chart derives from its own keys.
+fn add_generated_settings(values: &BitnamiValues<'_>, role: ChartRole, properties: &mut LayeredProperties) {
+    add_listener_settings(values, role, properties);
+
+    let is_migrating = values.is_enabled("controller.zookeeperMigrationMode")
+        || values.is_enabled("broker.zookeeperMigrationMode");
     if values.has_kraft() {
-        let roles = match role {
-            ChartRole::Any => values.text("kraft.processRoles"),
-            ChartRole::Broker => values.made("broker", "broker"),
-            _ if values.is_controller_only(role) => values.made("controller", "controller.controllerOnly"),
-            _ => values.made("controller,broker", "controller.controllerOnly"),
-        };
-        if role != ChartRole::Broker || !values.is_on("broker.zookeeperMigrationMode") {
-            lines.set("process.roles", &roles);
+        // A broker that is still migrating from ZooKeeper has no roles.
+        if role != ChartRole::Broker || !values.is_enabled("broker.zookeeperMigrationMode") {
+            properties.set("process.roles", &process_roles(values, role));
         }
-        write_quorum(values, lines);
+        add_quorum(values, properties);
     }
 
-    // Beside KRaft, the chart only accepts ZooKeeper for a migration.
-    if let Some(servers) = zookeeper(values)
+    // Together with KRaft, the chart only accepts ZooKeeper for a migration.
+    if let Some(servers) = zookeeper_connect(values)
         && (!values.has_kraft() || is_migrating)
     {
-        lines.set("zookeeper.connect", &servers);
-        if role == ChartRole::Controller || values.is_on("broker.zookeeperMigrationMode") {
-            lines.set("zookeeper.metadata.migration.enable", &made("true", servers.span()));
-            lines.set("inter.broker.protocol.version", &Text::hole(servers.span()));
+        properties.set("zookeeper.connect", &servers);
+        if role == ChartRole::Controller || values.is_enabled("broker.zookeeperMigrationMode") {
+            properties.set("zookeeper.metadata.migration.enable", &generated_text("true", servers.span()));
+            properties.set("inter.broker.protocol.version", &Text::hole(servers.span()));
         }
     }
 
-    if !values.has_roles() {
-        for (key, setting, _) in SETTINGS_OF_22 {
-            // An underscore keeps Helm from reading a large number as a float.
-            let value = values.filled(key).map(|value| match value.as_str().strip_prefix('_') {
-                Some(number) => made(number, value.span()),
-                None => printed(values.written(key)).unwrap_or(value),
-            });
-            value.iter().for_each(|value| lines.set(setting, value));
-        }
-    } else if values.version >= ChartVersion(26, 6, 1) {
-        let folder = values.text(&role.key("persistence.mountPath"));
-        lines.set("log.dir", &made(&format!("{folder}/data"), folder.span()));
+    if values.has_roles() {
+        properties.set("log.dir", &log_dir(values, role));
     } else {
-        // The image adds it when it starts.
-        lines.set("log.dir", &values.made("/bitnami/kafka/data", &role.key("persistence")));
+        add_legacy_settings(values, properties);
     }
 }
 
-fn write_quorum(values: &BitnamiValues<'_>, lines: &mut LayeredProperties) {
-    let is_static = !values.has_kafka_4() || values.text("kraftVersion").as_str() == "0";
-    let (role, port) = match values.has_roles() {
-        true => (ChartRole::Controller, "listeners.controller.containerPort"),
-        false if values.version < ChartVersion(22, 1, 2) => (ChartRole::Any, "containerPorts.controller"),
-        false => (ChartRole::Any, "service.ports.controller"),
-    };
-    let (name, domain, port) = (values.set_name(role), values.domain(role), values.text(port));
-    let first = values.text(&role.key("minId"));
-    let voter = |number: usize| {
-        let id = match first.number::<usize>() {
-            _ if !is_static => String::new(),
-            Some(first) => format!("{}@", first.saturating_add(number)),
-            None => format!("{}@", kraftlint_reading::text::HOLE),
-        };
-        values.made(format!("{id}{name}-{number}.{domain}:{port}"), &role.key("replicaCount"))
-    };
-    let key = if is_static { "controller.quorum.voters" } else { "controller.quorum.bootstrap.servers" };
-    let list = values.voters().or_else(|| joined((0..values.pods(role)).map(voter)));
-    list.iter().for_each(|list| lines.set(key, list));
+fn process_roles(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
+    match role {
+        ChartRole::Combined => values.text("kraft.processRoles"),
+        ChartRole::Broker => values.generated("broker", "broker"),
+        ChartRole::Controller => {
+            let roles = if values.is_controller_only(role) { "controller" } else { "controller,broker" };
+            values.generated(roles, "controller.controllerOnly")
+        }
+    }
 }
 
-fn zookeeper(values: &BitnamiValues<'_>) -> Option<Text> {
-    let root = values.text("zookeeperChrootPath");
-    let external = values.written("externalZookeeper.servers");
-    let mut servers = match values.is_on("zookeeper.enabled") {
-        true => {
-            let name = values
-                .filled("zookeeper.fullnameOverride")
-                .map_or_else(|| values.name_for("zookeeper"), |name| name.to_string());
-            values.made(format!("{name}:2181"), "zookeeper.enabled")
-        }
-        false => joined(
-            external
-                .walk()
-                .filter_map(|(_, server)| server.scalar().cloned())
-                .filter(|server| !server.as_str().is_empty()),
-        )?,
+/// Adds the voters of a static quorum, or the bootstrap servers of a dynamic one.
+fn add_quorum(values: &BitnamiValues<'_>, properties: &mut LayeredProperties) {
+    let is_static = !values.has_kafka_4() || values.text("kraftVersion").as_str() == "0";
+    let (role, port_path) = if values.has_roles() {
+        (ChartRole::Controller, "listeners.controller.containerPort")
+    } else if values.version < VOTERS_USE_SERVICE_PORT {
+        (ChartRole::Combined, "containerPorts.controller")
+    } else {
+        (ChartRole::Combined, "service.ports.controller")
     };
-    servers.push(root.slice());
+
+    let (stateful_set, domain) = (values.stateful_set_name(role), values.pod_domain(role));
+    let port = values.text(port_path);
+    let min_id = values.text(&role.path("minId")).number::<usize>();
+    let voter = |ordinal: usize| {
+        let id_prefix = match min_id {
+            _ if !is_static => String::new(),
+            Some(min_id) => format!("{}@", min_id.saturating_add(ordinal)),
+            None => format!("{HOLE}@"),
+        };
+        values.generated(
+            format!("{id_prefix}{stateful_set}-{ordinal}.{domain}:{port}"),
+            &role.path("replicaCount"),
+        )
+    };
+
+    let key = if is_static { "controller.quorum.voters" } else { "controller.quorum.bootstrap.servers" };
+    let voters =
+        values.explicit_voters().or_else(|| join_with_commas((0..values.pod_count(role)).map(voter)));
+    if let Some(voters) = voters {
+        properties.set(key, &voters);
+    }
+}
+
+/// Returns the value of `zookeeper.connect`, if the release has its own ZooKeeper or names an external one.
+fn zookeeper_connect(values: &BitnamiValues<'_>) -> Option<Text> {
+    let mut servers = if values.is_enabled("zookeeper.enabled") {
+        let host = values
+            .non_empty("zookeeper.fullnameOverride")
+            .map_or_else(|| values.default_full_name("zookeeper"), |name| name.to_string());
+        values.generated(format!("{host}:2181"), "zookeeper.enabled")
+    } else {
+        let external =
+            values.written("externalZookeeper.servers").walk().filter_map(|(_, server)| server.scalar());
+        join_with_commas(external.filter(|server| !server.as_str().is_empty()).cloned())?
+    };
+    servers.push(values.text("zookeeperChrootPath").slice());
     Some(servers)
 }
 
-/// Versions 22 and 23 leave the file to the image, which also writes the user's own variables into it.
-fn write_variables(values: &BitnamiValues<'_>, lines: &mut LayeredProperties) {
+fn log_dir(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
+    if values.version < LOG_DIR_FOLLOWS_MOUNT {
+        // The image adds this default when it starts.
+        return values.generated("/bitnami/kafka/data", &role.path("persistence"));
+    }
+    let mount_path = values.text(&role.path("persistence.mountPath"));
+    generated_text(&format!("{mount_path}/data"), mount_path.span())
+}
+
+/// Adds the settings for which chart versions 22 and 23 have keys of their own, such as `logRetentionBytes`.
+fn add_legacy_settings(values: &BitnamiValues<'_>, properties: &mut LayeredProperties) {
+    for (path, setting, _) in SETTINGS_OF_22 {
+        let Some(value) = values.non_empty(path) else { continue };
+        // The underscore in `_1073741824` keeps Helm from reading a large number as a float.
+        let value = match value.as_str().strip_prefix('_') {
+            Some(number) => generated_text(number, value.span()),
+            None => as_helm_prints(values.written(path)).unwrap_or(value),
+        };
+        properties.set(setting, &value);
+    }
+}
+
+/// Adds the settings from the user's environment variables. In chart versions 22 and 23, the image writes them into the file.
+fn add_settings_from_variables(values: &BitnamiValues<'_>, properties: &mut LayeredProperties) {
     for entry in values.written("extraEnvVars").list() {
         let Some(name) = entry.text("name") else { continue };
         if let Some(key) = of_family(Family::Bitnami).property(name.as_str(), VersionSet::all()) {
-            lines.set(&key, &entry.text("value").unwrap_or_else(|| Text::hole(name.span())));
+            properties.set(&key, &entry.text("value").unwrap_or_else(|| Text::hole(name.span())));
         }
     }
-    for source in ["extraEnvVarsCM", "extraEnvVarsSecret"].iter().filter_map(|key| values.filled(key)) {
-        lines.add_unknown(source.span());
+    for source in ["extraEnvVarsCM", "extraEnvVarsSecret"].iter().filter_map(|key| values.non_empty(key)) {
+        properties.add_unknown(source.span());
     }
 }

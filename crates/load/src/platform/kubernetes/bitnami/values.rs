@@ -1,156 +1,176 @@
-//! The values of a release as one version of the chart sees them: with its defaults, and without the keys that it does not know.
+//! The values of a release as one version of the chart sees them, and the roles and object names that follow from them.
 
 use std::cell::Cell;
 
 use super::super::installs::ChartInstall;
+use super::texts::{generated_text, join_with_commas};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
-use kraftlint_knowledge::schema::KubernetesType;
-use kraftlint_reading::budget::BudgetLimit;
-
-/// Lists with an entry for each pod are not made for more pods.
-pub(super) const MAX_PODS: usize = 256;
-pub(super) const TOO_MANY_PODS: BudgetLimit = "it has more than 256 pods of one kind, which is the limit";
 
 /// One of the chart's StatefulSets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ChartRole {
-    /// The only one, before version 24.
-    Any,
+    /// The only StatefulSet of chart versions before 24, whose keys are at the top level of the values.
+    Combined,
     Controller,
     Broker,
 }
 
 impl ChartRole {
-    /// The path of a key for its pods.
-    pub(super) fn key(self, key: &str) -> String {
+    /// Returns the path of this role's `key`, such as `controller.replicaCount`.
+    pub(super) fn path(self, key: &str) -> String {
         match self {
-            ChartRole::Any => key.to_owned(),
+            ChartRole::Combined => key.to_owned(),
             ChartRole::Controller => format!("controller.{key}"),
             ChartRole::Broker => format!("broker.{key}"),
         }
     }
 
-    /// The key that stands for its pods.
-    pub(super) fn own_key(self) -> &'static str {
+    /// Returns the key that findings about the StatefulSet as a whole point to.
+    pub(super) fn anchor_key(self) -> &'static str {
         match self {
-            ChartRole::Any => "replicaCount",
+            ChartRole::Combined => "replicaCount",
             ChartRole::Controller => "controller",
             ChartRole::Broker => "broker",
         }
     }
 
-    /// The path of a key for the Services by which its pods are reached from outside.
-    pub(super) fn external_key(self, key: &str) -> String {
-        format!("externalAccess.{}.{key}", self.key("service"))
+    /// Returns the path of a key for this role's external Services, such as `externalAccess.broker.service.type`.
+    pub(super) fn external_service_path(self, key: &str) -> String {
+        format!("externalAccess.{}.{key}", self.path("service"))
     }
 }
 
+/// The values of an installation, with the defaults of one chart version and without the keys that only other versions read.
 pub(super) struct BitnamiValues<'v> {
     install: &'v ChartInstall,
     pub(super) version: ChartVersion,
-    /// A value that decides which objects there are, and that is unknown.
-    pub(super) undecided: Cell<Option<Span>>,
+    /// The last unknown value that [`Self::is_enabled`] or [`Self::pod_count`] has read.
+    unknown_deciding_value: Cell<Option<Span>>,
+}
+
+/// The names in a voter's host, such as `shop-kafka-controller-0.shop-kafka-controller-headless.prod.svc`.
+struct NamesInVoters {
+    full_name: String,
+    namespace: String,
 }
 
 impl<'v> BitnamiValues<'v> {
     pub(super) fn new(install: &'v ChartInstall, version: ChartVersion) -> BitnamiValues<'v> {
-        BitnamiValues { install, version, undecided: Cell::new(None) }
+        BitnamiValues { install, version, unknown_deciding_value: Cell::new(None) }
     }
 
-    /// What the user has written at a path.
+    /// Returns the user's value at `path`. The value is missing if only other chart versions read that key, or a section above it.
     pub(super) fn written(&self, path: &str) -> &'v YamlValue {
-        let mut above = path.match_indices('.').filter_map(|(at, _)| path.get(..at)).chain([path]);
-        match above.any(|key| bitnami_chart::unknown(key, self.version).is_some()) {
-            true => &MISSING,
-            false => self.install.values.at(path),
-        }
+        let sections = path.match_indices('.').filter_map(|(end, _)| path.get(..end));
+        let is_ignored =
+            sections.chain([path]).any(|key| bitnami_chart::unknown(key, self.version).is_some());
+        if is_ignored { &MISSING } else { self.install.values.at(path) }
     }
 
-    /// The place of a scalar, or else of the nearest key on the way to it.
-    pub(super) fn place(&self, path: &str) -> Span {
-        let (mut value, mut place) = (&self.install.values, self.install.anchor);
+    /// Returns the span of the scalar at `path`, or else of the last written key on that path, or else the installation's anchor.
+    pub(super) fn span(&self, path: &str) -> Span {
+        let mut section = &self.install.values;
+        let mut nearest_key = self.install.anchor;
         for step in path.split('.') {
-            let Some((key, below)) = value.entries().iter().find(|(key, _)| key.as_str() == step) else {
+            let Some((key, value)) = section.entries().iter().find(|(key, _)| key.as_str() == step) else {
                 break;
             };
-            (value, place) = (below, key.span());
+            (section, nearest_key) = (value, key.span());
         }
-        self.written(path).scalar().map_or(place, Text::span)
+        self.written(path).scalar().map_or(nearest_key, Text::span)
     }
 
-    /// A text that the chart makes because of the key at `path`.
-    pub(super) fn made(&self, text: impl AsRef<str>, path: &str) -> Text {
-        made(text.as_ref(), self.place(path))
+    /// Returns the span for generated texts that do not depend on a particular key.
+    pub(super) fn anchor(&self) -> Span {
+        self.span("")
     }
 
-    /// A scalar, or its default.
+    /// Returns `content` as a text that points to the key at `path`, which causes the chart to generate it.
+    pub(super) fn generated(&self, content: impl AsRef<str>, path: &str) -> Text {
+        generated_text(content.as_ref(), self.span(path))
+    }
+
+    /// Returns the scalar at `path`, or else its default, which is empty if the chart has none.
     pub(super) fn text(&self, path: &str) -> Text {
-        let default = || self.made(bitnami_chart::default(path, self.version), path);
+        let default = || self.generated(bitnami_chart::default(path, self.version), path);
         self.written(path).parsed().unwrap_or_else(default)
     }
 
-    /// The same, unless it is empty.
-    pub(super) fn filled(&self, path: &str) -> Option<Text> {
+    /// Like [`Self::text`], for a key that was renamed in chart version 24.
+    pub(super) fn renamed_text(&self, old_path: &str, new_path: &str) -> Text {
+        self.text(if self.has_roles() { new_path } else { old_path })
+    }
+
+    /// Like [`Self::text`], but returns `None` for an empty text.
+    pub(super) fn non_empty(&self, path: &str) -> Option<Text> {
         Some(self.text(path)).filter(|text| !text.as_str().is_empty())
     }
 
-    /// The password at a path, or several with commas between them. Without one, the chart draws its own.
+    /// Returns the comma-separated passwords at `path`.
+    ///
+    /// Returns `None` if the passwords are not to be used, come from an existing Secret, are left to the chart to generate,
+    /// or would need escaping in a JAAS configuration.
     pub(super) fn passwords(&self, path: &str) -> Option<Text> {
-        if !self.install.has_passwords || self.filled("sasl.existingSecret").is_some() {
+        if !self.install.has_passwords || self.non_empty("sasl.existingSecret").is_some() {
             return None;
         }
-        self.listed(path).filter(|text| !text.as_str().contains(['"', '\\', '\n']))
+        self.comma_separated(path).filter(|text| !text.as_str().contains(['"', '\\', '\n']))
     }
 
-    /// A scalar, or the items of a list with commas between them.
-    pub(super) fn listed(&self, path: &str) -> Option<Text> {
+    /// Returns the user's scalar at `path`, or the items of the list there joined with commas, unless the result is empty.
+    pub(super) fn comma_separated(&self, path: &str) -> Option<Text> {
         let written = self.written(path);
         let items = written.list().iter().chain([written]).filter_map(YamlValue::scalar);
-        joined(items.cloned()).filter(|text| !text.as_str().is_empty())
+        join_with_commas(items.cloned()).filter(|text| !text.as_str().is_empty())
     }
 
-    /// What the role says, or else the top of the values, unless both are empty.
-    pub(super) fn either(&self, role: ChartRole, key: &str) -> Option<&'v YamlValue> {
-        [self.written(&role.key(key)), self.written(key)].into_iter().find(|value| !is_empty(value))
+    /// Returns the role's value for `key`, or else the top-level value. Blank values are skipped.
+    pub(super) fn role_or_top_level(&self, role: ChartRole, key: &str) -> Option<&'v YamlValue> {
+        [self.written(&role.path(key)), self.written(key)].into_iter().find(|value| !is_blank(value))
     }
 
-    /// The key at the top and that of the role, in the order in which they count.
-    pub(super) fn both(
+    /// Returns the top-level value for `key`, followed by the role's value. Blank values are skipped.
+    pub(super) fn top_level_and_role(
         &self,
         role: ChartRole,
         key: &str,
     ) -> impl DoubleEndedIterator<Item = &'v YamlValue> + use<'v> {
-        let own = (role != ChartRole::Any).then(|| self.written(&role.key(key)));
-        [self.written(key)].into_iter().chain(own).filter(|value| !is_empty(value))
+        let role_value = (role != ChartRole::Combined).then(|| self.written(&role.path(key)));
+        [self.written(key)].into_iter().chain(role_value).filter(|value| !is_blank(value))
     }
 
-    /// A value that decides which objects there are.
-    fn deciding(&self, path: &str) -> Text {
+    /// Returns the span of an unknown switch or pod count that has been read. The objects built from it cannot be trusted.
+    pub(super) fn unknown_deciding_value(&self) -> Option<Span> {
+        self.unknown_deciding_value.get()
+    }
+
+    /// Like [`Self::text`], for a value that decides which objects exist. Records the value if it is unknown.
+    fn deciding_text(&self, path: &str) -> Text {
         let text = self.text(path);
         if text.known().is_none() {
-            self.undecided.set(Some(text.span()));
+            self.unknown_deciding_value.set(Some(text.span()));
         }
         text
     }
 
-    pub(super) fn is_on(&self, path: &str) -> bool {
-        !matches!(
-            self.deciding(path).as_str().to_ascii_lowercase().as_str(),
-            "" | "false" | "no" | "off" | "0"
-        )
+    /// Returns `true` if the switch at `path` is on.
+    pub(super) fn is_enabled(&self, path: &str) -> bool {
+        let switch = self.deciding_text(path).as_str().to_ascii_lowercase();
+        !matches!(switch.as_str(), "" | "false" | "no" | "off" | "0")
     }
 
-    /// How many pods a role has.
-    pub(super) fn pods(&self, role: ChartRole) -> usize {
-        let count = self.deciding(&role.key("replicaCount"));
-        if count.number::<usize>().is_none() {
-            self.undecided.set(Some(count.span()));
-        }
-        count.number().unwrap_or(0)
+    /// Returns the role's `replicaCount`. If that is not a number, records it as unknown and returns 0.
+    pub(super) fn pod_count(&self, role: ChartRole) -> usize {
+        let count = self.deciding_text(&role.path("replicaCount"));
+        count.number().unwrap_or_else(|| {
+            self.unknown_deciding_value.set(Some(count.span()));
+            0
+        })
     }
 
+    /// Returns `true` if the chart version has separate StatefulSets for controllers and brokers, as it does from 24 on.
     pub(super) fn has_roles(&self) -> bool {
         self.version >= ChartVersion::WITH_ROLES
     }
@@ -160,126 +180,104 @@ impl<'v> BitnamiValues<'v> {
     }
 
     pub(super) fn has_kraft(&self) -> bool {
-        self.is_on("kraft.enabled")
+        self.is_enabled("kraft.enabled")
     }
 
-    /// The roles that have pods.
+    /// Returns the roles that have pods.
     pub(super) fn roles(&self) -> Vec<ChartRole> {
-        let all: &[ChartRole] =
-            if self.has_roles() { &[ChartRole::Controller, ChartRole::Broker] } else { &[ChartRole::Any] };
-        let runs =
-            |role: &ChartRole| self.pods(*role) > 0 && (*role != ChartRole::Controller || self.has_kraft());
-        all.iter().copied().filter(runs).collect()
+        let roles: &[ChartRole] = if self.has_roles() {
+            &[ChartRole::Controller, ChartRole::Broker]
+        } else {
+            &[ChartRole::Combined]
+        };
+        let has_pods = |role: &ChartRole| {
+            self.pod_count(*role) > 0 && (*role != ChartRole::Controller || self.has_kraft())
+        };
+        roles.iter().copied().filter(has_pods).collect()
     }
 
     pub(super) fn is_controller_only(&self, role: ChartRole) -> bool {
-        role == ChartRole::Controller && self.is_on("controller.controllerOnly")
+        role == ChartRole::Controller && self.is_enabled("controller.controllerOnly")
     }
 
-    pub(super) fn release(&self) -> &str {
+    /// Returns `true` if the pods of `role` can be reached from outside Kubernetes.
+    pub(super) fn has_external_access(&self, role: ChartRole) -> bool {
+        self.is_enabled("externalAccess.enabled") && !self.is_controller_only(role)
+    }
+
+    /// Returns the name of the release, or the name that `helm template` uses if it is unknown.
+    pub(super) fn release_name(&self) -> &str {
         self.install.name.as_deref().unwrap_or("release-name")
     }
 
+    /// Returns `nameOverride`, or else the chart's key in an umbrella chart, or else `kafka`.
     pub(super) fn chart_name(&self) -> String {
-        let own = self.install.parent_key.as_deref().unwrap_or("kafka");
-        self.filled("nameOverride").map_or_else(|| own.to_owned(), |name| name.to_string())
+        let default = self.install.parent_key.as_deref().unwrap_or("kafka");
+        self.non_empty("nameOverride").map_or_else(|| default.to_owned(), |name| name.to_string())
     }
 
-    /// The prefix of every object's name.
+    /// Returns the prefix of every object's name.
     pub(super) fn full_name(&self) -> String {
-        if let Some(own) = self.filled("fullnameOverride")
-            && let Some(name) = own.known()
+        if let Some(name_override) = self.non_empty("fullnameOverride")
+            && let Some(name) = name_override.known()
         {
             return name.to_owned();
         }
 
-        match self.in_voters() {
-            Some((name, _)) if self.install.name.is_none() => name,
-            _ => self.name_for(&self.chart_name()),
+        match self.names_in_voters() {
+            Some(names) if self.install.name.is_none() => names.full_name,
+            _ => self.default_full_name(&self.chart_name()),
         }
     }
 
-    /// The same for a chart of this name in the release.
-    pub(super) fn name_for(&self, chart: &str) -> String {
-        let release = self.release();
-        if release.contains(chart) { release.to_owned() } else { format!("{release}-{chart}") }
+    /// Returns the prefix that a chart or subchart of this release gives its objects if it has no `fullnameOverride`.
+    pub(super) fn default_full_name(&self, chart_name: &str) -> String {
+        let release = self.release_name();
+        if release.contains(chart_name) { release.to_owned() } else { format!("{release}-{chart_name}") }
     }
 
-    /// `None` if it is left to the command that installs the chart.
+    /// Returns the namespace of the objects, or `None` if the files do not show it.
     pub(super) fn namespace(&self) -> Option<String> {
-        let own = self.filled("namespaceOverride").and_then(|name| name.known().map(str::to_owned));
-        own.or_else(|| self.install.namespace.clone()).or_else(|| Some(self.in_voters()?.1))
+        self.non_empty("namespaceOverride")
+            .and_then(|name| name.known().map(str::to_owned))
+            .or_else(|| self.install.namespace.clone())
+            .or_else(|| Some(self.names_in_voters()?.namespace))
     }
 
-    /// The voters or the bootstrap servers, if the user has written them out.
-    pub(super) fn voters(&self) -> Option<Text> {
-        self.filled("kraft.controllerQuorumVoters")
-            .or_else(|| self.filled("controller.quorumBootstrapServers"))
+    /// Returns the quorum's voters or bootstrap servers, if the user has listed them.
+    pub(super) fn explicit_voters(&self) -> Option<Text> {
+        self.non_empty("kraft.controllerQuorumVoters")
+            .or_else(|| self.non_empty("controller.quorumBootstrapServers"))
     }
 
-    /// The full name and the namespace that the first of them has.
-    fn in_voters(&self) -> Option<(String, String)> {
-        let voters = self.voters()?;
-        let mut labels = voters.known()?.split([',', ':']).next()?.split('.').skip(1);
-        let service = labels.next()?.strip_suffix("-headless")?;
-        let name = service.strip_suffix("-controller").unwrap_or(service);
-        Some((name.to_owned(), labels.next().unwrap_or("default").to_owned()))
+    /// Infers the full name and the namespace from the host of the first explicit voter.
+    fn names_in_voters(&self) -> Option<NamesInVoters> {
+        let voters = self.explicit_voters()?;
+        let first_host = voters.known()?.split([',', ':']).next()?;
+        let mut labels_after_pod = first_host.split('.').skip(1);
+        let stateful_set = labels_after_pod.next()?.strip_suffix("-headless")?;
+        Some(NamesInVoters {
+            full_name: stateful_set.strip_suffix("-controller").unwrap_or(stateful_set).to_owned(),
+            namespace: labels_after_pod.next().unwrap_or("default").to_owned(),
+        })
     }
 
-    /// The name of a role's StatefulSet.
-    pub(super) fn set_name(&self, role: ChartRole) -> String {
+    pub(super) fn stateful_set_name(&self, role: ChartRole) -> String {
         match role {
-            ChartRole::Any => self.full_name(),
+            ChartRole::Combined => self.full_name(),
             ChartRole::Controller => self.full_name() + "-controller",
             ChartRole::Broker => self.full_name() + "-broker",
         }
     }
 
-    /// What follows the name of a pod in its address.
-    pub(super) fn domain(&self, role: ChartRole) -> String {
+    /// Returns the domain of the role's pods, such as `kafka-broker-headless.default.svc.cluster.local`.
+    pub(super) fn pod_domain(&self, role: ChartRole) -> String {
         let namespace = self.namespace().unwrap_or_else(|| "default".to_owned());
-        format!("{}-headless.{namespace}.svc.{}", self.set_name(role), self.text("clusterDomain"))
+        format!("{}-headless.{namespace}.svc.{}", self.stateful_set_name(role), self.text("clusterDomain"))
     }
 }
 
-/// A text that stands for `place` as a whole, and keeps its holes.
-pub(super) fn made(text: &str, place: Span) -> Text {
-    let mut out = Text::at(place);
-    for (part, number) in text.split(kraftlint_reading::text::HOLE).zip(0..) {
-        if number > 0 {
-            out.push_hole(place);
-        }
-        out.push_decoded(part, place);
-    }
-    out
-}
-
-/// Is there nothing in it but empty texts?
-pub(super) fn is_empty(value: &YamlValue) -> bool {
-    value.walk().all(|(_, below)| below.as_str().is_empty())
-}
-
-/// A list with commas between its entries.
-pub(super) fn joined(entries: impl IntoIterator<Item = Text>) -> Option<Text> {
-    entries.into_iter().reduce(|mut all, entry| {
-        all.push_decoded(",", entry.span());
-        all.push(entry.slice());
-        all
-    })
-}
-
-/// A scalar as a template prints it. Helm reads each number in a file as a float, so a large one gets an exponent.
-pub(super) fn printed(value: &YamlValue) -> Option<Text> {
-    let (text, kind) = (value.parsed()?, value.kind());
-    Some(
-        match text.number::<u64>().filter(|number| *number >= 1_000_000 && kind != Some(KubernetesType::Text))
-        {
-            Some(number) => {
-                let float = format!("{number:e}");
-                let (digits, exponent) = float.split_once('e')?;
-                Text::decoded(format!("{digits}e+{exponent:0>2}"), text.span())
-            }
-            None => text,
-        },
-    )
+/// Returns `true` if `value` contains no scalar other than empty strings, as with `""`, `[]` or `{}`.
+pub(super) fn is_blank(value: &YamlValue) -> bool {
+    value.walk().all(|(_, nested)| nested.as_str().is_empty())
 }
