@@ -1,58 +1,75 @@
-//! A node of Strimzi keeps its id for life: `strimzi.io/next-node-ids` only counts for new ones.
+//! Carries the ids of Strimzi's nodes over from the earlier revision of a change, which is assumed to be running.
+//!
+//! A node keeps its id for life, so `strimzi.io/next-node-ids` only applies to new nodes.
 
 use super::resource::OperatorResource;
 use crate::shared::prelude::*;
 use kraftlint_model::{Operator, OperatorMember};
 
-/// The nodes that run, by the name of their cluster. There are none without an earlier revision.
-pub(super) struct RunningNodes<'m>(HashMap<&'m str, Vec<(&'m Node, &'m OperatorMember)>>);
-
-/// The ids of the nodes of one cluster that run, by pool. An id is `None` if it is unknown.
-#[derive(Default)]
-pub(super) struct KeptIds<'m> {
-    of_pools: HashMap<&'m str, Vec<Option<u32>>>,
-    taken: HashSet<u32>,
+/// The Strimzi nodes of the earlier revision. There are none if no revisions are compared.
+pub(super) struct RunningNodes<'m> {
+    by_cluster: HashMap<&'m str, Vec<(&'m Node, &'m OperatorMember)>>,
 }
 
 impl<'m> RunningNodes<'m> {
     pub(super) fn new(earlier: Option<&'m Model>) -> RunningNodes<'m> {
-        let mut clusters: HashMap<_, Vec<_>> = HashMap::default();
+        let mut by_cluster: HashMap<_, Vec<_>> = HashMap::default();
         for node in earlier.into_iter().flat_map(|model| &model.nodes) {
-            if let Some(member) = node.member.as_deref().filter(|own| own.operator == Operator::Strimzi) {
-                clusters.entry(member.cluster.as_str()).or_default().push((node, member));
+            if let Some(member) = node.member.as_deref()
+                && member.operator == Operator::Strimzi
+            {
+                by_cluster.entry(member.cluster.as_str()).or_default().push((node, member));
             }
         }
 
-        // Alternatives may have the same name, and it is unknown which one runs.
-        clusters.retain(|_, nodes| nodes.iter().filter(|(node, own)| own.first == node.at).count() == 1);
-        RunningNodes(clusters)
+        // A name with several first nodes belongs to alternative clusters, and it is unknown which of them runs.
+        by_cluster
+            .retain(|_, nodes| nodes.iter().filter(|(node, member)| member.first == node.at).count() == 1);
+        RunningNodes { by_cluster }
     }
 
-    pub(super) fn ids(&self, cluster: &OperatorResource<'_>) -> KeptIds<'m> {
+    /// Returns the ids of the running nodes of `cluster`.
+    pub(super) fn ids_of(&self, cluster: &OperatorResource<'_>) -> KeptIds<'m> {
         let mut kept = KeptIds::default();
-        for (node, member) in self.0.get(cluster.title().as_str()).into_iter().flatten() {
+        for (node, member) in self.by_cluster.get(cluster.qualified_name().as_str()).into_iter().flatten() {
             let id = node.id().and_then(|id| u32::try_from(id).ok());
-            kept.of_pools.entry(&member.pool).or_default().push(id);
-            kept.taken.extend(id);
+            kept.by_pool.entry(&member.pool).or_default().push(id);
+            kept.in_use.extend(id);
         }
         kept
     }
 }
 
+/// The ids of the running nodes of one cluster.
+#[derive(Default)]
+pub(super) struct KeptIds<'m> {
+    /// The ids in each pool, in the order of its nodes. An id is `None` if it is unknown.
+    by_pool: HashMap<&'m str, Vec<Option<u32>>>,
+    in_use: HashSet<u32>,
+}
+
 impl KeptIds<'_> {
-    /// The ids of a pool's nodes, in order. `wanted` has those that it would get in a new cluster.
-    pub(super) fn of_pool(&self, pool: &str, wanted: Option<Vec<u32>>) -> Vec<Option<u32>> {
-        let mut ids = self.of_pools.get(pool).cloned().unwrap_or_default();
+    /// Returns the ids of the running nodes of `pool`, followed by the ids that are available for new nodes.
+    ///
+    /// `initial_ids` are those that the pool would get in a new cluster. None of them is added if a running node has an unknown id.
+    pub(super) fn ids_of_pool(&self, pool: &str, initial_ids: Option<Vec<u32>>) -> Vec<Option<u32>> {
+        let mut ids = self.by_pool.get(pool).cloned().unwrap_or_default();
         if !ids.contains(&None) {
-            ids.extend(wanted.into_iter().flatten().filter(|id| !self.taken.contains(id)).map(Some));
+            ids.extend(initial_ids.into_iter().flatten().filter(|id| !self.in_use.contains(id)).map(Some));
         }
         ids
     }
 
-    /// The positions of the nodes that leave a pool of this new `size` because their ids are `chosen`.
-    pub(super) fn leaving(&self, pool: &str, size: Option<u32>, chosen: Vec<u32>) -> Vec<u32> {
-        let Some((ids, size)) = self.of_pools.get(pool).zip(size) else { return Vec::new() };
-        let position = |id| u32::try_from(ids.iter().position(|own| *own == Some(id))?).ok();
-        chosen.into_iter().filter_map(position).take(ids.len().saturating_sub(size as usize)).collect()
+    /// Returns the ordinals of the running nodes that are removed because of `ids_to_remove` when `pool` shrinks to `new_size`.
+    pub(super) fn removed_ordinals(
+        &self,
+        pool: &str,
+        new_size: Option<u32>,
+        ids_to_remove: Vec<u32>,
+    ) -> Vec<u32> {
+        let (Some(ids), Some(new_size)) = (self.by_pool.get(pool), new_size) else { return Vec::new() };
+        let surplus = ids.len().saturating_sub(new_size as usize);
+        let ordinal_of = |id| u32::try_from(ids.iter().position(|running| *running == Some(id))?).ok();
+        ids_to_remove.into_iter().filter_map(ordinal_of).take(surplus).collect()
     }
 }

@@ -1,26 +1,31 @@
-//! Which objects are resources of an operator.
+//! Recognises the custom resources of Strimzi and Confluent for Kubernetes.
 
 use crate::platform::kubernetes::objects::KubernetesObject;
 
-/// Does an operator make nodes of it?
+/// Returns `true` for a resource from which an operator creates brokers or controllers.
+// RENAME defines_nodes
 pub(crate) fn has_nodes(object: &KubernetesObject) -> bool {
     (object.is("Kafka") || object.is("KRaftController")) && is_resource(object)
 }
 
-/// Is it checked together with such a resource?
+/// Returns `true` for a resource that is checked together with a cluster, such as a node pool or a topic.
 pub(crate) fn belongs_to_cluster(object: &KubernetesObject) -> bool {
     let kinds = ["KafkaNodePool", "KafkaTopic", "KafkaUser", "KafkaConnector", "Connector"];
     kinds.contains(&object.kind.as_str()) && is_resource(object)
 }
 
+/// Returns `true` for a custom resource of either operator.
+// RENAME is_operator_resource
 pub(crate) fn is_resource(object: &KubernetesObject) -> bool {
     is_for_strimzi(object) || is_for_confluent(object)
 }
 
-/// The items of a typed list need no `apiVersion`.
+/// Returns `true` for a resource of Strimzi.
+///
+/// An object with a `spec` but no `apiVersion` also counts, because the items of a typed list such as `KafkaList` need none.
 pub(super) fn is_for_strimzi(object: &KubernetesObject) -> bool {
-    let version = object.root.str("apiVersion");
-    version.starts_with("kafka.strimzi.io/") || (version.is_empty() && object.root.has("spec"))
+    let api_version = object.root.str("apiVersion");
+    api_version.starts_with("kafka.strimzi.io/") || (api_version.is_empty() && object.root.has("spec"))
 }
 
 pub(super) fn is_for_confluent(object: &KubernetesObject) -> bool {

@@ -1,120 +1,150 @@
-//! The node pools that a cluster of Strimzi needs, but never gets: they lack its label, or its kustomization does not list them.
+//! Finds the node pools that a Strimzi cluster needs but never gets, because they lack its label or its kustomization omits them.
 
 use super::super::applied::without_kustomize::OtherAppliers;
 use super::super::substitution::is_plain;
 use super::resource::{OperatorResource, ResourcesByName};
 use super::strimzi_pools::ClusterPools;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::kubernetes::strimzi_details::{LostPool, OmittedPoolReason};
 
-/// For each cluster, the pools without a label that have it as the only cluster in their file, their folder or the folder above.
-pub(super) fn unlabelled<'r, 'm>(
-    resources: &'r [OperatorResource<'m>],
-    clusters: &ResourcesByName<'r, 'm>,
-) -> Vec<Vec<&'r OperatorResource<'m>>> {
-    let (mut by_file, mut by_folder) = (HashMap::<_, Vec<_>>::default(), HashMap::<_, Vec<_>>::default());
-    for (at, cluster) in clusters.all.iter().enumerate() {
-        by_file.entry(cluster.object.file()).or_default().push((at, *cluster));
-        by_folder.entry(cluster.group.folder).or_default().push((at, *cluster));
-    }
-
-    let mut found = vec![Vec::new(); clusters.all.len()];
-    for pool in resources.iter().filter(|one| one.object.is("KafkaNodePool") && lacks_label(one)) {
-        let folders = [pool.group.folder, path::parent(pool.group.folder)];
-        let in_folder = || folders.iter().find_map(|folder| by_folder.get(folder));
-        if let Some([(at, cluster)]) = by_file.get(&pool.object.file()).or_else(in_folder).map(Vec::as_slice)
-            && may_own(cluster, pool)
-            && let Some(own) = found.get_mut(*at)
-        {
-            own.push(pool);
-        }
-    }
-    found
-}
-
-/// Whether the manifest has no cluster label, and no template, kustomization or command may add one.
-fn lacks_label(OperatorResource { group, object, .. }: &OperatorResource<'_>) -> bool {
-    let labels = object.root.at("metadata.labels");
-    if labels.get(CLUSTER_LABEL).scalar().is_some() || !is_plain(labels.as_str()) || !object.is_whole() {
-        return false;
-    }
-
-    let all = group.all;
-    !all.overlays.of([object.file()]).iter().any(|overlay| overlay.names_cluster_label)
-        && !all.overlays.is_patch(object)
-        && !all.may_set(object, "labels")
-        && !all.commands.have(&["label"], object)
-}
-
-/// Whether the cluster's name, as it is written, would make the pool a part of it. `namePrefix` changes that name.
-fn may_own(cluster: &OperatorResource<'_>, pool: &OperatorResource<'_>) -> bool {
-    let overlays = cluster.group.all.overlays.of([cluster.object.file()]);
-    let namespaces = cluster.namespace.as_ref().zip(pool.namespace.as_ref());
-    is_plain(cluster.name.as_str())
-        && overlays.iter().all(|overlay| overlay.renames.is_none())
-        && namespaces.is_none_or(|(own, other)| own.as_str() == other.as_str())
-}
-
-/// The lost pools with a role that no other pool of the cluster has. Any other one may be a spare.
-pub(super) fn find(
+/// Returns the lost pools of `cluster` that have a role which none of its other pools has. Any other lost pool may be a spare.
+///
+/// `unlabelled` is the cluster's entry in the result of [`unlabelled_pools_by_cluster`].
+pub(super) fn find_lost_pools(
     cluster: &OperatorResource<'_>,
     pools: &ClusterPools<'_, '_>,
     unlabelled: &[&OperatorResource<'_>],
-    others: &OtherAppliers<'_>,
+    other_appliers: &OtherAppliers<'_>,
 ) -> Vec<LostPool> {
-    if pools.is_open || cluster.spec.has("zookeeper") || cluster.group.all.overlays.is_patch(cluster.object) {
+    if pools.is_ambiguous
+        || cluster.spec.has("zookeeper")
+        || cluster.group.all.overlays.is_patch(cluster.object)
+    {
         return Vec::new();
     }
 
     let mut lost = Vec::from_iter(unlabelled.iter().map(|pool| (*pool, OmittedPoolReason::Label)));
     let mut missing_roles = vec!["controller", "broker"];
-    for (pool, _) in &pools.all {
-        match missing_entry(cluster, pool, others) {
+    for pool in pools.all.iter().map(|entry| entry.resource) {
+        match missing_kustomization_entry(cluster, pool, other_appliers) {
             Some(omission) => lost.push((pool, omission)),
             None => missing_roles.retain(|role| !may_have_role(pool, role)),
         }
     }
-    lost.extend(unlabelled.iter().filter_map(|pool| Some((*pool, missing_entry(cluster, pool, others)?))));
+    // A pool without the label may be missing from the kustomization as well.
+    for &pool in unlabelled {
+        if let Some(omission) = missing_kustomization_entry(cluster, pool, other_appliers) {
+            lost.push((pool, omission));
+        }
+    }
 
     lost.retain(|(pool, _)| missing_roles.iter().any(|role| has_role(pool, role)));
     lost.into_iter().map(|(pool, omission)| LostPool { name: pool.name.clone(), omission }).collect()
 }
 
-fn has_role(pool: &OperatorResource<'_>, role: &str) -> bool {
-    pool.spec.items("roles").iter().any(|own| own.as_str() == role)
+/// Returns, for each of the `clusters`, the pools without a cluster label that were probably meant for it.
+///
+/// A pool is matched with the only cluster in its file, or else in its folder, or else in the parent folder.
+pub(super) fn unlabelled_pools_by_cluster<'r, 'm>(
+    resources: &'r [OperatorResource<'m>],
+    clusters: &ResourcesByName<'r, 'm>,
+) -> Vec<Vec<&'r OperatorResource<'m>>> {
+    let mut clusters_by_file: HashMap<_, Vec<_>> = HashMap::default();
+    let mut clusters_by_folder: HashMap<_, Vec<_>> = HashMap::default();
+    for (index, cluster) in clusters.all.iter().enumerate() {
+        clusters_by_file.entry(cluster.object.file()).or_default().push((index, *cluster));
+        clusters_by_folder.entry(cluster.group.folder).or_default().push((index, *cluster));
+    }
+
+    let mut pools_by_cluster = vec![Vec::new(); clusters.all.len()];
+    for pool in
+        resources.iter().filter(|resource| resource.object.is("KafkaNodePool") && lacks_label(resource))
+    {
+        let nearest_clusters = clusters_by_file
+            .get(&pool.object.file())
+            .or_else(|| clusters_by_folder.get(pool.group.folder))
+            .or_else(|| clusters_by_folder.get(path::parent(pool.group.folder)));
+        if let Some([(index, cluster)]) = nearest_clusters.map(Vec::as_slice)
+            && label_would_attach(cluster, pool)
+            && let Some(pools) = pools_by_cluster.get_mut(*index)
+        {
+            pools.push(pool);
+        }
+    }
+    pools_by_cluster
 }
 
+/// Returns `true` if `pool` has no cluster label, and no template, kustomization or command may add one.
+fn lacks_label(pool: &OperatorResource<'_>) -> bool {
+    let object = pool.object;
+    let labels = object.root.at("metadata.labels");
+    if pool.cluster_label().scalar().is_some() || !is_plain(labels.as_str()) || !object.is_whole() {
+        return false;
+    }
+
+    let manifests = pool.group.all;
+    !manifests.overlays.of([object.file()]).iter().any(|overlay| overlay.names_cluster_label)
+        && !manifests.overlays.is_patch(object)
+        && !manifests.may_set(object, "labels")
+        && !manifests.commands.have(&["label"], object)
+}
+
+/// Returns `true` if a label with the name of `cluster`, as it is written, would make `pool` a part of that cluster.
+///
+/// That is not so if a variable or Kustomize's `namePrefix` changes the name, or if the namespaces differ.
+fn label_would_attach(cluster: &OperatorResource<'_>, pool: &OperatorResource<'_>) -> bool {
+    let overlays = cluster.group.all.overlays.of([cluster.object.file()]);
+    let namespaces = cluster.namespace.as_ref().zip(pool.namespace.as_ref());
+    is_plain(cluster.name.as_str())
+        && overlays.iter().all(|overlay| overlay.renames.is_none())
+        && namespaces.is_none_or(|(of_cluster, of_pool)| of_cluster.as_str() == of_pool.as_str())
+}
+
+fn has_role(pool: &OperatorResource<'_>, role: &str) -> bool {
+    pool.spec.items("roles").iter().any(|item| item.as_str() == role)
+}
+
+/// Returns `true` if `pool` has `role`, or if a template, a variable or a patch may give it that role.
 fn may_have_role(pool: &OperatorResource<'_>, role: &str) -> bool {
     has_role(pool, role)
         || !pool.object.is_whole()
-        || pool.spec.at("roles").walk().any(|(_, own)| !is_plain(own.as_str()))
+        || pool.spec.at("roles").walk().any(|(_, item)| !is_plain(item.as_str()))
         || pool.group.all.may_set(pool.object, "roles")
 }
 
-/// The entry that the cluster's kustomization lacks, if the pool's file is below its folder and nothing else applies that file.
-fn missing_entry(
+/// Returns the entry for `pool` that is missing from the `resources` of the cluster's kustomization.
+///
+/// An entry is only missing if the pool's file is below the folder of that kustomization, and nothing else applies the file.
+fn missing_kustomization_entry(
     cluster: &OperatorResource<'_>,
     pool: &OperatorResource<'_>,
-    others: &OtherAppliers<'_>,
+    other_appliers: &OtherAppliers<'_>,
 ) -> Option<OmittedPoolReason> {
     let (overlays, sources) = (pool.group.all.overlays, &pool.group.all.reader.sources);
-    let file = pool.object.file();
-    let is_listed = overlays.of([file]).iter().any(|overlay| overlay.folder.is_some());
-    if is_listed || pool.group.made.is_some() || by_name::is_spare(path::file_name(sources.name(file))) {
+    let pool_file = pool.object.file();
+    let pool_path = sources.name(pool_file);
+    let is_listed = overlays.of([pool_file]).iter().any(|overlay| overlay.folder.is_some());
+    if is_listed || pool.group.made.is_some() || by_name::is_spare(path::file_name(pool_path)) {
         return None;
     }
 
-    let of_cluster = sources.template_of(cluster.object.file());
-    let omission = overlays.of([of_cluster]).into_iter().find_map(|overlay| {
-        // A remote resource may bring the pools.
-        let is_remote = |entry: &Text| contains_any(entry.as_str(), &["://", "github.com", "git@"]);
-        let folder = overlay.folder.as_deref().filter(|_| !overlay.resources.iter().any(is_remote))?;
-        let is_for_cluster = |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(of_cluster);
+    let cluster_file = sources.template_of(cluster.object.file());
+    let omission = overlays.of([cluster_file]).into_iter().find_map(|overlay| {
+        let folder = overlay.folder.as_deref()?;
+        // A remote resource may contain the pools.
+        if overlay.resources.iter().any(is_remote_resource) {
+            return None;
+        }
+        let is_cluster_entry =
+            |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(cluster_file);
         Some(OmittedPoolReason::Resource {
-            path: sources.name(file).strip_prefix(&path::child(folder, ""))?.to_owned(),
-            after: overlay.resources.iter().find(is_for_cluster)?.clone(),
+            path: pool_path.strip_prefix(&path::child(folder, ""))?.to_owned(),
+            after: overlay.resources.iter().find(is_cluster_entry)?.clone(),
         })
     })?;
-    (!others.may_apply(file)).then_some(omission)
+    if other_appliers.may_apply(pool_file) { None } else { Some(omission) }
+}
+
+fn is_remote_resource(entry: &Text) -> bool {
+    contains_any(entry.as_str(), &["://", "github.com", "git@"])
 }

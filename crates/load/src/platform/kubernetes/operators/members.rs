@@ -1,240 +1,245 @@
-//! Adds the pods that an operator makes to the model, each as a process and a node.
+//! Adds the pods that an operator creates to the model, each as a process and a node.
 
 use std::sync::Arc;
 
 use super::super::substitution;
+use super::pod_settings::PodSettings;
 use super::resource::OperatorResource;
 use crate::platform::copies;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_model::{
-    Endpoint, EndpointKind, Instance, Networking, ObjectName, Operator, OperatorMember, ProcessPhase,
-    ReleaseEvidence, ReleaseEvidenceKind, Workload,
+    Endpoint, EndpointKind, Instance, NetworkStack, Networking, ObjectName, Operator, OperatorMember,
+    ProcessPhase, ReleaseEvidence, ReleaseEvidenceKind, Workload,
 };
 use kraftlint_reading::budget::{BudgetLimit, beyond};
 use kraftlint_reading::text::HOLE;
 
-/// A larger pool gets one node, which stands for all of its pods.
+/// The most pods of a pool that are checked individually. A larger pool gets one node, which stands for all of its pods.
 pub(super) const MAX_PODS: u32 = 256;
 const TOO_MANY_PODS: BudgetLimit = "it has more than 256 pods, which is the limit";
 
-/// One pod.
+/// The pods of one Kafka cluster.
+pub(super) struct OperatorClusterPods {
+    pub(super) operator: Operator,
+    pub(super) pods: Vec<OperatorPod>,
+    /// Whether the files define all pools of the cluster.
+    pub(super) has_all_pools: bool,
+}
+
+/// A pod in which an operator runs a broker or a controller.
 pub(super) struct OperatorPod {
-    /// The name of the resource where its settings are written.
+    /// The name of the resource with the pod's settings. Findings about the whole node point here.
     pub(super) anchor: Text,
+    /// The name of the pod's pool. It is empty if the pod stands for the whole cluster.
     pub(super) pool: String,
+    /// The pod's position in its pool.
     pub(super) ordinal: u32,
-    /// Its name may have a hole.
+    /// The pod's name, with a [`HOLE`] in place of an unknown number.
     pub(super) name: String,
-    /// It stands for an unknown number of pods.
-    pub(super) is_many: bool,
-    /// The `replicas` that say that none of them runs.
-    pub(super) zero: Option<Text>,
-    /// The names that lead to it, without a namespace.
+    /// Whether the pod stands for an unknown number of pods.
+    pub(super) has_unknown_count: bool,
+    /// The value of `replicas`, if it is certainly 0, so that the pod does not run.
+    pub(super) zero_replicas: Option<Text>,
+    /// The DNS names that lead to the pod, without a namespace.
     pub(super) hosts: Vec<String>,
-    pub(super) memory: Option<Text>,
+    pub(super) memory_limit: Option<Text>,
     /// The value of `-Xmx`.
-    pub(super) heap: Option<Text>,
+    pub(super) max_heap: Option<Text>,
+    /// Whether a persistent volume claim certainly keeps the pod's data.
     pub(super) keeps_data: bool,
     pub(super) cluster_id: Option<Text>,
-    /// An annotation keeps the operator from applying changes.
+    /// Whether an annotation keeps the operator from applying changes.
     pub(super) is_paused: bool,
     pub(super) settings: PodSettings,
+    /// The reason why the pod may have further settings.
     pub(super) incomplete: Option<InputGap>,
-    /// The releases that it may run, and the value that names them.
-    pub(super) release: (VersionSet, Option<Text>),
+    pub(super) release: OperatorPodRelease,
 }
 
-/// The settings of a pod.
-pub(super) struct PodSettings {
-    all: KafkaSettings,
-    /// Where those of the operator are shown.
-    place: Span,
+/// The Kafka releases that a pod may run.
+#[derive(Clone)]
+pub(super) struct OperatorPodRelease {
+    pub(super) versions: VersionSet,
+    /// The version or the image that names the releases, unless they are only inferred.
+    pub(super) named_by: Option<Text>,
 }
 
-impl PodSettings {
-    pub(super) fn at(place: Span) -> PodSettings {
-        PodSettings { all: KafkaSettings::default(), place }
-    }
-
-    /// Adds one that the operator makes. Its value may have holes.
-    pub(super) fn make(&mut self, key: impl AsRef<str>, value: impl AsRef<str>) {
-        let mut text = Text::at(self.place);
-        for (at, part) in value.as_ref().split(HOLE).enumerate() {
-            if at > 0 {
-                text.push_hole(self.place);
-            }
-            text.push_decoded(part, self.place);
-        }
-        // The names in it are the user's.
-        let text = substitution::with_holes(&text);
-        self.all.set(Setting::new(Text::decoded(key, self.place), text, SettingOrigin::Image));
-    }
-
-    pub(super) fn make_unknown(&mut self, key: impl AsRef<str>) {
-        self.make(key, HOLE.to_string());
-    }
-
-    /// Adds those that the user has written.
-    pub(super) fn add(&mut self, written: impl Iterator<Item = (Text, Text)>) {
-        self.all.extend(written.map(|(key, value)| Setting::new(key, value, SettingOrigin::File)));
-    }
-}
-
-pub(super) fn protocol(has_tls: bool, has_sasl: bool) -> &'static str {
-    match (has_tls, has_sasl) {
-        (false, false) => "PLAINTEXT",
-        (true, false) => "SSL",
-        (false, true) => "SASL_PLAINTEXT",
-        (true, true) => "SASL_SSL",
-    }
-}
-
-pub(super) struct OperatorPodBuilder<'m> {
+/// Adds the nodes of operators to the model, within the budget and under unique names.
+pub(super) struct OperatorNodeBuilder<'m> {
     pub(super) model: &'m mut Model,
-    left_out: &'m mut Vec<InputGap>,
-    /// The names of the nodes so far.
-    taken: HashSet<String>,
+    gaps: &'m mut Vec<InputGap>,
+    used_names: HashSet<String>,
 }
 
-impl<'m> OperatorPodBuilder<'m> {
-    pub(super) fn new(model: &'m mut Model, left_out: &'m mut Vec<InputGap>) -> OperatorPodBuilder<'m> {
-        OperatorPodBuilder { model, left_out, taken: HashSet::default() }
+impl<'m> OperatorNodeBuilder<'m> {
+    pub(super) fn new(model: &'m mut Model, gaps: &'m mut Vec<InputGap>) -> OperatorNodeBuilder<'m> {
+        OperatorNodeBuilder { model, gaps, used_names: HashSet::default() }
     }
 
-    /// Names the limit if a pool has too many `replicas` to get a node for each.
-    pub(super) fn note_size(&mut self, replicas: Option<&Text>) {
-        let Some(count) = replicas else { return };
-        if count.number::<u64>().is_some_and(|count| count > MAX_PODS.into()) {
-            let what = "the pods of this pool were not checked individually";
-            self.left_out.push(beyond(TOO_MANY_PODS, count.span(), what));
+    /// Records a gap if a pool has more `replicas` than [`MAX_PODS`].
+    pub(super) fn report_oversized_pool(&mut self, replicas: Option<&Text>) {
+        let Some(replicas) = replicas else { return };
+        if replicas.number::<u64>().is_some_and(|count| count > MAX_PODS.into()) {
+            let consequence = "the pods of this pool were not checked individually";
+            self.gaps.push(beyond(TOO_MANY_PODS, replicas.span(), consequence));
         }
     }
 
-    /// Pays for `count` pods of a cluster that are like the `sample`, or else names the limit.
-    pub(super) fn afford(
+    /// Charges the budget for `count` pods of the size of `sample`. If it does not suffice, records a gap and returns `false`.
+    pub(super) fn try_charge_budget(
         &mut self,
         cluster: &OperatorResource<'_>,
         count: usize,
         sample: impl FnOnce() -> OperatorPod,
     ) -> bool {
-        let bytes = || copies::bytes_of_node(&sample().settings.all);
-        let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes) else { return true };
-        let what = "the pods of this cluster were not checked individually";
-        self.left_out.push(beyond(limit, cluster.name.span(), what));
+        let bytes_per_pod = || copies::bytes_of_node(&sample().settings.kafka);
+        let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes_per_pod) else { return true };
+        let consequence = "the pods of this cluster were not checked individually";
+        self.gaps.push(beyond(limit, cluster.name.span(), consequence));
         false
     }
 
-    /// Adds the pods of a cluster, and returns the first node. `is_whole` means that it has no other pods.
-    pub(super) fn add(
+    /// Adds a process and a node for each pod of the resource `cluster`, and returns the first node.
+    pub(super) fn add_cluster(
         &mut self,
-        operator: Operator,
         cluster: &OperatorResource<'_>,
-        pods: Vec<OperatorPod>,
-        is_whole: bool,
+        cluster_pods: OperatorClusterPods,
     ) -> NodeRef {
-        let (group, first) = (cluster.group, self.model.nodes.next());
-        let title = cluster.title();
+        let OperatorClusterPods { operator, pods, has_all_pools } = cluster_pods;
+        let first_node = self.model.nodes.next();
+        let cluster_name = cluster.qualified_name();
         let object = ObjectName { name: cluster.name.clone(), namespace: cluster.namespace.clone() };
-        let is_whole = is_whole && pods.iter().all(|pod| !pod.is_many);
-        for pod in pods {
-            let Some(deployment) = self.model.deployments.get_mut(cluster.at) else { continue };
-            let at = ProcessRef { deployment: cluster.at, process: deployment.processes.len() };
-            deployment.processes.push(process(cluster, &pod));
-            if deployment.files.is_empty() {
-                deployment.files.push(cluster.object.file());
-            }
+        let is_whole = has_all_pools && pods.iter().all(|pod| !pod.has_unknown_count);
 
-            let OperatorPod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
-            let name = self.free_name(cluster, &pod.name.replace(HOLE, &format!("#{}", ordinal + 1)));
-            let option = group.all.reader.options.at([group.folder]).kafka_version;
+        for mut pod in pods {
+            let Some(process) = self.add_process(cluster, &pod) else { continue };
+            // An unknown number in the name is shown as the pod's position, as in `shop-brokers-#1`.
+            let name =
+                self.claim_unique_name(cluster, &pod.name.replace(HOLE, &format!("#{}", pod.ordinal + 1)));
             let member = OperatorMember {
                 operator,
-                first,
-                cluster: title.clone(),
+                first: first_node,
+                cluster: cluster_name.clone(),
                 object: object.clone(),
-                pool,
-                ordinal,
+                pool: std::mem::take(&mut pod.pool),
+                ordinal: pod.ordinal,
                 is_whole,
-                keeps_data,
+                keeps_data: pod.keeps_data,
             };
-            let mut node = Node {
-                files: vec![anchor.file()],
-                process: Some(at),
-                member: Some(Box::new(member)),
-                settings: pod.settings.all,
-                incomplete: pod.incomplete,
-                for_scripts: pod.heap.iter().map(heap_options).collect(),
-                stack: kraftlint_model::NetworkStack::Container,
-                ..Node::new(&name, anchor.span(), group.folder, option.unwrap_or(versions))
-            };
-
-            if option.is_none()
-                && let Some(version) = version
-            {
-                let (words, span) = (version.as_str().to_owned(), Some(version.span()));
-                node.conclude(ReleaseEvidence {
-                    witness: ReleaseEvidenceKind::Tag,
-                    words,
-                    span,
-                    named: NamedReleases::of(versions),
-                });
-            }
-            if group.all.reader.options.is_compared {
-                node.cluster_ids.extend(pod.cluster_id.map(given_id));
-                node.handling.is_on_hold = pod.is_paused;
-                node.handling.operator_release =
-                    cluster.spec.str("image.init").rsplit_once(':').map(|(_, tag)| tag.to_owned());
-            }
-            self.model.add(node);
+            self.model.add(build_node(cluster, pod, &name, process, member));
         }
-        first
+        first_node
     }
 
-    /// Another file or namespace in the folder may have a pod of the same name.
-    fn free_name(&mut self, cluster: &OperatorResource<'_>, pod: &str) -> String {
+    /// Adds the process of `pod` to the cluster's deployment.
+    fn add_process(&mut self, cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Option<ProcessRef> {
+        let deployment = self.model.deployments.get_mut(cluster.deployment)?;
+        let process = ProcessRef { deployment: cluster.deployment, process: deployment.processes.len() };
+        deployment.processes.push(build_process(cluster, pod));
+        if deployment.files.is_empty() {
+            deployment.files.push(cluster.object.file());
+        }
+        Some(process)
+    }
+
+    /// Returns an unused node name for a pod, since another file or namespace in the folder may have a pod of the same name.
+    fn claim_unique_name(&mut self, cluster: &OperatorResource<'_>, pod_name: &str) -> String {
         let file = path::file_name(cluster.group.all.reader.sources.name(cluster.object.file()));
-        let names = [pod.to_owned(), format!("{file}:{pod}"), format!("{file}:{}:{pod}", self.taken.len())];
-        let mut names = names.iter().map(|name| cluster.group.node_name(cluster.object, name));
-        names.find(|name| self.taken.insert(name.clone())).unwrap_or_default()
+        let candidates = [
+            pod_name.to_owned(),
+            format!("{file}:{pod_name}"),
+            format!("{file}:{}:{pod_name}", self.used_names.len()),
+        ];
+        candidates
+            .iter()
+            .map(|name| cluster.group.node_name(cluster.object, name))
+            .find(|name| self.used_names.insert(name.clone()))
+            .unwrap_or_default()
     }
 }
 
-fn given_id(id: Text) -> NodeClusterId {
+fn build_node(
+    cluster: &OperatorResource<'_>,
+    pod: OperatorPod,
+    name: &str,
+    process: ProcessRef,
+    member: OperatorMember,
+) -> Node {
+    let configured_versions = cluster.configured_kafka_version();
+    let versions = configured_versions.unwrap_or(pod.release.versions);
+    let mut node = Node {
+        files: vec![pod.anchor.file()],
+        process: Some(process),
+        member: Some(Box::new(member)),
+        settings: pod.settings.kafka,
+        incomplete: pod.incomplete,
+        for_scripts: pod.max_heap.iter().map(heap_options).collect(),
+        stack: NetworkStack::Container,
+        ..Node::new(name, pod.anchor.span(), cluster.group.folder, versions)
+    };
+
+    if configured_versions.is_none()
+        && let Some(named_by) = pod.release.named_by
+    {
+        node.conclude(ReleaseEvidence {
+            witness: ReleaseEvidenceKind::Tag,
+            words: named_by.as_str().to_owned(),
+            span: Some(named_by.span()),
+            named: NamedReleases::of(versions),
+        });
+    }
+
+    // These facts are only needed to compare two revisions.
+    if cluster.group.all.reader.options.is_compared {
+        node.cluster_ids.extend(pod.cluster_id.map(explicit_cluster_id));
+        node.handling.is_on_hold = pod.is_paused;
+        // Confluent's init container is tagged with the release of the operator.
+        node.handling.operator_release =
+            cluster.spec.str("image.init").rsplit_once(':').map(|(_, tag)| tag.to_owned());
+    }
+    node
+}
+
+fn explicit_cluster_id(id: Text) -> NodeClusterId {
     NodeClusterId { span: id.span(), source: IdSource::Format, value: IdValue::Known(id) }
 }
 
-fn process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
-    let place = pod.anchor.span();
-    let count = pod.zero.clone().or_else(|| pod.is_many.then(|| Text::hole(place)));
-    let workload = Workload::new(pod.anchor.clone(), count);
-    let mut instance =
-        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
-    let space = cluster.namespace.as_ref().map_or("default", Text::as_str);
-    for host in pod.hosts.iter().filter(|host| !host.contains(HOLE)) {
-        let longer = ["", ".svc", ".svc.cluster.local"].map(|end| format!("{host}.{space}{end}"));
-        instance.endpoints.extend([host].into_iter().chain(&longer).map(|name| Endpoint {
-            host: Text::decoded(name, place),
-            kind: EndpointKind::Alias,
-            network: None,
-        }));
-    }
-
-    // Leave out the id, so that the name stays the same if the id becomes known.
-    let name = match pod.name.rsplit_once('-') {
-        Some((set, _)) if !pod.pool.is_empty() => set,
-        _ => pod.name.as_str(),
-    };
-    let plain =
-        Process::named(Text::decoded(name, place), pod.anchor.file(), Arc::new(instance), ProcessPhase::Main);
-    Process { memory: pod.memory.clone(), is_operated: true, ..plain }
-}
-
-/// The variable in which the operator passes the size of the heap.
+/// Returns the variable in which the operator passes the maximum size of the heap.
 fn heap_options(size: &Text) -> Variable {
     let mut value = Text::decoded("-Xmx", size.span());
     value.push(substitution::with_holes(size).slice());
     let name = Text::decoded("KAFKA_HEAP_OPTS", size.span());
     Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+}
+
+fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
+    let span = pod.anchor.span();
+    let replicas = pod.zero_replicas.clone().or_else(|| pod.has_unknown_count.then(|| Text::hole(span)));
+    let workload = Workload::new(pod.anchor.clone(), replicas);
+    let mut instance =
+        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
+
+    let namespace = cluster.namespace.as_ref().map_or("default", Text::as_str);
+    for host in pod.hosts.iter().filter(|host| !host.contains(HOLE)) {
+        let qualified_hosts =
+            ["", ".svc", ".svc.cluster.local"].map(|suffix| format!("{host}.{namespace}{suffix}"));
+        for alias in [host].into_iter().chain(&qualified_hosts) {
+            instance.endpoints.push(Endpoint {
+                host: Text::decoded(alias, span),
+                kind: EndpointKind::Alias,
+                network: None,
+            });
+        }
+    }
+
+    // Leave out the id, so that the name stays the same if the id becomes known.
+    let name = match pod.name.rsplit_once('-') {
+        Some((without_id, _)) if !pod.pool.is_empty() => without_id,
+        _ => pod.name.as_str(),
+    };
+    let process =
+        Process::named(Text::decoded(name, span), pod.anchor.file(), Arc::new(instance), ProcessPhase::Main);
+    Process { memory: pod.memory_limit.clone(), is_operated: true, ..process }
 }

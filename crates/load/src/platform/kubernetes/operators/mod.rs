@@ -1,17 +1,22 @@
-//! Operators, which make nodes of their resources.
+//! Reads the custom resources of Strimzi and Confluent for Kubernetes, and derives the nodes, topics and clients that they create.
 
 mod confluent;
+mod confluent_pods;
 mod kept_ids;
 pub(super) mod kinds;
 mod lost_pools;
 mod members;
+mod pod_settings;
 mod programs;
 pub(crate) mod release;
 mod resource;
 pub(super) mod strimzi;
 pub(super) mod strimzi_clients;
 mod strimzi_details;
+mod strimzi_ids;
+mod strimzi_listeners;
 mod strimzi_nodes;
+mod strimzi_pods;
 mod strimzi_pools;
 mod topics;
 
@@ -20,25 +25,38 @@ use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use members::OperatorPodBuilder;
+use members::OperatorNodeBuilder;
 use resource::OperatorResource;
 
-/// Adds the nodes, topics and clients of all resources. Each group comes with its deployment.
+/// Adds the nodes, topics and clients of all operator resources to `model`. Each of the `groups` comes with its deployment.
+///
+/// Clusters that are too large to check pod by pod are reported in `gaps`.
+// RENAME add_resources
 pub(super) fn add(
     groups: &[(DeploymentRef, &ObjectGroup<'_>)],
-    others: &OtherAppliers<'_>,
+    other_appliers: &OtherAppliers<'_>,
     model: &mut Model,
-    left_out: &mut Vec<InputGap>,
+    gaps: &mut Vec<InputGap>,
 ) {
-    let of = |is_its: fn(&KubernetesObject) -> bool| -> Vec<OperatorResource<'_>> {
-        let own =
-            groups.iter().flat_map(|(at, group)| group.own.iter().map(move |object| (*at, *group, *object)));
-        own.filter(|(.., object)| is_its(object))
-            .filter_map(|(at, group, object)| OperatorResource::new(at, group, object))
-            .collect()
-    };
-    let mut members = OperatorPodBuilder::new(model, left_out);
-    strimzi_nodes::add(&of(kinds::is_for_strimzi), others, &mut members);
-    confluent::add(&of(kinds::is_for_confluent), &mut members);
-    programs::add(&of(kinds::is_resource), model);
+    let mut builder = OperatorNodeBuilder::new(model, gaps);
+    strimzi_nodes::add_clusters(
+        &select_resources(groups, kinds::is_for_strimzi),
+        other_appliers,
+        &mut builder,
+    );
+    confluent::add_clusters(&select_resources(groups, kinds::is_for_confluent), &mut builder);
+    programs::add_clients(&select_resources(groups, kinds::is_resource), model);
+}
+
+/// Returns the objects of `groups` that satisfy `predicate` and have a name.
+fn select_resources<'m>(
+    groups: &[(DeploymentRef, &'m ObjectGroup<'m>)],
+    predicate: fn(&KubernetesObject) -> bool,
+) -> Vec<OperatorResource<'m>> {
+    let mut resources = Vec::new();
+    for &(deployment, group) in groups {
+        let selected = group.own.iter().filter(|object| predicate(object));
+        resources.extend(selected.filter_map(|object| OperatorResource::new(deployment, group, object)));
+    }
+    resources
 }

@@ -1,10 +1,10 @@
 //! The clients that operators run: Connect with its connectors, MirrorMaker, and Strimzi's bridge.
 //!
-//! Source for MirrorMaker 2: its producers and consumers in the guide of Streams for Apache Kafka.
+//! Source for MirrorMaker 2: the description of its producers and consumers in the guide of Streams for Apache Kafka.
 
 use std::sync::Arc;
 
-use super::resource::{self, OperatorResource, ResourcesByName};
+use super::resource::{OperatorResource, ResourcesByName, config_overrides, settings_in};
 use crate::shared::prelude::*;
 use crate::shared::programs::program::by_kind;
 use crate::shared::search::variable_references::without_references;
@@ -12,194 +12,236 @@ use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::neighbour::clients::ClientSetting;
 use kraftlint_knowledge::neighbour::topic_keys::topic_of_connector;
-use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::{ClientKind, Instance, Networking, ProcessPhase, Workload};
 use kraftlint_reading::jinja;
 
 const PRODUCER: &[ConfigScope] = &[ConfigScope::Producer];
 const CONSUMER: &[ConfigScope] = &[ConfigScope::Consumer];
 
-/// Adds the clients among the `resources`.
-pub(super) fn add(resources: &[OperatorResource<'_>], model: &mut Model) {
-    let (of_strimzi, of_confluent) =
-        (ResourcesByName::new(resources, "KafkaConnect"), ResourcesByName::new(resources, "Connect"));
-    let mut names = HashSet::default();
-    for found in resources {
-        let spec = found.spec;
-        let sides = match found.object.kind.as_str() {
-            "KafkaConnect" | "Connect" => vec![worker(spec)],
-            "KafkaConnector" => {
-                let name = found.object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
-                Vec::from_iter(connector(found, spec.get("config"), &of_strimzi, name))
+/// Adds a client for each connection to a Kafka cluster that the programs among `resources` make.
+pub(super) fn add_clients(resources: &[OperatorResource<'_>], model: &mut Model) {
+    let strimzi_workers = ResourcesByName::new(resources, "KafkaConnect");
+    let confluent_workers = ResourcesByName::new(resources, "Connect");
+    let mut used_names = HashSet::default();
+    for resource in resources {
+        for connection in connections(resource, &strimzi_workers, &confluent_workers) {
+            let mut name =
+                resource.qualified_name() + if connection.is_mirror_source { "/source" } else { "" };
+            if used_names.contains(&name) {
+                name = format!("{name}#{}", used_names.len() + 1);
             }
-            "Connector" => {
-                // Without a reference, it is for the only Connect of its namespace.
-                let name = match (spec.str("connectClusterRef.name"), of_confluent.all.as_slice()) {
-                    ("", [only]) => only.name.as_str(),
-                    (name, _) => name,
-                };
-                Vec::from_iter(connector(found, spec.get("configs"), &of_confluent, name))
-            }
-            "KafkaMirrorMaker2" => spec.items("mirrors").iter().flat_map(|one| mirror(spec, one)).collect(),
-            "KafkaMirrorMaker" => vec![
-                Side::to(spec.get("producer")).with(spec.at("producer.config"), "", PRODUCER),
-                Side::reading(spec.get("consumer")).with(spec.at("consumer.config"), "", CONSUMER),
-            ],
-            "KafkaBridge" => {
-                let side = Side::to(spec).with(spec.at("producer.config"), "", PRODUCER);
-                vec![side.with(spec.at("consumer.config"), "", CONSUMER)]
-            }
-            _ => continue,
-        };
-
-        for side in sides {
-            let mut name = found.title() + if side.only_reads { "/source" } else { "" };
-            if names.contains(&name) {
-                name = format!("{name}#{}", names.len() + 1);
-            }
-            names.insert(name.clone());
-            add_client(found, name, side, model);
+            used_names.insert(name.clone());
+            add_client(resource, name, connection, model);
         }
     }
 }
 
 /// The part of a program that connects to one cluster.
-struct Side {
+struct Connection {
     /// The key with the brokers' addresses, and its value.
-    servers: Option<(Text, Text)>,
-    /// Later ones override earlier ones.
+    bootstrap_servers: Option<(Text, Text)>,
     settings: Vec<(ClientSetting, Setting)>,
-    /// The only topic that it writes to.
-    topic: Option<Text>,
-    only_reads: bool,
-    /// Without an address, Confluent's operator looks for the cluster in the same namespace.
-    discovers: bool,
+    /// The only topic that a connector writes to.
+    output_topic: Option<Text>,
+    /// Whether this is the side of a MirrorMaker that only consumes.
+    is_mirror_source: bool,
+    /// Whether Confluent's operator uses the cluster in the program's own namespace if there are no bootstrap servers.
+    discovers_cluster: bool,
 }
 
-impl Side {
-    /// `part` is the mapping that names the brokers.
-    fn to(part: &YamlValue) -> Side {
-        let mut entries = resource::settings(part).into_iter();
-        let servers =
-            entries.find(|(key, _)| matches!(key.as_str(), "bootstrapServers" | "bootstrapEndpoint"));
-        Side { servers, settings: Vec::new(), topic: None, only_reads: false, discovers: false }
+impl Connection {
+    /// Returns a connection, without settings, to the brokers that `section` names.
+    fn new(section: &YamlValue) -> Connection {
+        let bootstrap_servers = settings_in(section)
+            .into_iter()
+            .find(|(key, _)| matches!(key.as_str(), "bootstrapServers" | "bootstrapEndpoint"));
+        Connection {
+            bootstrap_servers,
+            settings: Vec::new(),
+            output_topic: None,
+            is_mirror_source: false,
+            discovers_cluster: false,
+        }
     }
 
-    fn reading(part: &YamlValue) -> Side {
-        Side { only_reads: true, ..Side::to(part) }
+    fn mirror_source(section: &YamlValue) -> Connection {
+        Connection { is_mirror_source: true, ..Connection::new(section) }
     }
 
-    /// Adds the entries of a mapping whose keys are Kafka's, behind a `prefix`.
-    fn with(self, config: &YamlValue, prefix: &str, kinds: &'static [ConfigScope]) -> Side {
-        self.with_entries(&resource::settings(config), prefix, kinds)
+    /// Like [`Self::with_settings`], for the entries of the mapping `config`.
+    fn with_config(self, config: &YamlValue, prefix: &str, kinds: &'static [ConfigScope]) -> Connection {
+        self.with_settings(&settings_in(config), prefix, kinds)
     }
 
-    fn with_entries(mut self, entries: &[(Text, Text)], prefix: &str, kinds: &'static [ConfigScope]) -> Side {
-        for (name, value) in entries {
-            let Some(key) = name.as_str().strip_prefix(prefix) else { continue };
+    /// Adds the `entries` whose keys start with `prefix`, such as `producer.`, as settings for these `kinds` of clients.
+    fn with_settings(
+        mut self,
+        entries: &[(Text, Text)],
+        prefix: &str,
+        kinds: &'static [ConfigScope],
+    ) -> Connection {
+        for (prefixed_key, value) in entries {
+            let Some(key) = prefixed_key.as_str().strip_prefix(prefix) else { continue };
             if key == "bootstrap.servers" && kinds == PRODUCER {
-                self.servers = Some((name.clone(), value.clone()));
+                self.bootstrap_servers = Some((prefixed_key.clone(), value.clone()));
             }
-            // To override a setting of the worker is not to set it twice.
+
+            // Drop an overridden setting of the worker, so that the key does not appear to be set twice.
             self.settings.retain(|(earlier, _)| earlier.key != key || earlier.kinds != kinds);
-            let setting = Setting::new(name.clone(), filled_in(value), SettingOrigin::File);
+            let setting =
+                Setting::new(prefixed_key.clone(), placeholders_to_holes(value), SettingOrigin::File);
             self.settings.push((ClientSetting { key: key.to_owned(), kinds, rank: 0 }, setting));
         }
         self
     }
 }
 
-/// A configuration provider or a tool for deployment replaces `${…}`.
-fn filled_in(value: &Text) -> Text {
+/// Replaces template tags and `${…}` with holes, since a deployment tool or a configuration provider fills them in.
+fn placeholders_to_holes(value: &Text) -> Text {
     without_references(&jinja::with_holes(value), "${", "}")
 }
 
-/// A Connect worker of either operator.
-fn worker(spec: &YamlValue) -> Side {
-    let entries = [resource::settings(spec.get("config")), resource::overrides(spec)].concat();
-    let side = match spec.has("bootstrapServers") {
-        true => Side::to(spec),
-        false => Side {
-            discovers: !spec.has("dependencies.kafka.discovery"),
-            ..Side::to(spec.at("dependencies.kafka"))
-        },
-    };
-    side.with_entries(&entries, "producer.", PRODUCER).with_entries(&entries, "consumer.", CONSUMER)
+/// Returns the connections of the program that `resource` describes, or none if it is not a client.
+fn connections<'r, 'm>(
+    resource: &'r OperatorResource<'m>,
+    strimzi_workers: &ResourcesByName<'r, 'm>,
+    confluent_workers: &ResourcesByName<'r, 'm>,
+) -> Vec<Connection> {
+    let spec = resource.spec;
+    match resource.object.kind.as_str() {
+        "KafkaConnect" | "Connect" => vec![worker_connection(spec)],
+        "KafkaConnector" => {
+            let worker_name = resource.cluster_label().as_str();
+            Vec::from_iter(connector_connection(resource, spec.get("config"), strimzi_workers, worker_name))
+        }
+        "Connector" => {
+            // A connector without a reference belongs to the only `Connect` resource.
+            let worker_name = match (spec.str("connectClusterRef.name"), confluent_workers.all.as_slice()) {
+                ("", [only]) => only.name.as_str(),
+                (name, _) => name,
+            };
+            Vec::from_iter(connector_connection(
+                resource,
+                spec.get("configs"),
+                confluent_workers,
+                worker_name,
+            ))
+        }
+        "KafkaMirrorMaker2" => {
+            spec.items("mirrors").iter().flat_map(|mirror| mirror_connections(spec, mirror)).collect()
+        }
+        "KafkaMirrorMaker" => vec![
+            Connection::new(spec.get("producer")).with_config(spec.at("producer.config"), "", PRODUCER),
+            Connection::mirror_source(spec.get("consumer")).with_config(
+                spec.at("consumer.config"),
+                "",
+                CONSUMER,
+            ),
+        ],
+        "KafkaBridge" => {
+            let bridge = Connection::new(spec).with_config(spec.at("producer.config"), "", PRODUCER);
+            vec![bridge.with_config(spec.at("consumer.config"), "", CONSUMER)]
+        }
+        _ => Vec::new(),
+    }
 }
 
-/// A connector is a client of its own if it overrides settings of its worker, which has this `name`.
-fn connector<'r, 'm>(
-    found: &'r OperatorResource<'m>,
+/// Returns the connection of a Connect worker of either operator.
+fn worker_connection(spec: &YamlValue) -> Connection {
+    let entries = [settings_in(spec.get("config")), config_overrides(spec)].concat();
+    let connection = if spec.has("bootstrapServers") {
+        Connection::new(spec)
+    } else {
+        Connection {
+            discovers_cluster: !spec.has("dependencies.kafka.discovery"),
+            ..Connection::new(spec.at("dependencies.kafka"))
+        }
+    };
+    connection.with_settings(&entries, "producer.", PRODUCER).with_settings(&entries, "consumer.", CONSUMER)
+}
+
+/// Returns a separate connection for a connector whose `config` overrides client settings of its worker.
+fn connector_connection<'r, 'm>(
+    connector: &'r OperatorResource<'m>,
     config: &YamlValue,
     workers: &ResourcesByName<'r, 'm>,
-    name: &'r str,
-) -> Option<Side> {
-    config.entries().iter().find(|(key, _)| key.as_str().contains(".override."))?;
-    let namespace = found.spec.at("connectClusterRef.namespace").scalar().or(found.namespace.as_ref());
-    let side = match *workers.nearest(found, name, namespace) {
-        [only] => worker(workers.all.get(only)?.spec),
-        _ => Side::to(&MISSING),
+    worker_name: &'r str,
+) -> Option<Connection> {
+    if !config.entries().iter().any(|(key, _)| key.as_str().contains(".override.")) {
+        return None;
+    }
+
+    let namespace =
+        connector.spec.at("connectClusterRef.namespace").scalar().or(connector.namespace.as_ref());
+    let inherited = match workers.resolve(connector, worker_name, namespace) {
+        Some(index) => worker_connection(workers.all.get(index)?.spec),
+        None => Connection::new(&MISSING),
     };
-    let side = Side { topic: topic_of_connector(&resource::settings(config)), ..side };
-    Some(side.with(config, "producer.override.", PRODUCER).with(config, "consumer.override.", CONSUMER))
+    let connection = Connection { output_topic: topic_of_connector(&settings_in(config)), ..inherited }
+        .with_config(config, "producer.override.", PRODUCER)
+        .with_config(config, "consumer.override.", CONSUMER);
+    Some(connection)
 }
 
-/// The target and the source of an entry of `mirrors`. Older resources name them by their aliases.
-fn mirror(spec: &YamlValue, mirror: &YamlValue) -> [Side; 2] {
-    let aliased = |key: &str| {
+/// Returns the connections to the target and to the source of an entry of `mirrors`.
+fn mirror_connections(spec: &YamlValue, mirror: &YamlValue) -> [Connection; 2] {
+    // Older resources list both in `clusters`, and refer to them by their aliases.
+    let cluster_named_by = |key: &str| {
         spec.items("clusters")
             .iter()
             .find(|cluster| cluster.str("alias") == mirror.str(key))
             .unwrap_or(&MISSING)
     };
-    let target = if spec.has("target") { spec.get("target") } else { aliased("targetCluster") };
-    let source = if mirror.has("source") { mirror.get("source") } else { aliased("sourceCluster") };
+    let target = if spec.has("target") { spec.get("target") } else { cluster_named_by("targetCluster") };
+    let source = if mirror.has("source") { mirror.get("source") } else { cluster_named_by("sourceCluster") };
 
     let config = mirror.at("sourceConnector.config");
-    [
-        Side::to(target).with(target.get("config"), "producer.", PRODUCER).with(
-            config,
-            "producer.override.",
-            PRODUCER,
-        ),
-        Side::reading(source).with(config, "consumer.", CONSUMER).with(config, "source.consumer.", CONSUMER),
-    ]
+    let to_target = Connection::new(target)
+        .with_config(target.get("config"), "producer.", PRODUCER)
+        .with_config(config, "producer.override.", PRODUCER);
+    let to_source = Connection::mirror_source(source).with_config(config, "consumer.", CONSUMER).with_config(
+        config,
+        "source.consumer.",
+        CONSUMER,
+    );
+    [to_target, to_source]
 }
 
-fn add_client(found: &OperatorResource<'_>, name: String, side: Side, model: &mut Model) {
-    let Some(deployment) = model.deployments.get_mut(found.at) else { return };
-    let at = ProcessRef { deployment: found.at, process: deployment.processes.len() };
-    let process = process(found);
+/// Adds the client for one connection of `resource` to the model, and its process to the resource's deployment.
+fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connection, model: &mut Model) {
+    let Some(deployment) = model.deployments.get_mut(resource.deployment) else { return };
+    let process_ref = ProcessRef { deployment: resource.deployment, process: deployment.processes.len() };
+    let process = build_process(resource);
+    let anchor = resource.name.span();
 
-    let bootstrap = match side.servers {
-        Some((key, servers)) => vec![(key, filled_in(&servers))],
-        None if side.discovers => Vec::new(),
-        None => vec![(Text::decoded("bootstrapServers", found.name.span()), Text::hole(found.name.span()))],
+    let bootstrap = match connection.bootstrap_servers {
+        Some((key, servers)) => vec![(key, placeholders_to_holes(&servers))],
+        None if connection.discovers_cluster => Vec::new(),
+        None => vec![(Text::decoded("bootstrapServers", anchor), Text::hole(anchor))],
     };
-    let mut client = Client::of_process(name, at, (deployment, &process), bootstrap);
-    client.parts = by_kind(side.settings);
-    client.output.topics.extend(side.topic);
-    if side.only_reads {
+    let mut client = Client::of_process(name, process_ref, (deployment, &process), bootstrap);
+    client.parts = by_kind(connection.settings);
+    client.output.topics.extend(connection.output_topic);
+    if connection.is_mirror_source {
         client.kind = ClientKind::Consumer;
     }
-    if !found.is_final() {
-        client.incomplete = Some(InputGap::new(
-            found.name.span(),
-            GapCause::Elsewhere,
-            "a template or a patch may change it",
-        ));
+    if !resource.is_final() {
+        client.incomplete =
+            Some(InputGap::new(anchor, GapCause::Elsewhere, "a template or a patch may change it"));
     }
     model.clients.push(client);
 
-    deployment.files.extend(deployment.files.is_empty().then_some(process.file));
+    if deployment.files.is_empty() {
+        deployment.files.push(process.file);
+    }
     deployment.processes.push(process);
 }
 
-fn process(found: &OperatorResource<'_>) -> Process {
-    let workload = Workload::new(found.name.clone(), None);
+fn build_process(resource: &OperatorResource<'_>) -> Process {
+    let workload = Workload::new(resource.name.clone(), None);
     let instance =
         Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
-    let plain =
-        Process::named(found.name.clone(), found.object.file(), Arc::new(instance), ProcessPhase::Main);
-    Process { is_operated: true, ..plain }
+    let process =
+        Process::named(resource.name.clone(), resource.object.file(), Arc::new(instance), ProcessPhase::Main);
+    Process { is_operated: true, ..process }
 }

@@ -1,26 +1,41 @@
-//! The release of an operator that the files install.
+//! Finds out which release of an operator the files install.
 
 use super::super::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
-/// The names by which files install an operator.
+/// The names by which files refer to an operator when they install it.
 pub(crate) struct OperatorNames {
-    /// A part of both others.
-    word: &'static str,
+    /// A substring of both `chart` and `image_prefix`, with which unrelated files and arguments are skipped.
+    keyword: &'static str,
+    /// The name of the Helm chart.
     chart: &'static str,
-    image: &'static str,
+    /// The text before the tag in a reference to the operator's image.
+    image_prefix: &'static str,
 }
 
 pub(crate) const STRIMZI: OperatorNames =
-    OperatorNames { word: "strimzi", chart: "strimzi-kafka-operator", image: "strimzi/operator:" };
-pub(crate) const CONFLUENT: OperatorNames =
-    OperatorNames { word: "confluent", chart: "confluent-for-kubernetes", image: "/confluent-operator:" };
+    OperatorNames { keyword: "strimzi", chart: "strimzi-kafka-operator", image_prefix: "strimzi/operator:" };
+pub(crate) const CONFLUENT: OperatorNames = OperatorNames {
+    keyword: "confluent",
+    chart: "confluent-for-kubernetes",
+    image_prefix: "/confluent-operator:",
+};
 
-/// For each folder with clusters below it, the release that the nearest files name; `None` if they name several.
-pub(crate) struct InstalledOperators(HashMap<String, Option<Text>>);
+/// What the files of one folder say about the operator's release.
+enum InstalledRelease {
+    Unique(Text),
+    Conflicting,
+}
+
+/// The releases of one operator that the files install.
+pub(crate) struct InstalledOperators {
+    /// Each installation is recorded for the nearest enclosing folder with a `Kafka` resource in or below it, or else for the root.
+    by_folder: HashMap<String, InstalledRelease>,
+}
 
 impl InstalledOperators {
+    /// Searches the scripts and YAML files among `candidates`, provided that there is a `Kafka` resource.
     pub(crate) fn find(
         names: &OperatorNames,
         reader: &Reader<'_>,
@@ -28,65 +43,105 @@ impl InstalledOperators {
         objects: &KubernetesObjects,
     ) -> InstalledOperators {
         let clusters = objects.applied(&reader.sources).filter(|(_, object)| object.is("Kafka"));
-        let folders: HashSet<&str> = clusters.flat_map(|(folder, _)| path::upwards(folder)).collect();
-        let mut found: HashMap<String, Option<Text>> = HashMap::default();
+        let folders_with_clusters: HashSet<&str> =
+            clusters.flat_map(|(folder, _)| path::upwards(folder)).collect();
+        let mut installed = InstalledOperators { by_folder: HashMap::default() };
+        if folders_with_clusters.is_empty() {
+            return installed;
+        }
+
         for (candidate, file) in
-            candidates.iter().filter(|(_, file)| !folders.is_empty() && reader.mentions(*file, &[names.word]))
+            candidates.iter().filter(|(_, file)| reader.mentions(*file, &[names.keyword]))
         {
-            let scripts = reader.scripts_with(candidate.role, *file, &[names.chart, "strimzi.io/install/"]);
-            let commands = scripts.iter().flat_map(|script| &script.commands);
-            let mut releases = Vec::from_iter(commands.filter_map(|command| of_command(names, command)));
-            if candidate.role == Role::Yaml && reader.mentions(*file, &[names.chart, names.image]) {
-                for root in objects.values(reader, *file) {
-                    releases.extend(root.walk().filter_map(|(_, value)| of_value(names, value)));
-                }
-            }
-            let top = path::upwards(path::parent(&candidate.path)).find(|folder| folders.contains(folder));
-            for release in releases {
-                let known =
-                    found.entry(top.unwrap_or("").to_owned()).or_insert_with(|| Some(release.clone()));
-                known.take_if(|known| known.as_str() != release.as_str());
+            let folder = path::upwards(path::parent(&candidate.path))
+                .find(|folder| folders_with_clusters.contains(folder));
+            for release in releases_in_file(names, reader, objects, candidate.role, *file) {
+                installed.record(folder.unwrap_or(""), &release);
             }
         }
-        InstalledOperators(found)
+        installed
     }
 
+    fn record(&mut self, folder: &str, release: &Text) {
+        let recorded = self
+            .by_folder
+            .entry(folder.to_owned())
+            .or_insert_with(|| InstalledRelease::Unique(release.clone()));
+        if matches!(recorded, InstalledRelease::Unique(earlier) if earlier.as_str() != release.as_str()) {
+            *recorded = InstalledRelease::Conflicting;
+        }
+    }
+
+    /// Returns the release that the files nearest to `folder` install, or `None` if there are no such files or they disagree.
+    // RENAME release_near
     pub(crate) fn near(&self, folder: &str) -> Option<&Text> {
-        path::upwards(folder).chain([""]).find_map(|top| self.0.get(top))?.as_ref()
+        match path::upwards(folder).chain([""]).find_map(|ancestor| self.by_folder.get(ancestor))? {
+            InstalledRelease::Unique(release) => Some(release),
+            InstalledRelease::Conflicting => None,
+        }
     }
 }
 
-/// The operator release that a command installs from a chart or a download.
-fn of_command(names: &OperatorNames, command: &Command) -> Option<Text> {
-    let mut words =
-        command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.word));
-    if let Some(latest) = words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest")) {
-        return Some(Text::decoded("latest", latest.span()));
-    }
+/// Returns the operator releases that the commands and the YAML values in `file` install.
+fn releases_in_file(
+    names: &OperatorNames,
+    reader: &Reader<'_>,
+    objects: &KubernetesObjects,
+    role: Role,
+    file: FileId,
+) -> Vec<Text> {
+    let scripts = reader.scripts_with(role, file, &[names.chart, "strimzi.io/install/"]);
+    let commands = scripts.iter().flat_map(|script| &script.commands);
+    let mut releases = Vec::from_iter(commands.filter_map(|command| release_in_command(names, command)));
 
+    if role == Role::Yaml && reader.mentions(file, &[names.chart, names.image_prefix]) {
+        for root in objects.values(reader, file) {
+            releases.extend(root.walk().filter_map(|(_, value)| release_in_yaml(names, value)));
+        }
+    }
+    releases
+}
+
+/// Returns the operator release that a command installs from a chart or from a download URL.
+fn release_in_command(names: &OperatorNames, command: &Command) -> Option<Text> {
+    let mut words =
+        command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.keyword));
+    if let Some(url) = words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest")) {
+        return Some(Text::decoded("latest", url.span()));
+    }
     if !words.clone().any(|word| word.as_str().contains(names.chart)) {
         return None;
     }
-    let downloaded = words.find_map(|word| after(word, "/download/"));
-    downloaded
+
+    words
+        .find_map(|word| release_after(word, "/download/"))
         .or_else(|| command.value("--version").map(|release| Text::decoded(release.as_str(), release.span())))
 }
 
-/// From the operator's image, a download, or its chart in Flux, Argo CD, Kustomize, Helmfile or another chart.
-fn of_value(names: &OperatorNames, value: &YamlValue) -> Option<Text> {
+/// Returns the operator release that a YAML value names.
+///
+/// The value is the operator's image, a download URL, or a mapping that names the chart for Flux, Argo CD, Kustomize, Helmfile or
+/// another chart.
+fn release_in_yaml(names: &OperatorNames, value: &YamlValue) -> Option<Text> {
     if let Some(text) = value.scalar() {
-        return after(text, names.image)
-            .or_else(|| after(text, &format!("{}/releases/download/", names.chart)));
+        return release_after(text, names.image_prefix)
+            .or_else(|| release_after(text, &format!("{}/releases/download/", names.chart)));
     }
-    ["chart", "name", "url", "repoURL"].iter().find(|key| value.str(key).ends_with(names.chart))?;
+
+    let names_chart =
+        ["chart", "name", "url", "repoURL"].iter().any(|key| value.str(key).ends_with(names.chart));
+    if !names_chart {
+        return None;
+    }
     ["version", "targetRevision", "ref.tag", "ref.semver"].iter().find_map(|key| value.text(key))
 }
 
-/// The release that follows `start`.
-fn after(text: &Text, start: &str) -> Option<Text> {
-    let (before, rest) = text.as_str().split_once(start)?;
-    let from = before.len() + start.len();
-    Some(text.slice().range(from..from + rest.find(['/', '@']).unwrap_or(rest.len())).to_text())
+/// Returns the part of `text` that follows `prefix`, up to the next path segment or an image digest.
+fn release_after(text: &Text, prefix: &str) -> Option<Text> {
+    let (before, rest) = text.as_str().split_once(prefix)?;
+    let start = before.len() + prefix.len();
+    let length = rest.find(['/', '@']).unwrap_or(rest.len());
+    Some(text.slice().range(start..start + length).to_text())
 }
 
 #[cfg(test)]
@@ -106,7 +161,7 @@ mod tests {
             ("helm install cleaner strimzi/strimzi-drain-cleaner --version 1.2.0", None),
         ] {
             let script = script::parse_script(Sources::default().add("up.sh", line), line);
-            let found = script.commands.iter().find_map(|command| of_command(&STRIMZI, command));
+            let found = script.commands.iter().find_map(|command| release_in_command(&STRIMZI, command));
             assert_eq!(found.as_ref().map(Text::as_str), release, "{line}");
         }
     }

@@ -1,4 +1,4 @@
-//! A resource for an operator, and how it finds the others that it names. Several environments often use the same names.
+//! The custom resources of operators: their metadata, their Kafka settings, and the references between them.
 
 use super::super::fixed;
 use super::super::groups::ObjectGroup;
@@ -6,10 +6,12 @@ use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::DeploymentRef;
 
+/// A custom resource of Strimzi or of Confluent for Kubernetes.
 pub(super) struct OperatorResource<'m> {
-    pub(super) at: DeploymentRef,
+    pub(super) deployment: DeploymentRef,
     pub(super) group: &'m ObjectGroup<'m>,
     pub(super) object: &'m KubernetesObject,
     pub(super) spec: &'m YamlValue,
@@ -18,91 +20,156 @@ pub(super) struct OperatorResource<'m> {
 }
 
 impl<'m> OperatorResource<'m> {
+    /// Returns `None` if the object has no name.
     pub(super) fn new(
-        at: DeploymentRef,
+        deployment: DeploymentRef,
         group: &'m ObjectGroup<'m>,
         object: &'m KubernetesObject,
     ) -> Option<OperatorResource<'m>> {
-        let (name, namespace) = (object.root.text("metadata.name")?, fixed::name_of(group, object).namespace);
-        Some(OperatorResource { at, group, object, spec: object.root.at("spec"), name, namespace })
+        let name = object.root.text("metadata.name")?;
+        let namespace = fixed::name_of(group, object).namespace;
+        Some(OperatorResource { deployment, group, object, spec: object.root.at("spec"), name, namespace })
     }
 
     pub(super) fn annotation(&self, name: &str) -> &'m YamlValue {
         self.object.root.at("metadata.annotations").get(name)
     }
 
-    /// No template or patch changes it.
+    /// Returns the label `strimzi.io/cluster`, which names the Kafka or Connect cluster that the resource belongs to.
+    pub(super) fn cluster_label(&self) -> &'m YamlValue {
+        self.object.root.at("metadata.labels").get(CLUSTER_LABEL)
+    }
+
+    /// Returns `true` if no template or patch changes the resource.
     pub(super) fn is_final(&self) -> bool {
         self.object.is_whole() && !self.group.all.is_patched(self.object)
     }
 
-    /// Its name, with as much of its folder as that of a node has.
-    pub(super) fn title(&self) -> String {
+    /// Returns the name of the resource, qualified with its folder in the same way as the name of a node.
+    pub(super) fn qualified_name(&self) -> String {
         self.group.node_name(self.object, self.name.as_str())
+    }
+
+    /// Returns the Kafka releases that the user's options choose for the folder of the resource.
+    pub(super) fn configured_kafka_version(&self) -> Option<VersionSet> {
+        self.group.all.reader.options.at([self.group.folder]).kafka_version
     }
 }
 
-/// The entries of a mapping as an operator gets them, after kubectl has made JSON of them.
-pub(super) fn settings(mapping: &YamlValue) -> Vec<(Text, Text)> {
-    let read = |value: &YamlValue| {
-        let Some(text) = value.parsed() else { return value.place().map(Text::hole) };
-        value.kind().map(|_| substitution::with_holes(&text))
-    };
-    mapping.entries().iter().filter_map(|(key, value)| Some((key.clone(), read(value)?))).collect()
+/// Returns the keys and values of a mapping as an operator receives them, after kubectl has converted the YAML to JSON.
+///
+/// Null values are dropped, and values that are not scalars become holes.
+pub(super) fn settings_in(mapping: &YamlValue) -> Vec<(Text, Text)> {
+    let mut settings = Vec::new();
+    for (key, value) in mapping.entries() {
+        let received = match value.parsed() {
+            Some(_) if value.kind().is_none() => None,
+            Some(text) => Some(substitution::with_holes(&text)),
+            None => value.place().map(Text::hole),
+        };
+        settings.extend(received.map(|value| (key.clone(), value)));
+    }
+    settings
 }
 
-/// The lines that Confluent's operator adds to the property file of a program.
-pub(super) fn overrides(spec: &YamlValue) -> Vec<(Text, Text)> {
-    let pair = |line: &Text| {
-        let (key, value) = line.slice().split_once(b'=')?;
-        Some((key.trim().to_text(), substitution::with_holes(&value.trim().to_text())))
-    };
-    // Three dashes remove a setting.
-    let lines = spec.texts("configOverrides.server");
-    lines.iter().filter_map(pair).filter(|(key, _)| !key.as_str().starts_with(['-', '#'])).collect()
+/// Returns the keys and values in `configOverrides.server`, which Confluent's operator adds to a program's property file.
+pub(super) fn config_overrides(spec: &YamlValue) -> Vec<(Text, Text)> {
+    let mut settings = Vec::new();
+    for line in &spec.texts("configOverrides.server") {
+        let Some((key, value)) = line.slice().split_once(b'=') else { continue };
+        let key = key.trim();
+        // `---key=value` removes a setting, and `#` starts a comment.
+        if !key.as_str().starts_with(['-', '#']) {
+            settings.push((key.to_text(), substitution::with_holes(&value.trim().to_text())));
+        }
+    }
+    settings
 }
 
-/// The resources of one kind, by their name and each folder above them.
+/// The resources of one kind, indexed to resolve references. Several environments often use the same names.
 pub(super) struct ResourcesByName<'r, 'm> {
     pub(super) all: Vec<&'r OperatorResource<'m>>,
-    below: HashMap<(&'r str, &'r str), Vec<usize>>,
+    /// For a name and a folder, the indices in `all` of the resources with that name in or below that folder.
+    by_name_and_folder: HashMap<(&'r str, &'r str), Vec<usize>>,
 }
 
 impl<'r, 'm> ResourcesByName<'r, 'm> {
     pub(super) fn new(resources: &'r [OperatorResource<'m>], kind: &str) -> ResourcesByName<'r, 'm> {
-        let all = Vec::from_iter(resources.iter().filter(|one| one.object.is(kind)));
-        let mut below: HashMap<_, Vec<usize>> = HashMap::default();
-        for (at, one) in all.iter().enumerate() {
-            around(one).for_each(|folder| below.entry((one.name.as_str(), folder)).or_default().push(at));
+        let all = Vec::from_iter(resources.iter().filter(|resource| resource.object.is(kind)));
+        let mut by_name_and_folder: HashMap<_, Vec<usize>> = HashMap::default();
+        for (index, resource) in all.iter().enumerate() {
+            for folder in enclosing_folders(resource) {
+                by_name_and_folder.entry((resource.name.as_str(), folder)).or_default().push(index);
+            }
         }
-        ResourcesByName { all, below }
+        ResourcesByName { all, by_name_and_folder }
     }
 
-    /// The places of those that `from` may mean: in its own file, or else in the nearest folder.
+    /// Returns the indices in `all` of the resources that `referrer` may mean by `name` and `namespace`.
+    ///
+    /// These are the matches in the referrer's own file, or else those in or below the nearest folder that has any.
     pub(super) fn nearest(
         &self,
-        from: &'r OperatorResource<'m>,
+        referrer: &'r OperatorResource<'m>,
         name: &'r str,
         namespace: Option<&Text>,
     ) -> Vec<usize> {
-        let maker = |one: &OperatorResource<'m>| one.group.made.map(|_| one.group.folder);
-        let fits = |one: &OperatorResource<'m>| {
-            namespace.zip(one.namespace.as_ref()).is_none_or(|(a, b)| a.as_str() == b.as_str())
-                && maker(one).zip(maker(from)).is_none_or(|(a, b)| a == b)
-        };
-        let those = |places: &[usize], test: &dyn Fn(&OperatorResource<'m>) -> bool| {
-            let found = Vec::from_iter(
-                places.iter().copied().filter(|at| self.all.get(*at).is_some_and(|one| test(one))),
-            );
-            Some(found).filter(|found| !found.is_empty())
-        };
-        let near = around(from)
-            .find_map(|folder| those(self.below.get(&(name, folder))?, &fits))
-            .unwrap_or_default();
-        those(&near, &|one| one.object.file() == from.object.file()).unwrap_or(near)
+        for folder in enclosing_folders(referrer) {
+            let Some(namesakes) = self.by_name_and_folder.get(&(name, folder)) else { continue };
+            let matches = self.filter_indices(namesakes, |target| may_refer_to(referrer, namespace, target));
+            if matches.is_empty() {
+                continue;
+            }
+
+            let in_same_file =
+                self.filter_indices(&matches, |target| target.object.file() == referrer.object.file());
+            return if in_same_file.is_empty() { matches } else { in_same_file };
+        }
+        Vec::new()
+    }
+
+    /// Like [`Self::nearest`], but returns `None` unless there is exactly one match.
+    pub(super) fn resolve(
+        &self,
+        referrer: &'r OperatorResource<'m>,
+        name: &'r str,
+        namespace: Option<&Text>,
+    ) -> Option<usize> {
+        match *self.nearest(referrer, name, namespace) {
+            [only] => Some(only),
+            _ => None,
+        }
+    }
+
+    fn filter_indices(
+        &self,
+        indices: &[usize],
+        predicate: impl Fn(&OperatorResource<'m>) -> bool,
+    ) -> Vec<usize> {
+        indices
+            .iter()
+            .copied()
+            .filter(|index| self.all.get(*index).is_some_and(|resource| predicate(resource)))
+            .collect()
     }
 }
 
-fn around<'r>(resource: &'r OperatorResource<'_>) -> impl Iterator<Item = &'r str> {
+/// Returns `false` if `target` is known to be outside `namespace`, or if different charts or overlays generate the two resources.
+fn may_refer_to(
+    referrer: &OperatorResource<'_>,
+    namespace: Option<&Text>,
+    target: &OperatorResource<'_>,
+) -> bool {
+    let namespaces = namespace.zip(target.namespace.as_ref());
+    if namespaces.is_some_and(|(wanted, actual)| wanted.as_str() != actual.as_str()) {
+        return false;
+    }
+
+    let are_both_generated = referrer.group.made.is_some() && target.group.made.is_some();
+    !are_both_generated || referrer.group.folder == target.group.folder
+}
+
+/// Returns the folder of `resource` and each folder above it, ending with the root, which is the empty path.
+fn enclosing_folders<'r>(resource: &'r OperatorResource<'_>) -> impl Iterator<Item = &'r str> {
     path::upwards(resource.group.folder).filter(|folder| !folder.is_empty()).chain([""])
 }

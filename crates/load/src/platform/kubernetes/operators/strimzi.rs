@@ -1,4 +1,4 @@
-//! The resources of the operator Strimzi.
+//! Reads single resources of Strimzi into their types in the model, without resolving the references between them.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use super::super::groups::ObjectGroup;
 use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use super::kinds;
-use super::resource::settings;
+use super::resource::settings_in;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema;
@@ -18,23 +18,25 @@ use kraftlint_model::{
     StrimziWorker, TopicOrUser,
 };
 
-/// Reads those of a group. Its clusters follow with their nodes, when all pools are known.
+/// Reads the Strimzi resources of `group`, except for `Kafka` resources, which are added with their nodes once all pools are known.
+// RENAME read_resources
 pub(in super::super) fn read(group: &ObjectGroup<'_>) -> StrimziResources {
-    let mut found = StrimziResources::default();
+    let mut resources = StrimziResources::default();
     for object in group.own.iter().filter(|object| kinds::is_for_strimzi(object)) {
         let resource = StrimziObject::new(group, object);
         match object.kind.as_str() {
-            "KafkaNodePool" => found.pools.extend(resource.pool().map(Arc::new)),
-            "KafkaTopic" | "KafkaUser" => found.topics_and_users.extend(resource.topic_or_user()),
-            "KafkaConnect" => found.workers.push(resource.worker()),
-            "KafkaConnector" => found.connectors.extend(resource.connector()),
-            "KafkaMirrorMaker2" => found.mirrors.push(resource.mirror()),
+            "KafkaNodePool" => resources.pools.extend(resource.read_pool().map(Arc::new)),
+            "KafkaTopic" | "KafkaUser" => resources.topics_and_users.extend(resource.read_topic_or_user()),
+            "KafkaConnect" => resources.workers.push(resource.read_worker()),
+            "KafkaConnector" => resources.connectors.extend(resource.read_connector()),
+            "KafkaMirrorMaker2" => resources.mirrors.push(resource.read_mirror()),
             _ => {}
         }
     }
-    found
+    resources
 }
 
+/// A manifest for Strimzi, with a `read_` method for each kind of resource.
 pub(super) struct StrimziObject<'m> {
     group: &'m ObjectGroup<'m>,
     object: &'m KubernetesObject,
@@ -51,8 +53,8 @@ impl<'m> StrimziObject<'m> {
         self.root.text("metadata.namespace").map(|name| name.as_str().to_owned())
     }
 
-    /// The name of the resource that it belongs to.
-    fn owner(&self) -> Option<Text> {
+    /// Returns the name of the Kafka or Connect cluster that the resource belongs to.
+    fn cluster_label(&self) -> Option<Text> {
         self.root.at("metadata.labels").get(CLUSTER_LABEL).scalar().cloned()
     }
 
@@ -60,51 +62,46 @@ impl<'m> StrimziObject<'m> {
         self.root.at("metadata.annotations").get(name).scalar()
     }
 
+    /// Returns `true` if the manifest is neither patched nor a template.
     fn is_final(&self) -> bool {
         !self.is_patched && !self.object.is_template
     }
 
+    /// Returns `true` if a kustomization or `kubectl annotate` may add annotations.
     fn may_get_annotations(&self) -> bool {
-        let all = self.group.all;
-        all.overlays.of([self.object.file()]).iter().any(|overlay| overlay.adds_annotations)
-            || all.commands.have(&["annotate"], self.object)
+        let manifests = self.group.all;
+        manifests.overlays.of([self.object.file()]).iter().any(|overlay| overlay.adds_annotations)
+            || manifests.commands.have(&["annotate"], self.object)
     }
 
-    /// The cluster without its pools and nodes.
-    pub(super) fn cluster(&self, name: Text) -> StrimziCluster {
+    /// Reads a `Kafka` resource. Its node, pools, details and clients are filled in later.
+    pub(super) fn read_cluster(&self, name: Text) -> StrimziCluster {
         let kafka = self.root.at("spec.kafka");
-        let config = settings(kafka.at("config"));
-        let listeners: Option<Vec<_>> = kafka.items("listeners").iter().map(listener).collect();
+        let rebalance_modes = self.root.items("spec.cruiseControl.autoRebalance");
+        let skip_check = self.annotation("strimzi.io/skip-broker-scaledown-check");
+        let mode = self.annotation("strimzi.io/kraft");
+        let authorization_type =
+            || kafka.text("authorization.type").unwrap_or_else(|| Text::hole(name.span()));
         StrimziCluster {
             node: NodeRef::default(),
             pools: Vec::new(),
             owns_pools: false,
             details: StrimziDetails::default(),
-            api: self.root.text("apiVersion").and_then(|api| Some(api.slice().split_once(b'/')?.1.to_text())),
+            api: self.api_version_without_group(),
             version: kafka.text("version"),
             metadata_version: kafka.text("metadataVersion"),
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
             object: fixed::name_of(self.group, self.object),
-            drains_brokers: self
-                .root
-                .items("spec.cruiseControl.autoRebalance")
-                .iter()
-                .any(|one| one.str("mode") == "remove-brokers"),
-            skips_scale_down_check: self
-                .annotation("strimzi.io/skip-broker-scaledown-check")
-                .is_some_and(|value| value.as_str() == "true"),
-            config,
-            is_annotated: ["strimzi.io/kraft", "strimzi.io/node-pools"]
-                .iter()
-                .all(|name| self.annotation(name).is_some()),
+            drains_brokers: rebalance_modes.iter().any(|entry| entry.str("mode") == "remove-brokers"),
+            skips_scale_down_check: skip_check.is_some_and(|value| value.as_str() == "true"),
+            config: settings_in(kafka.at("config")),
+            is_annotated: mode.is_some() && self.annotation("strimzi.io/node-pools").is_some(),
             may_get_annotations: !self.is_final() || self.may_get_annotations(),
             has_zookeeper: self.root.has("spec.zookeeper"),
-            listeners: listeners.filter(|all| !all.is_empty()),
-            mode: self.annotation("strimzi.io/kraft").cloned(),
-            authorization: kafka
-                .has("authorization")
-                .then(|| kafka.text("authorization.type").unwrap_or_else(|| Text::hole(name.span()))),
+            listeners: read_listeners(kafka.items("listeners")),
+            mode: mode.cloned(),
+            authorization: kafka.has("authorization").then(authorization_type),
             super_users: kafka.texts("authorization.superUsers"),
             operator: self.group.all.strimzi.near(self.group.folder).cloned(),
             clients: Default::default(),
@@ -114,38 +111,45 @@ impl<'m> StrimziObject<'m> {
         }
     }
 
-    pub(super) fn pool(&self) -> Option<NodePool> {
-        let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
+    /// Returns `v1beta2` for `apiVersion: kafka.strimzi.io/v1beta2`.
+    fn api_version_without_group(&self) -> Option<Text> {
+        let (_, version) = self.root.at("apiVersion").scalar()?.slice().split_once(b'/')?;
+        Some(version.to_text())
+    }
+
+    /// Reads a `KafkaNodePool` resource. Returns `None` if it has no roles, no name or no cluster label.
+    pub(super) fn read_pool(&self) -> Option<NodePool> {
+        let spec = self.root.at("spec");
+        if !spec.has("roles") {
+            return None;
+        }
         let roles = spec.texts("roles").iter().map(substitution::with_holes).collect();
-        Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, roles))
+        Some(self.pool_from_spec(spec, self.root.text("metadata.name")?, self.cluster_label()?, roles))
     }
 
-    /// The brokers of a cluster with ZooKeeper that does not use node pools.
-    pub(super) fn implied_pool(&self, cluster: &StrimziCluster) -> Option<NodePool> {
-        let cluster = &cluster.name;
-        let has_pools =
+    /// Returns the brokers in `spec.kafka` as a pool, if this `Kafka` resource uses ZooKeeper and does not enable node pools.
+    pub(super) fn implied_pool(&self, cluster_name: &Text) -> Option<NodePool> {
+        let enables_pools =
             self.annotation("strimzi.io/node-pools").is_some_and(|value| value.as_str() != "disabled");
-        let word = |word| Text::decoded(word, cluster.span());
-        (self.root.has("spec.zookeeper") && !has_pools).then(|| {
-            self.pool_in(self.root.at("spec.kafka"), word("kafka"), cluster.clone(), vec![word("broker")])
-        })
+        if enables_pools || !self.root.has("spec.zookeeper") {
+            return None;
+        }
+
+        let name = Text::decoded("kafka", cluster_name.span());
+        let roles = vec![Text::decoded("broker", cluster_name.span())];
+        Some(self.pool_from_spec(self.root.at("spec.kafka"), name, cluster_name.clone(), roles))
     }
 
-    fn pool_in(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
-        let (all, object) = (self.group.all, self.object);
+    fn pool_from_spec(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
+        let may_patch_storage = self.group.all.may_set(self.object, "storage");
         NodePool {
             name,
             cluster,
             folder: self.group.folder.to_owned(),
-            object: fixed::name_of(self.group, object),
-            storage: if all.may_set(object, "storage") { None } else { fixed::of_pool(spec.at("storage")) },
+            object: fixed::name_of(self.group, self.object),
+            storage: if may_patch_storage { None } else { fixed::of_pool(spec.at("storage")) },
             has_claims: spec.at("storage").texts_with("persistent-claim").next().is_some(),
-            has_open_size: roles.is_empty()
-                || fixed::uniform(spec.at("roles"), &object.kind).known().is_none()
-                || all.may_set(object, "roles")
-                || all.overlays.of([object.file()]).iter().any(|overlay| overlay.may_scale(object))
-                || all.may_set(object, "replicas")
-                || all.commands.have(&["scale"], object),
+            has_open_size: roles.is_empty() || self.has_uncertain_roles(spec) || self.may_be_scaled(),
             replicas: spec.text("replicas"),
             roles,
             ephemeral: spec.text("storage.type").filter(|kind| kind.as_str() == "ephemeral"),
@@ -154,12 +158,26 @@ impl<'m> StrimziObject<'m> {
         }
     }
 
-    fn topic_or_user(&self) -> Option<TopicOrUser> {
+    /// Returns `true` if the pool's `roles` have an unknown part, or a patch may set them.
+    fn has_uncertain_roles(&self, spec: &YamlValue) -> bool {
+        fixed::uniform(spec.at("roles"), &self.object.kind).known().is_none()
+            || self.group.all.may_set(self.object, "roles")
+    }
+
+    /// Returns `true` if a kustomization, a patch or `kubectl scale` may change the number of replicas.
+    fn may_be_scaled(&self) -> bool {
+        let (manifests, object) = (self.group.all, self.object);
+        manifests.overlays.of([object.file()]).iter().any(|overlay| overlay.may_scale(object))
+            || manifests.may_set(object, "replicas")
+            || manifests.commands.have(&["scale"], object)
+    }
+
+    fn read_topic_or_user(&self) -> Option<TopicOrUser> {
         let spec = self.root.at("spec");
         let has_acls = !spec.items("authorization.acls").is_empty();
         Some(TopicOrUser {
             name: spec.text("topicName").or_else(|| self.root.text("metadata.name"))?,
-            cluster: self.owner()?,
+            cluster: self.cluster_label()?,
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
             replicas: spec.text("replicas"),
@@ -168,59 +186,71 @@ impl<'m> StrimziObject<'m> {
         })
     }
 
-    fn worker(&self) -> StrimziWorker {
-        let config = |key: &str| self.root.at("spec.config").get(key).scalar().cloned();
-        let keys = ["config", "offset", "status"].map(|topic| format!("{topic}.storage.replication.factor"));
-        let takes_resources = self
+    /// Reads a `KafkaConnect` resource.
+    fn read_worker(&self) -> StrimziWorker {
+        let setting = |key: &str| self.root.at("spec.config").get(key).scalar().cloned();
+        let factor_keys =
+            ["config", "offset", "status"].map(|topic| format!("{topic}.storage.replication.factor"));
+        let uses_connector_resources = self
             .annotation("strimzi.io/use-connector-resources")
             .is_some_and(|value| value.as_str() != "false");
         StrimziWorker {
             name: self.object.title(),
             namespace: self.namespace(),
             servers: self.root.text("spec.bootstrapServers"),
-            takes_resources: takes_resources || self.may_get_annotations(),
-            factors: keys.into_iter().map(|key| (key.clone(), config(&key))).collect(),
-            group: self.root.text("spec.groupId").or_else(|| config("group.id")),
+            takes_resources: uses_connector_resources || self.may_get_annotations(),
+            factors: factor_keys.into_iter().map(|key| (key.clone(), setting(&key))).collect(),
+            group: self.root.text("spec.groupId").or_else(|| setting("group.id")),
             is_final: self.is_final(),
         }
     }
 
-    fn connector(&self) -> Option<StrimziConnector> {
+    fn read_connector(&self) -> Option<StrimziConnector> {
         Some(StrimziConnector {
             name: self.root.text("metadata.name")?,
-            worker: self.owner()?,
+            worker: self.cluster_label()?,
             is_final: self.is_final(),
         })
     }
 
-    fn mirror(&self) -> StrimziMirror {
+    /// Reads the cluster aliases that a `KafkaMirrorMaker2` resource defines and uses.
+    fn read_mirror(&self) -> StrimziMirror {
         let spec = self.root.at("spec");
-        let each =
+        let field_of_items =
             |list: &str, key: &'static str| spec.items(list).iter().filter_map(move |item| item.text(key));
-        let used = spec
+        let used_aliases = spec
             .text("connectCluster")
             .into_iter()
-            .chain(each("mirrors", "sourceCluster"))
-            .chain(each("mirrors", "targetCluster"));
+            .chain(field_of_items("mirrors", "sourceCluster"))
+            .chain(field_of_items("mirrors", "targetCluster"));
         StrimziMirror {
-            aliases: each("clusters", "alias").collect(),
-            used: used.collect(),
+            aliases: field_of_items("clusters", "alias").collect(),
+            used: used_aliases.collect(),
             is_final: self.is_final(),
         }
     }
 }
 
-fn listener(item: &YamlValue) -> Option<StrimziListener> {
-    let configuration = item.at("configuration");
-    let parts =
+/// Reads `spec.kafka.listeners`. Returns `None` if the list is empty, or if any entry cannot be read.
+fn read_listeners(entries: &[YamlValue]) -> Option<Vec<StrimziListener>> {
+    if entries.is_empty() {
+        return None;
+    }
+    entries.iter().map(read_listener).collect()
+}
+
+/// Reads one listener. Returns `None` if its `type`, `port` or `tls` is missing or unknown.
+fn read_listener(entry: &YamlValue) -> Option<StrimziListener> {
+    let configuration = entry.at("configuration");
+    let sections =
         [configuration, configuration.at("bootstrap")].into_iter().chain(configuration.items("brokers"));
     Some(StrimziListener {
-        name: item.text("name").filter(|name| !substitution::is_in(name.as_str())),
-        kind: item.text("type").filter(|kind| !substitution::is_in(kind.as_str()))?,
-        options: parts.flat_map(YamlValue::entries).map(|(key, _)| key.clone()).collect(),
-        number: item.port("port")?,
-        port: item.text("port")?,
-        has_tls: schema::boolean(item.str("tls"))?,
-        authentication: item.text("authentication.type"),
+        name: entry.text("name").filter(|name| !substitution::is_in(name.as_str())),
+        kind: entry.text("type").filter(|kind| !substitution::is_in(kind.as_str()))?,
+        options: sections.flat_map(YamlValue::entries).map(|(key, _)| key.clone()).collect(),
+        number: entry.port("port")?,
+        port: entry.text("port")?,
+        has_tls: schema::boolean(entry.str("tls"))?,
+        authentication: entry.text("authentication.type"),
     })
 }

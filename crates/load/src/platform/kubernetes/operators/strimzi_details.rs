@@ -1,37 +1,40 @@
-//! What the resources of Strimzi say about single brokers and volumes.
+//! Reads the details of a Strimzi cluster that only some rules need: the hosts of its listeners, and missing fields of its storage.
 
 use super::resource::OperatorResource;
-use super::strimzi_pools::ClusterPools;
+use super::strimzi_pools::{ClusterPool, ClusterPools};
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::kubernetes::strimzi_details::{
     BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
 };
 
-pub(super) fn read(cluster: &OperatorResource<'_>, pools: &ClusterPools<'_, '_>) -> StrimziDetails {
+/// Reads the details of `cluster` and its `pools`, skipping resources that a template or a patch may change.
+pub(super) fn read_details(cluster: &OperatorResource<'_>, pools: &ClusterPools<'_, '_>) -> StrimziDetails {
     let mut details = StrimziDetails::default();
     if cluster.is_final() {
-        details.listeners.extend(cluster.spec.items("kafka.listeners").iter().filter_map(hosts));
-        let annotations = cluster.object.root.at("metadata.annotations");
-        details.enables_pools = annotations.get("strimzi.io/node-pools").as_str() == "enabled";
+        details.listeners.extend(cluster.spec.items("kafka.listeners").iter().filter_map(listener_hosts));
+        details.enables_pools = cluster.annotation("strimzi.io/node-pools").as_str() == "enabled";
     }
 
-    for (found, pool) in pools.all.iter().filter(|(found, _)| found.is_final()) {
-        if let Some((owner, field)) = missing_field(found.spec.at("storage"))
-            && let Some(kind) = owner.text("type")
+    for ClusterPool { resource, pool } in &pools.all {
+        if resource.is_final()
+            && let Some((section, field)) = missing_storage_field(resource.spec.at("storage"))
+            && let Some(storage_type) = section.text("type")
         {
-            details.storage_gaps.push(StorageGap { pool: pool.name.clone(), place: kind.span(), field });
+            details.storage_gaps.push(StorageGap {
+                pool: pool.name.clone(),
+                place: storage_type.span(),
+                field,
+            });
         }
     }
     details
 }
 
-/// `None` if a placeholder stands for a part of them.
-fn hosts(listener: &YamlValue) -> Option<ListenerHosts> {
+/// Returns which hosts a listener configures, or `None` if a section is a placeholder, or the port or a broker id is not a number.
+fn listener_hosts(listener: &YamlValue) -> Option<ListenerHosts> {
     let configuration = listener.at("configuration");
-    if [configuration, configuration.at("bootstrap"), configuration.at("brokers")]
-        .into_iter()
-        .any(is_placeholder)
-    {
+    let sections = [configuration, configuration.at("bootstrap"), configuration.at("brokers")];
+    if sections.into_iter().any(is_placeholder) {
         return None;
     }
 
@@ -48,10 +51,10 @@ fn hosts(listener: &YamlValue) -> Option<ListenerHosts> {
     })
 }
 
-/// The storage or the volume that lacks a field.
-fn missing_field(storage: &YamlValue) -> Option<(&YamlValue, StorageField)> {
+/// Returns the first section that lacks a required field, which is `storage` or one of its volumes, together with that field.
+fn missing_storage_field(storage: &YamlValue) -> Option<(&YamlValue, StorageField)> {
     if storage.str("type") != "jbod" {
-        return lacks_size(storage).then_some((storage, StorageField::Size));
+        return is_claim_without_size(storage).then_some((storage, StorageField::Size));
     }
 
     let volumes = storage.at("volumes");
@@ -62,18 +65,18 @@ fn missing_field(storage: &YamlValue) -> Option<(&YamlValue, StorageField)> {
         if !volume.has("id") {
             return Some((volume, StorageField::Id));
         }
-        if lacks_size(volume) {
+        if is_claim_without_size(volume) {
             return Some((volume, StorageField::Size));
         }
     }
     None
 }
 
-fn lacks_size(volume: &YamlValue) -> bool {
+fn is_claim_without_size(volume: &YamlValue) -> bool {
     volume.str("type") == "persistent-claim" && !volume.has("size")
 }
 
-/// Is there a text in place of this list or mapping?
+/// Returns `true` if a template tag or a non-null scalar stands where a list or mapping is expected, as in `volumes: ${VOLUMES}`.
 fn is_placeholder(section: &YamlValue) -> bool {
     matches!(section, YamlValue::Unknown(_) | YamlValue::Scalar(_, Some(_)))
 }

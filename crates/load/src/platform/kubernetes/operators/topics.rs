@@ -1,65 +1,70 @@
-//! The resources `KafkaTopic` of both operators.
+//! Adds the `KafkaTopic` resources of Strimzi and Confluent for Kubernetes to the model.
 
 use super::super::fixed;
-use super::resource::{OperatorResource, settings};
+use super::resource::{OperatorResource, settings_in};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::{ObjectName, Operator, Topic, TopicResource};
 
-/// Adds one. `owner` is the first node of its cluster, if that is in the files.
-pub(super) fn add(
-    found: &OperatorResource<'_>,
+/// Adds a `KafkaTopic` resource, unless it is only a patch. Also adds the topic itself, if its cluster and its values are certain.
+///
+/// `owner` is the first node of the topic's cluster, if that cluster is in the files.
+pub(super) fn add_topic(
+    resource: &OperatorResource<'_>,
     operator: Operator,
     owner: Option<NodeRef>,
     model: &mut Model,
 ) {
-    let resource = resource(found, operator, owner);
-    if resource.is_final && owner.is_some() {
+    let topic = read_topic(resource, operator, owner);
+    if topic.is_final && owner.is_some() {
         model.topics.push(Topic {
-            name: resource.name.clone(),
-            partitions: resource.partitions.clone(),
-            replication: found.spec.text("replicas"),
-            configs: resource.configs.clone(),
+            name: topic.name.clone(),
+            partitions: topic.partitions.clone(),
+            replication: resource.spec.text("replicas"),
+            configs: topic.configs.clone(),
             bootstrap: None,
             is_remote: true,
-            folder: resource.folder.clone(),
+            folder: topic.folder.clone(),
             process: None,
             owner,
-            span: found.name.span(),
+            span: resource.name.span(),
         });
     }
 
-    if !found.group.all.overlays.is_patch(found.object) {
-        model.topic_resources.push(resource);
+    if !resource.group.all.overlays.is_patch(resource.object) {
+        model.topic_resources.push(topic);
     }
 }
 
-fn resource(found: &OperatorResource<'_>, operator: Operator, owner: Option<NodeRef>) -> TopicResource {
-    let (root, spec) = (&found.object.root, found.spec);
-    let (name, partitions, config) = match operator {
+fn read_topic(resource: &OperatorResource<'_>, operator: Operator, owner: Option<NodeRef>) -> TopicResource {
+    let spec = resource.spec;
+    let (name_key, partitions_key, config_key) = match operator {
         Operator::Strimzi => ("topicName", "partitions", "config"),
         Operator::Confluent => ("name", "partitionCount", "configs"),
     };
     let cluster = match operator {
-        Operator::Strimzi => root.at("metadata.labels").get(CLUSTER_LABEL).scalar().cloned(),
+        Operator::Strimzi => resource.cluster_label().scalar().cloned(),
         Operator::Confluent => spec.text("kafkaClusterRef.name"),
     };
+    let is_managed = match operator {
+        // Strimzi does not see a resource without the cluster label.
+        Operator::Strimzi => {
+            cluster.is_some() && resource.annotation("strimzi.io/managed").as_str() != "false"
+        }
+        Operator::Confluent => true,
+    };
 
-    // Strimzi does not see a resource without its label.
-    let is_managed = operator == Operator::Confluent
-        || (cluster.is_some() && found.annotation("strimzi.io/managed").as_str() != "false");
-    let object_name = fixed::uniform(root.at("metadata.name"), &found.name);
+    let object_name = fixed::uniform(resource.object.root.at("metadata.name"), &resource.name);
     TopicResource {
         operator,
-        object: ObjectName { name: object_name, namespace: found.namespace.clone() },
-        title: found.title(),
-        folder: found.group.folder.to_owned(),
-        name: spec.text(name).unwrap_or_else(|| found.name.clone()),
+        object: ObjectName { name: object_name, namespace: resource.namespace.clone() },
+        title: resource.qualified_name(),
+        folder: resource.group.folder.to_owned(),
+        name: spec.text(name_key).unwrap_or_else(|| resource.name.clone()),
         cluster,
         owner,
-        partitions: spec.text(partitions),
-        configs: settings(spec.at(config)),
+        partitions: spec.text(partitions_key),
+        configs: settings_in(spec.at(config_key)),
         is_managed,
-        is_final: found.is_final(),
+        is_final: resource.is_final(),
     }
 }
