@@ -1,38 +1,45 @@
-//! `serial`: a play runs to its end for one batch of hosts, then for the next.
+//! Divides the hosts of a play into batches, as the keyword `serial` does. The play runs to its end for one batch before the next starts.
 
 use kraftlint_reading::jinja::JinjaValue;
 
-/// Further batches are followed together, so that the cost of a play does not multiply with its hosts.
+/// The number of batches after which all remaining hosts are put into one, so that the cost of a play does not multiply with its hosts.
 const MAX_BATCHES: usize = 16;
 
-/// Hosts that go through the tasks together.
+/// Hosts that go through the tasks of a play together.
 pub(super) struct HostBatch<'h> {
     pub(super) hosts: &'h [usize],
-    /// Otherwise Ansible may divide them further.
+    /// `false` if Ansible may divide these hosts further, because the batch size is unknown or [`MAX_BATCHES`] was reached.
     pub(super) is_exact: bool,
 }
 
-/// The last size in `serial` is repeated.
-pub(super) fn of<'h>(all: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'h>> {
+/// Splits `hosts` into batches. `serial` is a size or a list of sizes, such as `[1, "50%"]`, of which the last one is repeated.
+// RENAME split_into_batches
+pub(super) fn of<'h>(hosts: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'h>> {
     let sizes = serial.listed();
-    let (mut batches, mut rest) = (Vec::new(), all);
-    while !rest.is_empty() {
+    let mut batches = Vec::new();
+    let mut remaining = hosts;
+
+    while !remaining.is_empty() {
         let size = match sizes.get(batches.len()).or(sizes.last()) {
             _ if batches.len() == MAX_BATCHES => None,
-            Some(written) => size(written, all.len()),
-            None => Some(all.len()),
+            Some(size) => batch_size(size, hosts.len()),
+            None => Some(hosts.len()),
         };
-        let (hosts, later) = rest.split_at_checked(size.unwrap_or(rest.len())).unwrap_or((rest, &[]));
-        batches.push(HostBatch { hosts, is_exact: size.is_some() });
-        rest = later;
+        let (batch, rest) =
+            remaining.split_at_checked(size.unwrap_or(remaining.len())).unwrap_or((remaining, &[]));
+        batches.push(HostBatch { hosts: batch, is_exact: size.is_some() });
+        remaining = rest;
     }
     batches
 }
 
-fn size(written: &JinjaValue, all: usize) -> Option<usize> {
-    if let Some(percent) = written.source().strip_suffix('%') {
-        return Some((all.saturating_mul(percent.parse().ok()?) / 100).max(1));
+/// Returns the number of hosts for one entry of `serial`, such as `2` or `"30%"`, or `None` if the entry is unknown or invalid.
+fn batch_size(size: &JinjaValue, host_count: usize) -> Option<usize> {
+    if let Some(percent) = size.source().strip_suffix('%') {
+        return Some((host_count.saturating_mul(percent.parse().ok()?) / 100).max(1));
     }
-    let number = written.as_integer().or_else(|| written.source().parse().ok())?;
-    if number > 0 { number.try_into().ok() } else { Some(all) }
+
+    let number = size.as_integer().or_else(|| size.source().parse().ok())?;
+    // `serial: 0` and `serial: -1` mean all hosts.
+    if number > 0 { number.try_into().ok() } else { Some(host_count) }
 }

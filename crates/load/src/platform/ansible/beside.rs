@@ -1,4 +1,4 @@
-//! What the playbooks of an inventory set up beside its nodes: programs and firewalls.
+//! Collects what the playbooks of an inventory set up in addition to the Kafka nodes: clients, tools and firewalls.
 
 use std::sync::Arc;
 
@@ -10,41 +10,57 @@ use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
 use kraftlint_model::Host;
 
-/// What one playbook gives the hosts. The lists are by host.
+/// What one playbook sets up on the hosts of an inventory.
 #[derive(Default)]
 pub(super) struct PlaybookResult {
     pub(super) hosts: Vec<Arc<Host>>,
+    /// The nodes and containers of each host, in the order of `hosts`. For cp-ansible, a single entry has those of all hosts.
+    // RENAME machines_by_host
     pub(super) each: Vec<TemplatedMachines>,
-    /// The last one is that of `localhost`.
+    /// What the tasks did to each host, in the order of `hosts`, followed by an entry for `localhost`.
     pub(super) setups: Vec<HostSetup>,
-    /// The files that it has used.
+    /// The YAML files that were read for the playbook.
     pub(super) files: Vec<FileId>,
-    /// Its nodes are those that count.
+    /// Whether nodes of this playbook were chosen for the model. Several playbooks may set up a node on the same host.
+    // RENAME has_chosen_nodes
     pub(super) gives_nodes: bool,
 }
 
 impl PlaybookResult {
-    /// It is another way to set up the nodes, so its clients are for other settings.
-    fn is_alternative(&self) -> bool {
-        !self.gives_nodes && self.each.iter().any(|one| one.servers().next().is_some())
+    /// Returns `true` if the playbook sets up nodes, but those of another playbook were chosen.
+    fn is_unused_alternative(&self) -> bool {
+        !self.gives_nodes && self.each.iter().any(|machines| machines.servers().next().is_some())
+    }
+
+    fn changes_firewall(&self) -> bool {
+        self.setups.iter().any(|setup| !setup.firewall.is_empty())
     }
 }
 
-/// `nodes` is what the playbooks have given the hosts of the inventory in `folder`.
+/// Returns the clients, scripts and tools that the playbooks set up for the inventory in `folder`, whose chosen nodes are `nodes`.
+// RENAME read_programs
 pub(super) fn programs(
     reader: &mut Reader<'_>,
-    all: Vec<PlaybookResult>,
+    results: Vec<PlaybookResult>,
     nodes: &TemplatedMachines,
     folder: &str,
 ) -> HostPrograms {
     let mut programs = HostPrograms::beside(nodes, &reader.sources);
-    let local = Host::new("localhost", folder);
-    for played in all.into_iter().filter(|played| !played.is_alternative()) {
-        let before = programs.sources.len();
-        for (host, setup) in played.hosts.iter().map(Arc::as_ref).chain([&local]).zip(&played.setups) {
+    let localhost = Host::new("localhost", folder);
+
+    for result in results {
+        // The clients of such a playbook are configured for nodes that are not in the model.
+        if result.is_unused_alternative() {
+            continue;
+        }
+        let source_count = programs.sources.len();
+        let changes_firewall = result.changes_firewall();
+
+        let hosts = result.hosts.iter().map(Arc::as_ref).chain([&localhost]);
+        for (host, setup) in hosts.zip(&result.setups) {
             programs.read(reader, PlayedHost { host, setup });
         }
-        for (host, machines) in played.hosts.iter().zip(played.each) {
+        for (host, machines) in result.hosts.iter().zip(result.each) {
             if machines.servers().next().is_none() {
                 for deployment in machines.deployments {
                     programs.add_containers(&reader.sources, host, deployment);
@@ -52,38 +68,56 @@ pub(super) fn programs(
             }
         }
 
-        if programs.sources.len() > before || played.setups.iter().any(|setup| !setup.firewall.is_empty()) {
-            programs.sources.extend(played.files);
+        let has_added_programs = programs.sources.len() > source_count;
+        if has_added_programs || changes_firewall {
+            programs.sources.extend(result.files);
         }
     }
     programs
 }
 
-/// Gives the machines their firewalls. What is at `doubt` may change any of them.
-pub(super) fn add_firewalls(machines: &mut TemplatedMachines, all: &[PlaybookResult], doubt: Option<Span>) {
-    let elsewhere = doubt.map(changes::unknown).unwrap_or_default();
-    let mut by_machine: HashMap<&str, Vec<FirewallStep>> = HashMap::default();
-    // The playbook of the nodes has the last word on whether a firewall is on.
-    for played in all.iter().rev() {
-        for (host, setup) in
-            played.hosts.iter().zip(&played.setups).filter(|(_, setup)| !setup.firewall.is_empty())
-        {
-            let mut steps = setup.firewall.clone();
-            reloads::settle(&mut steps, false);
+/// Adds the firewalls that the playbooks configure to `machines`.
+///
+/// `unknown_change` is the location of something that may change any of these firewalls, such as a script that runs `ufw`.
+pub(super) fn add_firewalls(
+    machines: &mut TemplatedMachines,
+    results: &[PlaybookResult],
+    unknown_change: Option<Span>,
+) {
+    let initial_steps = unknown_change.map(changes::unknown).unwrap_or_default();
+    let mut steps_by_machine: HashMap<&str, Vec<FirewallStep>> = HashMap::default();
 
-            // Another playbook that closes a port may be for a drill, or take the cluster down.
-            for step in &mut steps {
-                step.is_conditional |= !played.gives_nodes && step.change.closes();
+    // The playbook of the nodes is first in `results`. It is replayed last, so that it decides whether a firewall is on.
+    for result in results.iter().rev() {
+        for (host, setup) in result.hosts.iter().zip(&result.setups) {
+            if !setup.firewall.is_empty() {
+                let steps = firewall_steps(result, setup);
+                steps_by_machine.entry(&host.machine).or_insert_with(|| initial_steps.clone()).extend(steps);
             }
-            by_machine.entry(&host.machine).or_insert_with(|| elsewhere.clone()).extend(steps);
         }
     }
-    for (machine, all) in by_machine {
-        machines.firewalls.insert(machine.to_owned(), replay::firewalls(&all));
+
+    for (machine, steps) in steps_by_machine {
+        machines.firewalls.insert(machine.to_owned(), replay::firewalls(&steps));
     }
 }
 
-/// A task or a person may run a script that changes a firewall, and it is unknown where.
+/// Returns the changes that a playbook makes to the firewall of one host.
+fn firewall_steps(result: &PlaybookResult, setup: &HostSetup) -> Vec<FirewallStep> {
+    let mut steps = setup.firewall.clone();
+    // Something else may reload the firewall after this playbook.
+    let is_final = false;
+    reloads::settle(&mut steps, is_final);
+
+    // A playbook that closes a port and does not set up the nodes may only be for a failure test, or for removing the cluster.
+    for step in &mut steps {
+        step.is_conditional |= !result.gives_nodes && step.change.closes();
+    }
+    steps
+}
+
+/// Returns the location of the first `ufw` or `firewall-cmd` command in each script. A task or a person may run the script on any host.
+// RENAME find_firewall_scripts
 pub(super) fn firewall_scripts(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Span> {
     let mut places = Vec::new();
     for (candidate, file) in candidates {

@@ -1,36 +1,38 @@
-//! Inventories for cp-ansible, Confluent's collection. Its roles are not in the user's files, so `confluent.j2` stands for them.
+//! Reads inventories for cp-ansible, Confluent's Ansible collection.
+//!
+//! The roles of the collection are not in the user's files, so `confluent.j2` reproduces the settings that they write.
 
 use std::sync::Arc;
 
+use super::confluent_variables::ConfluentRole;
 use super::inventory::Inventory;
 use super::repository::AnsibleRepository;
 use super::run::{PlaybookRun, TaskContext};
 use super::variables::VariableLayer;
-use super::{confluent_archive, confluent_clients, confluent_variables, nodes, rendered};
+use super::{confluent_archive, confluent_clients, confluent_release, confluent_variables, nodes, rendered};
 use crate::platform::copies;
 use crate::platform::machines::TemplatedMachines;
 use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_model::diff::node_inputs::TakesEffect;
-use kraftlint_model::{Host, ReleaseEvidence, ReleaseEvidenceKind};
-use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
+use kraftlint_model::{Host, ReleaseEvidence};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue, TracedText};
 
-const TEMPLATE: &str = include_str!("confluent.j2");
+const BASE_TEMPLATE: &str = include_str!("confluent.j2");
 
-/// A vault often replaces the users, so they only count in a comparison.
-const LOGINS: &str = include_str!("confluent_logins.j2");
+/// The SASL settings. They are only added when two revisions are compared, because a vault often replaces the users.
+const SASL_TEMPLATE: &str = include_str!("confluent_logins.j2");
 
-/// The user's own settings come last.
-const CUSTOM: &str = "\
+/// The user's custom properties, which come last and so override the generated ones.
+const CUSTOM_PROPERTIES_TEMPLATE: &str = "\
 {% set own = kafka_broker_custom_properties if kind == 'broker' else kafka_controller_custom_properties %}
 {% for key, value in (own | default({})).items() %}
 {{ key }}={{ value }}
 {% endfor %}
 ";
 
-/// cp-ansible leaves these to the user, or gives them Kafka's default.
-const NEVER_ADDED: [&str; 6] = [
+/// The keys that cp-ansible leaves to the user, or sets to Kafka's default.
+const KEYS_NEVER_ADDED: [&str; 6] = [
     "controller.quorum.bootstrap.servers",
     "fetch.max.bytes",
     "message.max.bytes",
@@ -39,202 +41,245 @@ const NEVER_ADDED: [&str; 6] = [
     "socket.request.max.bytes",
 ];
 
-pub(super) const CONTROLLERS: &str = "kafka_controller";
+// RENAME CONTROLLER_GROUP
+pub(super) const CONTROLLERS: &str = ConfluentRole::Controller.group();
+const BROKER_GROUP: &str = ConfluentRole::Broker.group();
 
-/// Is it for a cluster in KRaft mode? One with `zookeeper` is on its way there.
+/// Returns `true` if `inventory` has the groups of cp-ansible for a KRaft cluster. One with ZooKeeper hosts is still being migrated.
+// RENAME is_kraft_inventory
 pub(super) fn is_for(inventory: &Inventory) -> bool {
-    let has = |name: &str| inventory.group(name).is_some_and(|group| !group.hosts.is_empty());
-    has(CONTROLLERS) && inventory.group("kafka_broker").is_some() && !has("zookeeper")
+    let has_hosts = |name: &str| inventory.group(name).is_some_and(|group| !group.hosts.is_empty());
+    has_hosts(CONTROLLERS) && inventory.group(BROKER_GROUP).is_some() && !has_hosts("zookeeper")
 }
 
-/// Is it a playbook of cp-ansible itself? Its roles make the settings with filters in Python, so following
-/// them takes long and gives no node.
+/// Returns `true` if `playbook` belongs to a copy of cp-ansible itself, according to the `galaxy.yml` next to it or one folder up.
+///
+/// The roles of cp-ansible compute the settings with Python filters, so evaluating them takes long and yields no node.
+// RENAME is_collection_playbook
 pub(super) fn owns(repository: &mut AnsibleRepository<'_, '_>, playbook: &str) -> bool {
     let mut stems = path::folders_above(playbook).take(2).map(|folder| path::child(folder, "galaxy"));
     let Some(file) = stems.find_map(|stem| repository.with_ending(&stem)) else { return false };
-    let collection = repository.value(&file);
-    let says = |key: &str, wanted: &str| collection.get(key).and_then(JinjaValue::as_str) == Some(wanted);
-    says("namespace", "confluent") && says("name", "platform")
+    let metadata = repository.value(&file);
+    let field = |key: &str| metadata.get(key).and_then(JinjaValue::as_str);
+    field("namespace") == Some("confluent") && field("name") == Some("platform")
 }
 
-/// The variables that a playbook of the user sets around the plays or roles of cp-ansible.
+/// Returns the `vars` and `set_fact` variables of a user's playbook that calls cp-ansible. They may or may not apply to a given host.
 pub(super) fn variables_of_caller(
     repository: &mut AnsibleRepository<'_, '_>,
     playbook: &str,
 ) -> Vec<VariableLayer> {
     let reader = &repository.reader;
-    let calls =
+    let calls_collection =
         reader.sources.find(playbook).is_some_and(|file| reader.mentions(file, &["confluent.platform"]));
-    if !calls || owns(repository, playbook) {
+    if !calls_collection || owns(repository, playbook) {
         return Vec::new();
     }
 
-    let (mut found, mut entries) = (Vec::new(), repository.value(playbook).listed().to_vec());
-    while let Some(entry) = entries.pop() {
+    let mut layers = Vec::new();
+    let mut pending = repository.value(playbook).listed().to_vec();
+    while let Some(entry) = pending.pop() {
         for (key, value) in entry.entries() {
             match key.source().rsplit('.').next() {
-                Some("vars" | "set_fact") => found.push(VariableLayer::Doubted(value.clone())),
-                Some("pre_tasks" | "roles" | "tasks" | "block") => entries.extend_from_slice(value.listed()),
+                Some("vars" | "set_fact") => layers.push(VariableLayer::Doubted(value.clone())),
+                Some("pre_tasks" | "roles" | "tasks" | "block") => pending.extend_from_slice(value.listed()),
                 _ => {}
             }
         }
     }
-    found
+    layers
 }
 
-/// A node for each host in each of the two groups.
+/// Returns a node for each host in the groups `kafka_controller` and `kafka_broker`, and the clients of the inventory.
 pub(super) fn read(run: &mut PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>]) -> TemplatedMachines {
-    let (inventory, mut found) = (&run.world.inventory.clone(), TemplatedMachines::default());
-    // cp-ansible does not start without this setting.
+    let inventory = run.world.inventory.clone();
+    // cp-ansible refuses to run without `hash_behaviour = merge`.
     run.world.merges = true;
-    let required = required_release(run);
-    let template =
-        [TEMPLATE, if run.repository.reader.options.is_compared { LOGINS } else { "" }, CUSTOM].concat();
-    let more = inventory.group(CONTROLLERS).map(|group| {
-        InputGap::new(
-            group.name.place(),
-            GapCause::CpAnsible,
-            "cp-ansible adds more, such as those for TLS and authentication",
-        )
-    });
-    for kind in ["controller", "broker"] {
-        let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
-        // Text that does not come from a variable is attributed to the name of the group.
-        let (place, mut context) = (group.name.place(), TaskContext::default());
-        for (number, host) in group.hosts.iter().filter_map(|number| Some((*number, hosts.get(*number)?))) {
-            let version =
-                run.evaluate(number, &context, |evaluator| evaluator.variable("confluent_package_version"));
-            let installed = version.place().and_then(|place| release(version.text(place).as_str(), place));
-            let has_both =
-                ["kafka_broker", CONTROLLERS].iter().all(|group| host.groups.iter().any(|own| own == group));
-            let takes = run.evaluate(number, &context, |evaluator| {
-                takes_node_id(required.as_ref().or(installed.as_ref()), has_both, evaluator)
-            });
-            context.variables.parameters = vec![VariableLayer::Known(JinjaValue::map([
-                (JinjaValue::string("kind", place), JinjaValue::string(kind, place)),
-                (
-                    JinjaValue::string("takes_node_id", place),
-                    takes.map_or(JinjaValue::Unknown, |takes| JinjaValue::Bool(takes, place)),
-                ),
-            ]))];
+    let collection = Collection::new(run, &inventory);
+    let mut machines = TemplatedMachines::default();
 
-            let (filled, is_combined) = run.evaluate(number, &context, |evaluator| {
-                let filled = evaluator.file(Text::decoded(&template, place).slice());
-                (filled, evaluator.variable("kraft_combined").truth())
-            });
-            if is_combined == Some(true) {
-                continue;
-            }
-            let Some(text) = filled.as_ref().and_then(nodes::server_text) else { continue };
+    for role in [ConfluentRole::Controller, ConfluentRole::Broker] {
+        let Some(group) = inventory.group(role.group()) else { continue };
+        let mut context = TaskContext::default();
 
-            let alias = run.evaluate(number, &context, alias);
-            let by_default = required.as_ref().map(|required| required.words.as_str());
-            let tools =
-                run.evaluate(number, &context, |evaluator| confluent_archive::tools(evaluator, by_default));
-            found.tool_folders.extend(tools.map(|folder| (host.folder.clone(), folder)));
-
-            let reader = &mut *run.repository.reader;
-            let text = rendered::as_file(reader, &text);
-            let (mut node, _) = nodes::node(reader, host, has_both.then_some(kind), &text);
-            node.template = Some("the nodes".to_owned());
-            if node.incomplete.as_ref().is_none_or(|own| own.cause != GapCause::UnknownLines) {
-                (node.incomplete, node.never_added) = (more.clone(), &NEVER_ADDED);
-            }
-            if kind == "controller" {
-                node.alias = alias.map(Box::new);
-            }
-            if let Some(evidence) = installed.or(required.clone())
-                && reader.options_of(&node).kafka_version.is_none()
-            {
-                node.conclude(evidence);
-            }
+        for &host_index in &group.hosts {
+            let Some(host) = hosts.get(host_index) else { continue };
+            let member = GroupMember { host, host_index, role, place: group.name.place() };
+            let Some(node) = collection.read_node(run, member, &mut context, &mut machines) else { continue };
 
             if !run.budget.keep(copies::bytes_of_node(&node.settings)) {
-                return found;
+                return machines;
             }
             if run.repository.reader.options.is_compared {
-                let mut items = confluent_variables::items(run, number, &context, kind);
-                let skips = run.evaluate(number, &context, |evaluator| skips_restarts(kind, evaluator));
-                items.extend(skips.then_some(DeliveredItem::SkipsRestarts));
-                items.extend(required.as_ref().and_then(collection));
-                run.budget.keep(items.iter().map(DeliveredItem::bytes).sum());
-                let (role, source) = (kind.to_owned(), node.anchor.file);
-                let delivery =
-                    AnsibleDelivery { role, source, is_for_kafka: false, takes: TakesEffect::Restart, items };
-                found.deliveries.push((host.folder.clone(), vec![delivery]));
+                let delivery = collection.delivery(run, member, &context, node.anchor.file);
+                machines.deliveries.push((host.folder.clone(), vec![delivery]));
             }
-            found.nodes.push((node, None));
+            machines.nodes.push((node, None));
         }
     }
-    // The brokers come last.
-    if let Some((broker, _)) = found.nodes.last() {
-        found.clients = confluent_clients::read(run, hosts, broker);
+
+    // Brokers are added after controllers, so the last node is a broker if there is one.
+    if let Some((broker, _)) = machines.nodes.last() {
+        machines.clients = confluent_clients::read(run, hosts, broker);
     }
-    found
+    machines
 }
 
-/// Does a broker take its id from `node_id`? Before 8.1, only controllers do.
-fn takes_node_id(
-    release: Option<&ReleaseEvidence>,
-    is_controller: bool,
-    evaluator: &mut JinjaEvaluator<'_>,
-) -> Option<bool> {
-    if let Some(release) = release {
-        return Some(!release.words.starts_with("7.") && !release.words.starts_with("8.0"));
-    }
-    // From 8.1 on, cp-ansible stops if the two differ.
-    if evaluator.variable("broker_id").is_defined() == Some(true) {
-        return Some(false);
-    }
-    (!is_controller).then_some(true)
+/// A host in the group of the controllers or of the brokers.
+#[derive(Clone, Copy)]
+struct GroupMember<'h> {
+    host: &'h Arc<Host>,
+    host_index: usize,
+    role: ConfluentRole,
+    /// The location of the group's name. Generated text that does not come from a variable is attributed to it.
+    place: Span,
 }
 
-/// The variable of a role wins over the general one.
-fn skips_restarts(kind: &str, evaluator: &mut JinjaEvaluator<'_>) -> bool {
-    let own = evaluator.variable(&format!("kafka_{kind}_skip_restarts"));
-    let value = if own.is_defined() == Some(true) { own } else { evaluator.variable("skip_restarts") };
+impl GroupMember<'_> {
+    fn has_both_roles(self) -> bool {
+        [BROKER_GROUP, CONTROLLERS].iter().all(|name| self.host.groups.iter().any(|group| group == name))
+    }
+}
+
+/// What cp-ansible contributes to all nodes of an inventory.
+struct Collection {
+    /// The release that `requirements.yml` asks for.
+    required_release: Option<ReleaseEvidence>,
+    /// The template for the property file of a node.
+    template: String,
+    /// The gap for the settings that cp-ansible writes and `template` leaves out.
+    omitted_settings: Option<InputGap>,
+}
+
+impl Collection {
+    fn new(run: &mut PlaybookRun<'_, '_, '_>, inventory: &Inventory) -> Collection {
+        let required_release = confluent_release::required_release(run);
+        let sasl_template = if run.repository.reader.options.is_compared { SASL_TEMPLATE } else { "" };
+        let template = [BASE_TEMPLATE, sasl_template, CUSTOM_PROPERTIES_TEMPLATE].concat();
+        let omitted_settings = inventory.group(CONTROLLERS).map(|group| {
+            InputGap::new(
+                group.name.place(),
+                GapCause::CpAnsible,
+                "cp-ansible adds more, such as those for TLS and authentication",
+            )
+        });
+        Collection { required_release, template, omitted_settings }
+    }
+
+    /// Returns the node of `member`. Also sets the template's parameters in `context`, and adds the host's tool folder to `machines`.
+    fn read_node(
+        &self,
+        run: &mut PlaybookRun<'_, '_, '_>,
+        member: GroupMember<'_>,
+        context: &mut TaskContext,
+        machines: &mut TemplatedMachines,
+    ) -> Option<Node> {
+        let GroupMember { host, host_index, role, .. } = member;
+        let has_both_roles = member.has_both_roles();
+        let package_release = run.evaluate(host_index, context, confluent_release::package_release);
+        let uses_node_id = run.evaluate(host_index, context, |evaluator| {
+            let release = self.required_release.as_ref().or(package_release.as_ref());
+            confluent_release::broker_uses_node_id(release, has_both_roles, evaluator)
+        });
+        context.variables.parameters = vec![template_parameters(member, uses_node_id)];
+        let settings = self.render_settings(run, member, context)?;
+
+        let alias = run.evaluate(host_index, context, host_alias);
+        let default_version = self.required_release.as_ref().map(|release| release.words.as_str());
+        let tool_folder = run.evaluate(host_index, context, |evaluator| {
+            confluent_archive::tool_folder(evaluator, default_version)
+        });
+        machines.tool_folders.extend(tool_folder.map(|folder| (host.folder.clone(), folder)));
+
+        let reader = &mut *run.repository.reader;
+        let settings = rendered::as_file(reader, &settings);
+        let (mut node, _) = nodes::node(reader, host, has_both_roles.then_some(role.name()), &settings);
+        node.template = Some("the nodes".to_owned());
+        if node.incomplete.as_ref().is_none_or(|gap| gap.cause != GapCause::UnknownLines) {
+            node.incomplete = self.omitted_settings.clone();
+            node.never_added = &KEYS_NEVER_ADDED;
+        }
+        if role == ConfluentRole::Controller {
+            node.alias = alias.map(Box::new);
+        }
+        if let Some(release) = package_release.or(self.required_release.clone())
+            && reader.options_of(&node).kafka_version.is_none()
+        {
+            node.conclude(release);
+        }
+        Some(node)
+    }
+
+    /// Renders the property file of `member`. Returns `None` if that fails, or with `kraft_combined`, which the template does not cover.
+    fn render_settings(
+        &self,
+        run: &PlaybookRun<'_, '_, '_>,
+        member: GroupMember<'_>,
+        context: &TaskContext,
+    ) -> Option<TracedText> {
+        let (rendered, is_combined) = run.evaluate(member.host_index, context, |evaluator| {
+            let rendered = evaluator.file(Text::decoded(&self.template, member.place).slice());
+            (rendered, evaluator.variable("kraft_combined").truth())
+        });
+        if is_combined == Some(true) {
+            return None;
+        }
+        rendered.as_ref().and_then(nodes::server_text)
+    }
+
+    /// Returns the inputs of the node of `member` that a plan compares in addition to its settings.
+    fn delivery(
+        &self,
+        run: &PlaybookRun<'_, '_, '_>,
+        member: GroupMember<'_>,
+        context: &TaskContext,
+        source: FileId,
+    ) -> AnsibleDelivery {
+        let GroupMember { host_index, role, .. } = member;
+        let mut items = confluent_variables::delivered_items(run, host_index, context, role);
+        if run.evaluate(host_index, context, |evaluator| skips_restarts(role, evaluator)) {
+            items.push(DeliveredItem::SkipsRestarts);
+        }
+        items.extend(self.required_release.as_ref().and_then(confluent_release::version_item));
+        run.budget.keep(items.iter().map(DeliveredItem::bytes).sum());
+
+        AnsibleDelivery {
+            role: role.name().to_owned(),
+            source,
+            is_for_kafka: false,
+            takes: TakesEffect::Restart,
+            items,
+        }
+    }
+}
+
+/// Returns the variables `kind` and `takes_node_id`, which the templates need in addition to those of the inventory.
+fn template_parameters(member: GroupMember<'_>, uses_node_id: Option<bool>) -> VariableLayer {
+    let string = |text: &str| JinjaValue::string(text, member.place);
+    let uses_node_id =
+        uses_node_id.map_or(JinjaValue::Unknown, |value| JinjaValue::Bool(value, member.place));
+    VariableLayer::Known(JinjaValue::map([
+        (string("kind"), string(member.role.name())),
+        (string("takes_node_id"), uses_node_id),
+    ]))
+}
+
+/// Returns `true` if cp-ansible is told not to restart a node. A role's variable, such as `kafka_broker_skip_restarts`, takes precedence.
+fn skips_restarts(role: ConfluentRole, evaluator: &mut JinjaEvaluator<'_>) -> bool {
+    let for_role = evaluator.variable(&format!("{}_skip_restarts", role.group()));
+    let value =
+        if for_role.is_defined() == Some(true) { for_role } else { evaluator.variable("skip_restarts") };
     value.truth() == Some(true)
 }
 
-/// What `resolve_hostname` calls a host, unless the user writes the voters.
-fn alias(evaluator: &mut JinjaEvaluator<'_>) -> Option<Text> {
-    let is_on = matches!(evaluator.variable("hostname_aliasing_enabled"), JinjaValue::Bool(true, _));
-    if !is_on || evaluator.variable("kafka_controller_quorum_voters").is_defined() != Some(false) {
+/// Returns the alias that cp-ansible's filter `resolve_hostname` gives a host, unless aliasing is off or the user may set the voters.
+fn host_alias(evaluator: &mut JinjaEvaluator<'_>) -> Option<Text> {
+    let is_enabled = matches!(evaluator.variable("hostname_aliasing_enabled"), JinjaValue::Bool(true, _));
+    if !is_enabled || evaluator.variable("kafka_controller_quorum_voters").is_defined() != Some(false) {
         return None;
     }
+
     let names = ["hostname", "ansible_host"].map(|name| evaluator.variable(name));
     let name = names.iter().find(|name| name.is_defined() != Some(false))?;
     Some(name.text(name.place()?).to_text())
-}
-
-fn collection(required: &ReleaseEvidence) -> Option<DeliveredItem> {
-    Some(DeliveredItem::Value {
-        name: "cp-ansible version".to_owned(),
-        value: Text::decoded(&required.words, required.span?),
-    })
-}
-
-/// The release of the collection in the nearest `requirements.yml`, which is also that of the platform.
-fn required_release(run: &mut PlaybookRun<'_, '_, '_>) -> Option<ReleaseEvidence> {
-    let inventory = run.repository.reader.sources.name(*run.world.inventory.files.first()?).to_owned();
-    let mut files = path::folders_above(&inventory).flat_map(|folder| {
-        ["requirements", "collections/requirements"].map(|name| path::child(folder, name))
-    });
-    let file = files.find_map(|stem| run.repository.with_ending(&stem))?;
-    let required = run.repository.value(&file);
-    let is_it = |one: &&JinjaValue| {
-        one.get("name")
-            .is_some_and(|name| name.source() == "confluent.platform" || name.source().contains("cp-ansible"))
-    };
-    let version = required.get("collections")?.listed().iter().find(is_it)?.get("version")?;
-    release(version.as_str()?.trim_start_matches(['v', '=']), version.place()?)
-}
-
-fn release(number: &str, place: Span) -> Option<ReleaseEvidence> {
-    Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Path,
-        words: number.to_owned(),
-        span: Some(place),
-        named: NamedReleases::parse_confluent(number)?,
-    })
 }

@@ -1,25 +1,32 @@
-//! Where cp-ansible unpacks the platform, if it does not install packages.
+//! Works out where cp-ansible unpacks Confluent Platform with `installation_method: archive`.
 //!
 //! Source: `binary_base_path` in `roles/variables` of confluentinc/cp-ansible.
 
 use kraftlint_reading::jinja::JinjaEvaluator;
 
-/// The folder with Kafka's tools. `release` is that of the collection.
-pub(super) fn tools(evaluator: &mut JinjaEvaluator<'_>, release: Option<&str>) -> Option<String> {
+/// Returns the folder with Kafka's tools, such as `/opt/confluent/confluent-8.1.0/bin/`.
+///
+/// Returns `None` if packages are installed, or if the folder is unknown. `default_version` applies if no variable names a version.
+pub(super) fn tool_folder(
+    evaluator: &mut JinjaEvaluator<'_>,
+    default_version: Option<&str>,
+) -> Option<String> {
     if first_defined(evaluator, &["installation_method"], None)? != "archive" {
         return None;
     }
 
-    let bases = ["config_base_path", "archive_config_base_path", "archive_destination_path"];
-    let base = first_defined(evaluator, &bases, Some("/opt/confluent"))?;
-    let version = first_defined(evaluator, &["archive_version", "confluent_package_version"], release)?;
+    let base_variables = ["config_base_path", "archive_config_base_path", "archive_destination_path"];
+    let base = first_defined(evaluator, &base_variables, Some("/opt/confluent"))?;
+    let version =
+        first_defined(evaluator, &["archive_version", "confluent_package_version"], default_version)?;
     let folder = format!("{}/confluent-{version}/bin/", base.trim_end_matches('/'));
 
-    // It becomes a part of commands.
-    let is_plain = folder.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
-    (is_plain && folder.starts_with('/')).then_some(folder)
+    // The folder is printed in commands that the user may paste into a shell.
+    let is_shell_safe = folder.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c));
+    (is_shell_safe && folder.starts_with('/')).then_some(folder)
 }
 
+/// Returns the value of the first defined variable among `names`, or else `default`. Returns `None` if it meets an unknown variable first.
 fn first_defined(
     evaluator: &mut JinjaEvaluator<'_>,
     names: &[&str],

@@ -1,6 +1,8 @@
-//! The clients in an inventory for cp-ansible. It sets none of their sizes, so only the user's count.
+//! Reads the Kafka clients in an inventory for cp-ansible: Kafka Connect, the REST Proxy and Replicator.
 //!
-//! Source: the role `variables` of 8.3.
+//! cp-ansible sets no size limits for these clients, so only the user's custom properties are read.
+//!
+//! Source: the role `variables` of cp-ansible 8.3.
 
 use std::sync::Arc;
 
@@ -12,15 +14,7 @@ use kraftlint_knowledge::neighbour::{self, KnownProgram, connect};
 use kraftlint_model::{ClientKind, Host};
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
 
-#[derive(Clone, Copy)]
-enum Component {
-    /// It uses the brokers of the inventory.
-    Program(&'static KnownProgram),
-    /// Each side of Replicator names its own.
-    Replicator(ClientKind),
-}
-
-/// Each with the group of its hosts.
+/// The inventory groups whose hosts run a client, each with that client.
 const COMPONENTS: [(&str, Component); 4] = [
     ("kafka_connect", Component::Program(&connect::CONNECT)),
     ("kafka_rest", Component::Program(neighbour::REST_PROXY)),
@@ -28,54 +22,69 @@ const COMPONENTS: [(&str, Component); 4] = [
     ("kafka_connect_replicator", Component::Replicator(ClientKind::Consumer)),
 ];
 
-/// One client stands for all hosts of a group that have the same settings.
+/// Returns the clients of an inventory, of which `broker` is any broker. Hosts of a group with the same settings share one client.
 pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) -> Vec<Client> {
     let mut clients = Vec::new();
-    for (name, component) in COMPONENTS {
-        let Some(group) = run.world.inventory.group(name) else { continue };
-        let (place, prefix) = (group.name.place(), component.prefix(name));
-        let mut seen = HashSet::default();
+    for (group_name, component) in COMPONENTS {
+        let Some(group) = run.world.inventory.group(group_name) else { continue };
+        let place = group.name.place();
+        let prefix = component.variable_prefix(group_name);
+        let mut seen_settings = HashSet::default();
 
-        for number in &group.hosts {
-            let Some(host) = hosts.get(*number) else { continue };
-            let custom = run.evaluate(*number, &TaskContext::default(), |evaluator| {
-                component.settings(evaluator, &prefix, place)
+        for &host_index in &group.hosts {
+            let Some(host) = hosts.get(host_index) else { continue };
+            let settings = run.evaluate(host_index, &TaskContext::default(), |evaluator| {
+                component.evaluate_settings(evaluator, &prefix, place)
             });
-            if !run.spend(custom.size()) || !seen.insert(custom.json(place).as_str().to_owned()) {
+            if !run.spend(settings.size()) || !seen_settings.insert(settings.json(place).as_str().to_owned())
+            {
                 continue;
             }
 
-            let inside = component.clients(&custom, place);
-            let folder = if inside.bootstrap.is_empty() { &broker.folder } else { &host.folder };
-            let name = path::child(&host.folder, &prefix);
-            let name = run.repository.reader.names.below_root(&name);
-            let is_known = matches!(custom, JinjaValue::Map(_));
+            let client_settings = component.client_settings(&settings, place);
+            // A client without bootstrap servers uses this inventory's brokers, and is matched with them by their folder.
+            let folder = if client_settings.bootstrap.is_empty() { &broker.folder } else { &host.folder };
+            let full_name = path::child(&host.folder, &prefix);
+            let name = run.repository.reader.names.below_root(&full_name);
             clients.push(Client {
                 anchor: place,
-                incomplete: (!is_known).then(|| {
-                    InputGap::new(
-                        place,
-                        GapCause::Placeholder,
-                        "its settings are only known when Ansible runs",
-                    )
-                }),
-                ..standalone::program(place.file, name, folder, inside)
+                incomplete: gap_if_unknown(&settings, place),
+                ..standalone::program(place.file, name, folder, client_settings)
             });
         }
     }
     clients
 }
 
+fn gap_if_unknown(settings: &JinjaValue, place: Span) -> Option<InputGap> {
+    match settings {
+        JinjaValue::Map(_) => None,
+        _ => {
+            Some(InputGap::new(place, GapCause::Placeholder, "its settings are only known when Ansible runs"))
+        }
+    }
+}
+
+/// A component of Confluent Platform that connects to Kafka.
+#[derive(Clone, Copy)]
+enum Component {
+    /// A program that uses the brokers of the inventory, unless `ccloud_kafka_enabled` is set.
+    Program(&'static KnownProgram),
+    /// The producer or the consumer of Replicator. Each has its own bootstrap servers.
+    Replicator(ClientKind),
+}
+
 impl Component {
-    /// How the names of its variables start.
-    fn prefix(self, group: &str) -> String {
+    /// Returns the prefix of the component's variables, such as `kafka_connect_replicator_producer`.
+    fn variable_prefix(self, group_name: &str) -> String {
         match self {
-            Component::Program(_) => group.to_owned(),
-            Component::Replicator(side) => format!("{group}_{}", side.name()),
+            Component::Program(_) => group_name.to_owned(),
+            Component::Replicator(kind) => format!("{group_name}_{}", kind.name()),
         }
     }
 
-    fn settings(self, evaluator: &mut JinjaEvaluator<'_>, prefix: &str, place: Span) -> JinjaValue {
+    /// Returns a dictionary with the bootstrap servers that variables set, merged with `<prefix>_custom_properties`.
+    fn evaluate_settings(self, evaluator: &mut JinjaEvaluator<'_>, prefix: &str, place: Span) -> JinjaValue {
         let servers = match self {
             Component::Program(_) => {
                 "{'bootstrap.servers': ccloud_kafka_bootstrap_servers} \
@@ -85,29 +94,34 @@ impl Component {
                 &format!("{{'bootstrap.servers': {prefix}_bootstrap_servers | default('localhost:9092')}}")
             }
         };
-        let all = format!("({servers}) | combine({prefix}_custom_properties | default({{}}))");
-        evaluator.expression(&Text::decoded(all, place))
+        let expression = format!("({servers}) | combine({prefix}_custom_properties | default({{}}))");
+        evaluator.expression(&Text::decoded(expression, place))
     }
 
-    fn clients(self, settings: &JinjaValue, place: Span) -> EmbeddedClientSettings {
+    /// Divides the dictionary `settings` into the bootstrap servers and the settings of each client inside the component.
+    fn client_settings(self, settings: &JinjaValue, place: Span) -> EmbeddedClientSettings {
         let text = |value: &JinjaValue| value.text(place).to_text();
-        let entries = Vec::from_iter(
+        let mut entries = Vec::from_iter(
             settings.entries().map(|(key, value)| ProgramEntry { key: text(key), value: text(value) }),
         );
         let bootstrap =
             program::bootstrap(entries.iter().filter(|entry| entry.key.as_str() == "bootstrap.servers"));
 
-        // cp-ansible adds the rest of a login, so the user's part of it cannot be judged.
-        let is_for_login = |key: &str| program::is_for_login(key) || key.contains("ssl.");
-        let entries = Vec::from_iter(entries.into_iter().filter(|entry| !is_for_login(entry.key.as_str())));
+        // cp-ansible adds security settings of its own, so those of the user cannot be checked in isolation.
+        entries.retain(|entry| !is_security_key(entry.key.as_str()));
         let parts = match self {
-            Component::Program(known) => program::parts(known, &entries),
-            Component::Replicator(side) => {
+            Component::Program(known_program) => program::parts(known_program, &entries),
+            Component::Replicator(kind) => {
+                let ignores_case = false;
                 let settings =
-                    entries.into_iter().map(|entry| program::in_file(entry.key, entry.value, false));
-                vec![(side, settings.collect())]
+                    entries.into_iter().map(|entry| program::in_file(entry.key, entry.value, ignores_case));
+                vec![(kind, settings.collect())]
             }
         };
         EmbeddedClientSettings { bootstrap, parts }
     }
+}
+
+fn is_security_key(key: &str) -> bool {
+    program::is_for_login(key) || key.contains("ssl.")
 }

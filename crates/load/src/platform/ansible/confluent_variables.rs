@@ -1,6 +1,6 @@
-//! The variables that cp-ansible reads for a node, and the files that they name.
+//! Collects the variables that cp-ansible reads for a node, and the files that they name, so that a plan can compare them.
 //!
-//! Source: the roles `variables`, `common`, `ssl`, `kerberos`, `kafka_broker` and `kafka_controller` of 8.3.
+//! Source: the roles `variables`, `common`, `ssl`, `kerberos`, `kafka_broker` and `kafka_controller` of cp-ansible 8.3.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::shared::prelude::*;
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::jinja::{JinjaScope as _, JinjaValue};
 
-/// The first words of the names of its variables, without those that only steer a run, such as `deployment`.
+/// The first words in the names of cp-ansible's variables. Words that only control the run, such as `deployment`, are left out.
 const FIRST_WORDS: &str = "\
     add amazon archive audit auth base bcfks binary ca ccloud certificate certs cluster common config \
     confluent copy create custom debian default delete enable erp external fips hostname idp \
@@ -21,10 +21,12 @@ const FIRST_WORDS: &str = "\
     regenerate repository sasl secrets self ssl sso systemd telemetry token ubuntu unified user usm \
     whitelist";
 
-/// Those of other components, unless they say how a node reaches these.
-const OF_OTHERS: [&str; 6] =
+/// The prefixes of the variables that belong to a single component.
+const COMPONENT_PREFIXES: [&str; 6] =
     ["control_center", "kafka_broker", "kafka_connect", "kafka_controller", "kafka_rest", "schema_registry"];
-const FOR_CONNECTIONS: [&str; 10] = [
+
+/// The prefixes of the variables that belong to one component, but also determine how a node connects to that component.
+const CONNECTION_PREFIXES: [&str; 10] = [
     "control_center_next_gen_dependency_prometheus",
     "kafka_broker_schema_validation",
     "kafka_controller_listeners",
@@ -37,90 +39,146 @@ const FOR_CONNECTIONS: [&str; 10] = [
     "schema_registry_url",
 ];
 
-/// A variable with one of these in its name only steers a run.
-const FOR_RUNS: [&str; 4] = ["_deployment_strategy", "_health_check", "_pause_rolling", "_skip_restarts"];
+/// A variable whose name contains one of these only controls how the playbook runs, and does not change a node.
+const RUN_CONTROL_INFIXES: [&str; 4] =
+    ["_deployment_strategy", "_health_check", "_pause_rolling", "_skip_restarts"];
 
-/// `kind` is `broker` or `controller`.
-pub(super) fn items(
-    run: &PlaybookRun<'_, '_, '_>,
-    host: usize,
-    context: &TaskContext,
-    kind: &str,
-) -> Vec<DeliveredItem> {
-    let mut names = BTreeSet::new();
-    for layer in run.world.hosts.get(host).into_iter().flat_map(|host| &host.written) {
-        if let VariableLayer::Known(all) | VariableLayer::Doubted(all) = layer
-            && run.spend(all.size())
-        {
-            names.extend(all.entries().map(|(name, _)| name.source()).filter(|name| concerns(name, kind)));
+/// A role of cp-ansible that sets up a Kafka node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ConfluentRole {
+    Controller,
+    Broker,
+}
+
+impl ConfluentRole {
+    /// Returns the value of `process.roles` for this role.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            ConfluentRole::Controller => "controller",
+            ConfluentRole::Broker => "broker",
         }
     }
 
-    let (mut marker, mut items) = (DeliveryBuilder::new(run, host, context), Vec::new());
-    for name in names {
-        let written = run.variables(host, context).variable(None, name);
-        match written {
-            JinjaValue::Unknown => {
-                marker.value(name, &JinjaValue::list(run.variables(host, context).candidates(name)))
-            }
-            _ => marker.holes_of_value(&written),
+    /// Returns the name of the role's inventory group, which is also the prefix of its variables.
+    pub(super) const fn group(self) -> &'static str {
+        match self {
+            ConfluentRole::Controller => "kafka_controller",
+            ConfluentRole::Broker => "kafka_broker",
         }
-        marker.name(InputSubject::ValueIn(Box::new(InputSubject::field(name))));
-        // These are compared as settings.
-        if name == format!("kafka_{kind}_custom_properties") || name == "kafka_controller_quorum_voters" {
+    }
+}
+
+/// Returns the values, files and digests of the variables that cp-ansible reads for the node with `role` on `host`.
+pub(super) fn delivered_items(
+    run: &PlaybookRun<'_, '_, '_>,
+    host: usize,
+    context: &TaskContext,
+    role: ConfluentRole,
+) -> Vec<DeliveredItem> {
+    let mut builder = DeliveryBuilder::new(run, host, context);
+    let mut items = Vec::new();
+
+    for name in variables_for_node(run, host, role) {
+        let written = run.variables(host, context).variable(None, name);
+        if let JinjaValue::Unknown = written {
+            builder.mark_value(name, &JinjaValue::list(run.variables(host, context).candidates(name)));
+        } else {
+            builder.mark_holes_in_value(&written);
+        }
+        builder.finish_item(InputSubject::ValueIn(Box::new(InputSubject::field(name))));
+        if is_compared_as_settings(name, role) {
             continue;
         }
 
         let value = run.evaluate(host, context, |evaluator| evaluator.value(&written));
-        for (name, leaf) in leaves(name, &value) {
-            items.extend(files(run, context, &name, leaf));
-            items.extend(
-                leaf.place().map(|place| DeliveredItem::Value { name, value: leaf.text(place).to_text() }),
-            );
+        for (name, scalar) in leaves(name, &value) {
+            items.extend(copied_files(run, context, &name, scalar));
+            if let Some(place) = scalar.place() {
+                items.push(DeliveredItem::Value { name, value: scalar.text(place).to_text() });
+            }
         }
     }
-    marker.use_vaults();
-    items.extend(marker.finish());
+
+    // A vault may set any other variable of cp-ansible.
+    builder.include_vaults();
+    items.extend(builder.finish());
     items
 }
 
-fn concerns(name: &str, kind: &str) -> bool {
-    let starts = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
-    if contains_any(name, &FOR_RUNS) {
-        return false;
+/// Returns the names of the variables of `host` that affect its node with `role`.
+fn variables_for_node<'r>(
+    run: &'r PlaybookRun<'_, '_, '_>,
+    host: usize,
+    role: ConfluentRole,
+) -> BTreeSet<&'r str> {
+    let mut names = BTreeSet::new();
+    for layer in run.world.hosts.get(host).into_iter().flat_map(|host| &host.written) {
+        if let VariableLayer::Known(variables) | VariableLayer::Doubted(variables) = layer
+            && run.spend(variables.size())
+        {
+            names.extend(
+                variables.entries().map(|(name, _)| name.source()).filter(|name| affects_node(name, role)),
+            );
+        }
     }
-    if starts(&OF_OTHERS) {
-        return name.starts_with(&format!("kafka_{kind}")) || starts(&FOR_CONNECTIONS);
-    }
-    FIRST_WORDS.split(' ').any(|word| name.split('_').next() == Some(word))
+    names
 }
 
-/// The files that a value names. The playbook may run anywhere, so the longest end of the path counts.
-fn files(
+/// Returns `true` if cp-ansible may use `variable` to configure a node with `role`.
+fn affects_node(variable: &str, role: ConfluentRole) -> bool {
+    if contains_any(variable, &RUN_CONTROL_INFIXES) {
+        return false;
+    }
+    if starts_with_any(variable, &COMPONENT_PREFIXES) {
+        return variable.starts_with(role.group()) || starts_with_any(variable, &CONNECTION_PREFIXES);
+    }
+    FIRST_WORDS.split(' ').any(|word| variable.split('_').next() == Some(word))
+}
+
+/// Returns `true` if the value of `variable` ends up in the node's Kafka settings, where a plan compares it anyway.
+fn is_compared_as_settings(variable: &str, role: ConfluentRole) -> bool {
+    variable.strip_prefix(role.group()) == Some("_custom_properties")
+        || variable == "kafka_controller_quorum_voters"
+}
+
+/// Returns an item for each file in the repository that `value` names, such as `certs/ca.pem`.
+fn copied_files(
     run: &PlaybookRun<'_, '_, '_>,
     context: &TaskContext,
     variable: &str,
     value: &JinjaValue,
 ) -> Vec<DeliveredItem> {
-    // A name such as `ssl_key_filepath` looks like that of a secret.
+    // A name such as `ssl_key_filepath` looks like that of a secret, so its value was hidden and must be read from the file.
     let sources = &run.repository.reader.sources;
-    let hidden = value.place().filter(|place| sources.file(place.file).hidden().contains(&place.range()));
-    let written = hidden.map_or(value.source().into(), |place| sources.text(place));
-    if !path::file_name(&written).contains('.') || written.contains(' ') {
+    let hidden_place =
+        value.place().filter(|place| sources.file(place.file).hidden().contains(&place.range()));
+    let written = hidden_place.map_or(value.source().into(), |place| sources.text(place));
+    let looks_like_path = path::file_name(&written).contains('.') && !written.contains(' ');
+    if !looks_like_path {
         return Vec::new();
     }
 
+    let to_item = |source: String| DeliveredItem::Copied {
+        path: path::file_name(&source).to_owned(),
+        source,
+        variable: Some(variable.to_owned()),
+    };
+    find_by_suffix(run, context, &written).into_iter().map(to_item).collect()
+}
+
+/// Returns the files that match the longest suffix of `written_path`, since it is unknown where the repository is checked out.
+///
+/// For `/home/ci/certs/ca.pem`, this tries `home/ci/certs/ca.pem`, then `ci/certs/ca.pem`, and so on.
+fn find_by_suffix(run: &PlaybookRun<'_, '_, '_>, context: &TaskContext, written_path: &str) -> Vec<String> {
     let folders = Vec::from_iter(path::upwards(&run.home).map(str::to_owned));
-    let ends =
-        std::iter::successors(Some(written.trim_start_matches('/')), |rest| Some(rest.split_once('/')?.1));
-    let mut each = ends.flat_map(|end| [run.find(context, "files", end), run.repository.find(&folders, end)]);
-    let found = each.find(|found| !found.is_empty()).unwrap_or_default();
-    found
-        .into_iter()
-        .map(|source| DeliveredItem::Copied {
-            path: path::file_name(&source).to_owned(),
-            source,
-            variable: Some(variable.to_owned()),
-        })
-        .collect()
+    let suffixes = std::iter::successors(Some(written_path.trim_start_matches('/')), |rest| {
+        Some(rest.split_once('/')?.1)
+    });
+    for suffix in suffixes {
+        let matches = [run.find(context, "files", suffix), run.repository.find(&folders, suffix)];
+        if let Some(files) = matches.into_iter().find(|files| !files.is_empty()) {
+            return files;
+        }
+    }
+    Vec::new()
 }

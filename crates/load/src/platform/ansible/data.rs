@@ -1,4 +1,4 @@
-//! YAML as Ansible reads it. Secrets become holes right here, so nothing that follows can print them.
+//! Decodes YAML files into values, as Ansible does. Secrets become holes while they are decoded, so that no later step can print them.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::schema;
@@ -6,10 +6,11 @@ use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_reading::jinja::{JinjaValue, TracedText};
 use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem, YamlStyle};
 
-/// Anything that is nested deeper is unknown.
+/// The nesting depth from which values are unknown.
 const MAX_DEPTH: usize = 32;
 
-/// The contents of a file; unknown if it is encrypted or not valid.
+/// Returns the first document of `file`. The value is unknown if the file is encrypted or has a syntax error.
+// RENAME read_yaml
 pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
     if reader.sources.file(file).bytes().starts_with(b"$ANSIBLE_VAULT") {
         return JinjaValue::Unknown;
@@ -18,25 +19,31 @@ pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
     if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {
         return JinjaValue::Unknown;
     }
-    let is_secret = is_vault(reader.sources.name(file));
+
+    let has_only_secrets = is_vault(reader.sources.name(file));
     let mut decoder = Decoder { tree: &tree, sources: &mut reader.sources };
-    tree.documents().first().map_or(JinjaValue::Null, |root| decoder.value(*root, is_secret, 0))
+    tree.documents().first().map_or(JinjaValue::Null, |root| decoder.decode(*root, has_only_secrets, 0))
 }
 
-/// Does the name of a file of variables say that it only has secrets?
+/// Returns `true` if the name of a variable file says that it only holds secrets, as in `group_vars/all/vault.yml`.
+// RENAME is_secrets_file
 pub(super) fn is_vault(file: &str) -> bool {
-    let words = || path::file_name(file).split(['.', '-', '_']);
-    words().any(|word| matches!(word, "vault" | "secret" | "secrets" | "passwords"))
+    let mut words = path::file_name(file).split(['.', '-', '_']);
+    // `tasks/secrets.yml` holds tasks, not variables.
+    words.any(|word| matches!(word, "vault" | "secret" | "secrets" | "passwords"))
         && !matches!(path::file_name(path::parent(file)), "tasks" | "playbooks")
 }
 
-/// The same for the name of a variable or a key.
+/// Returns `true` if the name of a variable or a key says that its value is a secret.
+// RENAME is_secret_name
 pub(super) fn is_secret(name: &str) -> bool {
     name.starts_with("vault_") || is_secret_key(name)
 }
 
-/// What stands for a secret. Templates only refer to one, and a switch is none.
-pub(super) fn concealed(value: JinjaValue, sources: &mut Sources) -> JinjaValue {
+/// Replaces a secret string or number with a hole, and hides its source text from all output.
+///
+/// Other values are kept: an empty string or a boolean is not a secret, and a template only refers to one.
+pub(super) fn conceal(value: JinjaValue, sources: &mut Sources) -> JinjaValue {
     match (&value, value.place()) {
         (JinjaValue::Text(text), _) if text.as_str().is_empty() => value,
         (JinjaValue::Text(_) | JinjaValue::Integer(..) | JinjaValue::Float(..), Some(place)) => {
@@ -53,7 +60,8 @@ struct Decoder<'d> {
 }
 
 impl Decoder<'_> {
-    fn value(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> JinjaValue {
+    /// Decodes `node`. `is_in_secret` is set if the name of the file or of a key above the node marks it as a secret.
+    fn decode(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> JinjaValue {
         if depth >= MAX_DEPTH {
             return JinjaValue::Unknown;
         }
@@ -62,41 +70,53 @@ impl Decoder<'_> {
         let Some(node) = tree.resolve(node) else { return JinjaValue::Unknown };
         match tree.kind(node) {
             YamlKind::Sequence(items) => {
-                JinjaValue::list(items.iter().map(|item| self.value(*item, is_in_secret, depth + 1)))
+                JinjaValue::list(items.iter().map(|item| self.decode(*item, is_in_secret, depth + 1)))
             }
-            YamlKind::Mapping(_) => JinjaValue::map(tree.entries(node).into_iter().map(|entry| {
-                let key = tree.text(entry.key).map_or(JinjaValue::Unknown, |key| match plain(&key) {
-                    Some(number @ JinjaValue::Integer(..))
-                        if tree.style(entry.key) == Some(YamlStyle::Plain) =>
-                    {
-                        number
-                    }
-                    _ => JinjaValue::string(key.as_str(), key.span()),
-                });
-                // Hosts and groups may have any name.
-                let is_list_of_hosts = tree.get(entry.value, "hosts").is_some();
-                let is_secret = is_in_secret || is_secret(key.source()) && !is_list_of_hosts;
-                (key, self.value(entry.value, is_secret, depth + 1))
-            })),
-            _ => {
-                let Some(text) = tree.text(node) else { return JinjaValue::Unknown };
-                let tag = tree.tag(node).map(|(tag, _)| tag);
-                let value = match tag {
-                    Some("!unsafe" | "!vault") => JinjaValue::string(text.as_str(), text.span()),
-                    None if tree.style(node) == Some(YamlStyle::Plain) => {
-                        plain(&text).unwrap_or_else(|| JinjaValue::written(text))
-                    }
-                    None | Some("!!str") => JinjaValue::written(text),
-                    Some(_) => JinjaValue::Unknown,
-                };
-                if is_in_secret || tag == Some("!vault") { concealed(value, self.sources) } else { value }
-            }
+            YamlKind::Mapping(_) => self.decode_mapping(node, is_in_secret, depth),
+            _ => self.decode_scalar(node, is_in_secret),
         }
+    }
+
+    fn decode_mapping(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> JinjaValue {
+        let tree = self.tree;
+        JinjaValue::map(tree.entries(node).into_iter().map(|entry| {
+            let key = self.decode_key(entry.key);
+            // An inventory group may have any name, such as `vault_servers`.
+            let is_group = tree.get(entry.value, "hosts").is_some();
+            let is_value_secret = is_in_secret || (is_secret(key.source()) && !is_group);
+            (key, self.decode(entry.value, is_value_secret, depth + 1))
+        }))
+    }
+
+    /// Decodes the key of a mapping as an integer if it is an unquoted one, and otherwise as a string.
+    fn decode_key(&self, node: NodeId) -> JinjaValue {
+        let Some(key) = self.tree.text(node) else { return JinjaValue::Unknown };
+        match parse_unquoted(&key) {
+            Some(number @ JinjaValue::Integer(..)) if self.tree.style(node) == Some(YamlStyle::Plain) => {
+                number
+            }
+            _ => JinjaValue::string(key.as_str(), key.span()),
+        }
+    }
+
+    fn decode_scalar(&mut self, node: NodeId, is_in_secret: bool) -> JinjaValue {
+        let Some(text) = self.tree.text(node) else { return JinjaValue::Unknown };
+        let tag = self.tree.tag(node).map(|(tag, _)| tag);
+        let value = match tag {
+            // These strings are never templates.
+            Some("!unsafe" | "!vault") => JinjaValue::string(text.as_str(), text.span()),
+            None if self.tree.style(node) == Some(YamlStyle::Plain) => {
+                parse_unquoted(&text).unwrap_or_else(|| JinjaValue::written(text))
+            }
+            None | Some("!!str") => JinjaValue::written(text),
+            Some(_) => JinjaValue::Unknown,
+        };
+        if is_in_secret || tag == Some("!vault") { conceal(value, self.sources) } else { value }
     }
 }
 
-/// The value of an unquoted scalar in YAML 1.1, or `None` if it is a string.
-fn plain(text: &Text) -> Option<JinjaValue> {
+/// Returns the value of an unquoted scalar in YAML 1.1, or `None` if the scalar is a string.
+fn parse_unquoted(text: &Text) -> Option<JinjaValue> {
     let (word, place) = (text.as_str(), text.span());
     if matches!(word, "" | "~" | "null" | "Null" | "NULL") {
         return Some(JinjaValue::Null);
@@ -107,34 +127,68 @@ fn plain(text: &Text) -> Option<JinjaValue> {
     {
         return Some(JinjaValue::Bool(truth, place));
     }
+    parse_number(word, place)
+}
 
-    let (sign, digits) =
-        word.strip_prefix('-').map_or((1, word.strip_prefix('+').unwrap_or(word)), |rest| (-1, rest));
-    if !digits.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
+/// Parses a number in YAML 1.1, such as `1_000`, `0x1f` or `1.5e+3`. The value of a number in base 60, such as `22:22`, is unknown.
+fn parse_number(word: &str, place: Span) -> Option<JinjaValue> {
+    let (sign, unsigned) = match word.strip_prefix('-') {
+        Some(rest) => (-1, rest),
+        None => (1, word.strip_prefix('+').unwrap_or(word)),
+    };
+    if !unsigned.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
         return None;
     }
-    let digits = digits.replace('_', "");
+    let digits = unsigned.replace('_', "");
 
-    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    if let Some((first, rest)) = digits.split_once(':') {
-        // `22:22` is a number to the base of 60.
-        let is_minutes = |part: &str| part.len() <= 2 && part.parse::<u8>().is_ok_and(|number| number < 60);
-        return (is_number(first) && rest.split(':').all(is_minutes)).then_some(JinjaValue::Unknown);
+    if digits.contains(':') {
+        return is_base_60(&digits).then_some(JinjaValue::Unknown);
     }
-
-    let (radix, whole) = match digits.split_at_checked(2) {
-        Some(("0x", rest)) => (16, rest),
-        Some(("0b", rest)) => (2, rest),
-        _ => (if digits.starts_with('0') { 8 } else { 10 }, digits.as_str()),
-    };
-    if let Ok(number) = i64::from_str_radix(whole, radix) {
+    if let Some(number) = parse_integer(&digits) {
         return Some(JinjaValue::Integer(sign * number, place));
     }
 
-    let has_float_form = digits.contains('.')
-        && digits.split(['e', 'E']).nth(1).is_none_or(|power| power.starts_with(['+', '-']));
-    if !has_float_form {
+    // A float needs a dot, and its exponent needs a sign, so `1e3` and `1.0e3` are strings.
+    let is_float = digits.contains('.')
+        && digits.split(['e', 'E']).nth(1).is_none_or(|exponent| exponent.starts_with(['+', '-']));
+    if !is_float {
         return None;
     }
     Some(JinjaValue::Float(word.replace('_', "").parse().ok()?, place))
+}
+
+fn is_base_60(digits: &str) -> bool {
+    let Some((first, rest)) = digits.split_once(':') else { return false };
+    let is_below_60 = |part: &str| part.len() <= 2 && part.parse::<u8>().is_ok_and(|number| number < 60);
+    !first.is_empty() && first.bytes().all(|byte| byte.is_ascii_digit()) && rest.split(':').all(is_below_60)
+}
+
+/// Parses a hexadecimal, binary, octal or decimal integer.
+fn parse_integer(digits: &str) -> Option<i64> {
+    let (radix, digits) = match digits.split_at_checked(2) {
+        Some(("0x", rest)) => (16, rest),
+        Some(("0b", rest)) => (2, rest),
+        _ if digits.starts_with('0') => (8, digits),
+        _ => (10, digits),
+    };
+    i64::from_str_radix(digits, radix).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_leading_zero_makes_an_integer_octal() {
+        assert_eq!(parse_integer("10"), Some(10));
+        assert_eq!(parse_integer("010"), Some(8));
+        assert_eq!(parse_integer("0x10"), Some(16));
+        assert_eq!(parse_integer("09"), None);
+    }
+
+    #[test]
+    fn only_some_port_mappings_are_numbers_in_base_60() {
+        assert!(is_base_60("22:22"));
+        assert!(!is_base_60("9092:9092"));
+    }
 }

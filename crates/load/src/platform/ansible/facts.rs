@@ -1,4 +1,4 @@
-//! The tasks that set variables, or make them unknown.
+//! Evaluates the tasks that set the variables of a host or make them unknown: `set_fact`, `include_vars`, `assert` and `fail`.
 
 use super::marks::leaves;
 use super::repository::prefer_yaml;
@@ -10,247 +10,296 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{self, JinjaValue};
 use kraftlint_reading::text::HOLE;
 
-/// How deep `include_vars` is taken to look into a folder.
-const LEVELS: usize = 4;
+/// How many levels of the folder in `include_vars: dir=…` are searched.
+const MAX_FOLDER_DEPTH: usize = 4;
 
 impl PlaybookRun<'_, '_, '_> {
+    /// Sets the fact `name` on `host`, as `set_fact` and `register` do.
+    // RENAME set_host_fact
     pub(super) fn set(&mut self, host: usize, name: &str, value: JinjaValue) {
-        let Some(own) = self.world.hosts.get_mut(host) else { return };
+        let Some(variables) = self.world.hosts.get_mut(host) else { return };
 
         let bytes = value.bytes();
-        match own.facts.insert(name.to_owned(), value) {
+        match variables.facts.insert(name.to_owned(), value) {
             Some(old) => self.budget.keep(bytes.saturating_sub(old.bytes())),
             None => self.budget.keep(BYTES_OF_VARIABLE + name.len() + bytes),
         };
-        // `localhost` is not among the hosts until it has something to tell.
-        if self.world.hostvars.get(own.name.as_str()).is_none() {
-            self.world.hostvars = self
-                .world
-                .hostvars
-                .combine(&JinjaValue::map([(own.name.clone().into(), JinjaValue::Host(host))]), false);
+
+        // The implicit `localhost` is only added to `hostvars` when it gets its first fact.
+        if self.world.hostvars.get(variables.name.as_str()).is_none() {
+            let entry = JinjaValue::map([(variables.name.clone().into(), JinjaValue::Host(host))]);
+            self.world.hostvars = self.world.hostvars.combine(&entry, false);
         }
     }
 
-    /// Any variable whose name fits the `pattern` may have been set.
+    /// Makes all variables of `host` unknown whose name matches `pattern`, in which each hole is a wildcard.
+    // RENAME forget_matching_variables
     pub(super) fn forget(&mut self, host: usize, pattern: &str) {
-        let Some(own) = self.world.hosts.get_mut(host) else { return };
-        self.budget.spend(own.facts.len());
-        own.facts.retain(|name, _| !script::fits(pattern, name));
+        let Some(variables) = self.world.hosts.get_mut(host) else { return };
+        self.budget.spend(variables.facts.len());
+        variables.facts.retain(|name, _| !script::fits(pattern, name));
         self.add_layers(host, &[VariableLayer::Fitting(pattern.into())]);
     }
 
+    /// Adds `layers` to the variables of `host`, with the precedence of `include_vars`.
+    // RENAME add_included_layers
     pub(super) fn add_layers(&mut self, host: usize, layers: &[VariableLayer]) {
-        if let Some(own) = self.world.hosts.get_mut(host)
+        if let Some(variables) = self.world.hosts.get_mut(host)
             && self.budget.keep(layers.len() * BYTES_OF_VARIABLE)
         {
-            own.included.extend_from_slice(layers);
+            variables.included.extend_from_slice(layers);
         }
     }
 
-    /// The hosts that get the variables of a step, and whether they do. `all` have come to its task.
-    pub(super) fn owners(&self, step: TaskRound<'_>, all: &TaskHosts) -> (Vec<usize>, TaskCertainty) {
-        let unsure = step.chance.min(TaskCertainty::Perhaps);
-        match &step.context.delegate {
-            Some(name) if step.context.delegates_facts => {
-                match self.text(step.host, step.context, name).as_ref().and_then(|name| name.known()) {
-                    Some(name) => (Vec::from_iter(self.host(name)), step.chance),
-                    None => ((0..self.world.hosts.len()).collect(), unsure),
-                }
-            }
-            _ if step.context.runs_once => {
-                let hosts = self.play.batch.iter().copied();
-                let is_sure =
-                    self.play.is_in_order && all.iter().all(|(_, own)| *own > TaskCertainty::Unfollowed);
-                (hosts.collect(), if is_sure { step.chance } else { unsure })
-            }
-            _ => (vec![step.host], step.chance),
+    /// Returns the hosts that receive the variables that `round` sets, and how certain that is. `task_hosts` have reached the task.
+    // RENAME variable_recipients
+    pub(super) fn owners(&self, round: TaskRound<'_>, task_hosts: &TaskHosts) -> (Vec<usize>, TaskCertainty) {
+        let uncertain = round.chance.min(TaskCertainty::Perhaps);
+
+        if let Some(delegate) = &round.context.delegate
+            && round.context.delegates_facts
+        {
+            let delegate = self.text(round.host, round.context, delegate);
+            return match delegate.as_ref().and_then(|name| name.known()) {
+                Some(name) => (Vec::from_iter(self.host(name)), round.chance),
+                None => ((0..self.world.hosts.len()).collect(), uncertain),
+            };
         }
+
+        // With `run_once`, the whole batch receives the values of its first host.
+        if round.context.runs_once {
+            let is_first_host_known = self.play.is_in_order
+                && task_hosts.iter().all(|(_, certainty)| *certainty > TaskCertainty::Unfollowed);
+            return (self.play.batch.clone(), if is_first_host_known { round.chance } else { uncertain });
+        }
+        (vec![round.host], round.chance)
     }
 
-    pub(super) fn set_facts(&mut self, step: TaskRound<'_>, all: &TaskHosts) {
-        let facts = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
-        let (owners, chance) = self.owners(step, all);
-        // All names come from an expression.
-        if !matches!(facts, JinjaValue::Map(_)) || step.task.option(&[""]).is_some() {
-            return owners.iter().for_each(|owner| self.forget(*owner, &HOLE.to_string()));
+    /// Runs one iteration of a `set_fact` task.
+    // RENAME run_set_fact
+    pub(super) fn set_facts(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
+        let facts =
+            self.evaluate(round.host, round.context, |evaluator| evaluator.value(&round.task.options));
+        let (recipients, certainty) = self.owners(round, task_hosts);
+
+        // With `set_fact: "{{ facts }}"`, even the names come from an expression.
+        if !matches!(facts, JinjaValue::Map(_)) || round.task.option(&[""]).is_some() {
+            for host in recipients {
+                self.forget(host, &HOLE.to_string());
+            }
+            return;
         }
 
         for (key, value) in facts.entries() {
             let Some(place) = key.place() else { continue };
-            let written = JinjaValue::written(Text::decoded(key.source(), place));
-            let Some(name) = self.text(step.host, step.context, &written) else { continue };
-            if !self.spend(owners.len()) {
+            let written_name = JinjaValue::written(Text::decoded(key.source(), place));
+            let Some(name) = self.text(round.host, round.context, &written_name) else { continue };
+            if !self.spend(recipients.len()) {
                 return;
             }
 
-            let is_known = self.is_set_to(TaskRound { chance, ..step }, key.source(), value);
-            let written = step.task.options.get(key.source()).unwrap_or(&JinjaValue::Null);
-            for owner in &owners {
-                if let Some(own) = self.world.hosts.get_mut(*owner)
-                    && self.budget.keep(size_of::<(String, JinjaValue)>() + name.as_str().len())
-                {
-                    own.assigned.push((name.as_str().to_owned(), written.clone()));
-                }
+            let is_certain =
+                self.is_assignment_certain(TaskRound { chance: certainty, ..round }, key.source(), value);
+            let written_value = round.task.options.get(key.source()).unwrap_or(&JinjaValue::Null);
+            for &host in &recipients {
+                self.record_assignment(host, name.as_str(), written_value);
                 match name.known() {
-                    Some(name) => {
-                        self.set(*owner, name, if is_known { value.clone() } else { JinjaValue::Unknown })
-                    }
-                    None => self.forget(*owner, &rehearsal::with_plain_holes(name.as_str())),
+                    Some(name) if is_certain => self.set(host, name, value.clone()),
+                    Some(name) => self.set(host, name, JinjaValue::Unknown),
+                    None => self.forget(host, &rehearsal::with_plain_holes(name.as_str())),
                 }
             }
         }
     }
 
-    /// Is it known that a fact has this value afterwards?
-    fn is_set_to(&self, step: TaskRound<'_>, name: &str, value: &JinjaValue) -> bool {
-        let is_rehearsal = self.world.rehearsal.is_some();
-        if value.is_defined() != Some(true)
-            || (is_rehearsal && step.context.runs_once && !self.play.is_exact_batch)
+    /// Records that `set_fact` may have assigned the unevaluated `written_value` to `name`.
+    fn record_assignment(&mut self, host: usize, name: &str, written_value: &JinjaValue) {
+        if let Some(variables) = self.world.hosts.get_mut(host)
+            && self.budget.keep(size_of::<(String, JinjaValue)>() + name.len())
         {
+            variables.assigned.push((name.to_owned(), written_value.clone()));
+        }
+    }
+
+    /// Returns `true` if the fact `name` is known to have `value` after `round`.
+    fn is_assignment_certain(&self, round: TaskRound<'_>, name: &str, value: &JinjaValue) -> bool {
+        if value.is_defined() != Some(true) {
             return false;
         }
-        if is_rehearsal && step.chance == TaskCertainty::Perhaps {
-            let old = self.evaluate(step.host, step.context, |evaluator| evaluator.variable(name));
-            return rehearsal::fills_gap(&old, value);
+        if self.world.rehearsal.is_some() {
+            // `run_once` runs once for each batch, so hosts may get different values if the batches are unknown.
+            if round.context.runs_once && !self.play.is_exact_batch {
+                return false;
+            }
+            if round.chance == TaskCertainty::Perhaps {
+                let old = self.evaluate(round.host, round.context, |evaluator| evaluator.variable(name));
+                return rehearsal::fills_gap(&old, value);
+            }
         }
-        step.chance == TaskCertainty::Always
+        round.chance == TaskCertainty::Always
     }
 
-    /// A run only gets past `assert` or `fail` if the command line replaces the placeholders they refuse.
-    pub(super) fn guard(&mut self, step: TaskRound<'_>) {
-        let demands = step.task.option(&["that"]).map(JinjaValue::listed);
-        let conditions = demands.or(step.written.get("when").map(JinjaValue::listed)).unwrap_or_default();
+    /// Runs one iteration of an `assert` or `fail` task.
+    ///
+    /// If the task rejects a placeholder such as `changeme`, a successful run must override that variable on the command line.
+    // RENAME run_assert_or_fail
+    pub(super) fn guard(&mut self, round: TaskRound<'_>) {
+        let assertions = round.task.option(&["that"]).map(JinjaValue::listed);
+        let conditions = assertions.or(round.written.get("when").map(JinjaValue::listed)).unwrap_or_default();
 
-        let mut names = Vec::new();
-        self.evaluate(step.host, step.context, |evaluator| {
+        let mut placeholders = Vec::new();
+        self.evaluate(round.host, round.context, |evaluator| {
             for condition in conditions {
-                if demands.is_some()
-                    && task::chance(std::slice::from_ref(condition), evaluator) == TaskCertainty::Always
-                {
-                    continue;
+                let is_passing_assertion = assertions.is_some()
+                    && task::chance(std::slice::from_ref(condition), evaluator) == TaskCertainty::Always;
+                if !is_passing_assertion {
+                    let words = condition.source().split(|c: char| !c.is_alphanumeric() && c != '_');
+                    placeholders
+                        .extend(words.filter(|word| variables::is_placeholder(&evaluator.variable(word))));
                 }
-                let words = condition.source().split(|c: char| !c.is_alphanumeric() && c != '_');
-                names.extend(words.filter(|word| variables::is_placeholder(&evaluator.variable(word))));
             }
         });
+        // Not every word is a variable, so the failed lookups are discarded.
         self.failures.take();
-        names.retain(|name| *name != "item");
-        // Otherwise a result of the run decides, which says nothing about the variables.
-        if step.chance == TaskCertainty::Always {
-            self.world.from_outside.extend(names.into_iter().map(str::to_owned));
+        placeholders.retain(|name| *name != "item");
+
+        // A task that may not run depends on something that only the run knows, and proves nothing about the variables.
+        if round.chance == TaskCertainty::Always {
+            self.world.from_outside.extend(placeholders.into_iter().map(str::to_owned));
         }
     }
 
-    pub(super) fn include_variables(&mut self, step: TaskRound<'_>, all: &TaskHosts) {
-        let (owners, chance) = self.owners(step, all);
-        let mut layers = match (step.task.option(&["", "file"]), self.option(step, &["dir"])) {
-            (Some(file), _) => self.variables_in(step.host, step.context, file, chance),
-            (None, Some(folder)) => self.variables_below(step, folder.as_str()),
+    /// Runs one iteration of an `include_vars` task.
+    // RENAME run_include_vars
+    pub(super) fn include_variables(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
+        let (recipients, certainty) = self.owners(round, task_hosts);
+        let mut layers = match (round.task.option(&["", "file"]), self.option(round, &["dir"])) {
+            (Some(file), _) => self.variables_in(round.host, round.context, file, certainty),
+            (None, Some(folder)) => self.layers_in_folder(round, folder.as_str()),
             (None, None) => Vec::new(),
         };
         if layers.is_empty() {
             layers.push(VariableLayer::Unreadable);
         }
-        if self.option(step, &["", "file"]).is_some_and(|name| name.known().is_none()) {
-            layers.splice(0..0, self.variables_to_choose_from(step));
+        if self.option(round, &["", "file"]).is_some_and(|file| file.known().is_none()) {
+            layers.splice(0..0, self.layers_in_searched_files(round));
         }
 
-        if let Some(name) = self.option(step, &["name"]) {
-            layers = vec![match (layers.as_slice(), chance, name.known()) {
-                ([VariableLayer::Known(only)], TaskCertainty::Always, Some(_)) => {
-                    VariableLayer::Known(JinjaValue::map([(name.into(), only.clone())]))
+        // With the option `name`, all variables are put into one dictionary of that name.
+        if let Some(name) = self.option(round, &["name"]) {
+            let layer = match (layers.as_slice(), certainty, name.known()) {
+                ([VariableLayer::Known(variables)], TaskCertainty::Always, Some(_)) => {
+                    VariableLayer::Known(JinjaValue::map([(name.into(), variables.clone())]))
                 }
                 _ => VariableLayer::Fitting(name.as_str().into()),
-            }];
+            };
+            layers = vec![layer];
         }
-        owners.iter().for_each(|owner| self.add_layers(*owner, &layers));
+
+        for host in recipients {
+            self.add_layers(host, &layers);
+        }
     }
 
-    /// Those of the files and folders that a task names for `first_found` or `fileglob`, all unknown.
-    fn variables_to_choose_from(&mut self, step: TaskRound<'_>) -> Vec<VariableLayer> {
-        let search = task::loop_of(step.written).filter(|(key, _)| key.source().starts_with("with_f"));
-        let lists = search.map(|(_, items)| items).into_iter().chain(step.written.get("vars"));
+    /// Returns the variables, with unknown values, of the files and folders that a task lists for `first_found` or `fileglob`.
+    fn layers_in_searched_files(&mut self, round: TaskRound<'_>) -> Vec<VariableLayer> {
+        // The list is in `with_first_found` or `with_fileglob`, or in the task's `vars` if a lookup is used.
+        let search_loop = task::loop_of(round.written).filter(|(key, _)| key.source().starts_with("with_f"));
+        let lists = search_loop.map(|(_, items)| items).into_iter().chain(round.written.get("vars"));
 
         let mut layers = Vec::new();
         for (_, written) in lists.flat_map(|list| leaves("", list)) {
-            let Some(name) = self.text(step.host, step.context, written) else { continue };
+            let Some(name) = self.text(round.host, round.context, written) else { continue };
             let name = name.as_str().replace('*', &HOLE.to_string());
             let patterns = [format!("{name}/{HOLE}"), name];
-            let mut files = patterns.map(|pattern| self.find(step.context, "vars", &pattern)).concat();
-            files.retain(|file| !file.contains("/vars/main."));
-            layers.extend(self.guessed(files));
+            let mut files = patterns.map(|pattern| self.find(round.context, "vars", &pattern)).concat();
+            files.retain(|file| !is_main_vars_file(file));
+            layers.extend(self.layers_in_guessed_files(files));
         }
         layers
     }
 
-    /// Those of all files in a folder, all unknown.
-    fn variables_below(&mut self, step: TaskRound<'_>, folder: &str) -> Vec<VariableLayer> {
-        let patterns = (1..=LEVELS).map(|level| [folder, &format!("/{HOLE}").repeat(level)].concat());
+    /// Returns the variables, with unknown values, of the files that `include_vars` may read below `folder`.
+    fn layers_in_folder(&mut self, round: TaskRound<'_>, folder: &str) -> Vec<VariableLayer> {
+        let patterns =
+            (1..=MAX_FOLDER_DEPTH).map(|depth| [folder, &format!("/{HOLE}").repeat(depth)].concat());
         let mut files =
-            Vec::from_iter(patterns.flat_map(|pattern| self.find(step.context, "vars", &pattern)));
-        if step.task.option(&["extensions"]).is_none() {
+            Vec::from_iter(patterns.flat_map(|pattern| self.find(round.context, "vars", &pattern)));
+        if round.task.option(&["extensions"]).is_none() {
             files.retain(|file| ends_with_any(file, &[".yml", ".yaml", ".json"]));
         }
 
         let has_filter =
-            step.task.option(&["depth", "extensions", "files_matching", "ignore_files"]).is_some();
-        self.guess_if(has_filter || folder.contains(HOLE), |run| run.doubted(&files))
+            round.task.option(&["depth", "extensions", "files_matching", "ignore_files"]).is_some();
+        self.guess_if(has_filter || folder.contains(HOLE), |run| run.layers_with_unknown_values(&files))
     }
 
-    /// Those of the files that fit a name with holes, all unknown.
-    fn guessed(&mut self, mut files: Vec<String>) -> Vec<VariableLayer> {
+    /// Returns the variables, with unknown values, of `files` that match a pattern and that Ansible may never open.
+    fn layers_in_guessed_files(&mut self, mut files: Vec<String>) -> Vec<VariableLayer> {
         prefer_yaml(&mut files);
-        self.guess_if(true, |run| run.doubted(&files))
+        self.guess_if(true, |run| run.layers_with_unknown_values(&files))
     }
 
-    fn doubted(&mut self, files: &[String]) -> Vec<VariableLayer> {
+    fn layers_with_unknown_values(&mut self, files: &[String]) -> Vec<VariableLayer> {
         files.iter().map(|file| self.repository.layer(file).doubted()).collect()
     }
 
-    /// The variables in a file that a play or a task names. If it is unknown which file that is, so are the
-    /// variables of all that fit.
+    /// Returns the variables in the file that `vars_files` or `include_vars` names as `written`.
+    ///
+    /// If it is uncertain which file is read, or whether one is read at all, the variables of all matching files have unknown values.
+    // RENAME read_variable_file
     pub(super) fn variables_in(
         &mut self,
         host: usize,
         context: &TaskContext,
         written: &JinjaValue,
-        chance: TaskCertainty,
+        certainty: TaskCertainty,
     ) -> Vec<VariableLayer> {
-        let Some(name) = self.file_name(host, context, written) else {
+        let Some(path) = self.variable_file_path(host, context, written) else {
             return vec![VariableLayer::Unreadable];
         };
-        let mut files = self.find(context, "vars", name.as_str());
-        let has_name = !path::file_name(name.as_str()).contains(HOLE);
-        files.retain(|file| has_name || !file.contains("/vars/main."));
+        let mut files = self.find(context, "vars", &path);
+        let is_name_known = !path::file_name(&path).contains(HOLE);
+        files.retain(|file| is_name_known || !is_main_vars_file(file));
 
-        let is_certain = has_name && chance == TaskCertainty::Always;
+        let is_certain = is_name_known && certainty == TaskCertainty::Always;
         match files.as_slice() {
-            [] if data::is_vault(name.as_str()) => vec![VariableLayer::Vault(None)],
+            [] if data::is_vault(&path) => vec![VariableLayer::Vault(None)],
             [] if is_certain => vec![VariableLayer::Unreadable],
-            [] => vec![self.missing(context, "vars", name.as_str())],
-            [only] if is_certain => vec![self.repository.layer(only)],
-            [_] if has_name => self.doubted(&files),
-            _ => self.guessed(files),
+            [] => vec![self.missing(context, "vars", &path)],
+            [file] if is_certain => vec![self.repository.layer(file)],
+            [_] if is_name_known => self.layers_with_unknown_values(&files),
+            _ => self.layers_in_guessed_files(files),
         }
     }
 
-    /// An undefined variable may come from the command line, so the text around it still counts.
-    fn file_name(&self, host: usize, context: &TaskContext, written: &JinjaValue) -> Option<String> {
-        let name = self.text(host, context, written)?;
-        if name.as_str().chars().ne([HOLE]) || !written.source().contains("{{") {
-            return Some(name.as_str().to_owned());
+    /// Evaluates the path of a variable file. The result may have holes.
+    fn variable_file_path(&self, host: usize, context: &TaskContext, written: &JinjaValue) -> Option<String> {
+        let path = self.text(host, context, written)?;
+        let has_failed = path.as_str().chars().eq([HOLE]) && written.source().contains("{{");
+        if !has_failed {
+            return Some(path.as_str().to_owned());
         }
+        // In `vars/{{ env }}.yml`, an undefined `env` may come from the command line. The text around it still narrows the search.
         Some(jinja::with_holes(&Text::decoded(written.source(), written.place()?)).as_str().to_owned())
     }
 
-    /// What stands for a file that is not here. One that git ignores is probably there when Ansible runs.
-    pub(super) fn missing(&self, context: &TaskContext, kind: &str, written: &str) -> VariableLayer {
-        let written = written.trim_start_matches([HOLE, '/']);
-        let is_ignored = |folder: &String| self.repository.is_ignored(&path::join(folder, written));
-        if self.folders(context, kind).iter().any(is_ignored) {
+    /// Returns the layer for a file that is not in the repository. `subfolder` is where a role keeps such files, such as `vars`.
+    ///
+    /// A file that git ignores probably exists when Ansible runs, so it may override any variable.
+    // RENAME layer_for_missing_file
+    pub(super) fn missing(&self, context: &TaskContext, subfolder: &str, file: &str) -> VariableLayer {
+        let file = file.trim_start_matches([HOLE, '/']);
+        let is_ignored_in = |folder: &String| self.repository.is_ignored(&path::join(folder, file));
+        if self.folders(context, subfolder).iter().any(is_ignored_in) {
             VariableLayer::Unreadable
         } else {
             VariableLayer::Unseen
         }
     }
+}
+
+/// Returns `true` for a role's `vars/main.yml`. Ansible loads it anyway, so a pattern such as `{{ os }}.yml` is not meant to match it.
+fn is_main_vars_file(file: &str) -> bool {
+    file.contains("/vars/main.")
 }

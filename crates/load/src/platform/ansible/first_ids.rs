@@ -1,4 +1,7 @@
-//! Finds the cluster ids that hosts get in a rehearsal.
+//! Finds the cluster ids that hosts get when a playbook runs for the first time.
+//!
+//! The playbook is evaluated once more, as a [`Rehearsal`]. There, an unknown value such as the output of `kafka-storage random-uuid`
+//! gets a [`StandIn`], which shows whether two hosts get the same id.
 
 use std::sync::Arc;
 
@@ -13,73 +16,93 @@ use kraftlint_model::{FirstId, Host};
 use kraftlint_reading::jinja::{StandIn, TracedText};
 use kraftlint_reading::text::{HOLE, Holes as _};
 
-/// The variables of all images end like this.
-const VARIABLE: &str = "CLUSTER_ID";
+/// The suffix of the environment variable for the cluster id in every Kafka image.
+const ID_VARIABLE_SUFFIX: &str = "CLUSTER_ID";
 
-/// Does a node or a container of this host have an unknown cluster id?
+/// Returns `true` if a node or a container in `machines` has an unknown cluster id.
+// RENAME has_unknown_cluster_id
 pub(super) fn are_needed(machines: &TemplatedMachines) -> bool {
     let mut ids = machines.nodes.iter().flat_map(|(node, _)| &node.cluster_ids);
     let processes = machines.deployments.iter().flat_map(|deployment| &deployment.processes);
-    let is_unknown_id = |variable: &Variable| {
-        variable.name.as_str().ends_with(VARIABLE) && variable.value.as_ref().and_then(Text::known).is_none()
-    };
     ids.any(|id| matches!(id.value, IdValue::Unknown))
-        || processes.flat_map(|process| &process.environment).any(is_unknown_id)
+        || processes.flat_map(|process| &process.environment).any(is_unknown_id_variable)
 }
 
-/// Rehearses a playbook, and tells the hosts of `each` their ids.
-pub(super) fn add(mut run: PlaybookRun<'_, '_, '_>, playbook: &str, each: &mut [TemplatedMachines]) {
+fn is_unknown_id_variable(variable: &Variable) -> bool {
+    variable.name.as_str().ends_with(ID_VARIABLE_SUFFIX)
+        && variable.value.as_ref().and_then(Text::known).is_none()
+}
+
+/// Rehearses `playbook`, and stores the cluster ids of each host in the [`Host`] of its nodes and containers.
+// RENAME add_first_ids
+pub(super) fn add(
+    mut run: PlaybookRun<'_, '_, '_>,
+    playbook: &str,
+    machines_by_host: &mut [TemplatedMachines],
+) {
     run.world.rehearsal = Some(Rehearsal::of(playbook));
     run.playbook(playbook, &TaskContext::default());
-    let mut commands = run.world.rehearsal.take().unwrap_or_default().commands;
+    let mut commands_by_host = run.world.rehearsal.take().unwrap_or_default().commands;
 
-    for (number, (machines, setup)) in each.iter_mut().zip(&run.setups).enumerate() {
+    for (host_index, (machines, setup)) in machines_by_host.iter_mut().zip(&run.setups).enumerate() {
         if !run.spend(setup.steps()) {
             return;
         }
-        let ids = of_host(run.repository.reader, setup, commands.remove(&number).unwrap_or_default());
+        let commands = commands_by_host.remove(&host_index).unwrap_or_default();
+        let ids = ids_on_host(run.repository.reader, setup, commands);
 
-        let of_nodes = machines.nodes.iter_mut().map(|(node, _)| &mut node.host);
-        let of_containers = machines.deployments.iter_mut().map(|deployment| &mut deployment.host);
-        for host in of_nodes.chain(of_containers).flatten() {
+        let node_hosts = machines.nodes.iter_mut().map(|(node, _)| &mut node.host);
+        let container_hosts = machines.deployments.iter_mut().map(|deployment| &mut deployment.host);
+        for host in node_hosts.chain(container_hosts).flatten() {
             *host = Arc::new(Host { first_ids: ids.clone(), ..Host::clone(host) });
         }
     }
 }
 
-fn of_host(reader: &mut Reader<'_>, setup: &HostSetup, commands: Vec<TracedText>) -> Vec<FirstId> {
-    let mut texts = Vec::from_iter(commands.into_iter().map(|command| ("command.sh", command)));
-    for file in &setup.files {
-        texts.extend(file.contents.as_ref().map(|filled| (file.path.as_str(), filled.text.clone())));
-    }
-    for (name, options) in &setup.tasks {
-        texts.extend(name.place().map(|place| ("task", options.json(place))));
-    }
-    texts.retain(|(_, text)| text.as_str().contains(VARIABLE) || text.as_str().contains("kafka-storage"));
-
+/// Returns the cluster ids in the `commands` that ran on a host, and in the files and tasks of its `setup`.
+fn ids_on_host(reader: &mut Reader<'_>, setup: &HostSetup, commands: Vec<TracedText>) -> Vec<FirstId> {
     let mut ids = Vec::new();
-    for (path, text) in texts {
-        // Without its hole, the shell passes a stand-in on like any other word.
-        let holes = StandIn::all_in(text.as_str()).map(|(_, at)| at..at + HOLE.len_utf8());
+    for (path, text) in texts_that_may_have_id(setup, commands) {
+        // The hole of each stand-in is removed, so that the shell parser treats the stand-in like any other word.
+        let holes = StandIn::all_in(text.as_str()).map(|(_, start)| start..start + HOLE.len_utf8());
         let text = as_file(reader, &text.replace(&Vec::from_iter(holes), ""));
 
-        ids.extend(text.slice().split(b'\n').filter_map(in_variable));
+        ids.extend(text.slice().split(b'\n').filter_map(id_in_assignment));
         if by_name::is_sh(path) || path.ends_with(".service") {
-            ids.extend(in_formats(&script::parse_file(text.file(), path, text.as_str())));
+            ids.extend(ids_in_format_commands(&script::parse_file(text.file(), path, text.as_str())));
         }
     }
 
-    // A finding in the rendered text would show the name of the stand-in.
-    for first in ids.iter_mut().filter(|first| first.stand_in.is_some()) {
-        first.id.span = reader.sources.origin(first.id.span);
+    // A finding must point at the user's file, because the rendered text shows the name of the stand-in.
+    for first_id in ids.iter_mut().filter(|first_id| first_id.stand_in.is_some()) {
+        first_id.id.span = reader.sources.origin(first_id.id.span);
     }
     ids
 }
 
-/// In `CLUSTER_ID=…` or `CLUSTER_ID: …`, unless that only passes on another variable.
-fn in_variable(line: Slice<'_>) -> Option<FirstId> {
-    let (before, after) = line.as_str().split_once(VARIABLE)?;
+/// Returns the commands, files and task options that mention `CLUSTER_ID` or `kafka-storage`, each with a path.
+///
+/// The path only decides whether the text is parsed as a script, so commands and tasks get made-up ones.
+fn texts_that_may_have_id(setup: &HostSetup, commands: Vec<TracedText>) -> Vec<(&str, TracedText)> {
+    let mut texts = Vec::from_iter(commands.into_iter().map(|command| ("command.sh", command)));
+    for file in &setup.files {
+        texts.extend(file.contents.as_ref().map(|rendered| (file.path.as_str(), rendered.text.clone())));
+    }
+    for (module, options) in &setup.tasks {
+        texts.extend(module.place().map(|place| ("task", options.json(place))));
+    }
+
+    texts.retain(|(_, text)| {
+        text.as_str().contains(ID_VARIABLE_SUFFIX) || text.as_str().contains("kafka-storage")
+    });
+    texts
+}
+
+/// Returns the id in a line with `CLUSTER_ID=…` or `CLUSTER_ID: …`.
+fn id_in_assignment(line: Slice<'_>) -> Option<FirstId> {
+    let (before, after) = line.as_str().split_once(ID_VARIABLE_SUFFIX)?;
     let value = after.trim_start_matches('"').strip_prefix([':', '='])?.trim_start_matches([' ', '"', '\'']);
+    // Skip comments, expansions such as `${CLUSTER_ID:-x}`, and values that only pass on a variable, as in `CLUSTER_ID=$ID`.
     if before.contains(['#', '$']) || value.starts_with('$') {
         return None;
     }
@@ -89,7 +112,8 @@ fn in_variable(line: Slice<'_>) -> Option<FirstId> {
     Some(first_id(line.range(start..start + length).to_text(), IdSource::Variable, None))
 }
 
-fn in_formats(script: &Script) -> Vec<FirstId> {
+/// Returns the id of each `kafka-storage format` command in `script`.
+fn ids_in_format_commands(script: &Script) -> Vec<FirstId> {
     let mut ids = Vec::new();
     for format in script.formats() {
         let value = match format.cluster_id {
@@ -101,8 +125,10 @@ fn in_formats(script: &Script) -> Vec<FirstId> {
     ids
 }
 
+/// Returns the id that is written as `text`. `config` is the property file that a format command names.
 fn first_id(text: Text, source: IdSource, config: Option<Text>) -> FirstId {
-    let (span, stand_in) = (text.span(), StandIn::of(text.as_str()));
+    let span = text.span();
+    let stand_in = StandIn::of(text.as_str());
     let is_known = stand_in.is_none() && !text.as_str().is_empty() && !text.as_str().has_hole();
     let value = if is_known { IdValue::Known(text) } else { IdValue::Unknown };
     FirstId { id: NodeClusterId { value, source, span }, stand_in, config }

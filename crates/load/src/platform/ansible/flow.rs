@@ -1,4 +1,4 @@
-//! What makes a play leave the order of its tasks: `meta`, handlers, `rescue`, and roles that run once.
+//! Evaluates the control flow of a play: `meta` tasks, blocks with `rescue`, handlers, and roles that only run once.
 
 use super::followed::{self, AnsibleModule};
 use super::progress::EarlyExit;
@@ -9,7 +9,43 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
+/// What a `meta` task does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MetaAction {
+    FlushHandlers,
+    End(EndScope),
+    /// An action such as `noop`, which changes neither variables nor the remaining tasks.
+    Harmless,
+    /// Any other action, such as `clear_facts`. It may change any variable.
+    Unsupported,
+}
+
+/// What `meta: end_…` ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EndScope {
+    Role,
+    Host,
+    Batch,
+    Play,
+}
+
+impl MetaAction {
+    fn parse(name: &str) -> MetaAction {
+        match name {
+            "flush_handlers" => MetaAction::FlushHandlers,
+            "end_role" => MetaAction::End(EndScope::Role),
+            "end_host" => MetaAction::End(EndScope::Host),
+            "end_batch" => MetaAction::End(EndScope::Batch),
+            "end_play" => MetaAction::End(EndScope::Play),
+            _ if followed::has(followed::HARMLESS_META_ACTIONS, name) => MetaAction::Harmless,
+            _ => MetaAction::Unsupported,
+        }
+    }
+}
+
 impl PlaybookRun<'_, '_, '_> {
+    /// Runs a `meta` task on `hosts`.
+    // RENAME run_meta_task
     pub(super) fn meta(
         &mut self,
         written: &JinjaValue,
@@ -17,62 +53,79 @@ impl PlaybookRun<'_, '_, '_> {
         hosts: &TaskHosts,
         context: &TaskContext,
     ) {
-        let action = task.option(&[""]).map_or("", JinjaValue::source);
-        if action == "flush_handlers" {
-            return self.flush_handlers(hosts, context);
-        }
+        let action = MetaAction::parse(task.option(&[""]).map_or("", JinjaValue::source));
+        let evaluated_hosts = match action {
+            MetaAction::FlushHandlers => return self.flush_handlers(hosts, context),
+            // The condition is only evaluated for the first host, which decides for all.
+            MetaAction::End(EndScope::Play | EndScope::Batch) => 1,
+            _ => hosts.len(),
+        };
 
-        // The first host decides for all.
-        let deciding = if matches!(action, "end_play" | "end_batch") { 1 } else { hosts.len() };
-        for (host, chance) in hosts.iter().copied().take(deciding) {
-            self.each_round(written, (host, chance), context, |run, _, chance| match action {
-                "end_role" | "end_host" => run.leave(action, host, chance),
-                "end_batch" => hosts.iter().for_each(|(host, _)| run.leave(action, *host, chance)),
-                "end_play" => (0..run.world.hosts.len()).for_each(|host| run.leave(action, host, chance)),
-                _ if followed::has(followed::IDLE_META, action) => {}
-                _ => run.forget(host, &HOLE.to_string()),
+        for &(host, certainty) in hosts.iter().take(evaluated_hosts) {
+            self.each_round(written, (host, certainty), context, |run, _, certainty| match action {
+                MetaAction::End(scope) => run.end_early(scope, host, hosts, certainty),
+                MetaAction::Unsupported => run.forget(host, &HOLE.to_string()),
+                MetaAction::FlushHandlers | MetaAction::Harmless => {}
             });
         }
     }
 
-    fn leave(&mut self, action: &str, host: usize, chance: TaskCertainty) {
-        let Some(moment) = self.world.hosts.get(host).map(|own| own.now()) else { return };
-        let progress = &mut self.progress;
-        let exits = if action == "end_role" { &mut progress.left_role } else { &mut progress.left_play };
-        let exit = exits.entry(host).or_insert(EarlyExit { chance, moment });
-        exit.chance = exit.chance.max(chance);
-        self.spend(1);
-
-        if action == "end_host" {
-            let lists = ["ansible_play_hosts", "ansible_play_batch", "play_hosts"];
-            self.play.special.extend(lists.map(|name| (name, JinjaValue::Unknown)));
-        }
-    }
-
-    /// At the end of a play, a role or a block: what hosts have set since they may have left it is unknown.
-    pub(super) fn close(&mut self, exits: HashMap<usize, EarlyExit>) {
-        // A rehearsal is a first run in which nothing fails.
-        if self.world.rehearsal.is_some() {
-            return;
-        }
-        for (host, exit) in exits {
-            if let Some(own) = self.world.hosts.get_mut(host) {
-                own.doubt_since(exit.moment);
+    /// Records an early exit for each host that is affected when `host`, one of `task_hosts`, runs `meta: end_…`.
+    fn end_early(&mut self, scope: EndScope, host: usize, task_hosts: &TaskHosts, certainty: TaskCertainty) {
+        match scope {
+            EndScope::Role | EndScope::Host => self.record_early_exit(scope, host, certainty),
+            EndScope::Batch => {
+                for &(host, _) in task_hosts {
+                    self.record_early_exit(scope, host, certainty);
+                }
+            }
+            EndScope::Play => {
+                for host in 0..self.world.hosts.len() {
+                    self.record_early_exit(scope, host, certainty);
+                }
             }
         }
     }
 
+    fn record_early_exit(&mut self, scope: EndScope, host: usize, certainty: TaskCertainty) {
+        let Some(moment) = self.world.hosts.get(host).map(|variables| variables.now()) else { return };
+        let progress = &mut self.progress;
+        let exits = if scope == EndScope::Role { &mut progress.left_role } else { &mut progress.left_play };
+        let exit = exits.entry(host).or_insert(EarlyExit { chance: certainty, moment });
+        exit.chance = exit.chance.max(certainty);
+        self.spend(1);
+
+        // The host may drop out of the variables that list the active hosts.
+        if scope == EndScope::Host {
+            let host_lists = ["ansible_play_hosts", "ansible_play_batch", "play_hosts"];
+            self.play.special.extend(host_lists.map(|name| (name, JinjaValue::Unknown)));
+        }
+    }
+
+    /// Makes the variables unknown that each host has set since its possible early exit from a play, a role or a block.
+    // RENAME forget_variables_since_exits
+    pub(super) fn close(&mut self, exits: HashMap<usize, EarlyExit>) {
+        // A rehearsal simulates a first run in which nothing fails.
+        if self.world.rehearsal.is_some() {
+            return;
+        }
+        for (host, exit) in exits {
+            if let Some(variables) = self.world.hosts.get_mut(host) {
+                variables.doubt_since(exit.moment);
+            }
+        }
+    }
+
+    /// Runs the tasks under `block`, `rescue` and `always`.
+    // RENAME run_block
     pub(super) fn block(&mut self, block: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
-        let rescue = block.get("rescue").map_or(&[][..], JinjaValue::listed);
-        let gives_up =
-            |task: &JinjaValue| AnsibleTask::of(task).is_some_and(|task| task.module == AnsibleModule::Guard);
+        // If the play continues after a failure, each host may have skipped any part of the block.
         let mut exits = HashMap::default();
-        if !rescue.is_empty() && !rescue.iter().any(gives_up) {
-            for (host, _) in hosts {
-                let moment = self.world.hosts.get(*host).map(|own| own.now());
-                exits.extend(
-                    moment.map(|moment| (*host, EarlyExit { chance: TaskCertainty::Perhaps, moment })),
-                );
+        if recovers_from_failure(block) {
+            for &(host, _) in hosts {
+                if let Some(variables) = self.world.hosts.get(host) {
+                    exits.insert(host, EarlyExit { chance: TaskCertainty::Perhaps, moment: variables.now() });
+                }
             }
         }
 
@@ -82,72 +135,98 @@ impl PlaybookRun<'_, '_, '_> {
         self.tasks(block.get("always"), hosts, context);
     }
 
-    /// Only a run knows whether a task changes something, so what its handlers set is unknown.
+    /// Runs the handlers that may have been notified.
+    ///
+    /// Only a real run knows whether a task changes something, so the variables that a handler sets become unknown.
     pub(super) fn flush_handlers(&mut self, hosts: &TaskHosts, context: &TaskContext) {
         if self.progress.notified.is_empty() || context.is_handler {
             return;
         }
 
-        let mut lists = Vec::new();
-        for role in &self.progress.with_handlers {
-            let Some(folder) = &role.folder else { continue };
-            if let Some(file) = self.repository.with_ending(&path::child(folder, "handlers/main")) {
-                let mut inner = TaskContext::default().in_role(role, folder);
-                inner.files.push(file.clone());
-                lists.push((self.repository.value(&file), inner));
-            }
-        }
-        lists.extend(self.progress.handlers.clone().map(|own| (own, TaskContext::default())));
-
+        let handler_lists = self.read_handler_lists();
         let hosts = at_most(TaskCertainty::Unfollowed, hosts);
-        for (handlers, mut inner) in lists {
-            (inner.is_handler, inner.is_throttled) = (true, context.is_throttled);
+        for (handlers, mut handler_context) in handler_lists {
+            handler_context.is_handler = true;
+            handler_context.is_throttled = context.is_throttled;
             for handler in handlers.listed() {
                 if self.spend(self.progress.notified.len()) && self.progress.may_notify(handler) {
-                    inner.handler = Some(handler.clone());
-                    self.tasks(Some(handler), &hosts, &inner);
+                    handler_context.handler = Some(handler.clone());
+                    self.tasks(Some(handler), &hosts, &handler_context);
                 }
             }
         }
-        // This flush may have been skipped, or only have been for some hosts.
+
+        // A flush under a condition or in a task file may have been skipped for some hosts, so their notifications remain.
         if context.conditions.is_empty() && context.files.is_empty() {
             self.progress.notified.clear();
         }
     }
 
-    /// The hosts that have yet to run a role. Its tasks will be noted through `context`.
+    /// Returns the list of handlers of each role, followed by that of the play, each with the context in which its handlers run.
+    fn read_handler_lists(&mut self) -> Vec<(JinjaValue, TaskContext)> {
+        let mut lists = Vec::new();
+        for role in &self.progress.with_handlers {
+            let Some(folder) = &role.folder else { continue };
+            let Some(file) = self.repository.with_ending(&path::child(folder, "handlers/main")) else {
+                continue;
+            };
+            let mut context = TaskContext::default().in_role(role, folder);
+            context.files.push(file.clone());
+            lists.push((self.repository.value(&file), context));
+        }
+        lists.extend(self.progress.handlers.clone().map(|handlers| (handlers, TaskContext::default())));
+        lists
+    }
+
+    /// Returns `hosts` with the certainty that each runs `role`. Ansible skips a role that has run before, unless it allows duplicates.
+    ///
+    /// Also stores the number of the role in `context`, so that its tasks can record that it has run.
+    // RENAME hosts_yet_to_run_role
     pub(super) fn yet_to_run(
         &mut self,
         role: &AnsibleRole,
         hosts: &TaskHosts,
         context: &mut TaskContext,
     ) -> Vec<(usize, TaskCertainty)> {
-        let next = self.progress.roles.len();
-        let number = *self.progress.roles.entry(role.identity()).or_insert(next);
-        context.role_number = Some(number);
+        let next_number = self.progress.roles.len();
+        let role_number = *self.progress.roles.entry(role.identity()).or_insert(next_number);
+        context.role_number = Some(role_number);
 
         let mut hosts = hosts.to_vec();
         if !role.may_repeat {
-            for (host, chance) in &mut hosts {
-                let before = self.progress.has_run.get(&(number, *host)).unwrap_or(&TaskCertainty::Never);
-                *chance = before.opposite().min(*chance);
+            for (host, certainty) in &mut hosts {
+                *certainty = self.certainty_that_role_ran(role_number, *host).opposite().min(*certainty);
             }
         }
         hosts
     }
 
-    /// Notes the handlers that a task notifies, and that its role has run unless the task is skipped.
+    /// Records the handlers that the current task notifies, and that its role has run on the hosts that do not skip the task.
+    // RENAME record_task_progress
     pub(super) fn note_task(&mut self, hosts: &TaskHosts, context: &TaskContext) {
         self.progress.notified.extend(context.notifies.iter().map(|name| name.source().to_owned()));
 
-        let Some(role) = context.role_number else { return };
-        for (host, chance) in hosts.iter().copied() {
-            let before = self.progress.has_run.get(&(role, host)).copied().unwrap_or(TaskCertainty::Never);
-            if before < chance {
-                let own =
+        let Some(role_number) = context.role_number else { return };
+        for &(host, reaches_task) in hosts {
+            let ran_before = self.certainty_that_role_ran(role_number, host);
+            if ran_before < reaches_task {
+                let meets_conditions =
                     self.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator));
-                self.progress.has_run.insert((role, host), before.max(own.min(chance)));
+                let runs_now = meets_conditions.min(reaches_task);
+                self.progress.has_run.insert((role_number, host), ran_before.max(runs_now));
             }
         }
     }
+
+    fn certainty_that_role_ran(&self, role_number: usize, host: usize) -> TaskCertainty {
+        self.progress.has_run.get(&(role_number, host)).copied().unwrap_or(TaskCertainty::Never)
+    }
+}
+
+/// Returns `true` if `block` has `rescue` tasks, and none of them is an `assert` or a `fail`.
+fn recovers_from_failure(block: &JinjaValue) -> bool {
+    let rescue = block.get("rescue").map_or(&[][..], JinjaValue::listed);
+    let fails =
+        |task: &JinjaValue| AnsibleTask::of(task).is_some_and(|task| task.module == AnsibleModule::Guard);
+    !rescue.is_empty() && !rescue.iter().any(fails)
 }

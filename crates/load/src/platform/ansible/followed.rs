@@ -1,7 +1,10 @@
-//! The keywords, modules and options of Ansible that are followed. Any other makes unknown what it can set.
+//! The keywords, modules, options and settings of Ansible that kraftlint supports.
+//!
+//! An unsupported one makes the variables unknown that it could set. The word lists in this file are separated by spaces.
 //!
 //! Source: `fattributes` of `Play` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
 
+use super::containers::{CONTAINER_MODULES, EDIT_MODULES};
 use kraftlint_reading::jinja::JinjaValue;
 
 /// The modules that matter for Kafka, or for the variables of later tasks.
@@ -17,84 +20,24 @@ pub(super) enum AnsibleModule {
     Regroup,
     Meta,
     /// `assert` and `fail`.
+    // RENAME AssertOrFail
     Guard,
     Template,
     Copy,
+    /// `command` and `shell`.
     Command,
+    /// `get_url` and `unarchive`.
     Download,
+    /// `docker_container` and `podman_container`.
     Container,
+    /// A module that edits a file, such as `lineinfile`.
     Edit,
     /// `file`, if it makes a link.
     Link,
-    /// The module of a firewall, or that for its service.
+    /// The module of a firewall, or a service module that names a firewall or stops any service.
     Firewall,
-    /// One that is not followed, and may set any variable.
+    /// A module that is not evaluated and may set any variable.
     Opaque,
-}
-
-/// The keywords that are followed, with `with_…`.
-const KEYWORDS: &str = "\
-    when vars register tags notify loop args block rescue always delegate_to listen role \
-    hosts tasks roles pre_tasks post_tasks handlers vars_files vars_prompt serial order strategy";
-
-/// These neither set a variable nor skip a task.
-const HARMLESS: &str = "\
-    name become become_user become_method become_flags become_exe changed_when environment ignore_errors \
-    no_log any_errors_fatal async collections connection debugger delay diff fact_path force_handlers \
-    gather_facts gather_subset gather_timeout ignore_unreachable max_fail_percentage poll port remote_user \
-    sudo sudo_user throttle timeout user";
-
-/// Keywords of plays, which are parameters in the entry of a role.
-const ONLY_OF_PLAYS: &str = "hosts order roles serial strategy user";
-
-const OF_LOOP_CONTROL: &str = "loop_var index_var label pause extended extended_allitems";
-
-/// The actions of `meta` that change neither variables nor the tasks to come.
-pub(super) const IDLE_META: &str = "noop reset_connection clear_host_errors refresh_inventory";
-
-/// The settings in `ansible.cfg` that change the variables of hosts and are not followed, each with its
-/// harmless values.
-const OTHER_SETTINGS: [(&str, &str); 6] = [
-    ("force_valid_group_names", "never ignore"),
-    ("playbook_vars_root", "top"),
-    ("precedence", ""),
-    ("vars_plugins", "~/.ansible/plugins/vars /usr/share/ansible/plugins/vars"),
-    ("vars_plugins_enabled", "host_group_vars ansible.builtin.host_group_vars"),
-    ("yaml_valid_extensions", ".yml .yaml .json"),
-];
-
-pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
-    let says = |option: &str, word: &str| options.get(option).unwrap_or(options).source().contains(word);
-    Some(match key.rsplit('.').next()? {
-        "import_tasks" => AnsibleModule::ImportTasks,
-        "include_tasks" | "include" => AnsibleModule::IncludeTasks,
-        "import_role" => AnsibleModule::ImportRole,
-        "include_role" => AnsibleModule::IncludeRole,
-        "include_vars" => AnsibleModule::IncludeVars,
-        "set_fact" => AnsibleModule::SetFact,
-        "add_host" | "group_by" => AnsibleModule::Regroup,
-        "meta" => AnsibleModule::Meta,
-        "assert" | "fail" => AnsibleModule::Guard,
-        "template" => AnsibleModule::Template,
-        "copy" => AnsibleModule::Copy,
-        "command" | "shell" => AnsibleModule::Command,
-        "file" if says("state", "link") => AnsibleModule::Link,
-        "ufw" | "firewalld" | "iptables" => AnsibleModule::Firewall,
-        "service" | "systemd" | "systemd_service"
-            if says("name", "firewalld") || says("name", "ufw") || says("state", "stopped") =>
-        {
-            AnsibleModule::Firewall
-        }
-        "get_url" | "unarchive" => AnsibleModule::Download,
-        "load_vars" => AnsibleModule::Opaque,
-        "action" | "local_action" => {
-            let name = options.get("module").unwrap_or(options).source().split(' ').next()?;
-            module(name, &JinjaValue::Null)?.sets_variables().then_some(AnsibleModule::Opaque)?
-        }
-        name if super::containers::STARTING.contains(&name) => AnsibleModule::Container,
-        name if super::containers::EDITING.contains(&name) => AnsibleModule::Edit,
-        _ => return None,
-    })
 }
 
 impl AnsibleModule {
@@ -108,9 +51,10 @@ impl AnsibleModule {
         )
     }
 
-    /// Are all of these options followed, or harmless?
+    /// Returns `true` if each of the `options` of this module is supported or harmless.
+    // RENAME supports_options
     pub(super) fn follows(self, options: &JinjaValue) -> bool {
-        let known = match self {
+        let supported = match self {
             AnsibleModule::ImportTasks | AnsibleModule::IncludeTasks => "file apply static",
             AnsibleModule::ImportRole | AnsibleModule::IncludeRole => {
                 "name role apply public tasks_from vars_from defaults_from rolespec_validate allow_duplicates"
@@ -123,38 +67,122 @@ impl AnsibleModule {
             }
             _ => return true,
         };
-        options.entries().all(|(key, _)| key.source().is_empty() || has(known, key.source()))
+        // The free-form argument, as in `include_tasks: setup.yml`, has an empty key.
+        options.entries().all(|(key, _)| key.source().is_empty() || has(supported, key.source()))
     }
 }
 
-/// Is this keyword of a play, a role, a block or a task with `own` module followed, or harmless?
-/// `None` if it is not a keyword.
-pub(super) fn keyword(key: &str, value: &JinjaValue, own: Option<AnsibleModule>) -> Option<bool> {
-    Some(match key {
-        "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
-        "until" | "retries" | "failed_when" => !own.is_some_and(AnsibleModule::sets_variables),
-        "loop_control" => value.entries().all(|(key, _)| has(OF_LOOP_CONTROL, key.source())),
-        "module_defaults" => value.entries().all(|(name, options)| {
-            module(name.source(), options).is_none_or(|module| {
-                !module.sets_variables() && module.follows(options) && options.get("force").is_none()
-            })
-        }),
-        _ if has(HARMLESS, key) || has(KEYWORDS, key) || key.starts_with("with_") => true,
+/// The keywords that are supported with any value, in addition to the loops `with_…`.
+const SUPPORTED_KEYWORDS: &str = "\
+    when vars register tags notify loop args block rescue always delegate_to listen role \
+    hosts tasks roles pre_tasks post_tasks handlers vars_files vars_prompt serial order strategy";
+
+/// The keywords that neither set a variable nor skip a task.
+const HARMLESS_KEYWORDS: &str = "\
+    name become become_user become_method become_flags become_exe changed_when environment ignore_errors \
+    no_log any_errors_fatal async collections connection debugger delay diff fact_path force_handlers \
+    gather_facts gather_subset gather_timeout ignore_unreachable max_fail_percentage poll port remote_user \
+    sudo sudo_user throttle timeout user";
+
+/// The keywords that only a play has. In the entry of a role, these names are parameters.
+const PLAY_ONLY_KEYWORDS: &str = "hosts order roles serial strategy user";
+
+const SUPPORTED_LOOP_CONTROL_KEYS: &str = "loop_var index_var label pause extended extended_allitems";
+
+/// The actions of `meta` that change neither variables nor the remaining tasks.
+pub(super) const HARMLESS_META_ACTIONS: &str = "noop reset_connection clear_host_errors refresh_inventory";
+
+/// The settings in `ansible.cfg` that change the variables of hosts and are not supported, each with its harmless values.
+const UNSUPPORTED_SETTINGS: [(&str, &str); 6] = [
+    ("force_valid_group_names", "never ignore"),
+    ("playbook_vars_root", "top"),
+    ("precedence", ""),
+    ("vars_plugins", "~/.ansible/plugins/vars /usr/share/ansible/plugins/vars"),
+    ("vars_plugins_enabled", "host_group_vars ansible.builtin.host_group_vars"),
+    ("yaml_valid_extensions", ".yml .yaml .json"),
+];
+
+/// Returns the module that the `key` of a task names, such as `ansible.builtin.copy`, or `None` if it is not one that matters.
+// RENAME parse_module
+pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
+    // In the short form, such as `file: path=/a state=link`, all options are one string, which is searched as a whole.
+    let option_contains =
+        |option: &str, word: &str| options.get(option).unwrap_or(options).source().contains(word);
+    let may_control_firewall = || {
+        option_contains("name", "firewalld")
+            || option_contains("name", "ufw")
+            || option_contains("state", "stopped")
+    };
+
+    Some(match key.rsplit('.').next()? {
+        "import_tasks" => AnsibleModule::ImportTasks,
+        "include_tasks" | "include" => AnsibleModule::IncludeTasks,
+        "import_role" => AnsibleModule::ImportRole,
+        "include_role" => AnsibleModule::IncludeRole,
+        "include_vars" => AnsibleModule::IncludeVars,
+        "set_fact" => AnsibleModule::SetFact,
+        "add_host" | "group_by" => AnsibleModule::Regroup,
+        "meta" => AnsibleModule::Meta,
+        "assert" | "fail" => AnsibleModule::Guard,
+        "template" => AnsibleModule::Template,
+        "copy" => AnsibleModule::Copy,
+        "command" | "shell" => AnsibleModule::Command,
+        "file" if option_contains("state", "link") => AnsibleModule::Link,
+        "ufw" | "firewalld" | "iptables" => AnsibleModule::Firewall,
+        "service" | "systemd" | "systemd_service" if may_control_firewall() => AnsibleModule::Firewall,
+        "get_url" | "unarchive" => AnsibleModule::Download,
+        "load_vars" => AnsibleModule::Opaque,
+        "action" | "local_action" if action_sets_variables(options) => AnsibleModule::Opaque,
+        name if CONTAINER_MODULES.contains(&name) => AnsibleModule::Container,
+        name if EDIT_MODULES.contains(&name) => AnsibleModule::Edit,
         _ => return None,
     })
 }
 
-/// Any other key of a task names its module, and any other key of a role's entry is a parameter.
+/// Returns `true` if the value of `action` or `local_action` names a module that sets variables, as in `action: set_fact id=1`.
+fn action_sets_variables(action: &JinjaValue) -> bool {
+    let name = action.get("module").unwrap_or(action).source().split(' ').next();
+    name.and_then(|name| module(name, &JinjaValue::Null)).is_some_and(AnsibleModule::sets_variables)
+}
+
+/// Returns whether the keyword `key` with `value` is supported or harmless, or `None` if `key` is not a keyword.
+///
+/// The keyword may belong to a play, a role, a block or a task. For a task, `task_module` is its module.
+// RENAME keyword_support
+pub(super) fn keyword(key: &str, value: &JinjaValue, task_module: Option<AnsibleModule>) -> Option<bool> {
+    Some(match key {
+        "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
+        "until" | "retries" | "failed_when" => !task_module.is_some_and(AnsibleModule::sets_variables),
+        "loop_control" => value.entries().all(|(key, _)| has(SUPPORTED_LOOP_CONTROL_KEYS, key.source())),
+        "module_defaults" => {
+            value.entries().all(|(name, options)| are_harmless_defaults(name.source(), options))
+        }
+        _ if has(HARMLESS_KEYWORDS, key) || has(SUPPORTED_KEYWORDS, key) || key.starts_with("with_") => true,
+        _ => return None,
+    })
+}
+
+/// Returns `true` if the `options` that `module_defaults` gives the module `name` can be ignored.
+fn are_harmless_defaults(name: &str, options: &JinjaValue) -> bool {
+    let Some(module) = module(name, options) else { return true };
+    // `force: false` would keep `template` and `copy` from replacing a file.
+    !module.sets_variables() && module.follows(options) && options.get("force").is_none()
+}
+
+/// Returns `true` if `key` is a keyword of tasks. Any other key of a task names its module, and any other key of a role is a parameter.
 pub(super) fn is_keyword_of_task(key: &str) -> bool {
-    keyword(key, &JinjaValue::Null, None).is_some() && !has(ONLY_OF_PLAYS, key)
+    keyword(key, &JinjaValue::Null, None).is_some() && !has(PLAY_ONLY_KEYWORDS, key)
 }
 
-/// Is this setting of `ansible.cfg` followed, or harmless?
-pub(super) fn setting(key: &str, values: &[&str]) -> bool {
-    let other = OTHER_SETTINGS.iter().find(|(other, _)| *other == key);
-    other.is_none_or(|(_, harmless)| values.iter().all(|value| has(harmless, value)))
+/// Returns `true` unless the setting `key` of `ansible.cfg` changes the variables of hosts in an unsupported way.
+pub(super) fn is_harmless_setting(key: &str, values: &[&str]) -> bool {
+    let unsupported = UNSUPPORTED_SETTINGS.iter().find(|(name, _)| *name == key);
+    unsupported.is_none_or(|(_, harmless_values)| values.iter().all(|value| has(harmless_values, value)))
 }
 
+/// Returns `true` if `word` is one of the space-separated words in `list`.
+// RENAME contains_word
 pub(super) fn has(list: &str, word: &str) -> bool {
-    list.contains(word) && list.split(' ').any(|one| one == word)
+    // The substring search rules out most words before the list is split.
+    list.contains(word) && list.split(' ').any(|listed| listed == word)
 }

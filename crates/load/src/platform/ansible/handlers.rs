@@ -1,7 +1,7 @@
-//! Follows each task to the handlers that run if it changes something, so that a plan knows of their restarts.
+//! Links each task to the handlers that run if it changes something, so that a plan knows which changes restart Kafka.
 //!
-//! That includes `listen`, handlers that notify or include others, and tasks with `when: result is changed`. If the settings of a
-//! node notify an unknown script or service, the plan is uncertain.
+//! This covers `listen`, handlers that notify or include others, and tasks with `when: result is changed`. If the settings of a
+//! node notify an unknown script or service, the restart is recorded as uncertain.
 
 use super::config;
 use super::progress::ChangeSignal;
@@ -13,56 +13,66 @@ use kraftlint_model::diff::ansible_handlers::{RestartHandler, TaskOutcome};
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate};
 use kraftlint_reading::text::HOLE;
 
-/// What a task puts at its `dest`.
+/// How many comparisons of two names cost one step of the budget.
+const COMPARISONS_PER_STEP: usize = 16;
+
+/// What a task transfers to a host.
 pub(super) enum TaskPayload {
     Nothing,
-    /// `None` if it cannot be filled in.
+    /// A file with its rendered text, which is `None` if the template cannot be rendered.
     Template(FileId, Option<RenderedTemplate>),
+    /// The text of the option `content`.
     Content(RenderedTemplate),
+    /// The paths of files that are copied unchanged.
     Files(Vec<String>),
 }
 
 impl PlaybookRun<'_, '_, '_> {
-    /// What the task at this place writes. [`PlaybookRun::keep_outcome`] adds its options.
-    pub(super) fn outcome(
+    /// Returns the outcome of the task at `place`. Its digest only covers `payload`; [`PlaybookRun::record_outcome`] adds the options.
+    pub(super) fn outcome_of_payload(
         &self,
-        task: Span,
+        place: Span,
         options: &JinjaValue,
         payload: &TaskPayload,
         host: usize,
         context: &TaskContext,
     ) -> TaskOutcome {
-        let reader = &self.repository.reader;
-        let (text, content) = match payload {
+        let (text, payload_digest) = match payload {
             TaskPayload::Nothing => (None, digest("")),
-            TaskPayload::Template(_, Some(filled)) | TaskPayload::Content(filled) => {
-                (Some(filled.text.to_text()), digest((filled.text.as_str(), &filled.uncertain)))
+            TaskPayload::Template(_, Some(rendered)) | TaskPayload::Content(rendered) => {
+                (Some(rendered.text.to_text()), digest((rendered.text.as_str(), &rendered.uncertain)))
             }
             TaskPayload::Template(file, None) => {
-                let text = script::text_with_mark(*file, reader.sources.file(*file).as_str());
-                let content =
-                    digest(Vec::from_iter(text.as_str().lines().filter(|line| !is_jinja_comment(line))));
-                (Some(text), content)
+                let text = script::text_with_mark(*file, self.repository.reader.sources.file(*file).as_str());
+                let lines = Vec::from_iter(text.as_str().lines().filter(|line| !is_jinja_comment(line)));
+                let source_digest = digest(lines);
+                (Some(text), source_digest)
             }
-            TaskPayload::Files(names) => {
-                let mut digests = self.digests.borrow_mut();
-                let read = |name: &String| digest(reader.files.read(name).ok());
-                let all = names.iter().map(|name| *digests.entry(name.clone()).or_insert_with_key(read));
-                (None, digest(Vec::from_iter(all)))
-            }
+            TaskPayload::Files(names) => (None, self.digest_of_files(names)),
         };
 
-        let path = options.get("dest").and_then(|dest| self.text(host, context, dest));
-        let path = path.map(|path| path.as_str().replace(HOLE, "…"));
-        TaskOutcome { task, path, text, digest: content, restart: None }
+        let dest = options.get("dest").and_then(|dest| self.text(host, context, dest));
+        let path = dest.map(|dest| dest.as_str().replace(HOLE, "…"));
+        TaskOutcome { task: place, path, text, digest: payload_digest, restart: None }
     }
 
-    /// The marks among the `items` stand for the options of the task, and for the unknown parts of its file.
-    pub(super) fn keep_outcome(
+    /// Returns one digest for the contents of the files `names`. Each file is only read once in a run.
+    fn digest_of_files(&self, names: &[String]) -> u64 {
+        let mut cache = self.digests.borrow_mut();
+        let read = |name: &String| digest(self.repository.reader.files.read(name).ok());
+        let digests = names.iter().map(|name| *cache.entry(name.clone()).or_insert_with_key(read));
+        digest(Vec::from_iter(digests))
+    }
+
+    /// Stores the `outcome` of the task `written` on `host`, with the signals that the task sends if it changes something.
+    ///
+    /// The marks among `items` are added to the digest. They cover the options of the task and the unknown parts of its file.
+    pub(super) fn record_outcome(
         &mut self,
         mut outcome: TaskOutcome,
         items: &[DeliveredItem],
-        (written, options): (&JinjaValue, &JinjaValue),
+        written: &JinjaValue,
+        options: &JinjaValue,
         host: usize,
         context: &TaskContext,
     ) {
@@ -74,10 +84,13 @@ impl PlaybookRun<'_, '_, '_> {
         }
         outcome.digest = digest((digests, &outcome.path));
 
+        // With `force: false`, an existing file is never changed.
         let force = options.get("force").and_then(|force| self.text(host, context, force));
         let only_creates = force.is_some_and(|force| force.known().is_some_and(|word| !config::is_yes(word)));
-        let names = if only_creates { Vec::new() } else { self.signals_of(written, host, context) };
-        outcome.text.take_if(|_| names.is_empty());
+        let names = if only_creates { Vec::new() } else { self.sent_signals(written, host, context) };
+        if names.is_empty() {
+            outcome.text = None;
+        }
 
         let bytes = size_of::<TaskOutcome>() + outcome.text.as_ref().map_or(0, |text| text.as_str().len());
         if self.budget.keep(bytes)
@@ -89,109 +102,126 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
-    /// The handlers that a task notifies, and the variable for its result.
-    fn signals_of(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<String> {
+    /// If the task `written` runs because earlier tasks changed something, records on their outcomes whether it restarts Kafka.
+    // RENAME record_triggered_restarts
+    pub(super) fn answer_signals(&mut self, written: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
+        if self.progress.signals.is_empty() || context.is_dry {
+            return;
+        }
+        let may_be_sequential = context.is_throttled || context.runs_once || context.delegate.is_some();
+        let is_parallel = hosts.len() > 1 && self.play.is_exact_batch && !may_be_sequential;
+
+        for &(host, certainty) in hosts {
+            let triggers = self.triggering_outcomes(written, host, context);
+            if triggers.is_empty() {
+                continue;
+            }
+            self.each_round(written, (host, certainty), context, |run, context, _| {
+                if let Some((effect, place)) = run.effect(written, host, context) {
+                    let is_certain = effect == EffectOnKafka::RestartsKafka;
+                    run.attach_restart(
+                        &triggers,
+                        host,
+                        effect,
+                        RestartHandler { is_certain, is_parallel, place },
+                    );
+                }
+                // A handler may notify another one, which then has the same triggers.
+                for name in run.sent_signals(written, host, context) {
+                    let signals =
+                        triggers.iter().map(|&outcome| ChangeSignal { name: name.clone(), outcome });
+                    run.progress.signals.entry(host).or_default().extend(signals);
+                }
+                run.spend(triggers.len());
+            });
+        }
+    }
+
+    /// Returns the indices of the outcomes on `host` that make the task `written` run if they change.
+    fn triggering_outcomes(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<usize> {
+        let awaited = self.awaited_signals(written, host, context);
+        let signals = self.progress.signals.get(&host).map_or(&[][..], Vec::as_slice);
+        if awaited.is_empty() || !self.spend(awaited.len() * signals.len() / COMPARISONS_PER_STEP) {
+            return Vec::new();
+        }
+
+        // Either name may have holes.
+        let is_awaited = |signal: &&ChangeSignal| {
+            awaited.iter().any(|name| script::fits(&signal.name, name) || script::fits(name, &signal.name))
+        };
+        distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
+    }
+
+    /// Returns the names under which other tasks learn of a change by the task `written`: those in `notify` and `register`.
+    fn sent_signals(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<String> {
         if written.get("changed_when").and_then(JinjaValue::truth) == Some(false) {
             return Vec::new();
         }
-        let names = self.filled_names(context.notifies.iter().chain(written.get("register")), host, context);
-        // `ROLE : HANDLER`
+        let names =
+            self.evaluate_signal_names(context.notifies.iter().chain(written.get("register")), host, context);
+        // A handler may be qualified by its role, as in `kafka : restart broker`.
         names.iter().filter_map(|name| name.rsplit(" : ").next()).map(str::to_owned).collect()
     }
 
-    /// The names for which a task runs: its own if it is a handler, and the results that it asks for a change.
-    fn awaited_by(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<String> {
+    /// Returns the names of the signals that make the task `written` run.
+    ///
+    /// These are the `name` and `listen` of a handler, and all words in conditions such as `when: result is changed`.
+    fn awaited_signals(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<String> {
         let entries = context.handler.iter().flat_map(|handler| [handler, written]);
-        let own = entries.flat_map(|entry| [entry.get("name"), entry.get("listen")]).flatten();
-        let mut names = self.filled_names(own, host, context);
+        let handler_names = entries.flat_map(|entry| [entry.get("name"), entry.get("listen")]).flatten();
+        let mut names = self.evaluate_signal_names(handler_names, host, context);
 
-        for condition in
-            context.conditions.iter().map(JinjaValue::source).filter(|text| text.contains("changed"))
-        {
-            names.extend(condition.split(|c: char| !c.is_alphanumeric() && c != '_').map(str::to_owned));
+        for condition in context.conditions.iter().map(JinjaValue::source) {
+            if condition.contains("changed") {
+                names.extend(condition.split(|c: char| !c.is_alphanumeric() && c != '_').map(str::to_owned));
+            }
         }
         names
     }
 
-    fn filled_names<'v>(
+    /// Evaluates `values`, each of which is a name or a list of names.
+    fn evaluate_signal_names<'v>(
         &self,
-        written: impl Iterator<Item = &'v JinjaValue>,
+        values: impl Iterator<Item = &'v JinjaValue>,
         host: usize,
         context: &TaskContext,
     ) -> Vec<String> {
         let mut names = Vec::new();
-        for one in written {
-            let value = self.evaluate(host, context, |evaluator| evaluator.value(one));
-            let Some(place) = one.listed().iter().find_map(JinjaValue::place) else { continue };
+        for written in values {
+            let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
+            let Some(place) = written.listed().iter().find_map(JinjaValue::place) else { continue };
             names.extend(value.listed().iter().map(|name| name.text(place).as_str().to_owned()));
         }
         names
     }
 
-    /// If this task runs because earlier ones have changed something, records what it does to Kafka.
-    pub(super) fn answer_signals(&mut self, written: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
-        if self.progress.signals.is_empty() || context.is_dry {
-            return;
-        }
-        let takes_turns = context.is_throttled || context.runs_once || context.delegate.is_some();
-        let is_parallel = hosts.len() > 1 && self.play.is_exact_batch && !takes_turns;
-
-        for (host, chance) in hosts.iter().copied() {
-            let causes = self.causes(written, host, context);
-            if causes.is_empty() {
-                continue;
-            }
-            self.each_round(written, (host, chance), context, |run, context, _| {
-                if let Some((effect, place)) = run.effect(written, host, context) {
-                    run.blame(
-                        &causes,
-                        host,
-                        effect,
-                        RestartHandler {
-                            is_certain: effect == EffectOnKafka::RestartsKafka,
-                            is_parallel,
-                            place,
-                        },
-                    );
-                }
-                // One handler may notify the next.
-                for name in run.signals_of(written, host, context) {
-                    let signals =
-                        causes.iter().map(|outcome| ChangeSignal { name: name.clone(), outcome: *outcome });
-                    run.progress.signals.entry(host).or_default().extend(signals);
-                }
-                run.spend(causes.len());
-            });
-        }
-    }
-
-    /// The numbers of the outcomes that make this task run.
-    fn causes(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<usize> {
-        let awaited = self.awaited_by(written, host, context);
-        let signals = self.progress.signals.get(&host).map_or(&[][..], Vec::as_slice);
-        if awaited.is_empty() || !self.spend(awaited.len() * signals.len() / 16) {
-            return Vec::new();
-        }
-        let is_awaited = |signal: &&ChangeSignal| {
-            awaited.iter().any(|name| script::fits(&signal.name, name) || script::fits(name, &signal.name))
-        };
-        kraftlint_reading::sort::distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
-    }
-
-    fn blame(&mut self, causes: &[usize], host: usize, effect: EffectOnKafka, restart: RestartHandler) {
+    /// Attaches `restart` to the outcomes on `host` whose indices are `triggers`.
+    fn attach_restart(
+        &mut self,
+        triggers: &[usize],
+        host: usize,
+        effect: EffectOnKafka,
+        restart: RestartHandler,
+    ) {
         let Some(setup) = self.setups.get_mut(host) else { return };
-        for number in causes {
-            let Some(outcome) = setup.outcomes.get_mut(*number) else { continue };
-            let is_for_kafka =
-                outcome.text.as_ref().is_some_and(|text| text.as_str().contains("PROCESS_ROLES"));
-            if effect != EffectOnKafka::Unknown || is_for_kafka || outcome.roles().is_some() {
+        for &index in triggers {
+            let Some(outcome) = setup.outcomes.get_mut(index) else { continue };
+            // An unknown script or service is only suspected of restarting Kafka if the settings of a node trigger it.
+            if effect != EffectOnKafka::Unknown || writes_node_settings(outcome) {
                 outcome.restart = outcome.restart.max(Some(restart));
             }
         }
     }
 }
 
+/// Returns `true` if the written file sets `process.roles`, as a property or as an environment variable.
+fn writes_node_settings(outcome: &TaskOutcome) -> bool {
+    outcome.text.as_ref().is_some_and(|text| text.as_str().contains("PROCESS_ROLES"))
+        || outcome.roles().is_some()
+}
+
+/// Returns `true` if `line` consists of a single `{# … #}`.
 fn is_jinja_comment(line: &str) -> bool {
-    let rest = line.trim().strip_prefix("{#").and_then(|rest| rest.split_once("#}"));
-    rest.is_some_and(|(_, behind)| behind.is_empty())
+    let comment = line.trim().strip_prefix("{#").and_then(|rest| rest.split_once("#}"));
+    comment.is_some_and(|(_, after)| after.is_empty())
 }

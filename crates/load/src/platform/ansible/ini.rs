@@ -1,4 +1,4 @@
-//! Inventories in the form of INI. Their values are literals of Python, or else strings.
+//! Parses inventories in INI format. Ansible reads each value as a Python literal if it can, and otherwise as a string.
 
 use super::inventory::{Inventory, UNGROUPED};
 use super::{data, words};
@@ -6,123 +6,199 @@ use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaScope, JinjaValue, TracedText};
 
-/// Adds the contents of `file`; `None` if Ansible cannot read it either.
-pub(super) fn read(
+/// What the lines below a section header list.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub(super) enum InventorySection {
+    /// `[kafka]`, and the lines before the first header.
+    #[default]
+    Hosts,
+    /// `[kafka:vars]`
+    Variables,
+    /// `[kafka:children]`
+    Children,
+}
+
+/// Adds the groups, hosts and variables in `file` to `inventory`. Returns `None` if the file is invalid or the budget runs out.
+pub(super) fn read_into(
     reader: &mut Reader<'_>,
     file: FileId,
     inventory: &mut Inventory,
     budget: &Budget,
 ) -> Option<()> {
     let text = script::text_of(file, reader.sources.file(file).as_str());
-    let (mut group, mut section) = (UNGROUPED, "hosts");
-    for line in words::lines(&text).map(Slice::trim).filter(|line| !line.is_empty()) {
-        if line.as_str().starts_with(['#', ';']) {
+    let mut group = UNGROUPED;
+    let mut section = Some(InventorySection::Hosts);
+
+    for line in words::lines(&text).map(Slice::trim) {
+        if line.is_empty() || line.as_str().starts_with(['#', ';']) {
             continue;
         }
-        let all = words::split(line, false);
-        let (first, rest) = all.split_first()?;
-        if let Some(title) = first.as_str().strip_prefix('[').and_then(|title| title.strip_suffix(']')) {
+        let line_words = words::split(line, false);
+        let first_word = *line_words.first()?;
+
+        if let Some(header) = first_word.as_str().strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
             let name;
-            (name, section) = title.split_once(':').unwrap_or((title, "hosts"));
-            group = inventory.add_group(&traced(first.range(1..1 + name.len())), budget)?;
+            (name, section) = parse_header(header);
+            group = inventory.add_group(&to_traced(first_word.range(1..1 + name.len())), budget)?;
             continue;
         }
-        match section {
-            "hosts" => {
-                let variables: Option<Vec<_>> =
-                    rest.iter().map(|word| variable(*word, true, &mut reader.sources, budget)).collect();
-                Some(first).filter(|name| !name.as_str().ends_with(':') && !name.as_str().contains('='))?;
-                inventory.add_hosts(group, &traced(*first), &variables?, budget)?;
-                let after = line.range(all.last()?.bounds().end - line.bounds().start..usize::MAX).trim();
-                reader.log.comments.extend((!after.is_empty()).then(|| after.span()));
+
+        match section? {
+            InventorySection::Hosts => {
+                add_host_line(&line_words, group, inventory, &mut reader.sources, budget)?;
+                reader.log.comments.extend(trailing_comment(line, &line_words));
             }
-            "vars" => inventory.groups.get_mut(group)?.variables.push(variable(
-                line,
-                false,
-                &mut reader.sources,
-                budget,
-            )?),
-            "children" => {
-                let child = inventory.add_group(&traced(*first), budget)?;
+            InventorySection::Variables => {
+                let variable = parse_variable(line, parse_python_literal, &mut reader.sources, budget)?;
+                inventory.groups.get_mut(group)?.variables.push(variable);
+            }
+            InventorySection::Children => {
+                let child = inventory.add_group(&to_traced(first_word), budget)?;
                 inventory.add_child(group, child);
             }
-            _ => return None,
         }
     }
     Some(())
 }
 
-fn traced(word: Slice<'_>) -> TracedText {
+/// Splits a header without its brackets, such as `kafka:vars`, into the group and the section, which is `None` if it is invalid.
+pub(super) fn parse_header(header: &str) -> (&str, Option<InventorySection>) {
+    let (group, suffix) = header.split_once(':').unwrap_or((header, "hosts"));
+    let section = match suffix {
+        "hosts" => Some(InventorySection::Hosts),
+        "vars" => Some(InventorySection::Variables),
+        "children" => Some(InventorySection::Children),
+        _ => None,
+    };
+    (group, section)
+}
+
+/// Adds the hosts of a line such as `kafka[1:3] rack=east` to `group`. Returns `None` if the line is invalid or the budget runs out.
+fn add_host_line(
+    line_words: &[Slice<'_>],
+    group: usize,
+    inventory: &mut Inventory,
+    sources: &mut Sources,
+    budget: &Budget,
+) -> Option<()> {
+    let (pattern, assignments) = line_words.split_first()?;
+    let mut variables = Vec::new();
+    for assignment in assignments {
+        variables.push(parse_variable(*assignment, parse_host_value, sources, budget)?);
+    }
+
+    // `all:` and `key=value` are not hosts.
+    if pattern.as_str().ends_with(':') || pattern.as_str().contains('=') {
+        return None;
+    }
+    inventory.add_hosts(group, &to_traced(*pattern), &variables, budget)
+}
+
+/// Returns the location of the comment that follows the words of `line`.
+fn trailing_comment(line: Slice<'_>, line_words: &[Slice<'_>]) -> Option<Span> {
+    let words_end = line_words.last()?.bounds().end - line.bounds().start;
+    let comment = line.range(words_end..usize::MAX).trim();
+    (!comment.is_empty()).then(|| comment.span())
+}
+
+fn to_traced(word: Slice<'_>) -> TracedText {
     TracedText::new(word.as_str(), word.span())
 }
 
-/// `name=value`. On the line of a host, the quotes of the shell come off first.
-fn variable(
-    pair: Slice<'_>,
-    is_of_host: bool,
+/// Parses `name=value`, and conceals the value if the name is that of a secret.
+fn parse_variable(
+    assignment: Slice<'_>,
+    parse_value: fn(Slice<'_>, &Budget) -> JinjaValue,
     sources: &mut Sources,
     budget: &Budget,
 ) -> Option<(JinjaValue, JinjaValue)> {
-    let (name, written) = pair.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
-    let value = match words::unquoted(written) {
-        _ if is_of_host && written.as_str().contains('\\') => JinjaValue::Unknown,
-        Some(inside) if is_of_host => literal(inside, budget),
-        None if is_of_host && written.as_str().contains(['"', '\'']) => JinjaValue::Unknown,
-        _ => literal(written, budget),
-    };
-    let is_secret = data::is_secret(name.as_str());
-    let value = match value {
-        JinjaValue::List(_) | JinjaValue::Map(_) | JinjaValue::Unknown if is_secret => {
-            JinjaValue::string("secret", written.span())
+    let (name, written) = assignment.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
+    let mut value = parse_value(written, budget);
+
+    if data::is_secret(name.as_str()) {
+        // Only scalars can be concealed, so any other secret is first replaced with a string that covers all of its text.
+        if matches!(value, JinjaValue::List(_) | JinjaValue::Map(_) | JinjaValue::Unknown) {
+            value = JinjaValue::string("secret", written.span());
         }
-        value => value,
-    };
-    Some((traced(name).into(), if is_secret { data::concealed(value, sources) } else { value }))
+        value = data::conceal(value, sources);
+    }
+    Some((to_traced(name).into(), value))
 }
 
-/// What Python's `literal_eval` makes of a value.
-fn literal(whole: Slice<'_>, budget: &Budget) -> JinjaValue {
-    let string = || JinjaValue::written(whole.to_text());
-    // A comment may follow a literal, but it is a part of anything else.
-    let length = words::split(whole, false).last().map_or(0, |word| word.bounds().end - whole.bounds().start);
-    let text = whole.range(0..length);
-    let (word, place) = (text.as_str(), text.span());
-    let is_number = |word: &str| {
-        let digits = word.trim().trim_start_matches(['-', '+']);
-        digits.starts_with(|c: char| c.is_ascii_digit() || c == '.')
-            && digits.parse::<f64>().is_ok()
-            && (!digits.starts_with('0') || digits == "0" || digits.contains('.'))
-    };
-    match word {
-        "True" | "False" => JinjaValue::Bool(word == "True", place),
-        "None" => JinjaValue::Null,
-        _ if is_number(word) => word.parse().map_or_else(
-            |_| word.parse().map_or(JinjaValue::Unknown, |number| JinjaValue::Float(number, place)),
-            |number| JinjaValue::Integer(number, place),
-        ),
-        _ if word.starts_with(['"', '\'']) => words::unquoted(text)
-            .filter(|inside| {
-                !inside.as_str().contains('\\') && !inside.as_str().contains(|c| word.starts_with(c))
-            })
-            .map_or(JinjaValue::Unknown, |inside| JinjaValue::written(inside.to_text())),
-        _ if word.starts_with("{{") || word.starts_with("{%") => string(),
-        _ if word.starts_with(['[', '{']) => {
-            let value = JinjaEvaluator::new(&NoVariables, budget).expression(&text.to_text());
-            Some(value)
-                .filter(|value| value.json(place).known().is_some() && !word.contains("{{"))
-                .unwrap_or(JinjaValue::Unknown)
-        }
-        // Tuples, and other ways to write a number.
-        _ if word.starts_with('(') || word.starts_with("0x") || word.split([',', '_']).all(is_number) => {
-            JinjaValue::Unknown
-        }
-        _ => string(),
+/// Parses a value on the line of a host, where Ansible first removes quotes as a shell does. Escapes and partial quoting are not supported.
+fn parse_host_value(written: Slice<'_>, budget: &Budget) -> JinjaValue {
+    if written.as_str().contains('\\') {
+        return JinjaValue::Unknown;
+    }
+    match words::unquoted(written) {
+        Some(unquoted) => parse_python_literal(unquoted, budget),
+        None if written.as_str().contains(['"', '\'']) => JinjaValue::Unknown,
+        None => parse_python_literal(written, budget),
     }
 }
 
-struct NoVariables;
+/// Returns what Python's `literal_eval` makes of `written`, or all of it as a string if it is not a literal.
+fn parse_python_literal(written: Slice<'_>, budget: &Budget) -> JinjaValue {
+    // A comment may follow a literal, as in `3 # brokers`. After any other value, it is a part of the string.
+    let length =
+        words::split(written, false).last().map_or(0, |word| word.bounds().end - written.bounds().start);
+    let literal = written.range(0..length);
+    let (text, place) = (literal.as_str(), literal.span());
 
-impl JinjaScope for NoVariables {
+    match text {
+        "True" | "False" => JinjaValue::Bool(text == "True", place),
+        "None" => JinjaValue::Null,
+        _ if is_decimal_number(text) => parse_decimal_number(text, place),
+        _ if text.starts_with(['"', '\'']) => parse_quoted_string(literal),
+        _ if text.starts_with("{{") || text.starts_with("{%") => JinjaValue::written(written.to_text()),
+        _ if text.starts_with(['[', '{']) => parse_collection(literal, budget),
+        // Tuples such as `(1, 2)` and `1,2`, and numbers such as `0x1f` and `1_000`, are not supported.
+        _ if text.starts_with('(')
+            || text.starts_with("0x")
+            || text.split([',', '_']).all(is_decimal_number) =>
+        {
+            JinjaValue::Unknown
+        }
+        _ => JinjaValue::written(written.to_text()),
+    }
+}
+
+/// Returns `true` for a decimal integer or float. Python does not allow leading zeros in an integer, so `007` is not one.
+fn is_decimal_number(text: &str) -> bool {
+    let digits = text.trim().trim_start_matches(['-', '+']);
+    digits.starts_with(|c: char| c.is_ascii_digit() || c == '.')
+        && digits.parse::<f64>().is_ok()
+        && (!digits.starts_with('0') || digits == "0" || digits.contains('.'))
+}
+
+fn parse_decimal_number(text: &str, place: Span) -> JinjaValue {
+    if let Ok(integer) = text.parse() {
+        return JinjaValue::Integer(integer, place);
+    }
+    text.parse().map_or(JinjaValue::Unknown, |float| JinjaValue::Float(float, place))
+}
+
+/// Parses a string in quotes. The value is unknown if it contains an escape or its own quote character.
+fn parse_quoted_string(literal: Slice<'_>) -> JinjaValue {
+    let Some(contents) = words::unquoted(literal) else { return JinjaValue::Unknown };
+    let is_opening_quote = |c: char| literal.as_str().starts_with(c);
+    if contents.as_str().contains('\\') || contents.as_str().contains(is_opening_quote) {
+        return JinjaValue::Unknown;
+    }
+    JinjaValue::written(contents.to_text())
+}
+
+/// Parses a list or a dictionary as a Jinja expression. The value is unknown if it contains a variable or a template.
+fn parse_collection(literal: Slice<'_>, budget: &Budget) -> JinjaValue {
+    let value = JinjaEvaluator::new(&UnknownVariables, budget).expression(&literal.to_text());
+    let is_constant = value.json(literal.span()).known().is_some() && !literal.as_str().contains("{{");
+    if is_constant { value } else { JinjaValue::Unknown }
+}
+
+/// A scope in which every variable is unknown.
+struct UnknownVariables;
+
+impl JinjaScope for UnknownVariables {
     fn variable(&self, _: Option<usize>, _: &str) -> JinjaValue {
         JinjaValue::Unknown
     }

@@ -1,4 +1,4 @@
-//! Finds the inventories. One may have any name, so its contents decide.
+//! Finds the files that are Ansible inventories. An inventory may have any name, so names only preselect files and the contents decide.
 
 use std::ops::Range;
 
@@ -7,127 +7,178 @@ use crate::shared::search::kafka_signs::{self, says_kafka};
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
 use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::yaml::NodeId;
 
-/// The folders in which people keep their inventories.
+/// The names of the folders in which inventories are usually kept.
+// RENAME INVENTORY_FOLDERS
 pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
 
-pub(super) const KEYS_OF_GROUP: &str = "children hosts vars";
+/// The keys that a group may have in a YAML inventory, separated by spaces.
+pub(super) const GROUP_KEYS: &str = "children hosts vars";
 
-/// A file with hosts.
+/// A file that is an inventory, or a part of one.
 #[derive(Clone, Copy)]
 pub(super) struct InventoryFile {
-    /// Its group for Kafka, or else its first one.
+    /// The location that represents the file: its group for Kafka, or else its first group or line.
+    // RENAME anchor
     pub(super) sign: Span,
+    /// Whether the format is YAML rather than INI.
     pub(super) is_yaml: bool,
 }
 
-/// All files that look like an inventory, by path.
+/// Returns all files that look like an inventory, sorted by path.
+// RENAME find_inventory_files
 pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<InventoryFile> {
-    let (files, mut found) = (reader.files, Vec::new());
-    let names = files.listed(&|name| matches!(by_name::extension(name), "" | "cfg") || has_name_of_ini(name));
-    let named =
-        candidates.iter().filter(|(candidate, _)| candidate.named).map(|(candidate, _)| &candidate.path);
-    let named = named.filter(|name| has_name_of_ini(path::file_name(name)));
+    let mut inventories = find_ini_inventories(reader, candidates);
 
-    for name in distinct(names.iter().chain(named).filter(|name| may_be_ini(name))) {
+    for (candidate, file) in candidates {
+        if candidate.role != Role::Yaml || !has_key_for_hosts(reader, *file) {
+            continue;
+        }
+        let tree = reader.yaml(*file);
+        let anchor = yaml_anchor(&tree).or_else(|| broken_yaml_anchor(reader.sources.name(*file), &tree));
+        inventories.extend(anchor.map(|anchor| InventoryFile { sign: anchor, is_yaml: true }));
+    }
+
+    inventories.order_by_key(|inventory| reader.sources.name(inventory.sign.file));
+    inventories
+}
+
+fn find_ini_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<InventoryFile> {
+    let files = reader.files;
+    let listed = files.listed(&|name| matches!(by_name::extension(name), "" | "cfg") || has_ini_name(name));
+    let named_by_user = candidates
+        .iter()
+        .filter(|(candidate, _)| candidate.named && has_ini_name(path::file_name(&candidate.path)))
+        .map(|(candidate, _)| &candidate.path);
+
+    let mut inventories = Vec::new();
+    for name in distinct(listed.iter().chain(named_by_user).filter(|name| may_be_ini_inventory(name))) {
         if let Ok(content) = reader.content(name)
-            && let Some(sign) = group_in_ini(name, content.bytes())
+            && let Some(anchor) = ini_anchor(name, content.bytes())
             && !files.is_ignored(name)
             && let Ok(file) = reader.open(name)
         {
-            found.push(InventoryFile { sign: Span::new(file, sign), is_yaml: false });
+            inventories.push(InventoryFile { sign: Span::new(file, anchor), is_yaml: false });
         }
     }
-
-    for (_, file) in
-        candidates.iter().filter(|(c, file)| c.role == Role::Yaml && has_key_for_hosts(reader, *file))
-    {
-        let tree = reader.yaml(*file);
-        let sign = group_in_yaml(&tree).or_else(|| start_of_broken(reader.sources.name(*file), &tree));
-        found.extend(sign.map(|sign| InventoryFile { sign, is_yaml: true }));
-    }
-
-    found.order_by_key(|one| reader.sources.name(one.sign.file));
-    found
+    inventories
 }
 
-/// Names the limit that the work on the inventory at `place` has met, if any.
+/// Returns the gap to report if the work on the inventory at `place` has reached a limit. `outcome` is the result of `Budget::part`.
+// RENAME gap_for_limit
 pub(super) fn left_out<T>(
     outcome: &Result<(T, Option<BudgetLimit>), BudgetLimit>,
     place: Span,
 ) -> Option<InputGap> {
-    Some(match outcome {
-        Ok((_, noted)) => beyond((*noted)?, place, "this Ansible inventory was only checked in part"),
-        Err(limit) => beyond(limit, place, "this Ansible inventory was not checked"),
-    })
+    match outcome {
+        Ok((_, None)) => None,
+        Ok((_, Some(limit))) => Some(beyond(limit, place, "this Ansible inventory was only checked in part")),
+        Err(limit) => Some(beyond(limit, place, "this Ansible inventory was not checked")),
+    }
 }
 
-/// A quick look that rules out nearly all compose files, which may have `extra_hosts`.
+/// Returns `true` if `file` contains `hosts:` without a `_` before it. This rules out Compose files with `extra_hosts:` without parsing.
+// RENAME mentions_hosts_key
 pub(super) fn has_key_for_hosts(reader: &Reader<'_>, file: FileId) -> bool {
     let bytes = reader.sources.file(file).bytes();
     memchr::memmem::find_iter(bytes, b"hosts:")
-        .any(|at| !bytes.get(..at).is_some_and(|before| before.ends_with(b"_")))
+        .any(|start| !bytes.get(..start).is_some_and(|before| before.ends_with(b"_")))
 }
 
-fn has_name_of_ini(name: &str) -> bool {
-    matches!(by_name::extension(name), "ini" | "inv" | "inventory" | "hosts")
-        || (name.starts_with("hosts.") || name.starts_with("inventory."))
-            && !matches!(by_name::extension(name), "yml" | "yaml" | "sh" | "py" | "md")
+/// Returns `true` for a file name such as `kafka.ini` or `hosts.prod`.
+fn has_ini_name(name: &str) -> bool {
+    let extension = by_name::extension(name);
+    if matches!(extension, "ini" | "inv" | "inventory" | "hosts") {
+        return true;
+    }
+    let has_inventory_prefix = name.starts_with("hosts.") || name.starts_with("inventory.");
+    has_inventory_prefix && !matches!(extension, "yml" | "yaml" | "sh" | "py" | "md")
 }
 
-fn may_be_ini(file: &str) -> bool {
-    has_name_of_ini(path::file_name(file)) || has_usual_path(file)
+fn may_be_ini_inventory(file: &str) -> bool {
+    has_ini_name(path::file_name(file)) || has_typical_path(file)
 }
 
-pub(super) fn has_usual_path(file: &str) -> bool {
+/// Returns `true` if the path is typical of an inventory, such as `inventories/eu/kafka` or `dev.ini`.
+pub(super) fn has_typical_path(file: &str) -> bool {
     by_name::is_stage(path::file_name(file).trim_end_matches(".ini"))
         || contains_any(file, &["inventor", "hosts", "prod", "stag"])
 }
 
-/// The `[group]` for Kafka, or else the first one. A host follows it, where other programs have `key = value`. A file that is named
-/// like an inventory needs no group.
-fn group_in_ini(file: &str, text: &[u8]) -> Option<Range<usize>> {
-    let is_named = is_named(file);
-    let may_be_broken = is_named && kafka_signs::lines(text).any(|line| line.text.starts_with('['));
-    let is_host = |line: &str| {
-        let mut words = line.split_whitespace();
-        words.next().is_some_and(|host| !host.contains('=') && !host.starts_with('[') && !host.ends_with(':'))
-            && words.next().is_none_or(|variable| variable.find('=').map_or(may_be_broken, |at| at > 0))
-    };
-    let groups = kafka_signs::lines(text).zip(kafka_signs::lines(text).skip(1));
-    let groups = groups.filter(|(line, next)| {
-        line.text.starts_with('[') && (is_named || line.text.ends_with(']')) && is_host(next.text)
-    });
-    let group = groups.min_by_key(|(line, _)| !says_kafka(line.text)).map(|(line, _)| line.place(line.text));
-    let first = || {
-        kafka_signs::lines(text)
-            .next()
-            .filter(|line| is_named && is_host(line.text) && line.text != "localhost")
-    };
-    group.or_else(|| first().and_then(|line| Some(line.place(line.text.split_whitespace().next()?))))
-}
-
-fn is_named(file: &str) -> bool {
+/// Returns `true` if the file is called `hosts` or `inventory`, with any extension.
+fn has_standard_name(file: &str) -> bool {
     matches!(path::file_name(file).split('.').next(), Some("hosts" | "inventory"))
 }
 
-/// The first line of an inventory in YAML that breaks before its first host.
-fn start_of_broken(file: &str, tree: &YamlTree) -> Option<Span> {
-    let line = kafka_signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
-    let is_it = is_named(file) && line.text.ends_with(':') && yaml_mistakes::syntax_error(tree).is_some();
-    is_it.then(|| Span::new(tree.file(), line.place(line.text)))
+/// Returns the range of the `[group]` for Kafka, or else of the first one. Returns `None` if `text` is not an INI inventory.
+///
+/// In an inventory, a header is followed by a host, whereas other INI files have `key = value` there. A file with a standard name
+/// may have mistakes, and needs no group: its first host is returned instead.
+fn ini_anchor(file: &str, text: &[u8]) -> Option<Range<usize>> {
+    let has_standard_name = has_standard_name(file);
+    // A header is required for this, because `/etc/hosts` has a standard name and lines such as `10.0.0.1 kafka1`.
+    let allows_mistakes =
+        has_standard_name && kafka_signs::lines(text).any(|line| line.text.starts_with('['));
+    let is_header = |line: &str| line.starts_with('[') && (has_standard_name || line.ends_with(']'));
+
+    let header = kafka_signs::lines(text)
+        .zip(kafka_signs::lines(text).skip(1))
+        .filter(|(line, next)| is_header(line.text) && is_host_line(next.text, allows_mistakes))
+        .min_by_key(|(line, _)| !says_kafka(line.text));
+    if let Some((line, _)) = header {
+        return Some(line.place(line.text));
+    }
+
+    let first_line = kafka_signs::lines(text).next()?;
+    if !has_standard_name || !is_host_line(first_line.text, allows_mistakes) || first_line.text == "localhost"
+    {
+        return None;
+    }
+    Some(first_line.place(first_line.text.split_whitespace().next()?))
 }
 
-/// The group for Kafka in YAML, where a group has nothing but `hosts`, `children` and `vars`.
-fn group_in_yaml(tree: &YamlTree) -> Option<Span> {
-    let groups = tree.entries(*tree.documents().first()?).into_iter().filter(|group| {
-        let parts = tree.entries(group.value);
-        let key = |node| tree.str(node).unwrap_or_default();
-        let has_members = |key: &str| matches!(key, "hosts" | "children");
-        let is_known =
-            |key| has_members(key) || key == "vars" || spelling::meant(key, KEYS_OF_GROUP).is_some();
-        parts.iter().all(|part| is_known(key(part.key)))
-            && parts.iter().any(|part| has_members(key(part.key)) && tree.is_mapping(part.value))
-    });
-    groups.min_by_key(|group| !tree.str(group.key).is_some_and(says_kafka)).map(|group| tree.span(group.key))
+/// Returns `true` for a line such as `kafka1` or `kafka1 id=1`. With `allows_mistakes`, the second word may lack its `=`.
+fn is_host_line(line: &str, allows_mistakes: bool) -> bool {
+    let mut words = line.split_whitespace();
+    let Some(host) = words.next() else { return false };
+    if host.contains('=') || host.starts_with('[') || host.ends_with(':') {
+        return false;
+    }
+
+    let Some(variable) = words.next() else { return true };
+    match variable.find('=') {
+        Some(name_length) => name_length > 0,
+        None => allows_mistakes,
+    }
+}
+
+/// Returns the location of the top-level group for Kafka, or else of the first one. Returns `None` if `tree` is not a YAML inventory.
+fn yaml_anchor(tree: &YamlTree) -> Option<Span> {
+    let entries = tree.entries(*tree.documents().first()?);
+    let groups = entries.into_iter().filter(|entry| is_yaml_group(tree, entry.value));
+    let group = groups.min_by_key(|group| !tree.str(group.key).is_some_and(says_kafka))?;
+    Some(tree.span(group.key))
+}
+
+/// Returns `true` if `node` has a mapping under `hosts` or `children`, and only has the keys of a group or misspellings of them.
+fn is_yaml_group(tree: &YamlTree, node: NodeId) -> bool {
+    let mut has_members = false;
+    for entry in tree.entries(node) {
+        match tree.str(entry.key).unwrap_or_default() {
+            "hosts" | "children" => has_members |= tree.is_mapping(entry.value),
+            "vars" => {}
+            key if spelling::meant(key, GROUP_KEYS).is_some() => {}
+            _ => return false,
+        }
+    }
+    has_members
+}
+
+/// Returns the first line of a file such as `hosts.yml` that starts with a key, but has a syntax error.
+fn broken_yaml_anchor(file: &str, tree: &YamlTree) -> Option<Span> {
+    let line = kafka_signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
+    let is_broken_inventory =
+        has_standard_name(file) && line.text.ends_with(':') && yaml_mistakes::syntax_error(tree).is_some();
+    is_broken_inventory.then(|| Span::new(tree.file(), line.place(line.text)))
 }

@@ -1,6 +1,6 @@
-//! The hosts of a play for Kafka, where the files do not name them: `hosts` is a variable, or the inventory is not here.
+//! Guesses the hosts of the play for Kafka if the files do not name them, because its `hosts` is a variable or there is no inventory.
 //!
-//! The play is tried on all hosts. Those that bring a node id of their own are meant.
+//! The play is tried on all hosts. Those for which a node id is set individually are taken to be its hosts.
 
 use super::inventory::{ALL, Inventory, LikelyHosts};
 use super::repository::{AnsibleRepository, PlaybookGoal};
@@ -12,79 +12,56 @@ use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::TracedText;
 
+/// The keys, and the suffixes of the environment variables, that set the id of a node.
+// RENAME NODE_ID_KEYS
 pub(super) const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
 
-/// The hosts that each folder `host_vars` names, by the folder above it. Each name has its place in its file.
-pub(super) fn in_host_vars<'c>(
-    files: impl Iterator<Item = &'c (Candidate, FileId)>,
-) -> Vec<(&'c str, Vec<TracedText>)> {
-    let mut folders = Groups::default();
-    for (candidate, file) in files {
-        let is_of_host = |own: &&str| path::file_name(path::parent(own)) == "host_vars";
-        let Some(own) = path::upwards(&candidate.path).find(is_of_host) else { continue };
-        let name = path::file_name(own).trim_end_matches(".yml").trim_end_matches(".yaml");
-        if candidate.role == Role::Yaml && !by_name::is_sample(path::file_name(own)) {
-            folders.add(path::parent(path::parent(own)), TracedText::new(name, Span::new(*file, 0..0)));
-        }
-    }
-    Vec::from_iter(folders)
+/// A host to which a playbook gives a node id.
+struct HostWithId {
+    host: usize,
+    /// The locations in the user's files from which the lines with the id were rendered.
+    id_sources: Vec<Span>,
 }
 
-/// An inventory in `folder` with these hosts in one group.
-pub(super) fn stand_in(
-    folder: &str,
-    group: &str,
-    names: &[TracedText],
-    budget: &Budget,
-) -> Option<Inventory> {
-    let place = names.first()?.place();
-    let mut inventory = Inventory::new(vec![place.file], place);
-    inventory.folders.push(folder.to_owned());
-    inventory.is_missing = true;
-
-    let group = inventory.add_group(&TracedText::new(group, place), budget)?;
-    for name in names {
-        inventory.add_hosts(group, name, &[], budget)?;
-    }
-    inventory.finish(budget)
-}
-
-/// The inventory with the likely hosts of the play. `None` if it needs no guess, or allows none.
-/// `playbooks` are those that are followed, and `near` also has those that they import.
+/// Returns a copy of `inventory` with the likely hosts of the play for Kafka, or `None` if no guess is needed or possible.
+///
+/// `playbooks` are those that are evaluated. `nearby_playbooks` also has the ones that they import.
+// RENAME guess_hosts
 pub(super) fn choose(
     repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
-    near: &[&str],
+    nearby_playbooks: &[&str],
     budget: &Budget,
 ) -> Option<Inventory> {
-    let play = only_play(repository, near)?;
-    if !inventory.is_missing {
-        // The variable may have a value.
-        let is_open =
-            play.pattern.contains("{{") && id_sources(repository, inventory, playbooks, budget).is_empty();
-        if !is_open {
-            return None;
-        }
-    }
-
-    let trial = with_hosts(inventory, &play, &inventory.groups.get(ALL)?.hosts, budget)?;
-    let ids = id_sources(repository, &trial, playbooks, budget);
-    let mut hosts = with_own_id(&repository.reader.sources, &trial, &ids);
-    if hosts.is_empty() && !inventory.is_missing {
-        let is_for_kafka =
-            |host: &usize| trial.group_names(*host).iter().any(|name| says_kafka(name.as_str()));
-        hosts = ids.iter().map(|(host, _)| *host).filter(is_for_kafka).collect();
-    }
-
-    // The variable may choose among several clusters.
-    if distinct(hosts.iter().map(|host| groups_without_roles(&trial, *host))).len() != 1 {
+    let play = only_play_for_kafka(repository, nearby_playbooks)?;
+    // If the play already gives hosts an id, the variable in `hosts: "{{ target }}"` has a value.
+    let needs_guess = inventory.is_missing
+        || (play.pattern.contains("{{")
+            && find_hosts_with_id(repository, inventory, playbooks, budget).is_empty());
+    if !needs_guess {
         return None;
     }
-    with_hosts(inventory, &play, &hosts, budget)
+
+    let trial = with_likely_hosts(inventory, &play, &inventory.groups.get(ALL)?.hosts, budget)?;
+    let candidates = find_hosts_with_id(repository, &trial, playbooks, budget);
+    let mut hosts = hosts_with_individual_id(&repository.reader.sources, &trial, &candidates);
+    if hosts.is_empty() && !inventory.is_missing {
+        let is_in_kafka_group =
+            |host: &usize| trial.group_names(*host).iter().any(|name| says_kafka(name.as_str()));
+        hosts = candidates.iter().map(|candidate| candidate.host).filter(is_in_kafka_group).collect();
+    }
+
+    // With groups such as `kafka_east` and `kafka_west`, the variable may choose among several clusters.
+    let clusters = distinct(hosts.iter().map(|host| cluster_words(&trial, *host)));
+    if clusters.len() != 1 {
+        return None;
+    }
+    with_likely_hosts(inventory, &play, &hosts, budget)
 }
 
-/// Names the guess, for the findings about the nodes in `folder` and as a gap.
+/// Records that the hosts of `inventory` were guessed, if they were: as an assumption for the nodes in `folder`, and as an unread play.
+// RENAME report_guess
 pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &str) {
     let Some(likely) = &inventory.likely else { return };
     let (reason, assumption) = if inventory.unlisted.is_some() {
@@ -109,116 +86,174 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     reader.log.unread.push(UnreadDeployment { span: likely.place, form });
 }
 
-/// The `hosts` that all plays for Kafka have. With several, it is unknown which host gets which.
-fn only_play(repository: &mut AnsibleRepository<'_, '_>, playbooks: &[&str]) -> Option<LikelyHosts> {
+/// Returns each folder that contains a `host_vars`, with the host names in it. The location of a name is the start of its file.
+// RENAME hosts_in_host_vars
+pub(super) fn in_host_vars<'c>(
+    files: impl Iterator<Item = &'c (Candidate, FileId)>,
+) -> Vec<(&'c str, Vec<TracedText>)> {
+    let mut hosts_by_folder = Groups::default();
+    for (candidate, file) in files {
+        // The entry of a host is a file such as `host_vars/kafka1.yml`, or a folder such as `host_vars/kafka1`.
+        let is_host_entry = |entry: &&str| path::file_name(path::parent(entry)) == "host_vars";
+        let Some(entry) = path::upwards(&candidate.path).find(is_host_entry) else { continue };
+        if candidate.role != Role::Yaml || by_name::is_sample(path::file_name(entry)) {
+            continue;
+        }
+
+        let name = path::file_name(entry).trim_end_matches(".yml").trim_end_matches(".yaml");
+        hosts_by_folder.add(path::parent(path::parent(entry)), TracedText::new(name, Span::new(*file, 0..0)));
+    }
+    Vec::from_iter(hosts_by_folder)
+}
+
+/// Returns a substitute for the missing inventory in `folder`, which has all `host_names` in `group`.
+// RENAME substitute_inventory
+pub(super) fn stand_in(
+    folder: &str,
+    group: &str,
+    host_names: &[TracedText],
+    budget: &Budget,
+) -> Option<Inventory> {
+    let place = host_names.first()?.place();
+    let mut inventory = Inventory::new(vec![place.file], place);
+    inventory.folders.push(folder.to_owned());
+    inventory.is_missing = true;
+
+    let group = inventory.add_group(&TracedText::new(group, place), budget)?;
+    for name in host_names {
+        inventory.add_hosts(group, name, &[], budget)?;
+    }
+    inventory.finish(budget)
+}
+
+/// Returns the `hosts` pattern that all plays for Kafka share. If they have several, it is unknown which host gets which play.
+fn only_play_for_kafka(
+    repository: &mut AnsibleRepository<'_, '_>,
+    playbooks: &[&str],
+) -> Option<LikelyHosts> {
     let mut playbooks = playbooks.to_vec();
     playbooks
         .retain(|playbook| repository.leads_to(PlaybookGoal::Server, playbook, path::parent(playbook), 0));
-    let mut plays = plays_for_kafka(repository, &playbooks)?;
-    plays.pop().filter(|play| plays.is_empty() && !play.pattern.is_empty())
+
+    let [play] = <[LikelyHosts; 1]>::try_from(plays_for_kafka(repository, &playbooks)?).ok()?;
+    // The pattern is empty if `hosts` is not a string.
+    (!play.pattern.is_empty()).then_some(play)
 }
 
-/// The different `hosts` of the plays for Kafka. Each of the `playbooks` has or imports such a play.
+/// Returns the distinct `hosts` patterns of the plays for Kafka, each without hosts. Each of the `playbooks` has or imports such a play.
+///
+/// Returns `None` if one of the patterns has no location, as when `hosts` is a list.
 pub(super) fn plays_for_kafka(
     repository: &mut AnsibleRepository<'_, '_>,
     playbooks: &[&str],
 ) -> Option<Vec<LikelyHosts>> {
-    let mut found: Vec<LikelyHosts> = Vec::new();
+    let mut kafka_plays: Vec<LikelyHosts> = Vec::new();
     for playbook in playbooks {
         let plays = repository.value(playbook);
         for play in plays.listed() {
-            let Some(hosts) = play.get("hosts") else { continue };
-            if plays.listed().len() > 1 && !repository.play_leads_to(PlaybookGoal::Server, play, playbook) {
-                continue;
-            }
-            if found.iter().all(|known| known.pattern != hosts.source()) {
-                found.push(LikelyHosts {
-                    pattern: hosts.source().to_owned(),
-                    place: hosts.place()?,
+            let Some(pattern) = play.get("hosts") else { continue };
+            let is_for_kafka =
+                plays.listed().len() == 1 || repository.play_leads_to(PlaybookGoal::Server, play, playbook);
+            if is_for_kafka && kafka_plays.iter().all(|earlier| earlier.pattern != pattern.source()) {
+                kafka_plays.push(LikelyHosts {
+                    pattern: pattern.source().to_owned(),
+                    place: pattern.place()?,
                     hosts: Vec::new(),
                 });
             }
         }
     }
-    Some(found)
+    Some(kafka_plays)
 }
 
-fn with_hosts(
+/// Returns a copy of `inventory` in which `play` runs on `hosts`. A missing inventory is rebuilt with only these hosts.
+fn with_likely_hosts(
     inventory: &Inventory,
     play: &LikelyHosts,
     hosts: &[usize],
     budget: &Budget,
 ) -> Option<Inventory> {
-    let (mut chosen, mut hosts) = (inventory.clone(), hosts.to_vec());
-    if inventory.is_missing {
-        // The play names their group, which has variables and over which templates loop.
+    let (mut copy, hosts) = if inventory.is_missing {
+        // The hosts are put into the group that the play names, so that its `group_vars` apply and templates can loop over it.
         let names =
             Vec::from_iter(hosts.iter().filter_map(|host| Some(inventory.hosts.get(*host)?.name.clone())));
-        chosen = stand_in(inventory.folders.first()?, &play.pattern, &names, budget)?;
-        hosts = Vec::from_iter(0..names.len());
-    }
-    chosen.likely = Some(LikelyHosts { hosts, ..play.clone() });
-    Some(chosen)
+        (stand_in(inventory.folders.first()?, &play.pattern, &names, budget)?, Vec::from_iter(0..names.len()))
+    } else {
+        (inventory.clone(), hosts.to_vec())
+    };
+    copy.likely = Some(LikelyHosts { hosts, ..play.clone() });
+    Some(copy)
 }
 
-/// The hosts to which the first such playbook gives a node id, each with the places that its line is made of.
-fn id_sources(
+/// Evaluates the `playbooks` until one of them gives any host a node id, and returns the hosts to which it does.
+fn find_hosts_with_id(
     repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
     budget: &Budget,
-) -> Vec<(usize, Vec<Span>)> {
+) -> Vec<HostWithId> {
     for playbook in playbooks {
         let Some(mut run) = PlaybookRun::new(repository, inventory, path::parent(playbook), budget) else {
             break;
         };
         run.playbook(playbook, &TaskContext::default());
 
-        let mut found = Vec::from_iter(run.setups.iter().map(id_lines).enumerate());
-        found.retain(|(_, places)| !places.is_empty());
-        if !found.is_empty() {
-            return found;
+        let mut hosts = Vec::new();
+        for (host, setup) in run.setups.iter().enumerate() {
+            let id_sources = id_sources(setup);
+            if !id_sources.is_empty() {
+                hosts.push(HostWithId { host, id_sources });
+            }
+        }
+        if !hosts.is_empty() {
+            return hosts;
         }
     }
     Vec::new()
 }
 
-fn id_lines(setup: &HostSetup) -> Vec<Span> {
+/// Returns the locations in the user's files from which the lines with a node id on a host were rendered.
+fn id_sources(setup: &HostSetup) -> Vec<Span> {
     let mut places = Vec::new();
-    for filled in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
-        for line in kafka_signs::lines(filled.text.as_str().as_bytes()) {
+    for rendered in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
+        for line in kafka_signs::lines(rendered.text.as_str().as_bytes()) {
             if contains_any(line.text, &ID_KEYS) {
-                places.extend(filled.text.slice(line.place(line.text)).sources());
+                places.extend(rendered.text.slice(line.place(line.text)).sources());
             }
         }
     }
     distinct(places)
 }
 
-/// The hosts whose id is written for them alone, in the inventory or in `host_vars`.
-fn with_own_id(sources: &Sources, inventory: &Inventory, ids: &[(usize, Vec<Span>)]) -> Vec<usize> {
-    let mut uses: HashMap<Span, usize> = HashMap::default();
-    for place in ids.iter().flat_map(|(_, places)| places) {
-        *uses.entry(*place).or_default() += 1;
+/// Returns the `candidates` whose id comes from a value in the inventory or in `host_vars` that no other host uses.
+fn hosts_with_individual_id(
+    sources: &Sources,
+    inventory: &Inventory,
+    candidates: &[HostWithId],
+) -> Vec<usize> {
+    let mut use_counts: HashMap<Span, usize> = HashMap::default();
+    for place in candidates.iter().flat_map(|candidate| &candidate.id_sources) {
+        *use_counts.entry(*place).or_default() += 1;
     }
-    // Any host has a name that an id could be made of.
+    // An id that is derived from the host name proves nothing, because every host has a name.
     for host in &inventory.hosts {
-        uses.remove(&host.name.place());
+        use_counts.remove(&host.name.place());
     }
 
-    let is_own = |place: &Span| {
-        uses.get(place) == Some(&1)
+    let is_individual = |place: &Span| {
+        use_counts.get(place) == Some(&1)
             && (inventory.files.contains(&place.file) || sources.name(place.file).contains("host_vars/"))
     };
-    ids.iter().filter(|(_, places)| places.iter().any(is_own)).map(|(host, _)| *host).collect()
+    let hosts = candidates.iter().filter(|candidate| candidate.id_sources.iter().any(is_individual));
+    hosts.map(|candidate| candidate.host).collect()
 }
 
-/// Its groups, without the words that only tell the brokers of a cluster from its controllers.
-fn groups_without_roles(inventory: &Inventory, host: usize) -> Vec<&str> {
-    let is_role =
+/// Returns the sorted words in the group names of `host` that may identify a cluster, such as `east` for `kafka_brokers_east`.
+fn cluster_words(inventory: &Inventory, host: usize) -> Vec<&str> {
+    let is_generic =
         |word: &str| matches!(word.trim_end_matches('s'), "broker" | "controller" | "kafka" | "kraft");
     let words = inventory.group_names(host).into_iter().flat_map(|name| name.as_str().split(['_', '-']));
-    let mut words = distinct(words.filter(|word| !is_role(word)));
+    let mut words = distinct(words.filter(|word| !is_generic(word)));
     words.order();
     words
 }

@@ -41,6 +41,7 @@ mod beside;
 mod confluent;
 mod confluent_archive;
 mod confluent_clients;
+mod confluent_release;
 mod confluent_variables;
 pub(crate) mod containers;
 mod first_ids;

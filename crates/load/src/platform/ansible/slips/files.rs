@@ -1,4 +1,4 @@
-//! The mistakes that one file shows by itself.
+//! Finds the mistakes that can be seen in a single Ansible file without evaluating a playbook, and hides the secrets in such files.
 
 use super::{ini, keywords};
 use crate::platform::ansible::inventories::{self, InventoryFile};
@@ -9,107 +9,140 @@ use crate::shared::search::kafka_signs;
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakeKind};
 
-/// Those in the files of an inventory.
-pub(in super::super) fn of_inventory(reader: &mut Reader<'_>, found: &InventoryFile) -> Vec<TemplateMistake> {
-    let file = found.sign.file;
+/// Returns the mistakes in an inventory file. Samples, and templates from which an inventory is generated, are not checked.
+// RENAME mistakes_in_inventory
+pub(in super::super) fn of_inventory(
+    reader: &mut Reader<'_>,
+    inventory: &InventoryFile,
+) -> Vec<TemplateMistake> {
+    let file = inventory.sign.file;
     let source = reader.sources.file(file);
+    // A line such as `{% for … %}`, `%{ for … }` or `${hosts}` belongs to Jinja or Terraform.
     let is_template = kafka_signs::lines(source.bytes()).any(|line| line.text.starts_with(['{', '%', '$']));
-    if is_template
-        || by_name::is_sample(source.name())
-        || !found.is_yaml && source.content().is_full_of_nuls()
-    {
+    if is_template || by_name::is_sample(source.name()) {
         return Vec::new();
     }
-
-    if !found.is_yaml {
-        if let Some(slip) = utf16(&reader.sources, file) {
-            return vec![slip];
-        }
-        // Ansible takes the mark and the group behind it for the name of a host.
-        if source.content().mark_len() > 0 && source.content().body().starts_with('[') {
-            let mistake =
-                TemplateMistakeKind::Ini("it starts with a byte order mark; save it as UTF-8 without one");
-            let end = source.as_str().find(char::is_whitespace).unwrap_or(source.bytes().len());
-            return vec![TemplateMistake { span: Span::new(file, 0..end), mistake }];
-        }
-        return ini::find(&script::text_of(file, source.as_str()));
+    if !inventory.is_yaml {
+        return ini_file_mistakes(&reader.sources, file);
     }
-    let mut slips = in_yaml(reader, file);
-    keywords::in_groups(&data::read(reader, file), &mut slips);
-    slips
+
+    let mut mistakes = yaml_syntax_mistakes(reader, file);
+    keywords::check_groups(&data::read(reader, file), &mut mistakes);
+    mistakes
 }
 
-/// Is a file that gave no node meant as an inventory for Kafka? Other programs have INI files, too.
-pub(in super::super) fn is_for_kafka(reader: &Reader<'_>, found: &InventoryFile, is_only: bool) -> bool {
-    let source = reader.sources.file(found.sign.file);
+/// Returns `true` if a file from which no node was read is probably meant as an inventory for Kafka. Other programs have INI files, too.
+// RENAME is_meant_as_kafka_inventory
+pub(in super::super) fn is_for_kafka(
+    reader: &Reader<'_>,
+    inventory: &InventoryFile,
+    is_only_inventory: bool,
+) -> bool {
+    let source = reader.sources.file(inventory.sign.file);
     let name = reader.names.below_root(source.name());
-    let has_nodes = |text: &str| kafka_signs::says_kafka(text) || text.contains("broker");
-    let is_payload = name.split('/').any(|part| matches!(part, "files" | "templates"));
-
-    !is_payload
-        && inventories::has_usual_path(name)
-        && (is_only || kafka_signs::lines(source.bytes()).any(|line| has_nodes(line.text)))
-}
-
-/// Those in a file of plays, tasks or variables.
-pub(super) fn of_yaml(repository: &mut AnsibleRepository<'_, '_>, file: FileId) -> Vec<TemplateMistake> {
-    if let Some(known) = repository.slips.get(&file) {
-        return known.clone();
+    let is_copied_to_hosts = name.split('/').any(|folder| matches!(folder, "files" | "templates"));
+    if is_copied_to_hosts || !inventories::has_typical_path(name) {
+        return false;
     }
 
-    let mut slips = in_yaml(repository.reader, file);
-    let name = repository.reader.sources.name(file).to_owned();
-    keywords::in_list(&repository.value(&name), &mut slips);
-    repository.slips.insert(file, slips.clone());
-    slips
+    let mentions_nodes = |text: &str| kafka_signs::says_kafka(text) || text.contains("broker");
+    is_only_inventory || kafka_signs::lines(source.bytes()).any(|line| mentions_nodes(line.text))
 }
 
-fn in_yaml(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
-    if let Some(slip) =
-        utf16(&reader.sources, file).or_else(|| yaml_mistakes::invalid_byte(&reader.sources, file))
+/// Returns the mistakes in a file of plays, tasks or variables. The result is cached in `repository`.
+pub(super) fn mistakes_in_yaml_file(
+    repository: &mut AnsibleRepository<'_, '_>,
+    file: FileId,
+) -> Vec<TemplateMistake> {
+    if let Some(cached) = repository.slips.get(&file) {
+        return cached.clone();
+    }
+
+    let mut mistakes = yaml_syntax_mistakes(repository.reader, file);
+    let name = repository.reader.sources.name(file).to_owned();
+    keywords::check_plays_or_tasks(&repository.value(&name), &mut mistakes);
+    repository.slips.insert(file, mistakes.clone());
+    mistakes
+}
+
+/// Returns the mistake in the encoding of an INI inventory, or else the mistakes in its lines.
+fn ini_file_mistakes(sources: &Sources, file: FileId) -> Vec<TemplateMistake> {
+    let source = sources.file(file);
+    if source.content().is_full_of_nuls() {
+        return Vec::new();
+    }
+    if let Some(mistake) = utf16_mistake(sources, file) {
+        return vec![mistake];
+    }
+
+    // Ansible reads a byte order mark and the `[group]` after it as the name of a host.
+    if source.content().mark_len() > 0 && source.content().body().starts_with('[') {
+        let mistake =
+            TemplateMistakeKind::Ini("it starts with a byte order mark; save it as UTF-8 without one");
+        let end = source.as_str().find(char::is_whitespace).unwrap_or(source.bytes().len());
+        return vec![TemplateMistake { span: Span::new(file, 0..end), mistake }];
+    }
+    ini::find_mistakes(&script::text_of(file, source.as_str()))
+}
+
+/// Returns the first mistake that keeps Ansible from parsing a YAML file, or else the repeated keys in the file.
+fn yaml_syntax_mistakes(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
+    let sources = &reader.sources;
+    if let Some(mistake) = utf16_mistake(sources, file).or_else(|| yaml_mistakes::invalid_byte(sources, file))
     {
-        return vec![slip];
+        return vec![mistake];
     }
 
     let tree = reader.yaml(file);
-    match yaml_mistakes::syntax_error(&tree).or_else(|| second_document(&tree)) {
-        Some(slip) => vec![slip],
+    match yaml_mistakes::syntax_error(&tree).or_else(|| second_document_mistake(&tree)) {
+        Some(mistake) => vec![mistake],
         None => yaml_mistakes::repeated_keys(&tree),
     }
 }
 
-/// Ansible decodes each file as UTF-8, whatever its byte order mark says.
-fn utf16(sources: &Sources, file: FileId) -> Option<TemplateMistake> {
+/// Returns a mistake if `file` is in UTF-16. Ansible decodes each file as UTF-8, whatever its byte order mark says.
+fn utf16_mistake(sources: &Sources, file: FileId) -> Option<TemplateMistake> {
     let content = sources.file(file).content();
+    if !content.encoding().is_utf16() {
+        return None;
+    }
     let span = Span::new(file, 0..content.mark_len());
-    content
-        .encoding()
-        .is_utf16()
-        .then(|| TemplateMistake { span, mistake: TemplateMistakeKind::Encoding(content.encoding()) })
+    Some(TemplateMistake { span, mistake: TemplateMistakeKind::Encoding(content.encoding()) })
 }
 
-fn second_document(tree: &YamlTree) -> Option<TemplateMistake> {
-    let root = tree.span(*tree.documents().get(1)?);
-    let start = tree.source().get(..root.range().start)?.rfind("\n---")? + 1;
+/// Returns a mistake at the `---` that starts a second document, which Ansible rejects.
+fn second_document_mistake(tree: &YamlTree) -> Option<TemplateMistake> {
+    let second_document = tree.span(*tree.documents().get(1)?);
+    let start = tree.source().get(..second_document.range().start)?.rfind("\n---")? + 1;
     let mistake =
         TemplateMistakeKind::Yaml("a file may only have one document; remove this `---`".to_owned());
     Some(TemplateMistake { span: Span::new(tree.file(), start..start + "---".len()), mistake })
 }
 
-/// Hides the secrets in the files with slips. Reading has not come to those in a broken file or a lost key.
-pub(in super::super) fn hide_secrets(sources: &mut Sources, slips: &[TemplateMistake]) {
-    let files: HashSet<FileId> = slips.iter().map(|slip| slip.span.file).collect();
+/// Hides the secrets in the files that have `mistakes`, line by line.
+///
+/// Secrets are normally hidden while a file is decoded, but that misses files with a syntax error and the values of overridden keys.
+pub(in super::super) fn hide_secrets(sources: &mut Sources, mistakes: &[TemplateMistake]) {
+    let files: HashSet<FileId> = mistakes.iter().map(|mistake| mistake.span.file).collect();
     for file in files {
-        let is_vault = data::is_vault(sources.name(file));
+        let has_only_secrets = data::is_vault(sources.name(file));
         let text = script::text_of(file, sources.file(file).as_str());
         for line in words::lines(&text) {
-            let end = line.as_str().find([':', '=']);
-            let key = line.range(0..end.unwrap_or(0)).trim();
-            let value = line.range(end.map_or(0, |end| end + 1)..usize::MAX).trim();
+            let (key, value) = split_key_and_value(line);
+            let is_secret = has_only_secrets || data::is_secret(key.as_str());
             let is_reference = value.as_str().contains("{{");
-            if (is_vault || data::is_secret(key.as_str())) && !value.is_empty() && !is_reference {
+            if is_secret && !value.is_empty() && !is_reference {
                 sources.hide(value.span());
             }
         }
     }
+}
+
+/// Splits `line` at its first `:` or `=`. Without either, the key is empty and the whole line is the value.
+fn split_key_and_value(line: Slice<'_>) -> (Slice<'_>, Slice<'_>) {
+    let (key_end, value_start) = match line.as_str().find([':', '=']) {
+        Some(separator) => (separator, separator + 1),
+        None => (0, 0),
+    };
+    (line.range(0..key_end).trim(), line.range(value_start..usize::MAX).trim())
 }

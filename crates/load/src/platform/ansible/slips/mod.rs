@@ -1,4 +1,6 @@
-//! Mistakes in the files that feed a node. ansible-core 2.19 has decided which of them stop a run.
+//! Finds mistakes in the Ansible files from which nodes are configured, such as syntax errors, repeated keys and misspelt names.
+//!
+//! Whether a mistake stops a run follows the behaviour of ansible-core 2.19.
 
 pub(super) mod files;
 mod ini;

@@ -1,4 +1,4 @@
-//! The mistakes that a playbook has met, as far as they concern Kafka.
+//! Collects the mistakes in the files that an evaluated playbook has used, as far as they affect Kafka.
 
 use std::collections::BTreeSet;
 
@@ -10,69 +10,83 @@ use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::says_kafka;
 use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakeKind};
 
-/// Those of a finished run.
+/// Returns the mistakes in the YAML files, templates and variables that `run` has used for the hosts of Kafka.
+// RENAME find_mistakes
 pub(in super::super) fn find(run: &mut PlaybookRun<'_, '_, '_>) -> Vec<TemplateMistake> {
     let hosts = hosts_for_kafka(run);
-    let owners = owners(run, &hosts);
-    let setups = hosts.iter().filter_map(|host| run.setups.get(*host));
-    let mut templates = BTreeSet::from_iter(setups.flat_map(|setup| &setup.files).map(|file| file.template));
-    let mut feeding = BTreeSet::from_iter(run.loaded_files());
-    for files in [&mut templates, &mut feeding] {
-        files.retain(|file| feeds_node(run, *file, &owners));
+    let names = host_and_group_names(run, &hosts);
+    let written_files = setups_of(run, &hosts).flat_map(|setup| &setup.files);
+    let mut templates = BTreeSet::from_iter(written_files.map(|file| file.template));
+    let mut yaml_files = BTreeSet::from_iter(run.loaded_files());
+    templates.retain(|file| may_affect_nodes(run, *file, &names));
+    yaml_files.retain(|file| may_affect_nodes(run, *file, &names));
+
+    let mut mistakes = Vec::new();
+    for file in &yaml_files {
+        mistakes.extend(files::mistakes_in_yaml_file(run.repository, *file));
     }
 
-    let mut found = Vec::from_iter(feeding.iter().flat_map(|file| files::of_yaml(run.repository, *file)));
-    feeding.extend(templates.iter().chain(&run.world.inventory.files));
-    for setup in hosts.iter().filter_map(|host| run.setups.get(*host)) {
-        let own = setup.syntax_errors.iter().filter(|(span, _)| feeding.contains(&span.file));
-        found.extend(
-            own.map(|(span, why)| TemplateMistake { span: *span, mistake: TemplateMistakeKind::Jinja(why) }),
-        );
+    let mut relevant_files = yaml_files;
+    relevant_files.extend(templates.iter().chain(&run.world.inventory.files));
+    for &(span, message) in setups_of(run, &hosts).flat_map(|setup| &setup.syntax_errors) {
+        if relevant_files.contains(&span.file) {
+            mistakes.push(TemplateMistake { span, mistake: TemplateMistakeKind::Jinja(message) });
+        }
     }
 
-    // What was not read may set or use any variable.
-    if !found.iter().any(TemplateMistake::is_refused) && run.world.inventory.likely.is_none() {
-        found.extend(variables::lacking(run, &hosts, &feeding));
-        found.extend(variables::misspelt(run, &hosts, &feeding));
+    // A file that Ansible rejects may set or use any variable, and guessed hosts may not run the play at all.
+    let can_check_variables =
+        !mistakes.iter().any(TemplateMistake::is_refused) && run.world.inventory.likely.is_none();
+    if can_check_variables {
+        mistakes.extend(variables::missing_variables(run, &hosts, &relevant_files));
+        mistakes.extend(variables::misspelt_variables(run, &hosts, &relevant_files));
     }
-    found
+    mistakes
 }
 
-/// A mistake may keep a host from getting its files, so the names of its groups count, too.
+fn setups_of<'r>(run: &'r PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> impl Iterator<Item = &'r HostSetup> {
+    hosts.iter().filter_map(|host| run.setups.get(*host))
+}
+
+/// Returns the hosts for which files or tasks were recorded, or that are in a group for Kafka. If there are none, returns all hosts.
+///
+/// The groups are considered because a mistake may keep a host from getting its files.
 fn hosts_for_kafka(run: &PlaybookRun<'_, '_, '_>) -> Vec<usize> {
     let inventory = &run.world.inventory;
-    let has_work = |setup: &HostSetup| !setup.files.is_empty() || !setup.tasks.is_empty();
+    let has_files_or_tasks = |setup: &HostSetup| !setup.files.is_empty() || !setup.tasks.is_empty();
     let is_for_kafka = |host: &usize| {
-        run.setups.get(*host).is_some_and(has_work)
+        run.setups.get(*host).is_some_and(has_files_or_tasks)
             || inventory.group_names(*host).iter().any(|group| says_kafka(group.as_str()))
     };
 
-    let all = 0..inventory.hosts.len();
-    let found = Vec::from_iter(all.clone().filter(is_for_kafka));
-    if found.is_empty() { all.collect() } else { found }
+    let all_hosts = 0..inventory.hosts.len();
+    let kafka_hosts = Vec::from_iter(all_hosts.clone().filter(is_for_kafka));
+    if kafka_hosts.is_empty() { all_hosts.collect() } else { kafka_hosts }
 }
 
-/// The names of these hosts and of their groups.
-fn owners(run: &PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> HashSet<String> {
+/// Returns the names of `hosts` and of their groups, including `all`.
+fn host_and_group_names(run: &PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> HashSet<String> {
     let inventory = &run.world.inventory;
-    let groups = hosts.iter().flat_map(|host| inventory.group_names(*host));
-    let names = hosts.iter().filter_map(|host| Some(&inventory.hosts.get(*host)?.name));
-    groups.chain(names).map(|name| name.as_str()).chain(["all"]).map(str::to_owned).collect()
+    let group_names = hosts.iter().flat_map(|host| inventory.group_names(*host));
+    let host_names = hosts.iter().filter_map(|host| Some(&inventory.hosts.get(*host)?.name));
+    group_names.chain(host_names).map(|name| name.as_str()).chain(["all"]).map(str::to_owned).collect()
 }
 
-/// False for the variables of other hosts, and for the roles of other programs.
-fn feeds_node(run: &mut PlaybookRun<'_, '_, '_>, file: FileId, owners: &HashSet<String>) -> bool {
+/// Returns `false` if `file` has the variables of a host or group that is not in `kafka_names`, or is in a role that sets up no node.
+fn may_affect_nodes(run: &mut PlaybookRun<'_, '_, '_>, file: FileId, kafka_names: &HashSet<String>) -> bool {
     let reader = &*run.repository.reader;
-    let name = reader.sources.name(file).to_owned();
-    let depth = reader.names.below_root(&name).matches('/').count();
-    for part in path::upwards(&name).take(depth) {
-        let own = path::file_name(part);
-        match path::file_name(path::parent(part)) {
+    let file_path = reader.sources.name(file).to_owned();
+    // Folders above the checked root are ignored.
+    let depth = reader.names.below_root(&file_path).matches('/').count();
+
+    for entry in path::upwards(&file_path).take(depth) {
+        match path::file_name(path::parent(entry)) {
             "group_vars" | "host_vars" => {
-                let stem = own.rsplit_once('.').map_or(own, |(stem, _)| stem);
-                return owners.contains(own) || owners.contains(stem);
+                let name = path::file_name(entry);
+                let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+                return kafka_names.contains(name) || kafka_names.contains(stem);
             }
-            "roles" => return run.repository.role_leads_to(PlaybookGoal::Server, part, &run.home, 0),
+            "roles" => return run.repository.role_leads_to(PlaybookGoal::Server, entry, &run.home, 0),
             _ => {}
         }
     }
