@@ -1,4 +1,4 @@
-//! Gives each release of a chart to Helm, and names what could not be rendered.
+//! Renders each release of each Helm chart that deploys Kafka, and records what could not be rendered.
 
 use super::super::applied::releases::ReleasesInFiles;
 use super::super::charts::{ChartFolder, ChartFolders, deploy_kafka};
@@ -9,188 +9,251 @@ use super::jobs::{RenderOutcome, RenderTools};
 use super::misspelt::ValuesInTemplates;
 use super::package::ChartPackage;
 use super::releases::{self, ReleaseWithFiles};
-use super::{RenderResults, capabilities, values};
+use super::{RenderResults, capabilities, helm, missing, values};
 use crate::shared::prelude::*;
+use crate::shared::yaml::value::YamlValue;
 
-/// A chart with its releases.
-struct Plan {
-    /// The place that stands for the chart.
-    sign: Span,
-    package: ChartPackage,
-    runs: Vec<ReleaseWithFiles>,
-}
-
-/// A set for each release that could be rendered.
+/// Returns the objects of each release that could be rendered, and adds the failures to `results`.
 pub(super) fn render(
     reader: &mut Reader<'_>,
     tools: &mut RenderTools<'_>,
     charts: &ChartFolders,
     installs: Vec<ChartInstall>,
-    names: &mut ReleasesInFiles<'_>,
-    rendered: &mut RenderResults,
+    release_names: &mut ReleasesInFiles<'_>,
+    results: &mut RenderResults,
 ) -> Vec<GeneratedObjects> {
-    let mut installed = releases::by_chart(charts, installs);
-    let (mut listed, mut plans) = (Vec::new(), Vec::new());
-    for (chart, sign) in charts.to_install(reader.options.releases) {
-        let installs = installed.remove(&chart.folder).unwrap_or_default();
-        rendered.tried.extend(installs.iter().map(|install| install.place.file).chain([chart.file]));
-        rendered.tried.extend(charts.inside(chart).map(|inner| inner.file));
+    let plans = plan_charts(reader, charts, installs, release_names, results);
 
-        let mut package = ChartPackage::default();
-        let collected = package.collect(reader, &mut listed, &chart.folder);
-        if package.only_wraps_bitnami(reader) {
-            continue;
-        }
-        match collected.and_then(|()| runs(reader, chart, &package, installs, rendered)) {
-            Ok(mut runs) => {
-                for run in &mut runs {
-                    run.settle_name(reader, chart, names);
-                }
-                plans.push(Plan { sign, package, runs });
-            }
-            Err(reason) => rendered.fail(sign, "Helm chart", reason, &package.all_files()),
+    let mut requests = Vec::new();
+    for ChartPlan { package, releases, .. } in &plans {
+        for release in releases {
+            requests.extend((0..helm::pass_count(package, release)).map(|pass| (package, release, pass)));
         }
     }
-
-    let mut wanted = Vec::new();
-    for Plan { package, runs, .. } in &plans {
-        for run in runs {
-            wanted.extend((0..package.draws_of(run)).map(|draw| (package, run, draw)));
-        }
-    }
-    let outcomes = tools.run(&wanted, |(package, run, draw)| package.job(&reader.sources, run, *draw));
+    let outcomes =
+        tools.run(&requests, |(package, release, pass)| helm::job(&reader.sources, package, release, *pass));
 
     let mut outcomes = outcomes.into_iter();
-    plans.into_iter().flat_map(|plan| plan.finish(reader, tools, &mut outcomes, rendered)).collect()
+    plans.into_iter().flat_map(|plan| plan.read_outcomes(reader, tools, &mut outcomes, results)).collect()
 }
 
-/// The releases of a chart. An installation whose values are not known is named instead.
-fn runs(
+/// Collects the files and the releases of each chart that must be rendered.
+fn plan_charts(
+    reader: &mut Reader<'_>,
+    charts: &ChartFolders,
+    installs: Vec<ChartInstall>,
+    release_names: &mut ReleasesInFiles<'_>,
+    results: &mut RenderResults,
+) -> Vec<ChartPlan> {
+    let mut installs_by_chart = releases::group_by_chart(charts, installs);
+    let mut discovered_paths = Vec::new();
+    let mut plans = Vec::new();
+    for (chart, anchor) in charts.to_install(reader.options.releases) {
+        let installs = installs_by_chart.remove(&chart.folder).unwrap_or_default();
+        results.tried.extend(installs.iter().map(|install| install.place.file).chain([chart.file]));
+        results.tried.extend(charts.inside(chart).map(|subchart| subchart.file));
+
+        let mut package = ChartPackage::default();
+        let collected = package.collect(reader, &mut discovered_paths, &chart.folder);
+        if missing::only_wraps_bitnami(reader, &package) {
+            continue;
+        }
+
+        match collected.and_then(|()| find_releases(reader, chart, &package, installs, results)) {
+            Ok(mut releases) => {
+                for release in &mut releases {
+                    release.resolve_name(reader, chart, release_names);
+                }
+                plans.push(ChartPlan { anchor, package, releases });
+            }
+            Err(reason) => results.add_failure(anchor, "Helm chart", reason, &package.all_files()),
+        }
+    }
+    plans
+}
+
+/// Returns the releases of a chart. An installation whose values are unknown is recorded as a failure instead.
+fn find_releases(
     reader: &mut Reader<'_>,
     chart: &ChartFolder,
     package: &ChartPackage,
     installs: Vec<ChartInstall>,
-    rendered: &mut RenderResults,
+    results: &mut RenderResults,
 ) -> Result<Vec<ReleaseWithFiles>, String> {
-    let declared = releases::declared(reader, chart)?;
+    let declared = releases::declared_in_settings(reader, chart)?;
     if !declared.is_empty() {
         return Ok(declared);
     }
 
-    let (defaults, mut known) = (package.defaults(reader), Vec::new());
+    let defaults = package.default_values(reader);
+    let mut renderable = Vec::new();
     for install in installs {
         slips::of_install(reader, &install);
-        match install.hidden.or_else(|| releases::deciding_hole(&install.written, &defaults)) {
-            Some(place) => rendered.fail(place, "installation", "its values are not known".to_owned(), &[]),
-            None => known.push(install),
+        match install.hidden.or_else(|| releases::find_non_string_hole(&install.written, &defaults)) {
+            Some(place) => {
+                results.add_failure(place, "installation", "its values are not known".to_owned(), &[])
+            }
+            None => renderable.push(install),
         }
     }
-    Ok(releases::found(reader, chart, &known))
+    Ok(releases::infer_from_files(reader, chart, &renderable))
 }
 
-impl Plan {
-    /// Takes its own `outcomes`.
-    fn finish(
+/// A chart and the releases to render it for.
+struct ChartPlan {
+    /// The location that a failure of the whole chart points to.
+    anchor: Span,
+    package: ChartPackage,
+    releases: Vec<ReleaseWithFiles>,
+}
+
+/// A release that could not be rendered.
+struct FailedRelease {
+    release: ReleaseWithFiles,
+    reason: String,
+}
+
+impl ChartPlan {
+    /// Takes the outcomes of this chart's jobs from the front of `outcomes`, and returns the objects of each release that succeeded.
+    fn read_outcomes(
         mut self,
         reader: &mut Reader<'_>,
         tools: &mut RenderTools<'_>,
         outcomes: &mut impl Iterator<Item = RenderOutcome>,
-        rendered: &mut RenderResults,
+        results: &mut RenderResults,
     ) -> Vec<GeneratedObjects> {
-        let uses = ValuesInTemplates::of(&reader.sources, &self.package);
-        let (mut sets, mut failures) = (Vec::new(), Vec::new());
-        for run in std::mem::take(&mut self.runs) {
-            slips::of_files(reader, &run.values);
-            let first = outcomes.take(self.package.draws_of(&run)).collect();
-            let outputs = self.outputs(reader, tools, &run, first);
+        let used_values = ValuesInTemplates::collect(&reader.sources, &self.package);
+        let mut object_sets = Vec::new();
+        let mut failures = Vec::new();
+        for release in std::mem::take(&mut self.releases) {
+            slips::of_files(reader, &release.values_files);
+            let first_attempt = outcomes.take(helm::pass_count(&self.package, &release)).collect();
+            let outputs = self.retry_without_failing_templates(reader, tools, &release, first_attempt);
 
-            let (package, values) = (&self.package, self.package.values(reader, &run, &[]));
-            uses.find(&values, "", &mut rendered.notes.misspelt);
-            let values = values::merge(package.defaults(reader), values);
-            let outputs = package.check_defaults(reader, &values).and(outputs);
-            match outputs.and_then(|outputs| package.read(reader, &run, &outputs)) {
-                Ok(made) => {
-                    package.name_missing(reader, &values, rendered);
-                    let other_name = package.other_name(reader, &run);
-                    rendered.other_names.extend(other_name.map(|span| (made.folder.clone(), span)));
-                    if package.uses_guessed_name(reader, &run) {
-                        rendered.guessed_names.insert(made.folder.clone(), run.name.clone());
-                    }
-                    sets.push(made);
-                }
-                Err(reason) => failures.push((run, reason)),
+            let values = release.merged_values(reader, &self.package, &[]);
+            used_values.find_typos(&values, "", &mut results.notes.misspelt);
+            match self.read_release(reader, &release, values, outputs, results) {
+                Ok(generated) => object_sets.push(generated),
+                Err(reason) => failures.push(FailedRelease { release, reason }),
             }
         }
 
-        // A chart may require values that only the other files have.
-        let has_own_values = |run: &ReleaseWithFiles| run.file(&reader.sources).is_some();
-        failures.retain(|(run, _)| has_own_values(run) || sets.is_empty());
-        failures.dedup_by(|later, first| !has_own_values(&first.0) && later.1 == first.1);
-        for (run, reason) in failures {
-            self.fail(reader, &run, reason, rendered);
+        // A chart may require values that it has no defaults for. A release with only the defaults is then expected to fail, so
+        // it is only reported if no release succeeded, and then it also covers the following releases that fail for the same reason.
+        let overrides_defaults =
+            |failure: &FailedRelease| failure.release.last_file_with_values(&reader.sources).is_some();
+        failures.retain(|failure| overrides_defaults(failure) || object_sets.is_empty());
+        failures.dedup_by(|later, earlier| !overrides_defaults(earlier) && later.reason == earlier.reason);
+        for failure in failures {
+            self.report_failure(reader, failure, results);
         }
-        if !sets.is_empty() {
-            self.note_printed(reader, &sets, rendered);
+
+        if !object_sets.is_empty() {
+            self.record_rendered_charts(results);
+            self.report_cluster_queries(reader, &object_sets, results);
         }
-        sets
+        object_sets
     }
 
-    /// What Helm prints for a release, if need be without the templates that lack a dependency.
-    fn outputs(
+    /// Returns Helm's output for each pass. While a template fails because of a missing dependency, renders again without it.
+    fn retry_without_failing_templates(
         &mut self,
         reader: &Reader<'_>,
         tools: &mut RenderTools<'_>,
-        run: &ReleaseWithFiles,
+        release: &ReleaseWithFiles,
         mut outcomes: Vec<RenderOutcome>,
     ) -> Result<Vec<String>, String> {
-        let draws = Vec::from_iter(0..outcomes.len());
-        // The first try still had those that other releases have left out since.
-        let mut is_outdated = !self.package.skipped.is_empty();
+        let passes = Vec::from_iter(0..outcomes.len());
+        // The first attempt ran before earlier releases skipped any templates.
+        let mut is_outdated = !self.package.skipped_templates.is_empty();
         while let Some(Err(message)) = outcomes.first() {
-            if !std::mem::take(&mut is_outdated) && !self.package.skip_failed(reader, message) {
-                return Err(self.package.explained(message.clone()));
+            if !is_outdated {
+                let Some(template) = missing::template_to_skip(reader, &self.package, message) else {
+                    return Err(missing::with_likely_cause(&self.package, message.clone()));
+                };
+                self.package.skipped_templates.push(template);
             }
-            outcomes = tools.run(&draws, |draw| self.package.job(&reader.sources, run, *draw));
+            is_outdated = false;
+            outcomes = tools.run(&passes, |pass| helm::job(&reader.sources, &self.package, release, *pass));
         }
         outcomes.into_iter().collect()
     }
 
-    fn fail(
+    /// Returns the objects in the `outputs` of a release, and records what the release lacked and which name was guessed for it.
+    fn read_release(
         &self,
-        reader: &Reader<'_>,
-        run: &ReleaseWithFiles,
-        mut reason: String,
-        rendered: &mut RenderResults,
-    ) {
-        for (file, number) in run.values.iter().zip(1..) {
+        reader: &mut Reader<'_>,
+        release: &ReleaseWithFiles,
+        release_values: YamlValue,
+        outputs: Result<Vec<String>, String>,
+        results: &mut RenderResults,
+    ) -> Result<GeneratedObjects, String> {
+        let package = &self.package;
+        let values = values::merge(package.default_values(reader), release_values);
+        missing::check_required_defaults(reader, package, &values)?;
+        let generated = helm::read_outputs(reader, package, release, &outputs?)?;
+
+        missing::report_omissions(reader, package, &values, results);
+        if release.uses_guessed_name(reader, package) {
+            if let Some(span) = release.find_mismatched_pod_name(reader, package) {
+                results.other_names.insert(generated.folder.clone(), span);
+            }
+            results.guessed_names.insert(generated.folder.clone(), release.name.clone());
+        }
+        Ok(generated)
+    }
+
+    /// Reports a failed release at its last values file, or else at its installation, or else at the chart.
+    fn report_failure(&self, reader: &Reader<'_>, failure: FailedRelease, results: &mut RenderResults) {
+        let FailedRelease { release, mut reason } = failure;
+        for (file, number) in release.values_files.iter().zip(1..) {
             reason = reason.replace(&values::name_in_copy(number), reader.sources.name(*file));
         }
 
-        let inputs = [&self.package.all_files(), &run.values, run.installers()].concat();
-        match (run.values.last(), &run.inline) {
+        let inputs =
+            [&self.package.all_files(), &release.values_files, release.inline_install_files()].concat();
+        match (release.values_files.last(), &release.inline_install) {
             (Some(file), _) => {
                 let first_key = values::read(reader, *file).entries().first().map(|(key, _)| key.span());
-                rendered.fail(first_key.unwrap_or(Span::new(*file, 0..0)), "values file", reason, &inputs);
+                results.add_failure(
+                    first_key.unwrap_or(Span::new(*file, 0..0)),
+                    "values file",
+                    reason,
+                    &inputs,
+                );
             }
-            (None, Some(install)) => rendered.fail(install.place, "release", reason, &inputs),
-            (None, None) => rendered.fail(self.sign, "Helm chart", reason, &inputs),
+            (None, Some(install)) => results.add_failure(install.place, "release", reason, &inputs),
+            (None, None) => results.add_failure(self.anchor, "Helm chart", reason, &inputs),
         }
     }
 
-    /// Notes which servers are in the `sets`, and names those that a question to the cluster hides.
-    fn note_printed(&self, reader: &Reader<'_>, sets: &[GeneratedObjects], rendered: &mut RenderResults) {
+    /// Records the chart and its subcharts as rendered, except for those whose dependency on Bitnami's Kafka chart is missing.
+    fn record_rendered_charts(&self, results: &mut RenderResults) {
         let package = &self.package;
-        let missing = package.missing.iter().filter(|one| is_bitnami_kafka(&one.entry));
-        let lacking: HashSet<FileId> = missing.filter_map(|one| Some(one.entry.place()?.file)).collect();
-        let charts =
-            package.charts.values().filter_map(|place| package.files.get(&path::child(place, "Chart.yaml")));
-        rendered.with_bitnami.extend(charts.filter(|file| !lacking.contains(file)));
+        let missing_bitnami = package.missing.iter().filter(|dependency| is_bitnami_kafka(&dependency.entry));
+        let incomplete: HashSet<FileId> =
+            missing_bitnami.filter_map(|dependency| Some(dependency.entry.place()?.file)).collect();
 
-        let outputs = sets.iter().flat_map(|made| &made.objects).map(|object| object.file());
-        let servers = outputs.filter(|file| deploy_kafka(reader, &[*file]));
-        let printed = servers.map(|file| reader.sources.template_of(file)).collect();
-        for place in capabilities::unanswered(reader, package, &printed) {
-            rendered.fail(place, "condition", "it queries the Kubernetes cluster".to_owned(), &[]);
+        let chart_files = package
+            .chart_folders
+            .values()
+            .filter_map(|folder| package.files.get(&path::child(folder, "Chart.yaml")));
+        results.with_bitnami.extend(chart_files.filter(|file| !incomplete.contains(file)));
+    }
+
+    /// Reports the conditions that query the cluster in templates whose Kafka nodes are in none of the `object_sets`.
+    fn report_cluster_queries(
+        &self,
+        reader: &Reader<'_>,
+        object_sets: &[GeneratedObjects],
+        results: &mut RenderResults,
+    ) {
+        let outputs = object_sets.iter().flat_map(|set| &set.objects).map(|object| object.file());
+        let outputs_with_nodes = outputs.filter(|file| deploy_kafka(reader, &[*file]));
+        let rendered_templates = outputs_with_nodes.map(|file| reader.sources.template_of(file)).collect();
+
+        for place in capabilities::queries_hiding_nodes(reader, &self.package, &rendered_templates) {
+            results.add_failure(place, "condition", "it queries the Kubernetes cluster".to_owned(), &[]);
         }
     }
 }

@@ -1,222 +1,187 @@
-//! What Helm gets for one release, and what becomes of its output.
+//! Builds the `helm template` job for one release of a chart, and turns Helm's output into Kubernetes objects.
 
 use std::collections::BTreeMap;
 
 use super::super::objects::{self, GeneratedObjects};
-use super::package::{ChartPackage, FOLDER, MissingDependency};
+use super::missing_dependency::MissingDependency;
+use super::package::{CHART_FOLDER, ChartPackage};
 use super::releases::ReleaseWithFiles;
-use super::template::{self, TemplateOutline};
-use super::trace_chart::RenderedDocument;
-use super::values::{self, ChartValues};
-use super::{capabilities, copy, documents, random};
+use super::trace_chart::{self, OutputsByTemplate};
+use super::{capabilities, copy, empty_object_set, random, split_documents, values};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::render::{Call, Job};
 use kraftlint_reading::text::HOLE;
 
-/// Helm's own choice.
-const NAMESPACE: &str = "default";
+/// The namespace that Helm uses if none is given.
+const DEFAULT_NAMESPACE: &str = "default";
 
-impl ChartPackage {
-    /// How often a release is rendered. What differs between the outputs is unknown.
-    pub(super) fn draws_of(&self, run: &ReleaseWithFiles) -> usize {
-        self.draws.max(1 + usize::from(run.has_holes()))
+/// Returns how many times a release must be rendered. Random and unknown values are found by comparing two outputs.
+pub(super) fn pass_count(package: &ChartPackage, release: &ReleaseWithFiles) -> usize {
+    if package.may_have_random_values || release.has_holes() { 2 } else { 1 }
+}
+
+/// Returns the job that renders `release`. `pass` is 0 for the first rendering, and 1 for the second.
+pub(super) fn job(sources: &Sources, package: &ChartPackage, release: &ReleaseWithFiles, pass: usize) -> Job {
+    let mut files = BTreeMap::from_iter(package.missing.iter().map(MissingDependency::placeholder_chart));
+    for (copy_path, file) in &package.files {
+        let is_skipped = package.skipped_templates.contains(file);
+        let bytes = if is_skipped { b"\n".to_vec() } else { copy::file_bytes(sources, *file) };
+        files.insert(copy_path.clone(), bytes);
     }
 
-    /// `draw` counts the times that this release was rendered before.
-    pub(super) fn job(&self, sources: &Sources, run: &ReleaseWithFiles, draw: usize) -> Job {
-        let mut files = BTreeMap::from_iter(self.missing.iter().map(MissingDependency::stand_in));
-        for (place, file) in &self.files {
-            let bytes =
-                if self.skipped.contains(file) { b"\n".to_vec() } else { copy::bytes(sources, *file) };
-            files.insert(place.clone(), bytes);
-        }
+    let from_files = release.values_files.iter().map(|file| copy::file_bytes(sources, *file));
+    let inline = release.inline_install.iter().map(|install| values::serialize(&install.written, pass));
+    let values_contents = Vec::from_iter(from_files.chain(inline));
+    let values_paths = Vec::from_iter((1..=values_contents.len()).map(values::name_in_copy));
+    files.extend(values_paths.iter().cloned().zip(values_contents));
 
-        let inline = run.inline.iter().map(|install| values::as_file(&install.written, draw));
-        let layers = Vec::from_iter(run.values.iter().map(|file| copy::bytes(sources, *file)).chain(inline));
-        let values = Vec::from_iter((1..=layers.len()).map(values::name_in_copy));
-        files.extend(values.iter().cloned().zip(layers));
-
-        let apis = Vec::from_iter(capabilities::api_versions(sources, self));
-        if !apis.is_empty() {
-            files.insert(Job::API_VERSIONS.to_owned(), apis.join(",").into_bytes());
-        }
-
-        let call = Call::Helm {
-            chart: FOLDER.to_owned(),
-            name: run.name.clone(),
-            namespace: run.namespace.as_deref().unwrap_or(NAMESPACE).to_owned(),
-            values,
-            skips_schemas: self.has_archives,
-        };
-        Job { call, files, is_repeat: draw > 0 }
+    let api_versions = Vec::from_iter(capabilities::operator_api_versions(sources, package));
+    if !api_versions.is_empty() {
+        files.insert(Job::API_VERSIONS.to_owned(), api_versions.join(",").into_bytes());
     }
 
-    /// The values of the chart at `keys`: its own, those of each chart above it, and then the release's.
-    pub(super) fn values(&self, reader: &Reader<'_>, run: &ReleaseWithFiles, keys: &[String]) -> YamlValue {
-        let own = (0..=keys.len()).rev().filter_map(|depth| {
-            let (above, below) = keys.split_at_checked(depth)?;
-            Some((self.document(reader, self.charts.get(above)?, "values.yaml"), below))
-        });
-        let layers = own.chain(run.values.iter().map(|file| (values::read(reader, *file), keys)));
-        let inline = run.inline.iter().map(|install| (install.written.clone(), keys));
-        layers.chain(inline).fold(YamlValue::Missing, |all, (layer, below)| {
-            let global =
-                layer.entries().iter().filter(|(key, _)| key.as_str() == "global").cloned().collect();
-            let all = values::merge(all, below.iter().fold(&layer, |value, key| value.get(key)).clone());
-            layer.place().map_or(all.clone(), |span| values::merge(all, YamlValue::Map(global, span)))
-        })
+    let call = Call::Helm {
+        chart: CHART_FOLDER.to_owned(),
+        name: release.name.clone(),
+        namespace: release.namespace.as_deref().unwrap_or(DEFAULT_NAMESPACE).to_owned(),
+        values: values_paths,
+        skips_schemas: package.has_archives,
+    };
+    Job { call, files, is_repeat: pass > 0 }
+}
+
+/// Returns the objects that Helm printed for `release`. `outputs` has the output of each pass.
+pub(super) fn read_outputs(
+    reader: &mut Reader<'_>,
+    package: &ChartPackage,
+    release: &ReleaseWithFiles,
+    outputs: &[String],
+) -> Result<GeneratedObjects, String> {
+    let (Some(first), Some(last), Some(&chart_file)) =
+        (outputs.first(), outputs.last(), package.files.get("chart/Chart.yaml"))
+    else {
+        return Err("Helm printed nothing".to_owned());
+    };
+    let Some(documents) = documents_with_holes(first, last) else {
+        return Err("it renders different manifests each time".to_owned());
+    };
+
+    let mut generated = new_object_set(reader, package, release, chart_file);
+    let by_template = add_documents(reader, package, release, chart_file, &documents, &mut generated);
+
+    if holes_may_be_stable(reader, package, release) {
+        generated.redrawn.clear();
     }
-
-    /// `own` is the chart's `Chart.yaml`.
-    fn empty_set(&self, reader: &Reader<'_>, run: &ReleaseWithFiles, own: FileId) -> GeneratedObjects {
-        let file = run.file(&reader.sources).or(self.files.get("chart/values.yaml").copied()).unwrap_or(own);
-        // The nodes that are read from the values are named after the same file.
-        let folder = match self.missing.iter().any(MissingDependency::is_read_without_helm) {
-            true => path::child(&run.folder, "templates"),
-            false => run.folder.clone(),
-        };
-
-        let mut made = super::set(Variant::new(VariantKind::Chart, &folder, file, self.inputs(reader, run)));
-        made.variant.inputs.extend(run.installers().iter().map(|file| reader.sources.template_of(*file)));
-        made.variant.has_inline_values = run.inline.is_some() && run.values.is_empty();
-        made
-    }
-
-    pub(super) fn read(
-        &self,
-        reader: &mut Reader<'_>,
-        run: &ReleaseWithFiles,
-        outputs: &[String],
-    ) -> Result<GeneratedObjects, String> {
-        let (Some(first), Some(second), Some(own)) =
-            (outputs.first(), outputs.last(), self.files.get("chart/Chart.yaml"))
-        else {
-            return Err("Helm printed nothing".to_owned());
-        };
-        let texts: Option<Vec<String>> = documents(first)
-            .zip(documents(second))
-            .map(|(first, second)| random::with_holes(first, second))
-            .collect();
-        let texts = match texts {
-            Some(texts) if documents(first).count() == documents(second).count() => texts,
-            _ => return Err("it renders different manifests each time".to_owned()),
-        };
-
-        let (mut made, variant) = (self.empty_set(reader, run, *own), run.file(&reader.sources));
-        let mut by_template: BTreeMap<_, Vec<FileId>> = BTreeMap::new();
-        let mut source = "";
-        for text in &texts {
-            source = text.lines().next().and_then(|line| line.strip_prefix("# Source: ")).unwrap_or(source);
-            let template = self.template(source);
-            let file = reader.sources.add_rendered(template.map_or(*own, |(file, _)| file), text);
-            reader.sources.set_origins(file, variant, Vec::new());
-            made.objects.extend(objects::in_file(&reader.sources, file));
-            made.redrawn
-                .extend(text.match_indices(HOLE).map(|(at, hole)| Span::new(file, at..at + hole.len())));
-            if let Some(template) = template {
-                by_template.entry(template).or_default().push(file);
-            }
-        }
-
-        // With `lookup`, Helm keeps what the cluster has. An unknown value may also stay the same.
-        if self.has_archives
-            || run.has_holes()
-            || self.templates().any(|file| reader.mentions(file, &["lookup"]))
-        {
-            made.redrawn.clear();
-        }
-        if run.namespace.is_none() {
-            made.objects
-                .iter_mut()
-                .filter(|object| object.namespace() == NAMESPACE)
-                .for_each(|object| object.forget_namespace());
-        }
-        made.installers.clone_from(&run.installed_by);
-        self.trace(reader, run, &made, by_template);
-        Ok(made)
-    }
-
-    fn trace(
-        &self,
-        reader: &mut Reader<'_>,
-        run: &ReleaseWithFiles,
-        made: &GeneratedObjects,
-        by_template: BTreeMap<(FileId, &[String]), Vec<FileId>>,
-    ) {
-        let texts: Vec<Text> = self.templates().map(|file| template::whole(&reader.sources, file)).collect();
-        let lines: HashMap<FileId, _> =
-            texts.iter().map(|text| (text.file(), template::lines(text.file(), text.as_str()))).collect();
-        let definitions = texts
-            .iter()
-            .filter_map(|text| lines.get(&text.file()))
-            .flat_map(|lines| template::definitions(lines))
-            .collect();
-        let roots: HashMap<FileId, &YamlValue> =
-            made.objects.iter().map(|object| (object.file(), &object.root)).collect();
-        for keys in self.charts.keys() {
-            let root = self.values(reader, run, keys);
-            let values = ChartValues::new(&root);
-            for ((template, _), files) in by_template.iter().filter(|((_, own), _)| own == keys) {
-                let outline = TemplateOutline::new(
-                    lines.get(template).map_or(&[], Vec::as_slice),
-                    &definitions,
-                    &values,
-                );
-                for (file, root) in files.iter().filter_map(|file| Some((*file, *roots.get(file)?))) {
-                    let mut origins = RenderedDocument::new(
-                        &template::whole(&reader.sources, file),
-                        root,
-                        &values,
-                        &definitions,
-                    )
-                    .origins(&outline.documents);
-                    // The values may be in a resource that Kustomize has built.
-                    origins.iter_mut().for_each(|one| one.source = reader.sources.origin(one.source));
-                    reader.sources.set_origins(file, run.file(&reader.sources), origins);
-                }
-            }
+    if release.namespace.is_none() {
+        // `default` was only a placeholder for the unknown namespace.
+        for object in generated.objects.iter_mut().filter(|object| object.namespace() == DEFAULT_NAMESPACE) {
+            object.forget_namespace();
         }
     }
+    generated.installers.clone_from(&release.installers);
+    trace_chart::set_origins(reader, package, release, &generated, &by_template);
+    Ok(generated)
+}
 
-    /// The files that make the manifests. A template may read others, such as `files/server.properties`.
-    fn inputs(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> Vec<FileId> {
-        let readers: Vec<FileId> =
-            self.templates().filter(|file| reader.mentions(*file, &[".Files"])).collect();
-        let is_input = |place: &str| {
-            let name = path::file_name(place);
-            let folder = format!("\"{}/", place.split('/').nth(1).unwrap_or(place));
-            place.contains("/templates/")
-                || matches!(name, "Chart.yaml" | "values.yaml")
-                    && self.charts.values().any(|chart| chart == path::parent(place))
-                || readers.iter().any(|file| reader.mentions(*file, &[name, &folder]))
-        };
-        self.files
-            .iter()
-            .filter(|(place, _)| is_input(place))
-            .map(|(_, file)| file)
-            .chain(&run.values)
-            .copied()
-            .collect()
+/// Returns the documents of the `first` output, with holes where the `second` differs, or `None` if their structure differs.
+fn documents_with_holes(first: &str, second: &str) -> Option<Vec<String>> {
+    if split_documents(first).count() != split_documents(second).count() {
+        return None;
     }
 
-    pub(super) fn uses_guessed_name(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> bool {
-        !run.is_named && self.templates().any(|file| reader.mentions(file, &[".Release.Name"]))
+    let mut documents = Vec::new();
+    for (first, second) in split_documents(first).zip(split_documents(second)) {
+        documents.push(random::with_holes(first, second)?);
     }
+    Some(documents)
+}
 
-    /// A pod in the values that is not named after the release, if its name is only a guess.
-    pub(super) fn other_name(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> Option<Span> {
-        if !self.uses_guessed_name(reader, run) {
-            return None;
+/// Adds each of the `documents` to the sources, and its objects to `generated`. Returns the new files, grouped by template.
+fn add_documents<'p>(
+    reader: &mut Reader<'_>,
+    package: &'p ChartPackage,
+    release: &ReleaseWithFiles,
+    chart_file: FileId,
+    documents: &[String],
+    generated: &mut GeneratedObjects,
+) -> OutputsByTemplate<'p> {
+    let variant_file = release.last_file_with_values(&reader.sources);
+    let mut by_template = OutputsByTemplate::new();
+    let mut template = None;
+    for text in documents {
+        // A document without a `# Source:` line comes from the same template as the previous document.
+        if let Some(source) = text.lines().next().and_then(|line| line.strip_prefix("# Source: ")) {
+            template = package.find_template(source);
         }
 
-        let is_other = |text: &&Text| {
-            let mut words = text.as_str().split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.'));
-            words.any(|host| {
-                host.contains("-0.") && host.starts_with(char::is_alphabetic) && !host.starts_with(&run.name)
-            })
-        };
-        self.values(reader, run, &[]).texts_with("-0.").find(is_other).map(Text::span)
+        let file = reader.sources.add_rendered(template.map_or(chart_file, |template| template.file), text);
+        reader.sources.set_origins(file, variant_file, Vec::new());
+        generated.objects.extend(objects::in_file(&reader.sources, file));
+        for (start, hole) in text.match_indices(HOLE) {
+            generated.redrawn.push(Span::new(file, start..start + hole.len()));
+        }
+        if let Some(template) = template {
+            by_template.entry(template).or_default().push(file);
+        }
     }
+    by_template
+}
+
+/// Returns `true` if a value that differed between the passes may still stay the same across upgrades.
+///
+/// A template can keep the current value in the cluster with `lookup`, and an archive may contain such a template. An unknown input
+/// may also be constant.
+fn holes_may_be_stable(reader: &Reader<'_>, package: &ChartPackage, release: &ReleaseWithFiles) -> bool {
+    package.has_archives
+        || release.has_holes()
+        || package.templates().any(|file| reader.mentions(file, &["lookup"]))
+}
+
+/// Returns an empty set for the objects of `release`. `chart_file` is the chart's `Chart.yaml`.
+fn new_object_set(
+    reader: &Reader<'_>,
+    package: &ChartPackage,
+    release: &ReleaseWithFiles,
+    chart_file: FileId,
+) -> GeneratedObjects {
+    let default_values = package.files.get("chart/values.yaml").copied();
+    let variant_file =
+        release.last_file_with_values(&reader.sources).or(default_values).unwrap_or(chart_file);
+    // The Bitnami nodes that are read straight from the values already use `release.folder`.
+    let folder = if package.missing.iter().any(MissingDependency::is_read_without_helm) {
+        path::child(&release.folder, "templates")
+    } else {
+        release.folder.clone()
+    };
+
+    let inputs = input_files(reader, package, release);
+    let mut generated = empty_object_set(Variant::new(VariantKind::Chart, &folder, variant_file, inputs));
+    let install_files = release.inline_install_files().iter().map(|file| reader.sources.template_of(*file));
+    generated.variant.inputs.extend(install_files);
+    generated.variant.has_inline_values = release.inline_install.is_some() && release.values_files.is_empty();
+    generated
+}
+
+/// Returns the files that the manifests are made from, including those that a template reads, such as `files/server.properties`.
+fn input_files(reader: &Reader<'_>, package: &ChartPackage, release: &ReleaseWithFiles) -> Vec<FileId> {
+    let file_readers: Vec<FileId> =
+        package.templates().filter(|file| reader.mentions(*file, &[".Files"])).collect();
+
+    let mut inputs = Vec::new();
+    for (copy_path, file) in &package.files {
+        let name = path::file_name(copy_path);
+        let defines_chart = matches!(name, "Chart.yaml" | "values.yaml")
+            && package.chart_folders.values().any(|folder| folder == path::parent(copy_path));
+        // `.Files.Glob "files/*"` only names the folder.
+        let quoted_folder = format!("\"{}/", copy_path.split('/').nth(1).unwrap_or(copy_path));
+        let is_read_by_template =
+            || file_readers.iter().any(|template| reader.mentions(*template, &[name, &quoted_folder]));
+
+        if copy_path.contains("/templates/") || defines_chart || is_read_by_template() {
+            inputs.push(*file);
+        }
+    }
+    inputs.extend(&release.values_files);
+    inputs
 }

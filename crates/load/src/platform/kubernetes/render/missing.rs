@@ -1,131 +1,139 @@
-//! Renders a chart without the dependencies that are not here, as long as Kafka does not need them.
+//! Decides whether a chart can be rendered without its missing dependencies, and reports what is then omitted.
 //!
-//! Helm gets an empty chart in place of each. A template that fails because of that is left out, too.
+//! Helm gets an empty chart in place of each missing dependency. A template that fails as a result is skipped, unless the Kafka
+//! nodes need it.
 
 use super::super::charts::deploy_kafka;
-use super::super::dependencies::{is_bitnami_kafka, is_enabled};
-use super::package::{ChartPackage, MissingDependency};
+use super::super::dependencies::is_enabled;
+use super::missing_dependency::MissingDependency;
+use super::package::ChartPackage;
 use super::{RenderResults, template};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::names_server;
 use crate::shared::yaml::value::YamlValue;
 
-/// Each takes another call of Helm.
-const MOST_SKIPPED: usize = 64;
+/// The maximum number of skipped templates in a chart. Each one costs another run of Helm.
+const MAX_SKIPPED_TEMPLATES: usize = 64;
 
-const KAFKA: [&str; 3] = ["kafka", "Kafka", "KAFKA"];
+const KAFKA_SPELLINGS: [&str; 3] = ["kafka", "Kafka", "KAFKA"];
 
-impl MissingDependency {
-    /// The path and the text of the empty chart.
-    pub(super) fn stand_in(&self) -> (String, Vec<u8>) {
-        let chart =
-            serde_json::json!({"apiVersion": "v2", "name": path::file_name(&self.place), "version": "0.0.0"});
-        (path::child(&self.place, "Chart.yaml"), chart.to_string().into_bytes())
+/// Parts of the errors with which Helm reports an undefined helper or a missing default value.
+const MISSING_DEPENDENCY_ERRORS: [&str; 5] =
+    ["no template", "not defined", "nil pointer", "error calling include", "invalid value"];
+
+/// Returns `true` if the chart's only connection to Kafka is a missing dependency on Bitnami's chart.
+pub(super) fn only_wraps_bitnami(reader: &Reader<'_>, package: &ChartPackage) -> bool {
+    package.missing.iter().any(MissingDependency::is_read_without_helm)
+        && package
+            .missing
+            .iter()
+            .all(|dependency| dependency.is_read_without_helm() || !dependency.is_kafka())
+        && !package.templates().any(|file| reader.says(file, &KAFKA_SPELLINGS))
+}
+
+/// Returns the template that Helm's error `message` names, if rendering can be retried without that template.
+pub(super) fn template_to_skip(reader: &Reader<'_>, package: &ChartPackage, message: &str) -> Option<FileId> {
+    let skipped = &package.skipped_templates;
+    if !may_be_due_to_missing_dependency(package, message) || skipped.len() >= MAX_SKIPPED_TEMPLATES {
+        return None;
     }
 
-    fn is_kafka(&self) -> bool {
-        ["name", "alias"].iter().any(|key| names_server(self.entry.str(key)))
+    let template_path = message.split([' ', ':', '(', '"']).find(|word| word.contains("/templates/"))?;
+    let file = package.find_template(template_path)?.file;
+    if skipped.contains(&file) || is_needed_by_nodes(reader, file) {
+        return None;
+    }
+    Some(file)
+}
+
+fn may_be_due_to_missing_dependency(package: &ChartPackage, message: &str) -> bool {
+    !package.missing.is_empty() && MISSING_DEPENDENCY_ERRORS.iter().any(|error| message.contains(error))
+}
+
+/// Returns `true` if `template` may define Kafka nodes or their networking, so that skipping it would cause false findings.
+fn is_needed_by_nodes(reader: &Reader<'_>, template: FileId) -> bool {
+    let name = reader.sources.name(template).rsplit("templates/").next().unwrap_or_default();
+    if name == "NOTES.txt" {
+        return false;
     }
 
-    /// Its nodes are read from its values.
-    pub(super) fn is_read_without_helm(&self) -> bool {
-        self.keys.len() == 1 && is_bitnami_kafka(&self.entry)
+    let may_support_nodes = reader
+        .says(template, &["kind: Service", "kind: StatefulSet", "kind: NetworkPolicy"])
+        && (reader.says(template, &KAFKA_SPELLINGS) || reader.says(template, &["clusterIP: None", "9092"]));
+    name.split(['/', '.']).any(names_server) || may_support_nodes || deploy_kafka(reader, &[template])
+}
+
+/// Prefixes Helm's error `message` with the missing dependencies, if they may have caused it.
+pub(super) fn with_likely_cause(package: &ChartPackage, message: String) -> String {
+    if !may_be_due_to_missing_dependency(package, &message) {
+        return message;
+    }
+    format!("{}; {message}", describe_missing(&package.missing))
+}
+
+/// Fails if a template with Kafka nodes reads a value that only a missing dependency would provide. Helm would print it as empty.
+pub(super) fn check_required_defaults(
+    reader: &Reader<'_>,
+    package: &ChartPackage,
+    values: &YamlValue,
+) -> Result<(), String> {
+    for dependency in &package.missing {
+        let parent_values = dependency.parent_values(values);
+        if !is_enabled(&dependency.entry, parent_values) {
+            continue;
+        }
+
+        let parent_templates =
+            package.files_with_prefix(path::join(&dependency.copy_folder, "../../templates") + "/");
+        let node_templates = parent_templates.filter(|(_, file)| deploy_kafka(reader, &[*file]));
+        let mut read_paths =
+            node_templates.flat_map(|(_, file)| template::value_paths(&reader.sources, file));
+        if read_paths.any(|path| may_provide_value(dependency, &path) && !parent_values.has(&path)) {
+            return Err(describe_missing([dependency]));
+        }
+    }
+    Ok(())
+}
+
+/// Returns `true` if the defaults of `dependency` may set `value_path` in its parent chart. With `import-values`, they may set any path.
+fn may_provide_value(dependency: &MissingDependency, value_path: &str) -> bool {
+    let first_key = value_path.split('.').next();
+    first_key == dependency.chart_keys.last().map(String::as_str) || dependency.entry.has("import-values")
+}
+
+/// Records the enabled dependencies and the templates that a release with these `values` was rendered without.
+pub(super) fn report_omissions(
+    reader: &Reader<'_>,
+    package: &ChartPackage,
+    values: &YamlValue,
+    results: &mut RenderResults,
+) {
+    let inputs = package.all_files();
+    for dependency in &package.missing {
+        if !is_enabled(&dependency.entry, dependency.parent_values(values)) {
+            continue;
+        }
+        let Some(name) = dependency.entry.text("name") else { continue };
+        if !dependency.is_kafka() {
+            results.notes.left_out.push(name);
+        } else if !dependency.is_read_without_helm() {
+            results.add_failure(name.span(), "dependency", describe_missing([dependency]), &inputs);
+        }
     }
 
-    /// The part of all `values` that is for the chart which includes it.
-    fn values_around<'v>(&self, values: &'v YamlValue) -> &'v YamlValue {
-        self.keys.iter().rev().skip(1).rev().fold(values, |values, key| values.get(key))
+    // A skipped template that mentions Kafka may define clients.
+    for file in
+        package.skipped_templates.iter().filter(|file| !reader.sources.name(**file).ends_with("NOTES.txt"))
+    {
+        let code = reader.code(*file);
+        if let Some(start) = KAFKA_SPELLINGS.iter().filter_map(|word| code.as_str().find(word)).min() {
+            let mention = Span::new(*file, start..start + "kafka".len());
+            results.add_failure(mention, "template", describe_missing(&package.missing), &inputs);
+        }
     }
 }
 
-impl ChartPackage {
-    /// Is Bitnami's chart, which is not here, all that it has to do with Kafka?
-    pub(super) fn only_wraps_bitnami(&self, reader: &Reader<'_>) -> bool {
-        self.missing.iter().any(MissingDependency::is_read_without_helm)
-            && self.missing.iter().all(|one| one.is_read_without_helm() || !one.is_kafka())
-            && !self.templates().any(|file| reader.says(file, &KAFKA))
-    }
-
-    /// Leaves out the template at which Helm has stopped with this `message`. False if that would not help.
-    pub(super) fn skip_failed(&mut self, reader: &Reader<'_>, message: &str) -> bool {
-        if !self.may_lack_dependency(message) || self.skipped.len() >= MOST_SKIPPED {
-            return false;
-        }
-        let first = message.split([' ', ':', '(', '"']).find(|word| word.contains("/templates/"));
-        let Some((file, _)) = first.and_then(|source| self.template(source)) else { return false };
-        if self.skipped.contains(&file) || is_for_nodes(reader, file) {
-            return false;
-        }
-        self.skipped.push(file);
-        true
-    }
-
-    /// Has Helm missed a helper or a default value?
-    fn may_lack_dependency(&self, message: &str) -> bool {
-        let signs = ["no template", "not defined", "nil pointer", "error calling include", "invalid value"];
-        !self.missing.is_empty() && signs.iter().any(|sign| message.contains(sign))
-    }
-
-    /// Helm's `message`, with its likely cause.
-    pub(super) fn explained(&self, message: String) -> String {
-        if !self.may_lack_dependency(&message) {
-            return message;
-        }
-        format!("{}; {message}", lack(&self.missing))
-    }
-
-    /// Fails if the nodes get default values from a missing dependency. Helm would print nothing for them.
-    pub(super) fn check_defaults(&self, reader: &Reader<'_>, values: &YamlValue) -> Result<(), String> {
-        for missing in &self.missing {
-            let values = missing.values_around(values);
-            let is_from_it = |path: &String| {
-                let first = path.split('.').next();
-                first == missing.keys.last().map(String::as_str) || missing.entry.has("import-values")
-            };
-            let templates = self.files_at(path::join(&missing.place, "../../templates") + "/");
-            let servers = templates.filter(|(_, file)| deploy_kafka(reader, &[*file]));
-            let mut paths = servers.flat_map(|(_, file)| template::value_paths(&reader.sources, file));
-            if is_enabled(&missing.entry, values) && paths.any(|path| is_from_it(&path) && !values.has(&path))
-            {
-                return Err(lack([missing]));
-            }
-        }
-        Ok(())
-    }
-
-    /// Says what a release with these `values` was rendered without.
-    pub(super) fn name_missing(&self, reader: &Reader<'_>, values: &YamlValue, rendered: &mut RenderResults) {
-        let inputs = self.all_files();
-        for missing in self.missing.iter().filter(|one| is_enabled(&one.entry, one.values_around(values))) {
-            let Some(name) = missing.entry.text("name") else { continue };
-            if !missing.is_kafka() {
-                rendered.notes.left_out.push(name);
-            } else if !missing.is_read_without_helm() {
-                rendered.fail(name.span(), "dependency", lack([missing]), &inputs);
-            }
-        }
-
-        // These may have clients.
-        for file in self.skipped.iter().filter(|file| !reader.sources.name(**file).ends_with("NOTES.txt")) {
-            let code = reader.code(*file);
-            if let Some(at) = KAFKA.iter().filter_map(|word| code.as_str().find(word)).min() {
-                let place = Span::new(*file, at..at + "kafka".len());
-                rendered.fail(place, "template", lack(&self.missing), &inputs);
-            }
-        }
-    }
-}
-
-fn lack<'m>(missing: impl IntoIterator<Item = &'m MissingDependency>) -> String {
-    let names = Vec::from_iter(missing.into_iter().map(|one| one.entry.str("name")));
+fn describe_missing<'m>(dependencies: impl IntoIterator<Item = &'m MissingDependency>) -> String {
+    let names = Vec::from_iter(dependencies.into_iter().map(|dependency| dependency.entry.str("name")));
     format!("missing in charts/ directory: {} (run `helm dependency build`)", names.join(", "))
-}
-
-/// Without such a template, the nodes would seem to lack something.
-fn is_for_nodes(reader: &Reader<'_>, file: FileId) -> bool {
-    let name = reader.sources.name(file).rsplit("templates/").next().unwrap_or_default();
-    let is_beside_nodes = reader.says(file, &["kind: Service", "kind: StatefulSet", "kind: NetworkPolicy"])
-        && (reader.says(file, &KAFKA) || reader.says(file, &["clusterIP: None", "9092"]));
-    name != "NOTES.txt"
-        && (name.split(['/', '.']).any(names_server) || is_beside_nodes || deploy_kafka(reader, &[file]))
 }

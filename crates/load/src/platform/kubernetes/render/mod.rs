@@ -1,27 +1,35 @@
-//! Has the user's own Helm and Kustomize render the charts and overlays that deploy Kafka.
+//! Renders the charts and overlays that deploy Kafka with the user's own Helm and Kustomize, for `--render`.
 //!
-//! Each manifest that they print becomes a file of the run, which is read like any other. Its origins lead back to the user's files:
-//! `trace_chart` and `trace_overlay` find them.
+//! Each manifest that the tools print is added to the sources and read like any other file. `trace_chart` and `trace_overlay` map its
+//! parts back to the user's files.
 
+mod alignment;
 mod capabilities;
 mod chart;
 mod copy;
+mod embedded_yaml;
 mod helm;
 mod jobs;
 mod missing;
+mod missing_dependency;
 mod misspelt;
+mod outline;
 mod overlay;
 mod overlay_copy;
 mod overlay_fields;
+mod overlay_patches;
 mod package;
 mod plain_yaml;
 mod random;
 mod releases;
+mod rendered_document;
 mod template;
 mod trace_chart;
 mod trace_helper;
 mod trace_overlay;
+mod trace_values;
 mod values;
+mod values_schema;
 
 use super::applied::releases::ReleasesInFiles;
 use super::charts::ChartFolders;
@@ -32,83 +40,93 @@ use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
 use kraftlint_model::{ChartNotes, UnreadDeployment, UnreadKind, Variant};
 
-/// What rendering leaves for the list of unread input.
-#[derive(Default)]
-pub(crate) struct RenderResults {
-    /// The files that a tool has read, and that nothing else applies.
-    pub(crate) inputs: HashSet<FileId>,
-    /// The manifests that the tools have printed.
-    pub(crate) outputs: Vec<FileId>,
-    /// The `Chart.yaml` of each chart that was given to Helm, and the scripts that install it.
-    pub(crate) tried: HashSet<FileId>,
-    /// For the folder of a set, a pod in its values that suggests another name for the release.
-    pub(super) other_names: HashMap<String, Span>,
-    /// For the folder of a set, the name of its release if that is a guess.
-    pub(super) guessed_names: HashMap<String, String>,
-    pub(crate) failures: Vec<UnreadDeployment>,
-    /// The `Chart.yaml` of each chart that Helm has rendered with all of its dependencies for Kafka.
-    pub(super) with_bitnami: HashSet<FileId>,
-    pub(super) notes: ChartNotes,
-}
-
-/// Adds a set to the `objects` for each overlay and each release, if the user has asked for that.
+/// Renders each overlay and each Helm release, and adds the resulting objects to `objects`. Does nothing without a renderer.
+// RENAME render_charts_and_overlays
 pub(super) fn all(
     reader: &mut Reader<'_>,
     objects: &mut KubernetesObjects,
     charts: &ChartFolders,
     candidates: &[(Candidate, FileId)],
-    names: &mut ReleasesInFiles<'_>,
+    release_names: &mut ReleasesInFiles<'_>,
 ) -> RenderResults {
-    let mut rendered = RenderResults::default();
-    let Some(renderer) = reader.options.renderer else { return rendered };
+    let mut results = RenderResults::default();
+    let Some(renderer) = reader.options.renderer else { return results };
     let mut tools = jobs::RenderTools::new(renderer);
-    for made in overlay::render(reader, &mut tools, objects, charts, &mut rendered) {
-        rendered.add(reader, objects, made);
+    for generated in overlay::render(reader, &mut tools, objects, charts, &mut results) {
+        results.add_generated(reader, objects, generated);
     }
 
-    // An overlay may patch the resource that installs a chart.
+    // Charts come second, because an overlay may patch the resource that installs a chart.
     let installs = installs::find(reader, candidates, &KustomizeOverlays::find(reader, objects), objects);
-    for made in chart::render(reader, &mut tools, charts, installs, names, &mut rendered) {
-        rendered.add(reader, objects, made);
+    for generated in chart::render(reader, &mut tools, charts, installs, release_names, &mut results) {
+        results.add_generated(reader, objects, generated);
     }
 
-    rendered.outputs.dedup();
-    // Releases share their files.
-    let mut seen = HashSet::default();
-    rendered.notes.left_out.retain(|name| seen.insert(name.span()));
-    rendered.notes.misspelt.retain(|value| seen.insert(value.key.span()));
-    rendered
+    results.outputs.dedup();
+    // Releases that share a file each add the same notes about it.
+    let mut noted_spans = HashSet::default();
+    results.notes.left_out.retain(|name| noted_spans.insert(name.span()));
+    results.notes.misspelt.retain(|value| noted_spans.insert(value.key.span()));
+    results
+}
+
+/// What Helm and Kustomize read and printed, and what they could not render.
+#[derive(Default)]
+pub(crate) struct RenderResults {
+    /// The files that were rendered, and are therefore not applied as they are written.
+    pub(crate) inputs: HashSet<FileId>,
+    /// The manifests that the tools printed.
+    pub(crate) outputs: Vec<FileId>,
+    /// The `Chart.yaml` of each chart that was considered for rendering, and the files that install the chart.
+    // RENAME attempted_files
+    pub(crate) tried: HashSet<FileId>,
+    /// Pod host names in the values that do not match the guessed release name, by [`GeneratedObjects::folder`].
+    // RENAME mismatched_pod_names
+    pub(super) other_names: HashMap<String, Span>,
+    /// The release names that were guessed and that a template uses, by [`GeneratedObjects::folder`].
+    pub(super) guessed_names: HashMap<String, String>,
+    pub(crate) failures: Vec<UnreadDeployment>,
+    /// The `Chart.yaml` of each rendered chart, except for charts whose dependency on Bitnami's Kafka chart is missing.
+    // RENAME charts_not_missing_bitnami
+    pub(super) with_bitnami: HashSet<FileId>,
+    pub(super) notes: ChartNotes,
 }
 
 impl RenderResults {
-    fn add(&mut self, reader: &mut Reader<'_>, objects: &mut KubernetesObjects, mut made: GeneratedObjects) {
-        for input in made.inputs.iter().filter(|input| self.inputs.insert(**input)) {
-            reader.log.note(reader.sources.name(*input), true, "rendered");
-            reader.log.comments.extend(directives(&reader.sources, *input));
+    /// Records the inputs and outputs of one overlay or release, and adds its objects to `objects`.
+    fn add_generated(
+        &mut self,
+        reader: &mut Reader<'_>,
+        objects: &mut KubernetesObjects,
+        mut generated: GeneratedObjects,
+    ) {
+        for input in &generated.inputs {
+            if self.inputs.insert(*input) {
+                reader.log.note(reader.sources.name(*input), true, "rendered");
+                reader.log.comments.extend(directives(&reader.sources, *input));
+            }
         }
-        made.variant.outputs = made.objects.iter().map(|object| object.file()).collect();
-        self.outputs.extend(&made.variant.outputs);
-        objects.add(made);
+
+        generated.variant.outputs = generated.objects.iter().map(|object| object.file()).collect();
+        self.outputs.extend(&generated.variant.outputs);
+        objects.add(generated);
     }
 
-    /// The `candidates`, with what the tools have printed in place of what they have read.
+    /// Returns the `candidates` without the files that were rendered, followed by the manifests that the tools printed.
+    // RENAME replace_inputs_with_outputs
     pub(crate) fn instead_of_inputs(
         &self,
         sources: &Sources,
         candidates: &[(Candidate, FileId)],
     ) -> Vec<(Candidate, FileId)> {
-        let output = |file: &FileId| {
+        let remaining = candidates.iter().filter(|(_, file)| !self.inputs.contains(file)).cloned();
+        let outputs = self.outputs.iter().map(|file| {
             (Candidate { path: sources.name(*file).to_owned(), role: Role::Yaml, named: false }, *file)
-        };
-        candidates
-            .iter()
-            .filter(|(_, file)| !self.inputs.contains(file))
-            .cloned()
-            .chain(self.outputs.iter().map(output))
-            .collect()
+        });
+        remaining.chain(outputs).collect()
     }
 
-    /// The names of the files that a tool should have rendered.
+    /// Returns the paths of the files that could not be rendered.
     pub(super) fn failed_files(&self, sources: &Sources) -> HashSet<String> {
         let mut names = HashSet::default();
         for failure in &self.failures {
@@ -119,33 +137,32 @@ impl RenderResults {
         names
     }
 
-    /// `inputs` are the files that the `reason` may quote.
-    fn fail(&mut self, span: Span, what: &'static str, reason: String, inputs: &[FileId]) {
+    /// Records that the `subject` at `span`, such as a "Helm chart", was not rendered. `inputs` are the files that `reason` may quote.
+    fn add_failure(&mut self, span: Span, subject: &'static str, reason: String, inputs: &[FileId]) {
         self.failures.push(UnreadDeployment {
             span,
-            form: UnreadKind::NotRendered { what, reason, inputs: inputs.to_vec() },
+            form: UnreadKind::NotRendered { what: subject, reason, inputs: inputs.to_vec() },
         });
     }
 }
 
-/// An empty set.
-fn set(variant: Variant) -> GeneratedObjects {
-    let (folder, inputs) = (variant.name.clone(), variant.inputs.clone());
+/// Returns an empty set of generated objects for `variant`.
+fn empty_object_set(variant: Variant) -> GeneratedObjects {
     GeneratedObjects {
-        folder,
+        folder: variant.name.clone(),
         objects: Vec::new(),
-        inputs,
+        inputs: variant.inputs.clone(),
         redrawn: Vec::new(),
         variant,
         installers: Vec::new(),
     }
 }
 
-/// The documents that a tool has printed. Inside of them, every line `---` is indented.
-fn documents(output: &str) -> impl Iterator<Item = &str> {
+/// Splits the output of a tool into YAML documents. No parser is needed, because the tools indent any `---` inside a document.
+fn split_documents(output: &str) -> impl Iterator<Item = &str> {
     output
         .strip_prefix("---\n")
         .unwrap_or(output)
         .split_inclusive("\n---\n")
-        .map(|one| one.strip_suffix("---\n").unwrap_or(one))
+        .map(|document| document.strip_suffix("---\n").unwrap_or(document))
 }

@@ -1,213 +1,240 @@
-//! Collects the files of an overlay, and writes its kustomizations anew.
+//! Collects the files of an overlay for the temporary copy that Kustomize runs in, and rewrites its kustomizations.
 //!
-//! Kustomize downloads whatever looks like an address, wherever it expects a file, and its parser need not read a file as ours does.
-//! So it never gets a kustomization or a transformer of the user. It gets JSON that was written here: with the fields of
-//! `overlay_fields` only, and with paths that were computed from the files that go into the copy.
+//! Kustomize downloads anything that looks like a URL wherever it expects a file, and it may parse YAML differently from kraftlint.
+//! So it never gets the user's kustomizations or transformers. It gets generated JSON instead, which has only the fields in
+//! `overlay_fields`, and only paths to files in the copy.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use serde_json::{Map, Value as Json, json};
 
 use super::copy::{self, CopyLayout, RenderSize};
-use super::overlay_fields::{self, FieldShape, KUSTOMIZATION, OverlayReference, TRANSFORMER, TRANSFORMERS};
-use super::plain_yaml;
-use super::trace_overlay::{Kustomization, embedded};
+use super::overlay_fields::{
+    self, ALLOWED_TRANSFORMERS, FieldGroup, FieldShape, KUSTOMIZATION, OverlayReference, TRANSFORMER,
+};
+use super::{embedded_yaml, plain_yaml};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::source::render::{Call, Job};
 
-/// An overlay may include this many kustomizations, also the same one several times.
-const MOST_KUSTOMIZATIONS: usize = 1000;
+/// The maximum number of kustomizations in an overlay. A kustomization counts each time that it is included.
+const MAX_KUSTOMIZATIONS: usize = 1000;
 
-/// They may be nested this deep.
+/// The maximum nesting depth of kustomizations.
 const MAX_DEPTH: usize = 64;
 
-/// An overlay with all that it includes.
-#[derive(Default)]
-pub(super) struct OverlayCopy {
+/// One inclusion of a kustomization in an overlay.
+pub(super) struct Kustomization {
     pub(super) folder: String,
-    /// In the order in which they are applied.
-    pub(super) kustomizations: Vec<Kustomization>,
-    /// The files with objects.
-    pub(super) resources: Vec<FileId>,
-    /// All of the user's files.
-    pub(super) files: Vec<FileId>,
-    /// The first reason not to build it.
-    pub(super) refusal: Option<String>,
-    /// Our own files, by name. They replace those of the user.
-    written: BTreeMap<String, String>,
-    /// The folders that are being included.
-    open: Vec<String>,
-    size: RenderSize,
+    pub(super) root: YamlValue,
+    /// The indices in [`OverlayCopy::resources`] of the manifests that the kustomization applies to.
+    pub(super) resource_indices: Range<usize>,
 }
 
-/// Where a value is.
+/// The context of a value that is being rewritten.
 #[derive(Clone, Copy)]
 struct Context<'c> {
-    /// The name of its file.
+    /// The path of the file that contains the value.
     file: &'c str,
-    /// The nearest key above it.
-    key: &'c str,
-    /// The number of the first resource that its kustomization changes.
+    /// The nearest key above the value, or `None` at the root of a kustomization.
+    key: Option<&'c str>,
+    /// The index of the first resource that the enclosing kustomization applies to.
     first_resource: usize,
     is_secret: bool,
 }
 
+/// An overlay with everything that it includes.
+#[derive(Default)]
+pub(super) struct OverlayCopy {
+    pub(super) folder: String,
+    /// The kustomizations, in the order in which they are applied.
+    pub(super) kustomizations: Vec<Kustomization>,
+    /// The manifests that the kustomizations include.
+    pub(super) resources: Vec<FileId>,
+    /// All of the user's files that the overlay needs.
+    pub(super) files: Vec<FileId>,
+    /// The first reason why the overlay must not be built.
+    pub(super) refusal: Option<String>,
+    /// The contents of the generated files, by path. They replace the user's files at the same paths.
+    generated_files: BTreeMap<String, String>,
+    /// The folders that are being included, to detect cycles.
+    folders_in_progress: Vec<String>,
+    size: RenderSize,
+}
+
 impl OverlayCopy {
+    /// Collects the overlay in `folder`. The caller must check `refusal` before building it.
     pub(super) fn collect(reader: &mut Reader<'_>, folder: &str) -> OverlayCopy {
         let mut overlay = OverlayCopy { folder: folder.to_owned(), ..OverlayCopy::default() };
-        overlay.include(reader, folder, 0);
+        overlay.add_kustomization(reader, folder, 0);
         overlay
     }
 
     pub(super) fn layout(&self, sources: &Sources) -> CopyLayout {
-        CopyLayout::of(self.files.iter().map(|file| sources.name(*file)))
+        CopyLayout::for_paths(self.files.iter().map(|file| sources.name(*file)))
     }
 
-    /// One more kustomization around the overlay asks for the origin of each object.
+    /// Returns the job that builds the overlay, wrapped in a kustomization that annotates each object with the file that it came from.
     pub(super) fn job(&self, sources: &Sources) -> Job {
         let layout = self.layout(sources);
-        let around =
-            json!({ "resources": [layout.place(&self.folder)], "buildMetadata": ["originAnnotations"] });
+        let wrapper = json!({ "resources": [layout.path_in_copy(&self.folder)], "buildMetadata": ["originAnnotations"] });
 
-        let mut files = layout.files(sources, &self.files);
-        for (name, text) in &self.written {
-            files.insert(layout.place(name), text.clone().into_bytes());
+        let mut files = layout.contents(sources, &self.files);
+        for (name, text) in &self.generated_files {
+            files.insert(layout.path_in_copy(name), text.clone().into_bytes());
         }
-        files.insert(by_name::KUSTOMIZATIONS[0].to_owned(), plain_yaml::write(&around).into_bytes());
+        files.insert(by_name::KUSTOMIZATIONS[0].to_owned(), plain_yaml::serialize(&wrapper).into_bytes());
         Job { call: Call::Kustomize { folder: ".".to_owned() }, files, is_repeat: false }
     }
 
-    /// Collecting goes on after a refusal, because the files tell whether the overlay deploys Kafka at all.
+    /// Records a reason not to build the overlay, and returns `None`.
+    ///
+    /// Collecting continues after a refusal, because the files show whether the overlay deploys Kafka at all.
     fn refuse<T>(&mut self, reason: String) -> Option<T> {
         self.refusal.get_or_insert(reason);
         None
     }
 
-    /// Adds the kustomization in a folder.
-    fn include(&mut self, reader: &mut Reader<'_>, folder: &str, first_resource: usize) -> Option<()> {
-        if self.open.iter().any(|open| open == folder) {
-            return self.refuse(format!("{} includes itself", copy::shown(folder)));
+    /// Adds the kustomization in `folder`, which applies to the resources from the index `first_resource` on. Returns `None` on failure.
+    fn add_kustomization(
+        &mut self,
+        reader: &mut Reader<'_>,
+        folder: &str,
+        first_resource: usize,
+    ) -> Option<()> {
+        if self.folders_in_progress.iter().any(|including| including == folder) {
+            return self.refuse(format!("{} includes itself", copy::folder_label(folder)));
         }
-        if self.open.len() >= MAX_DEPTH {
+        if self.folders_in_progress.len() >= MAX_DEPTH {
             return self.refuse(format!("its kustomizations are nested more than {MAX_DEPTH} deep"));
         }
-        if self.open.len() + self.kustomizations.len() >= MOST_KUSTOMIZATIONS {
-            return self.refuse(format!("it includes more than {MOST_KUSTOMIZATIONS} kustomizations"));
+        if self.folders_in_progress.len() + self.kustomizations.len() >= MAX_KUSTOMIZATIONS {
+            return self.refuse(format!("it includes more than {MAX_KUSTOMIZATIONS} kustomizations"));
         }
         let mut names = by_name::KUSTOMIZATIONS.iter().map(|name| path::child(folder, name));
         let Some(name) = names.find(|name| reader.files.kind(name) == Kind::File) else {
-            return self.refuse(format!("{} has no kustomization.yaml", copy::shown(folder)));
+            return self.refuse(format!("{} has no kustomization.yaml", copy::folder_label(folder)));
         };
 
         // Kustomize ignores all documents but the first.
-        let file = self.add(reader, &name)?;
-        let root = self.documents(reader, file).into_iter().next().unwrap_or(YamlValue::Missing);
+        let file = self.add_file(reader, &name)?;
+        let root = self.parse_documents(reader, file).into_iter().next().unwrap_or(YamlValue::Missing);
 
-        self.open.push(folder.to_owned());
-        let context = Context { file: &name, key: "", first_resource, is_secret: false };
+        self.folders_in_progress.push(folder.to_owned());
+        let context = Context { file: &name, key: None, first_resource, is_secret: false };
         let json = self.rewrite(reader, &root, KUSTOMIZATION, context).unwrap_or(json!({}));
-        self.open.pop();
+        self.folders_in_progress.pop();
 
-        self.written.insert(name, plain_yaml::write(&json));
-        let resources = first_resource..self.resources.len();
-        self.kustomizations.push(Kustomization { folder: folder.to_owned(), root, resources });
+        self.generated_files.insert(name, plain_yaml::serialize(&json));
+        let resource_indices = first_resource..self.resources.len();
+        self.kustomizations.push(Kustomization { folder: folder.to_owned(), root, resource_indices });
         Some(())
     }
 
-    fn documents(&mut self, reader: &Reader<'_>, file: FileId) -> Vec<YamlValue> {
+    /// Returns the YAML documents in `file`, and refuses the overlay if Kustomize may parse them differently.
+    fn parse_documents(&mut self, reader: &Reader<'_>, file: FileId) -> Vec<YamlValue> {
         let tree = reader.yaml(file);
-        if let Some(doubt) = plain_yaml::doubt(&tree) {
-            self.refuse::<()>(format!("{} {doubt}", reader.sources.name(file)));
+        if let Some(ambiguity) = plain_yaml::find_ambiguity(&tree) {
+            self.refuse::<()>(format!("{} {ambiguity}", reader.sources.name(file)));
         }
         YamlValue::documents(&tree)
     }
 
-    /// What Kustomize gets for a value. `None` if the value is null, or refused.
+    /// Returns the JSON that Kustomize gets for `value`, and adds the files that it names. Returns `None` if the value is null or refused.
     fn rewrite(
         &mut self,
         reader: &mut Reader<'_>,
         value: &YamlValue,
         shape: FieldShape,
-        at: Context<'_>,
+        context: Context<'_>,
     ) -> Option<Json> {
         match (shape, value) {
             (_, YamlValue::Missing | YamlValue::Scalar(_, None)) => None,
             (FieldShape::Secret(inner), _) => {
-                self.rewrite(reader, value, *inner, Context { is_secret: true, ..at })
+                self.rewrite(reader, value, *inner, Context { is_secret: true, ..context })
             }
             (FieldShape::Scalar, YamlValue::Scalar(text, kind)) => {
-                if at.is_secret {
+                if context.is_secret {
                     reader.sources.hide(text.span());
                 }
-                Some(plain_yaml::scalar(text.as_str(), *kind))
+                Some(plain_yaml::scalar_to_json(text.as_str(), *kind))
             }
             (FieldShape::Pairs, YamlValue::Map(entries, _)) => {
                 let mut pairs = Map::new();
                 for (key, value) in entries {
-                    let value = self.rewrite(reader, value, FieldShape::Scalar, at);
+                    let value = self.rewrite(reader, value, FieldShape::Scalar, context);
                     pairs.insert(key.to_string(), value.unwrap_or(Json::Null));
                 }
                 Some(pairs.into())
             }
             (FieldShape::List(inner), YamlValue::List(items, _)) => {
-                Some(items.iter().filter_map(|item| self.rewrite(reader, item, *inner, at)).collect())
+                Some(items.iter().filter_map(|item| self.rewrite(reader, item, *inner, context)).collect())
             }
             (FieldShape::Fields(fields), YamlValue::Map(entries, _)) => {
-                Some(self.mapping(reader, entries, fields, at))
+                Some(self.rewrite_mapping(reader, entries, fields, context))
             }
-            (FieldShape::Names(reference), YamlValue::Scalar(entry, _)) => {
-                self.follow(reader, entry, reference, at)
+            (FieldShape::Reference(reference), YamlValue::Scalar(entry, _)) => {
+                self.rewrite_reference(reader, entry, reference, context)
             }
             (FieldShape::OrFile(_), YamlValue::Scalar(entry, _)) => {
-                self.follow(reader, entry, OverlayReference::File, at)
+                self.rewrite_reference(reader, entry, OverlayReference::File, context)
             }
-            (FieldShape::OrFile(inner), _) => self.rewrite(reader, value, *inner, at),
-            _ if at.key.is_empty() => self.refuse(format!("{} is not a mapping", at.file)),
-            _ => self.refuse(format!("{} has a value of the wrong type under `{}`", at.file, at.key)),
+            (FieldShape::OrFile(inner), _) => self.rewrite(reader, value, *inner, context),
+            _ => match context.key {
+                Some(key) => {
+                    self.refuse(format!("{} has a value of the wrong type under `{key}`", context.file))
+                }
+                None => self.refuse(format!("{} is not a mapping", context.file)),
+            },
         }
     }
 
-    fn mapping(
+    /// Rewrites the `entries` of a mapping, and refuses any key that is not among the `fields`.
+    fn rewrite_mapping(
         &mut self,
         reader: &mut Reader<'_>,
         entries: &[(Text, YamlValue)],
-        fields: &[(&[&'static str], FieldShape)],
-        at: Context<'_>,
+        fields: &[FieldGroup],
+        context: Context<'_>,
     ) -> Json {
-        // Components are applied to the resources, wherever they are listed.
+        // `components` goes last, because components apply to all resources, even to those that are listed after them.
         let mut entries = Vec::from_iter(entries);
         entries.order_by_key(|(key, _)| key.as_str().eq_ignore_ascii_case("components"));
 
         let mut mapping = Map::new();
         for (key, value) in entries {
-            let Some((name, shape)) = overlay_fields::field(fields, key.as_str()) else {
-                self.refuse::<()>(format!("{} has `{key}`, which may need a plugin or a download", at.file));
+            let Some((name, shape)) = overlay_fields::find_field(fields, key.as_str()) else {
+                self.refuse::<()>(format!(
+                    "{} has `{key}`, which may need a plugin or a download",
+                    context.file
+                ));
                 continue;
             };
-            let Some(json) = self.rewrite(reader, value, shape, Context { key: name, ..at }) else {
+            let Some(json) = self.rewrite(reader, value, shape, Context { key: Some(name), ..context })
+            else {
                 continue;
             };
             if mapping.insert(name.to_owned(), json).is_some() {
-                self.refuse::<()>(format!("{} has `{name}` twice", at.file));
+                self.refuse::<()>(format!("{} has `{name}` twice", context.file));
             }
         }
         mapping.into()
     }
 
-    /// Adds what an entry names, and gives the way there.
-    fn follow(
+    /// Adds the file or folder that `entry` refers to, and returns the entry with a path that is valid in the copy.
+    fn rewrite_reference(
         &mut self,
         reader: &mut Reader<'_>,
         entry: &Text,
         kind: OverlayReference,
-        at: Context<'_>,
+        context: Context<'_>,
     ) -> Option<Json> {
-        // Like a null, this is the same as no entry.
+        // An empty string is treated like null.
         if entry.as_str().is_empty() {
             return None;
         }
-        let way_to = |target: &str| copy::way(path::parent(at.file), target);
+        let relative_path_to = |target: &str| copy::relative_path(path::parent(context.file), target);
 
         let target = match kind {
             OverlayReference::KeyAndFile => {
@@ -215,93 +242,120 @@ impl OverlayCopy {
                     Some((key, name)) => (key.as_str(), name),
                     None => (path::file_name(entry.as_str()), entry.slice()),
                 };
-                return Some(format!("{key}={}", way_to(&self.file(reader, name, at)?)).into());
+                let target = self.add_named_file(reader, name, context)?;
+                return Some(format!("{key}={}", relative_path_to(&target)).into());
             }
-            OverlayReference::Patch if is_written_out(entry) => self.write_beside(at.file, entry.to_string()),
-            OverlayReference::File | OverlayReference::Patch => self.file(reader, entry.slice(), at)?,
-            OverlayReference::Resource => self.resource(reader, entry, self.resources.len(), at)?,
-            OverlayReference::Component => self.resource(reader, entry, at.first_resource, at)?,
-            OverlayReference::Transformer => self.transformers(reader, entry, at)?,
+            OverlayReference::Patch if is_inline_yaml(entry) => {
+                self.add_generated_file(context.file, entry.to_string())
+            }
+            OverlayReference::File | OverlayReference::Patch => {
+                self.add_named_file(reader, entry.slice(), context)?
+            }
+            OverlayReference::Resource => self.add_resource(reader, entry, self.resources.len(), context)?,
+            OverlayReference::Component => {
+                self.add_resource(reader, entry, context.first_resource, context)?
+            }
+            OverlayReference::Transformer => self.add_transformers(reader, entry, context)?,
         };
-        Some(way_to(&target).into())
+        Some(relative_path_to(&target).into())
     }
 
-    fn resource(
+    /// Adds the manifest or the kustomization that `entry` names, and returns its path.
+    fn add_resource(
         &mut self,
         reader: &mut Reader<'_>,
         entry: &Text,
-        first: usize,
-        at: Context<'_>,
+        first_resource: usize,
+        context: Context<'_>,
     ) -> Option<String> {
-        let target = self.target(reader, entry.slice(), at)?;
+        let target = self.resolve_path(reader, entry.slice(), context)?;
         if reader.files.kind(&target) == Kind::Directory {
-            self.include(reader, &target, first)?;
+            self.add_kustomization(reader, &target, first_resource)?;
         } else {
-            let file = self.add(reader, &target)?;
+            let file = self.add_file(reader, &target)?;
             self.resources.push(file);
         }
         Some(target)
     }
 
-    /// Transformers always go into a file: Kustomize takes any that it cannot read inline for a path.
-    fn transformers(&mut self, reader: &mut Reader<'_>, entry: &Text, at: Context<'_>) -> Option<String> {
-        let (name, documents) = if is_written_out(entry) {
-            (at.file.to_owned(), embedded(entry))
+    /// Rewrites the transformers of `entry` into a generated file, and returns its path.
+    ///
+    /// They never stay inline, because Kustomize treats inline text that it cannot parse as a path.
+    fn add_transformers(
+        &mut self,
+        reader: &mut Reader<'_>,
+        entry: &Text,
+        context: Context<'_>,
+    ) -> Option<String> {
+        let (name, documents) = if is_inline_yaml(entry) {
+            (context.file.to_owned(), embedded_yaml::parse(entry))
         } else {
-            let name = self.target(reader, entry.slice(), at)?;
-            let file = self.add(reader, &name)?;
-            (name, self.documents(reader, file))
+            let name = self.resolve_path(reader, entry.slice(), context)?;
+            let file = self.add_file(reader, &name)?;
+            (name, self.parse_documents(reader, file))
         };
 
         let mut texts = Vec::new();
         for document in documents.iter().filter(|document| document.kind().is_some()) {
             let kind = document.str("kind").strip_suffix("Transformer").unwrap_or("");
-            if document.str("apiVersion") != "builtin" || !TRANSFORMERS.contains(&kind) {
+            if document.str("apiVersion") != "builtin" || !ALLOWED_TRANSFORMERS.contains(&kind) {
                 return self.refuse(format!("{name} has a transformer that may need a plugin or a download"));
             }
-            let json = self.rewrite(reader, document, TRANSFORMER, Context { file: &name, ..at })?;
-            texts.push(plain_yaml::write(&json));
+            let json = self.rewrite(reader, document, TRANSFORMER, Context { file: &name, ..context })?;
+            texts.push(plain_yaml::serialize(&json));
         }
-        if texts.is_empty() && is_written_out(entry) {
+        if texts.is_empty() && is_inline_yaml(entry) {
             return self.refuse(format!("{name} has a transformer that is not valid YAML"));
         }
-        Some(self.write_beside(at.file, texts.join("\n---\n")))
+        Some(self.add_generated_file(context.file, texts.join("\n---\n")))
     }
 
-    /// Adds a file of our own, and gives its name.
-    fn write_beside(&mut self, kustomization: &str, text: String) -> String {
-        let name = format!("inline-{}.kraftlint.yaml", self.written.len());
+    /// Adds a generated file next to `kustomization`, and returns its path.
+    fn add_generated_file(&mut self, kustomization: &str, text: String) -> String {
+        let name = format!("inline-{}.kraftlint.yaml", self.generated_files.len());
         let name = path::child(path::parent(kustomization), &name);
-        self.written.insert(name.clone(), text);
+        self.generated_files.insert(name.clone(), text);
         name
     }
 
-    /// Adds the file that an entry names, and gives its name.
-    fn file(&mut self, reader: &mut Reader<'_>, entry: Slice<'_>, at: Context<'_>) -> Option<String> {
-        let Some(target) = self.target(reader, entry, at) else {
-            // It may be a password that belongs under `literals`.
-            if at.is_secret {
+    /// Adds the file that `entry` names, and returns its path. The contents of a file for a Secret are hidden from the output.
+    fn add_named_file(
+        &mut self,
+        reader: &mut Reader<'_>,
+        entry: Slice<'_>,
+        context: Context<'_>,
+    ) -> Option<String> {
+        let Some(target) = self.resolve_path(reader, entry, context) else {
+            // The entry may be a password that belongs under `literals`.
+            if context.is_secret {
                 reader.sources.hide(entry.span());
             }
             return None;
         };
 
-        let file = self.add(reader, &target)?;
-        if at.is_secret {
+        let file = self.add_file(reader, &target)?;
+        if context.is_secret {
             reader.sources.hide(Span::new(file, 0..reader.sources.file(file).bytes().len()));
         }
         Some(target)
     }
 
-    /// The file or folder that an entry stands for. An address may have a token, so it is never quoted.
-    fn target(&mut self, reader: &Reader<'_>, entry: Slice<'_>, at: Context<'_>) -> Option<String> {
-        let (file, entry) = (at.file, entry.as_str());
+    /// Returns the path of the local file or folder that `entry` names, and refuses anything else.
+    ///
+    /// A URL may contain a token, so the refusal never quotes it.
+    fn resolve_path(
+        &mut self,
+        reader: &Reader<'_>,
+        entry: Slice<'_>,
+        context: Context<'_>,
+    ) -> Option<String> {
+        let (file, entry) = (context.file, entry.as_str());
         let target = path::join(path::parent(file), entry);
         let kind = reader.files.kind(&target);
 
-        let may_be_address =
+        let may_be_remote =
             entry.contains([':', '@', '?']) || entry.to_ascii_lowercase().starts_with("github.com");
-        if entry.contains("://") || (may_be_address && kind != Kind::File) {
+        if entry.contains("://") || (may_be_remote && kind != Kind::File) {
             return self
                 .refuse(format!("{file} names a remote base or file, which Kustomize would download"));
         }
@@ -309,17 +363,19 @@ impl OverlayCopy {
             return self.refuse(format!("{file} names a path that is not relative to it"));
         }
 
-        let named = if at.is_secret { "a file for a Secret" } else { entry.lines().next().unwrap_or("") };
+        let label =
+            if context.is_secret { "a file for a Secret" } else { entry.lines().next().unwrap_or("") };
         match kind {
-            Kind::Missing => self.refuse(format!("{file} names {named}, which does not exist")),
+            Kind::Missing => self.refuse(format!("{file} names {label}, which does not exist")),
             Kind::Other => {
-                self.refuse(format!("{file} names {named}, which is outside the folder being checked"))
+                self.refuse(format!("{file} names {label}, which is outside the folder being checked"))
             }
             Kind::File | Kind::Directory => Some(target),
         }
     }
 
-    fn add(&mut self, reader: &mut Reader<'_>, name: &str) -> Option<FileId> {
+    /// Adds the file at `name` to the copy, unless it is unreadable or makes the overlay too large.
+    fn add_file(&mut self, reader: &mut Reader<'_>, name: &str) -> Option<FileId> {
         let file = match reader.open(name) {
             Ok(file) => file,
             Err(why) => return self.refuse(format!("{name} cannot be read: {why}")),
@@ -332,7 +388,8 @@ impl OverlayCopy {
     }
 }
 
-/// Is this YAML, and not a path?
-fn is_written_out(entry: &Text) -> bool {
-    entry.as_str().trim().contains('\n') || embedded(entry).iter().any(|document| document.has("kind"))
+/// Returns `true` if `entry` is inline YAML rather than a path.
+fn is_inline_yaml(entry: &Text) -> bool {
+    entry.as_str().trim().contains('\n')
+        || embedded_yaml::parse(entry).iter().any(|document| document.has("kind"))
 }

@@ -1,58 +1,62 @@
-//! The fields that Kustomize may be given, and which of them name files.
+//! The allowlist of kustomization fields that are passed to Kustomize, with the shape of each field and whether it names a file.
 //!
-//! They are those of `api/types` and `api/internal/builtins` in Kustomize 5.8, without plugins, generators and Helm charts.
+//! The fields are those of `api/types` and `api/internal/builtins` in Kustomize 5.8, without plugins, `generators` and Helm charts.
 
-use FieldShape::{Fields, List, Names, OrFile, Pairs, Scalar, Secret};
+use FieldShape::{Fields, List, OrFile, Pairs, Reference, Scalar, Secret};
 
 /// What a field may contain.
 #[derive(Clone, Copy)]
 pub(super) enum FieldShape {
-    /// A text, a number or a boolean, which Kustomize never takes for a path.
+    /// A string, a number or a boolean that Kustomize never treats as a path.
     Scalar,
-    /// Scalars under any keys, such as labels.
+    /// A mapping from arbitrary keys to scalars, such as labels.
     Pairs,
     List(&'static FieldShape),
-    /// A mapping with these keys and no others.
-    Fields(&'static [(&'static [&'static str], FieldShape)]),
-    /// A text that Kustomize opens, or downloads if it looks like an address.
-    Names(OverlayReference),
-    /// This shape, or only the path of a file.
+    /// A mapping with only the listed keys.
+    Fields(&'static [FieldGroup]),
+    /// A path that Kustomize opens, or downloads if it looks like a URL.
+    Reference(OverlayReference),
+    /// Either the inner shape or the path of a file.
     OrFile(&'static FieldShape),
-    /// This shape; its texts and files are never shown.
+    /// The inner shape, whose strings and files must never appear in the output.
     Secret(&'static FieldShape),
 }
 
-/// What a path leads to.
+/// Field names that share a shape.
+pub(super) type FieldGroup = (&'static [&'static str], FieldShape);
+
+/// What a path in a kustomization refers to.
 #[derive(Clone, Copy)]
 pub(super) enum OverlayReference {
     /// A file whose content names no other file.
     File,
-    /// The same as `PATH` or `KEY=PATH`.
+    /// A file for a generator, written as `PATH` or `KEY=PATH`.
     KeyAndFile,
     /// A manifest, or a folder with a kustomization.
     Resource,
-    /// A folder whose kustomization also changes the resources before it.
+    /// A folder whose kustomization also applies to the resources of the kustomization that includes it.
     Component,
-    /// A file with patches, or the patches themselves.
+    /// A file with patches, or inline patches.
     Patch,
-    /// A file with transformers, or the transformers themselves.
+    /// A file with transformers, or inline transformers.
     Transformer,
 }
 
-const FILE: FieldShape = Names(OverlayReference::File);
+const FILE: FieldShape = Reference(OverlayReference::File);
 
+/// The shape of a `kustomization.yaml`.
 pub(super) const KUSTOMIZATION: FieldShape = Fields(&[
     (&["apiVersion", "kind", "namespace", "namePrefix", "nameSuffix"], Scalar),
     (&["metadata"], METADATA),
-    (&["resources", "bases"], List(&Names(OverlayReference::Resource))),
-    (&["components"], List(&Names(OverlayReference::Component))),
+    (&["resources", "bases"], List(&Reference(OverlayReference::Resource))),
+    (&["components"], List(&Reference(OverlayReference::Component))),
     (&["crds", "configurations"], List(&FILE)),
     (&["openapi"], Fields(&[(&["version"], Scalar), (&["path"], FILE)])),
-    // Releases before 5 also take a list of paths for `patches`.
+    // Kustomize before version 5 also accepts a list of paths for `patches`.
     (&["patches", "patchesJson6902"], List(&OrFile(&PATCH))),
-    (&["patchesStrategicMerge"], List(&Names(OverlayReference::Patch))),
+    (&["patchesStrategicMerge"], List(&Reference(OverlayReference::Patch))),
     (&["replacements"], List(&REPLACEMENT)),
-    (&["transformers"], List(&Names(OverlayReference::Transformer))),
+    (&["transformers"], List(&Reference(OverlayReference::Transformer))),
     (&["configMapGenerator"], List(&CONFIG_MAP)),
     (&["secretGenerator"], List(&SECRET)),
     (&["generatorOptions"], GENERATOR_OPTIONS),
@@ -65,11 +69,11 @@ pub(super) const KUSTOMIZATION: FieldShape = Fields(&[
     (&["buildMetadata"], List(&Scalar)),
 ]);
 
-/// The transformers that are built in and read no file, without the `Transformer` at the end.
-pub(super) const TRANSFORMERS: [&str; 8] =
+/// The kinds of the built-in transformers that read no file, without the suffix `Transformer`.
+pub(super) const ALLOWED_TRANSFORMERS: [&str; 8] =
     ["Annotations", "ImageTag", "Label", "Namespace", "Prefix", "PrefixSuffix", "ReplicaCount", "Suffix"];
 
-/// The fields of all of these.
+/// The combined fields of all [`ALLOWED_TRANSFORMERS`].
 pub(super) const TRANSFORMER: FieldShape = Fields(&[
     (&["apiVersion", "kind", "prefix", "suffix", "unsetOnly", "setRoleBindingSubjects"], Scalar),
     (&["metadata"], METADATA),
@@ -114,7 +118,7 @@ const CONFIG_MAP: FieldShape = Fields(&[
     (&["name", "namespace", "behavior"], Scalar),
     (&["options"], GENERATOR_OPTIONS),
     (&["literals"], List(&Scalar)),
-    (&["files"], List(&Names(OverlayReference::KeyAndFile))),
+    (&["files"], List(&Reference(OverlayReference::KeyAndFile))),
     (&["envs"], List(&FILE)),
     (&["env"], FILE),
 ]);
@@ -123,7 +127,7 @@ const SECRET: FieldShape = Fields(&[
     (&["name", "namespace", "behavior", "type"], Scalar),
     (&["options"], GENERATOR_OPTIONS),
     (&["literals"], Secret(&List(&Scalar))),
-    (&["files"], Secret(&List(&Names(OverlayReference::KeyAndFile)))),
+    (&["files"], Secret(&List(&Reference(OverlayReference::KeyAndFile)))),
     (&["envs"], Secret(&List(&FILE))),
     (&["env"], Secret(&FILE)),
 ]);
@@ -137,7 +141,7 @@ const LABELS: FieldShape = Fields(&[
     (&["fields"], List(&FIELD_SPEC)),
 ]);
 
-/// Its `path` leads to a field, not to a file.
+/// A field specification. Its `path` names a field of an object, not a file.
 const FIELD_SPEC: FieldShape = Fields(&[(&["group", "version", "kind", "path", "create"], Scalar)]);
 
 const IMAGE: FieldShape = Fields(&[(&["name", "newName", "newTag", "tagSuffix", "digest"], Scalar)]);
@@ -155,11 +159,8 @@ const SORT_OPTIONS: FieldShape = Fields(&[
     (&["legacySortOptions"], Fields(&[(&["orderFirst", "orderLast"], List(&Scalar))])),
 ]);
 
-/// The name and the shape of the field that Kustomize takes `key` for. It ignores the case of letters.
-pub(super) fn field(
-    fields: &[(&[&'static str], FieldShape)],
-    key: &str,
-) -> Option<(&'static str, FieldShape)> {
+/// Returns the canonical name and the shape of the field `key`. Like Kustomize, the lookup ignores case.
+pub(super) fn find_field(fields: &[FieldGroup], key: &str) -> Option<(&'static str, FieldShape)> {
     for (names, shape) in fields {
         if let Some(name) = names.iter().find(|name| name.eq_ignore_ascii_case(key)) {
             return Some((name, *shape));

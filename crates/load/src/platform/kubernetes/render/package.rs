@@ -1,175 +1,220 @@
-//! Collects the files of a chart and of its dependencies.
+//! Collects the files of a Helm chart and of its dependencies, for the temporary copy that Helm runs in.
 
 use std::collections::BTreeMap;
 
 use super::super::dependencies;
 use super::copy::{self, RenderSize};
-use super::{random, values};
+use super::missing_dependency::MissingDependency;
+use super::{random, values, values_schema};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
-/// The folder of the chart in the copy.
-pub(super) const FOLDER: &str = "chart";
+/// The folder of the top-level chart in the copy.
+pub(super) const CHART_FOLDER: &str = "chart";
 
-/// Dependencies that are nested deeper are left to Helm.
-const MAX_DEPTH: usize = 4;
-
-/// Helm knows these drafts of JSON Schema without a download.
-const DRAFTS: [&str; 6] = ["", "draft-04/", "draft-06/", "draft-07/", "draft/2019-09/", "draft/2020-12/"];
-
-/// A dependency that would have to be downloaded.
-pub(super) struct MissingDependency {
-    /// Its entry in `dependencies`.
-    pub(super) entry: YamlValue,
-    /// The folder that it would have in the copy.
-    pub(super) place: String,
-    /// They lead to its values.
-    pub(super) keys: Vec<String>,
-}
+/// Dependencies that are nested deeper than this are left for Helm to resolve.
+const MAX_DEPENDENCY_DEPTH: usize = 4;
 
 /// A chart with its dependencies.
+///
+/// Each chart in the package is identified by its *chart keys*, which lead from the top-level values to its own values. They are empty
+/// for the top-level chart, and `["kafka"]` for a dependency whose name or alias is `kafka`.
 #[derive(Default)]
 pub(super) struct ChartPackage {
-    /// By their paths in the copy.
+    /// The files, by their paths in the copy.
     pub(super) files: BTreeMap<String, FileId>,
-    /// The folder in the copy for the chart itself and each unpacked dependency, by the keys that lead to its values.
-    pub(super) charts: BTreeMap<Vec<String>, String>,
+    /// The folders in the copy of the chart and of each unpacked dependency, by their chart keys.
+    pub(super) chart_folders: BTreeMap<Vec<String>, String>,
     pub(super) missing: Vec<MissingDependency>,
-    /// The templates that do not render without those. Helm gets empty files in their place.
-    pub(super) skipped: Vec<FileId>,
+    /// The templates that fail without the `missing` dependencies. Helm gets blank files in their place.
+    pub(super) skipped_templates: Vec<FileId>,
+    /// Whether the package contains a `.tgz` archive, whose contents are not inspected.
     pub(super) has_archives: bool,
-    /// How often each release is rendered: twice if it may have random values.
-    pub(super) draws: usize,
-    /// The folders of the charts that are being added.
-    open: Vec<String>,
+    /// Whether two runs of Helm may print different values.
+    pub(super) may_have_random_values: bool,
+    /// The folders of the charts whose dependencies are being added, to detect cycles.
+    folders_in_progress: Vec<String>,
     size: RenderSize,
 }
 
+/// A template, with the chart that it belongs to.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct TemplateInChart<'p> {
+    pub(super) file: FileId,
+    pub(super) chart_keys: &'p [String],
+}
+
+/// Where a chart is in the user's files, in the copy and in the values.
+struct ChartLocation {
+    folder: String,
+    copy_folder: String,
+    chart_keys: Vec<String>,
+}
+
+impl ChartLocation {
+    /// Returns the location of a dependency that is unpacked in `subfolder`, such as `charts/kafka`.
+    fn unpacked_dependency(&self, subfolder: &str, chart_keys: Vec<String>) -> ChartLocation {
+        ChartLocation {
+            folder: path::child(&self.folder, subfolder),
+            copy_folder: path::child(&self.copy_folder, subfolder),
+            chart_keys,
+        }
+    }
+
+    /// Returns the chart keys of a dependency whose values are below `key`.
+    fn dependency_keys(&self, key: String) -> Vec<String> {
+        [self.chart_keys.as_slice(), &[key]].concat()
+    }
+}
+
 impl ChartPackage {
-    /// Adds the chart in `folder`. `listed` has the files that discovery has seen so far.
+    /// Adds the chart in `folder` with its dependencies. `discovered_paths` caches the sorted paths of all files between calls.
     pub(super) fn collect(
         &mut self,
         reader: &mut Reader<'_>,
-        listed: &mut Vec<String>,
+        discovered_paths: &mut Vec<String>,
         folder: &str,
     ) -> Result<(), String> {
-        self.add(reader, listed, folder, FOLDER, &[])
+        let chart = ChartLocation {
+            folder: folder.to_owned(),
+            copy_folder: CHART_FOLDER.to_owned(),
+            chart_keys: Vec::new(),
+        };
+        self.add_chart(reader, discovered_paths, &chart)
     }
 
-    /// `place` is its folder in the copy, and `keys` lead to its values.
-    fn add(
+    fn add_chart(
         &mut self,
         reader: &mut Reader<'_>,
-        listed: &mut Vec<String>,
-        folder: &str,
-        place: &str,
-        keys: &[String],
+        discovered_paths: &mut Vec<String>,
+        chart: &ChartLocation,
     ) -> Result<(), String> {
-        if self.open.iter().any(|open| open == folder) {
-            return Err(format!("the dependencies of the chart in {} are circular", copy::shown(folder)));
+        let folder = &chart.folder;
+        if self.folders_in_progress.contains(folder) {
+            return Err(format!(
+                "the dependencies of the chart in {} are circular",
+                copy::folder_label(folder)
+            ));
         }
 
-        list(reader, listed, folder);
-        for name in path::all_below(listed, folder) {
-            let below = name.get(folder.len()..).unwrap_or(name).trim_start_matches('/');
-            match open(reader, name) {
-                Ok(file) => self.take(reader, path::child(place, below), file)?,
-                Err(why) if below.starts_with("templates/") || below == "values.yaml" => return Err(why),
+        discover_chart_files(reader, discovered_paths, folder);
+        for name in path::all_below(discovered_paths, folder) {
+            let relative = name.get(folder.len()..).unwrap_or(name).trim_start_matches('/');
+            let is_required = relative.starts_with("templates/") || relative == "values.yaml";
+            match open_file(reader, name) {
+                Ok(file) => self.add_file(reader, path::child(&chart.copy_folder, relative), file)?,
+                Err(reason) if is_required => return Err(reason),
                 Err(_) => {}
             }
         }
-        self.charts.insert(keys.to_vec(), place.to_owned());
-        if keys.len() >= MAX_DEPTH {
+        self.chart_folders.insert(chart.chart_keys.clone(), chart.copy_folder.clone());
+        if chart.chart_keys.len() >= MAX_DEPENDENCY_DEPTH {
             return Ok(());
         }
 
-        self.open.push(folder.to_owned());
-        let mut unpacked = self.unpacked(reader, folder, place);
-        let declared = dependencies::of(reader, folder);
-        for entry in &declared {
-            let name = path::file_name(entry.str("name"));
-            let keys = [keys, &[dependencies::key(entry).to_owned()]].concat();
-            let inner = format!("{place}/charts/{name}");
-            // `helm dependency build` would only pack a local one.
-            let local = dependencies::local(entry, folder)
-                .filter(|local| reader.files.kind(&path::child(local, "Chart.yaml")) == Kind::File);
-
-            match (unpacked.get(name), local) {
-                _ if matches!(name, "" | "." | "..") => {}
-                (Some(below), _) => {
-                    self.add(reader, listed, &path::child(folder, below), &path::child(place, below), &keys)?;
-                }
-                _ if self.has_archive(&inner) => {}
-                (None, Some(local)) => self.add(reader, listed, &local, &inner, &keys)?,
-                (None, None) => {
-                    self.missing.push(MissingDependency { entry: entry.clone(), place: inner, keys })
-                }
-            }
-        }
-
-        // Helm also installs those that are not declared.
-        for entry in &declared {
-            unpacked.remove(entry.str("name"));
-        }
-        for (name, below) in unpacked {
-            let keys = [keys, &[name]].concat();
-            self.add(reader, listed, &path::child(folder, &below), &path::child(place, &below), &keys)?;
-        }
-        self.open.pop();
+        self.folders_in_progress.push(folder.clone());
+        self.add_dependencies(reader, discovered_paths, chart)?;
+        self.folders_in_progress.pop();
         Ok(())
     }
 
-    /// The files whose path in the copy starts like this, each with the rest of its path.
-    pub(super) fn files_at(&self, start: String) -> impl Iterator<Item = (&str, FileId)> {
-        self.files
-            .range(start.clone()..)
-            .map_while(move |(place, file)| Some((place.strip_prefix(&start)?, *file)))
-    }
+    fn add_dependencies(
+        &mut self,
+        reader: &mut Reader<'_>,
+        discovered_paths: &mut Vec<String>,
+        parent: &ChartLocation,
+    ) -> Result<(), String> {
+        let mut unpacked = self.unpacked_subfolders(reader, parent);
+        let declared = dependencies::of(reader, &parent.folder);
+        for entry in &declared {
+            let name = path::file_name(entry.str("name"));
+            let chart_keys = parent.dependency_keys(dependencies::key(entry).to_owned());
+            let copy_folder = format!("{}/charts/{name}", parent.copy_folder);
+            // A `file://` dependency needs no download, so it is copied from its own folder.
+            let local_folder = dependencies::local(entry, &parent.folder)
+                .filter(|folder| reader.files.kind(&path::child(folder, "Chart.yaml")) == Kind::File);
+            if matches!(name, "" | "." | "..") {
+                continue;
+            }
 
-    /// The folders in `charts`, by the names of their charts.
-    fn unpacked(&self, reader: &Reader<'_>, folder: &str, place: &str) -> BTreeMap<String, String> {
-        let mut found = BTreeMap::new();
-        for (rest, file) in self.files_at(format!("{place}/charts/")) {
-            let Some((name, "Chart.yaml")) = rest.split_once('/') else { continue };
-            let below = format!("charts/{name}");
-            if path::parent(reader.sources.name(file)) == path::child(folder, &below) {
-                found.insert(values::read(reader, file).str("name").to_owned(), below);
+            if let Some(subfolder) = unpacked.get(name) {
+                self.add_chart(reader, discovered_paths, &parent.unpacked_dependency(subfolder, chart_keys))?;
+            } else if self.has_archive_for(&copy_folder) {
+                // Helm unpacks the archive itself.
+            } else if let Some(folder) = local_folder {
+                self.add_chart(reader, discovered_paths, &ChartLocation { folder, copy_folder, chart_keys })?;
+            } else {
+                self.missing.push(MissingDependency { entry: entry.clone(), copy_folder, chart_keys });
             }
         }
-        found
+
+        // Helm also installs the charts in `charts/` that are not declared.
+        for entry in &declared {
+            unpacked.remove(entry.str("name"));
+        }
+        for (name, subfolder) in unpacked {
+            let undeclared = parent.unpacked_dependency(&subfolder, parent.dependency_keys(name));
+            self.add_chart(reader, discovered_paths, &undeclared)?;
+        }
+        Ok(())
     }
 
-    /// `charts/kafka-1.0.0.tgz` is the one for `charts/kafka`, and `charts/kafka-ui-1.0.0.tgz` is not.
-    fn has_archive(&self, place: &str) -> bool {
-        let mut versions = self.files_at(place.to_owned()).filter_map(|(rest, _)| rest.strip_suffix(".tgz"));
-        versions.any(|version| {
-            version.is_empty() || version.trim_start_matches(['-', 'v']).starts_with(char::is_numeric)
+    /// Returns the subfolders of `parent` that hold an unpacked chart, such as `charts/kafka`, by the `name` in their `Chart.yaml`.
+    fn unpacked_subfolders(&self, reader: &Reader<'_>, parent: &ChartLocation) -> BTreeMap<String, String> {
+        let mut subfolders = BTreeMap::new();
+        for (relative, file) in self.files_with_prefix(format!("{}/charts/", parent.copy_folder)) {
+            let Some((folder_name, "Chart.yaml")) = relative.split_once('/') else { continue };
+            let subfolder = format!("charts/{folder_name}");
+            // A `file://` dependency is in `charts/` only in the copy.
+            if path::parent(reader.sources.name(file)) == path::child(&parent.folder, &subfolder) {
+                subfolders.insert(values::read(reader, file).str("name").to_owned(), subfolder);
+            }
+        }
+        subfolders
+    }
+
+    /// Returns `true` if an archive provides the chart at `copy_folder`.
+    ///
+    /// For `charts/kafka`, `charts/kafka-1.0.0.tgz` does, but `charts/kafka-ui-1.0.0.tgz` does not.
+    fn has_archive_for(&self, copy_folder: &str) -> bool {
+        let mut suffixes =
+            self.files_with_prefix(copy_folder.to_owned()).filter_map(|(rest, _)| rest.strip_suffix(".tgz"));
+        suffixes.any(|suffix| {
+            suffix.is_empty() || suffix.trim_start_matches(['-', 'v']).starts_with(char::is_numeric)
         })
     }
 
-    fn take(&mut self, reader: &Reader<'_>, place: String, file: FileId) -> Result<(), String> {
+    /// Adds a file. Fails if the package gets too large, or if the file is a schema that Helm may need a download for.
+    fn add_file(&mut self, reader: &Reader<'_>, copy_path: String, file: FileId) -> Result<(), String> {
         let bytes = reader.sources.file(file).bytes();
         self.size.add(bytes)?;
-        if path::file_name(&place).eq_ignore_ascii_case("values.schema.json") && !is_self_contained(bytes) {
+        let is_schema = path::file_name(&copy_path).eq_ignore_ascii_case("values.schema.json");
+        if is_schema && !values_schema::is_self_contained(bytes) {
             let name = reader.sources.name(file);
             return Err(format!("{name} may refer to another schema, which Helm would download"));
         }
 
-        self.has_archives |= place.ends_with(".tgz");
-        let is_random =
-            self.has_archives || (!place.ends_with(".md") && reader.mentions(file, &random::FUNCTIONS));
-        self.draws = self.draws.max(1 + usize::from(is_random));
-        self.files.insert(place, file);
+        self.has_archives |= copy_path.ends_with(".tgz");
+        self.may_have_random_values |= self.has_archives
+            || (!copy_path.ends_with(".md") && reader.mentions(file, &random::NONDETERMINISTIC_FUNCTIONS));
+        self.files.insert(copy_path, file);
         Ok(())
     }
 
-    /// The template in the line `# Source: a/charts/b/templates/c.yaml`, with the keys of its chart.
-    /// `None` if it is in an archive.
-    pub(super) fn template(&self, source: &str) -> Option<(FileId, &[String])> {
-        let (chart, name) = source.split_once("/templates/")?;
-        let keys: Vec<String> = chart.split("/charts/").skip(1).map(str::to_owned).collect();
-        let (keys, folder) = self.charts.get_key_value(&keys)?;
-        Some((*self.files.get(&format!("{folder}/templates/{name}"))?, keys))
+    /// Returns the files whose path in the copy starts with `prefix`, each with the rest of its path.
+    pub(super) fn files_with_prefix(&self, prefix: String) -> impl Iterator<Item = (&str, FileId)> {
+        self.files
+            .range(prefix.clone()..)
+            .map_while(move |(copy_path, file)| Some((copy_path.strip_prefix(&prefix)?, *file)))
+    }
+
+    /// Returns the template for a path that Helm prints, such as `a/charts/b/templates/c.yaml`, or `None` if it is in an archive.
+    pub(super) fn find_template(&self, helm_path: &str) -> Option<TemplateInChart<'_>> {
+        let (chart_path, name) = helm_path.split_once("/templates/")?;
+        let chart_keys: Vec<String> = chart_path.split("/charts/").skip(1).map(str::to_owned).collect();
+        let (chart_keys, folder) = self.chart_folders.get_key_value(&chart_keys)?;
+        let file = *self.files.get(&format!("{folder}/templates/{name}"))?;
+        Some(TemplateInChart { file, chart_keys })
     }
 
     pub(super) fn all_files(&self) -> Vec<FileId> {
@@ -177,73 +222,48 @@ impl ChartPackage {
     }
 
     pub(super) fn templates(&self) -> impl Iterator<Item = FileId> {
-        self.files.iter().filter(|(place, _)| place.contains("/templates/")).map(|(_, file)| *file)
+        self.files.iter().filter(|(copy_path, _)| copy_path.contains("/templates/")).map(|(_, file)| *file)
     }
 
-    /// The default values of the chart and of its dependencies.
-    pub(super) fn defaults(&self, reader: &Reader<'_>) -> YamlValue {
-        let mut all = YamlValue::Missing;
-        for (keys, place) in self.charts.iter().rev() {
-            let mut own = self.document(reader, place, "values.yaml");
-            let Some(span) = own.place() else { continue };
-            for key in keys.iter().rev() {
-                own = YamlValue::Map(vec![(Text::decoded(key, span), own)], span);
+    /// Returns the merged default values of the chart and of its dependencies. A chart overrides the defaults of its dependencies.
+    pub(super) fn default_values(&self, reader: &Reader<'_>) -> YamlValue {
+        let mut merged = YamlValue::Missing;
+        for (chart_keys, folder) in self.chart_folders.iter().rev() {
+            let mut defaults = self.read_values_file(reader, folder);
+            let Some(span) = defaults.place() else { continue };
+            for key in chart_keys.iter().rev() {
+                defaults = YamlValue::Map(vec![(Text::decoded(key, span), defaults)], span);
             }
-            all = values::merge(all, own);
+            merged = values::merge(merged, defaults);
         }
-        all
+        merged
     }
 
-    pub(super) fn document(&self, reader: &Reader<'_>, folder: &str, name: &str) -> YamlValue {
-        self.files
-            .get(&path::child(folder, name))
-            .map_or(YamlValue::Missing, |file| values::read(reader, *file))
+    /// Returns the `values.yaml` of the chart at `copy_folder`.
+    pub(super) fn read_values_file(&self, reader: &Reader<'_>, copy_folder: &str) -> YamlValue {
+        match self.files.get(&path::child(copy_folder, "values.yaml")) {
+            Some(file) => values::read(reader, *file),
+            None => YamlValue::Missing,
+        }
     }
 }
 
-pub(super) fn open(reader: &mut Reader<'_>, name: &str) -> Result<FileId, String> {
+/// Opens a file, or returns a message that says why it cannot be read.
+pub(super) fn open_file(reader: &mut Reader<'_>, name: &str) -> Result<FileId, String> {
     reader.open(name).map_err(|why| format!("{name} cannot be read: {why}"))
 }
 
-/// Adds the files of a chart to `listed`. Git often ignores the dependencies, and a chart may be outside of the roots.
-fn list(reader: &Reader<'_>, listed: &mut Vec<String>, chart: &str) {
-    if listed.is_empty() {
-        *listed = reader.files.listed(&|_| true);
+/// Makes sure that `discovered_paths` has the files of a chart. Git often ignores `charts/`, and a chart may be outside the checked paths.
+fn discover_chart_files(reader: &Reader<'_>, discovered_paths: &mut Vec<String>, chart_folder: &str) {
+    if discovered_paths.is_empty() {
+        *discovered_paths = reader.files.listed(&|_| true);
     }
-    for folder in [chart, &path::child(chart, "charts")] {
-        if path::all_below(listed, folder).next().is_none() && reader.files.kind(folder) == Kind::Directory {
+    for folder in [chart_folder, &path::child(chart_folder, "charts")] {
+        if path::all_below(discovered_paths, folder).next().is_none()
+            && reader.files.kind(folder) == Kind::Directory
+        {
             reader.files.discover(folder);
-            *listed = reader.files.listed(&|_| true);
+            *discovered_paths = reader.files.listed(&|_| true);
         }
     }
-}
-
-/// Does a schema only refer to its own parts, and to a known draft?
-fn is_self_contained(schema: &[u8]) -> bool {
-    use serde_json::Value as Json;
-    let Ok(root) = serde_json::from_slice::<Json>(schema) else { return false };
-    let mut open = vec![("", &root)];
-    while let Some((key, value)) = open.pop() {
-        match (key, value) {
-            (_, Json::Object(all)) => open.extend(all.iter().map(|(key, value)| (key.as_str(), value))),
-            (_, Json::Array(all)) => open.extend(all.iter().map(|value| ("", value))),
-            ("$ref" | "$dynamicRef" | "$recursiveRef", Json::String(target)) if !target.starts_with('#') => {
-                return false;
-            }
-            ("$schema", Json::String(address)) => {
-                let path = address
-                    .strip_prefix("http://")
-                    .or(address.strip_prefix("https://"))
-                    .and_then(|rest| rest.strip_prefix("json-schema.org/"));
-                if !path
-                    .and_then(|path| path.trim_end_matches('#').strip_suffix("schema"))
-                    .is_some_and(|draft| DRAFTS.contains(&draft))
-                {
-                    return false;
-                }
-            }
-            _ => {}
-        }
-    }
-    true
 }

@@ -1,4 +1,4 @@
-//! YAML that every parser reads alike.
+//! Detects YAML that parsers may read differently, and writes YAML that they all read alike.
 
 use std::fmt::Write as _;
 
@@ -9,8 +9,8 @@ use crate::shared::yaml::yaml_fields;
 use kraftlint_knowledge::schema::{self, KubernetesType};
 use kraftlint_reading::yaml::{NodeId, ScalarType, YamlKind, YamlProblem};
 
-/// Why Kustomize may read a file in another way than we do, as the rest of a sentence about the file.
-pub(super) fn doubt(tree: &YamlTree) -> Option<&'static str> {
+/// Returns why Kustomize may parse a file differently from kraftlint, as a phrase that follows the file name in a message.
+pub(super) fn find_ambiguity(tree: &YamlTree) -> Option<&'static str> {
     match tree.problems().iter().find(|problem| !is_empty_document(tree, problem)) {
         Some(YamlProblem::DuplicateKey { .. }) => return Some("has a key twice"),
         Some(_) => return Some("is not valid YAML"),
@@ -28,11 +28,12 @@ pub(super) fn doubt(tree: &YamlTree) -> Option<&'static str> {
     None
 }
 
-/// Only Compose refuses a `---` with nothing after it.
+/// Returns `true` if `problem` is about a `---` with nothing after it, which only Compose refuses.
 fn is_empty_document(tree: &YamlTree, problem: &YamlProblem) -> bool {
     matches!(problem, YamlProblem::Refused { span, .. } if tree.source().get(span.range()) == Some("---"))
 }
 
+/// Returns `true` if a merge key (`<<`) in `mapping` brings in a key that the mapping has already set before it.
 fn is_overridden_by_merge(tree: &YamlTree, mapping: NodeId) -> bool {
     let YamlKind::Mapping(pairs) = tree.kind(mapping) else { return false };
     let mut earlier_keys = Vec::new();
@@ -50,7 +51,8 @@ fn is_overridden_by_merge(tree: &YamlTree, mapping: NodeId) -> bool {
     false
 }
 
-pub(super) fn scalar(text: &str, kind: Option<KubernetesType>) -> Json {
+/// Converts a YAML scalar to a JSON boolean or number if it has that `kind` and parses as one, and to a string otherwise.
+pub(super) fn scalar_to_json(text: &str, kind: Option<KubernetesType>) -> Json {
     let typed = match kind {
         Some(KubernetesType::Boolean) => schema::boolean(text).map(Json::Bool),
         Some(KubernetesType::Number) => text.parse().ok().map(Json::Number),
@@ -59,8 +61,10 @@ pub(super) fn scalar(text: &str, kind: Option<KubernetesType>) -> Json {
     typed.unwrap_or_else(|| text.into())
 }
 
-/// JSON as YAML, in ASCII only. YAML takes some other characters for line breaks, and refuses more.
-pub(super) fn write(json: &Json) -> String {
+/// Serializes `json` as YAML in flow style, escaping everything except printable ASCII.
+///
+/// YAML parsers treat some other characters as line breaks, or reject them.
+pub(super) fn serialize(json: &Json) -> String {
     let mut text = String::new();
     for character in json.to_string().chars() {
         match character {

@@ -1,4 +1,4 @@
-//! Values that a chart draws at random: those that differ between two runs.
+//! Finds the random values of a chart by comparing the output of two runs of Helm, and replaces them with holes (unknown text).
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields;
@@ -6,8 +6,8 @@ use kraftlint_reading::source::FileContent;
 use kraftlint_reading::text::HOLE;
 use kraftlint_reading::yaml::{self, YamlKind};
 
-/// The functions of templates whose result is another one each time.
-pub(super) const FUNCTIONS: [&str; 14] = [
+/// Names, or parts of names, of the template functions whose result differs on each call.
+pub(super) const NONDETERMINISTIC_FUNCTIONS: [&str; 14] = [
     "randAlpha",
     "randNumeric",
     "randAscii",
@@ -24,41 +24,28 @@ pub(super) const FUNCTIONS: [&str; 14] = [
     "now",
 ];
 
-/// The `first` document with a hole for each word that differs in the `second`. Returns `None` if they
-/// differ in more than their scalars.
+/// Returns the `first` document with a hole wherever the `second` differs, or `None` if they have different numbers of scalars.
 pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
     if first == second {
         return Some(first.to_owned());
     }
-    let (own, other) = (scalars(first), scalars(second));
-    if own.len() != other.len() {
+    let (first_spans, second_spans) = (scalar_spans(first), scalar_spans(second));
+    if first_spans.len() != second_spans.len() {
         return None;
     }
 
-    let (mut text, mut done) = (String::new(), 0);
-    for (own, other) in own.into_iter().zip(other) {
-        let (written, other) = (first.get(own.range())?, second.get(other.range())?);
-        text.push_str(first.get(done..own.range().start)?);
-        done = own.range().end;
-        if written.lines().count() == other.lines().count() {
-            text.extend(
-                written
-                    .split_inclusive('\n')
-                    .zip(other.split_inclusive('\n'))
-                    .map(|(own, other)| line(own, other)),
-            );
-        } else {
-            text.push(HOLE);
-            if written.ends_with('\n') {
-                text.push('\n');
-            }
-        }
+    let mut text = String::new();
+    let mut copied_until = 0;
+    for (first_span, second_span) in first_spans.into_iter().zip(second_spans) {
+        text.push_str(first.get(copied_until..first_span.range().start)?);
+        push_scalar_with_holes(&mut text, first.get(first_span.range())?, second.get(second_span.range())?);
+        copied_until = first_span.range().end;
     }
-    Some(text + first.get(done..)?)
+    Some(text + first.get(copied_until..)?)
 }
 
-/// The places of all keys and scalars, in their order.
-fn scalars(document: &str) -> Vec<Span> {
+/// Returns the spans of all keys and scalar values, in document order.
+fn scalar_spans(document: &str) -> Vec<Span> {
     let tree = yaml::parse(FileId(0), &FileContent::utf8(document), false);
     let scalars = yaml_fields::nodes(&tree).filter(|node| matches!(tree.kind(*node), YamlKind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();
@@ -66,18 +53,43 @@ fn scalars(document: &str) -> Vec<Span> {
     spans
 }
 
-/// One hole from the first word that differs to the last. Two random words often begin or end alike.
-fn line(own: &str, other: &str) -> String {
-    if own == other {
-        return own.to_owned();
+/// Appends the scalar `first` to `text`, with a hole in each line that differs in `second`.
+fn push_scalar_with_holes(text: &mut String, first: &str, second: &str) {
+    // Without the same number of lines, the lines cannot be paired, so the whole scalar is unknown.
+    if first.lines().count() != second.lines().count() {
+        text.push(HOLE);
+        if first.ends_with('\n') {
+            text.push('\n');
+        }
+        return;
     }
+
+    for (first_line, second_line) in first.split_inclusive('\n').zip(second.split_inclusive('\n')) {
+        text.push_str(&line_with_hole(first_line, second_line));
+    }
+}
+
+/// Returns the line `first`, with one hole from the first to the last word that differs in `second`.
+///
+/// The hole covers whole words, including base64 padding, because two random words often start or end with the same characters.
+fn line_with_hole(first: &str, second: &str) -> String {
+    if first == second {
+        return first.to_owned();
+    }
+
+    let prefix = common_start(first.chars(), second.chars());
+    let first_rest = first.get(prefix.len()..).unwrap_or("");
+    let second_rest = second.get(prefix.len()..).unwrap_or("");
+    let reversed_suffix = common_start(first_rest.chars().rev(), second_rest.chars().rev());
+
     let is_in_word = |c: char| c.is_alphanumeric() || "+/-_".contains(c);
-    let same = |pair: &(char, char)| pair.0 == pair.1;
-    let start: String = own.chars().zip(other.chars()).take_while(same).map(|pair| pair.0).collect();
-    let rest = |line: &'_ str| line.get(start.len()..).unwrap_or("").chars().rev().collect::<Vec<char>>();
-    let end: Vec<char> = rest(own).into_iter().zip(rest(other)).take_while(same).map(|pair| pair.0).collect();
-    let end: String = end.into_iter().rev().skip_while(|c| is_in_word(*c) || *c == '=').collect();
-    format!("{}{HOLE}{end}", start.trim_end_matches(is_in_word))
+    let suffix: String = reversed_suffix.chars().rev().skip_while(|c| is_in_word(*c) || *c == '=').collect();
+    format!("{}{HOLE}{suffix}", prefix.trim_end_matches(is_in_word))
+}
+
+/// Returns the characters that both sequences start with.
+fn common_start(first: impl Iterator<Item = char>, second: impl Iterator<Item = char>) -> String {
+    first.zip(second).take_while(|(a, b)| a == b).map(|(a, _)| a).collect()
 }
 
 #[cfg(test)]
@@ -89,8 +101,8 @@ mod tests {
         let document = |id: &str, key: &str| {
             format!("id: \"{id}\"\nfile: |\n  a=1\n  b={id};\nkey: |\n  {key}\nport: 9092\n")
         };
-        let found = with_holes(&document("aQx==", "x\n  y"), &document("aZx==", "z")).unwrap();
-        assert_eq!(found.replace(HOLE, "?"), "id: \"?\"\nfile: |\n  a=1\n  b=?;\nkey: ?\nport: 9092\n");
+        let merged = with_holes(&document("aQx==", "x\n  y"), &document("aZx==", "z")).unwrap();
+        assert_eq!(merged.replace(HOLE, "?"), "id: \"?\"\nfile: |\n  a=1\n  b=?;\nkey: ?\nport: 9092\n");
         assert_eq!(with_holes("a: 1\n", "a: 1\nb: 2\n"), None);
     }
 }

@@ -1,64 +1,63 @@
-//! Where a value comes from that a helper computes, as in `value: {{ include "kafka.voters" . }}`.
+//! Traces text that a helper (a named template) computes, as in `value: {{ include "kafka.voters" . }}`.
 
 use super::template::{NamedTemplates, TemplatePart};
+use super::trace_values::{exactly_one, origin_through};
 use super::values::ChartValues;
 use crate::shared::prelude::*;
 use kraftlint_reading::source::render::RenderedOrigin;
 
-/// No more helpers are followed for one action.
-const MOST_HELPERS: usize = 8;
+/// The maximum number of helpers that are followed for one action.
+const MAX_HELPERS: usize = 8;
 
-/// The origins in the `text` that an `action` has printed.
+/// Returns the origins of the `output` that `action` printed, if the action includes a helper.
 pub(super) fn origins(
     action: &TemplatePart<'_>,
-    text: Slice<'_>,
-    definitions: &NamedTemplates<'_, '_>,
+    output: Slice<'_>,
+    named_templates: &NamedTemplates<'_, '_>,
     values: &ChartValues<'_>,
 ) -> Vec<RenderedOrigin> {
-    let lines = lines_of_helpers(action, definitions);
-    let paths: HashSet<&str> = lines.iter().copied().flatten().flat_map(TemplatePart::paths).collect();
-    let origin = |part: Slice<'_>, source: Span| RenderedOrigin {
-        rendered: part.span(),
-        source,
-        through: Some(action.span),
-    };
-    let from_value = |part: Slice<'_>| {
-        let all = paths.iter().filter_map(|path| values.root.at(path).scalar());
-        let mut equal = all.filter(|value| value.as_str() == part.as_str());
-        let first = equal.next()?;
-        equal.next().is_none().then(|| origin(part, first.span()))
-    };
-
-    // Names and images mean more where they are used.
-    let name = included(action).unwrap_or("").to_ascii_lowercase();
-    if lines.is_empty() || name.ends_with("name") || name.ends_with("image") {
+    let Some(helper) = included_name(action) else { return Vec::new() };
+    // For helpers such as `kafka.fullname` and `kafka.image`, the line that includes them is the more useful location.
+    if ends_with_any(&helper.to_ascii_lowercase(), &["name", "image"]) {
         return Vec::new();
     }
-    if let Some(whole) = from_value(text) {
-        return vec![whole];
+
+    let lines = helper_lines(helper, named_templates);
+    let paths: HashSet<&str> = lines.iter().copied().flatten().flat_map(TemplatePart::value_paths).collect();
+    let trace_to_value = |text: Slice<'_>| {
+        let scalars = paths.iter().filter_map(|path| values.root.at(path).scalar());
+        let source = exactly_one(scalars.filter(|scalar| scalar.as_str() == text.as_str()))?;
+        Some(origin_through(action, text, source.span()))
+    };
+    if let Some(origin) = trace_to_value(output) {
+        return vec![origin];
     }
 
-    let ports = text.split(b',').filter_map(|entry| from_value(entry.rsplit_once(b':')?.1));
-    let whole = printing_line(&lines, text.as_str()).map(|line| origin(text, line));
-    whole.into_iter().chain(ports).collect()
+    // In a list such as `0@kafka-0:9093,1@kafka-1:9093`, the ports may still come straight from the values.
+    let ports = output.split(b',').filter_map(|address| trace_to_value(address.rsplit_once(b':')?.1));
+    let line = best_matching_line(&lines, output.as_str()).map(|line| origin_through(action, output, line));
+    line.into_iter().chain(ports).collect()
 }
 
-fn included<'t>(action: &TemplatePart<'t>) -> Option<&'t str> {
-    let mut rests = ["include \"", "template \""].into_iter().filter_map(|call| action.text.split_once(call));
-    rests.next()?.1.split('"').next()
+/// Returns the name of the helper that `action` calls with `include` or `template`.
+fn included_name<'t>(action: &TemplatePart<'t>) -> Option<&'t str> {
+    let (_, rest) =
+        ["include \"", "template \""].into_iter().find_map(|call| action.text.split_once(call))?;
+    rest.split('"').next()
 }
 
-/// The lines of the helper that `action` includes, and of those that this includes.
-fn lines_of_helpers<'l, 't>(
-    action: &TemplatePart<'_>,
-    definitions: &NamedTemplates<'l, 't>,
+/// Returns the lines of `helper` and of the helpers that it includes, directly or indirectly.
+fn helper_lines<'l, 't>(
+    helper: &str,
+    named_templates: &NamedTemplates<'l, 't>,
 ) -> Vec<&'l [TemplatePart<'t>]> {
-    let (mut names, mut lines) = (Vec::from_iter(included(action)), Vec::new());
-    for at in 0..MOST_HELPERS {
-        let Some(body) = names.get(at).and_then(|name| definitions.get(*name)) else { continue };
+    let mut names = vec![helper];
+    let mut lines = Vec::new();
+    for index in 0..MAX_HELPERS {
+        let Some(body) = names.get(index).and_then(|name| named_templates.get(*name)) else { continue };
         lines.extend(body.iter().map(Vec::as_slice));
-        for name in body.iter().flatten().filter_map(included) {
-            if names.len() < MOST_HELPERS && !names.contains(&name) {
+        for name in body.iter().flatten().filter_map(included_name) {
+            if names.len() < MAX_HELPERS && !names.contains(&name) {
                 names.push(name);
             }
         }
@@ -66,24 +65,42 @@ fn lines_of_helpers<'l, 't>(
     lines
 }
 
-/// The one line whose fixed words make up most of `text`. The signs of an address count most.
-fn printing_line(lines: &[&[TemplatePart<'_>]], text: &str) -> Option<Span> {
-    let score = |line: &[TemplatePart<'_>]| {
-        let words = Vec::from_iter(line.iter().flat_map(fixed_words));
-        let found = words.iter().filter(|word| text.contains(**word));
-        (found.clone().any(|word| word.contains([':', '@'])), found.map(|word| word.len()).sum::<usize>())
-    };
-    let best = lines.iter().map(|line| score(line)).max().filter(|(_, length)| *length > 1)?;
-    let [line] = Vec::from_iter(lines.iter().filter(|line| score(line) == best))[..] else { return None };
+/// How well the literal text of a line matches an output. The fields are compared in order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct MatchScore {
+    /// Whether a matching fragment contains the `:` or `@` of an address.
+    has_address_separator: bool,
+    matched_bytes: usize,
+}
+
+/// Returns the line whose literal text matches `output` best, or `None` if there is a tie or at most one byte matches.
+fn best_matching_line(lines: &[&[TemplatePart<'_>]], output: &str) -> Option<Span> {
+    let best = lines.iter().map(|line| match_score(line, output)).max()?;
+    if best.matched_bytes <= 1 {
+        return None;
+    }
+
+    let line = exactly_one(lines.iter().filter(|line| match_score(line, output) == best))?;
     line.iter().filter(|part| !part.text.trim().is_empty()).map(|part| part.span).reduce(Span::cover)
 }
 
-/// Plain text, or what the format of a `printf` has around its verbs.
-fn fixed_words<'t>(part: &TemplatePart<'t>) -> Vec<&'t str> {
+fn match_score(line: &[TemplatePart<'_>], output: &str) -> MatchScore {
+    let mut score = MatchScore { has_address_separator: false, matched_bytes: 0 };
+    for fragment in line.iter().flat_map(literal_fragments).filter(|fragment| output.contains(fragment)) {
+        score.has_address_separator |= fragment.contains([':', '@']);
+        score.matched_bytes += fragment.len();
+    }
+    score
+}
+
+/// Returns the text that a part always prints: its literal text, or the text around the verbs (such as `%s`) of a `printf` format.
+fn literal_fragments<'t>(part: &TemplatePart<'t>) -> Vec<&'t str> {
     if !part.is_action {
         return vec![part.text.trim()];
     }
     let format = part.text.split_once("printf \"").and_then(|(_, rest)| rest.split('"').next());
     let mut pieces = format.unwrap_or("").split('%');
-    pieces.next().into_iter().chain(pieces.filter_map(|piece| piece.get(1..))).collect()
+    let before_first_verb = pieces.next();
+    let after_verbs = pieces.filter_map(|piece| piece.get(1..));
+    before_first_verb.into_iter().chain(after_verbs).collect()
 }

@@ -1,4 +1,4 @@
-//! The values of a release, and which of them a rendered word is.
+//! Reads, merges and serializes Helm values, and indexes their scalars by the text that a template prints for them.
 
 use serde_json::Value as Json;
 
@@ -8,143 +8,166 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::text::HOLE;
 
-/// With more equal values than this, none is looked for.
-const MOST_EQUAL: usize = 256;
+/// A text that occurs more often than this in the values is not traced to any of them.
+const MAX_EQUAL_LEAVES: usize = 256;
 
+/// The booleans and numbers that a template's `if` treats as false, in lower case.
+const FALSY_SCALARS: [&str; 6] = ["false", "no", "off", "n", "0", "0.0"];
+
+/// Returns the first YAML document of a file.
 pub(super) fn read(reader: &Reader<'_>, file: FileId) -> YamlValue {
     YamlValue::documents(&reader.yaml(file)).into_iter().next().unwrap_or(YamlValue::Missing)
 }
 
+/// Returns the value that `keys` lead to, such as the values of a subchart.
+pub(super) fn nested<'v>(values: &'v YamlValue, keys: &[String]) -> &'v YamlValue {
+    keys.iter().fold(values, |value, key| value.get(key))
+}
+
+/// Returns the name under which Helm gets a release's values file. `number` starts at 1.
 pub(super) fn name_in_copy(number: usize) -> String {
     format!("values-{number}.yaml")
 }
 
-/// A values file for Helm. An unknown text is another word in each `draw`, so it comes back as a hole.
-pub(super) fn as_file(values: &YamlValue, draw: usize) -> Vec<u8> {
-    plain_yaml::write(&json(values, if draw == 0 { "abcdefgh" } else { "stuvwxyz" })).into_bytes()
+/// Returns the contents of a values file for Helm.
+///
+/// Unknown text gets a different placeholder in each rendering `pass`, so that comparing the outputs turns it back into a hole.
+pub(super) fn serialize(values: &YamlValue, pass: usize) -> Vec<u8> {
+    let placeholder = if pass == 0 { "abcdefgh" } else { "stuvwxyz" };
+    plain_yaml::serialize(&to_json(values, placeholder)).into_bytes()
 }
 
-fn json(value: &YamlValue, unknown: &str) -> Json {
+fn to_json(value: &YamlValue, placeholder: &str) -> Json {
     match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => Json::Null,
-        YamlValue::Unknown(_) => unknown.into(),
-        YamlValue::Scalar(text, kind) => plain_yaml::scalar(&text.as_str().replace(HOLE, unknown), *kind),
-        YamlValue::List(items, _) => items.iter().map(|item| json(item, unknown)).collect(),
+        YamlValue::Unknown(_) => placeholder.into(),
+        YamlValue::Scalar(text, kind) => {
+            plain_yaml::scalar_to_json(&text.as_str().replace(HOLE, placeholder), *kind)
+        }
+        YamlValue::List(items, _) => items.iter().map(|item| to_json(item, placeholder)).collect(),
         YamlValue::Map(entries, _) => {
-            entries.iter().map(|(key, value)| (key.as_str(), json(value, unknown))).collect()
+            entries.iter().map(|(key, value)| (key.as_str(), to_json(value, placeholder))).collect()
         }
     }
 }
 
-/// As Helm merges: mappings key by key, and anything else as a whole.
-pub(super) fn merge(base: YamlValue, over: YamlValue) -> YamlValue {
-    match (base, over) {
+/// Merges `overrides` into `base` as Helm does: mappings are merged key by key, and anything else is replaced.
+pub(super) fn merge(base: YamlValue, overrides: YamlValue) -> YamlValue {
+    match (base, overrides) {
         (base, YamlValue::Missing) => base,
-        (YamlValue::Map(base, _), YamlValue::Map(over, span)) => {
-            let mut below: HashMap<String, (Text, YamlValue)> =
-                base.into_iter().map(|entry| (entry.0.to_string(), entry)).collect();
-            let mut merged = |(key, value): (Text, YamlValue)| {
-                let base = below.remove(key.as_str()).map_or(YamlValue::Missing, |entry| entry.1);
-                (key, merge(base, value))
-            };
-            let mut entries: Vec<_> = over.into_iter().map(&mut merged).collect();
-            entries.extend(below.into_values());
+        (YamlValue::Map(base, _), YamlValue::Map(overrides, span)) => {
+            let mut base_entries: HashMap<String, (Text, YamlValue)> =
+                base.into_iter().map(|(key, value)| (key.to_string(), (key, value))).collect();
+
+            let mut entries = Vec::with_capacity(overrides.len());
+            for (key, value) in overrides {
+                let base_value =
+                    base_entries.remove(key.as_str()).map_or(YamlValue::Missing, |(_, value)| value);
+                entries.push((key, merge(base_value, value)));
+            }
+            entries.extend(base_entries.into_values());
             YamlValue::Map(entries, span)
         }
-        (_, over) => over,
+        (_, overrides) => overrides,
+    }
+}
+
+/// The values of one chart, with an index from printed text to the scalars that it may come from.
+pub(super) struct ChartValues<'v> {
+    pub(super) root: &'v YamlValue,
+    leaves_by_text: HashMap<String, Vec<ValuesLeaf<'v>>>,
+}
+
+impl<'v> ChartValues<'v> {
+    pub(super) fn new(root: &'v YamlValue) -> ChartValues<'v> {
+        let mut leaves_by_text: HashMap<String, Vec<ValuesLeaf<'v>>> = HashMap::default();
+        let mut pending = vec![(root, ValuePosition::default())];
+        while let Some((value, position)) = pending.pop() {
+            pending.extend(value.list().iter().map(|item| (item, position.enter_item(item))));
+            pending.extend(value.entries().iter().map(|(key, value)| (value, position.enter_key(key))));
+            if let Some(text) = value.scalar() {
+                leaves_by_text
+                    .entry(normalize(text.as_str()))
+                    .or_default()
+                    .push(ValuesLeaf { position, text });
+            }
+        }
+        ChartValues { root, leaves_by_text }
+    }
+
+    /// Returns the scalars that a template would print as `text`. Returns none if `text` is empty or too common.
+    pub(super) fn leaves_equal_to(&self, text: &str) -> &[ValuesLeaf<'v>] {
+        match self.leaves_by_text.get(&normalize(text)) {
+            Some(leaves) if leaves.len() <= MAX_EQUAL_LEAVES && !text.is_empty() => leaves,
+            _ => &[],
+        }
+    }
+
+    /// Returns the multi-line scalars at or below `path`.
+    pub(super) fn multiline_texts(&self, path: &str) -> impl Iterator<Item = &'v Text> {
+        self.root.at(path).texts_with("\n")
+    }
+
+    /// Returns whether a template's `if` treats the value at `path` as true, or `None` if the value is unknown.
+    pub(super) fn is_truthy(&self, path: &str) -> Option<bool> {
+        match self.root.at(path) {
+            YamlValue::Unknown(_) => None,
+            YamlValue::Missing | YamlValue::Scalar(_, None) => Some(false),
+            YamlValue::List(items, _) => Some(!items.is_empty()),
+            YamlValue::Map(entries, _) => Some(!entries.is_empty()),
+            YamlValue::Scalar(text, Some(KubernetesType::Text)) => Some(!text.as_str().is_empty()),
+            YamlValue::Scalar(text, _) => {
+                Some(!FALSY_SCALARS.contains(&text.as_str().to_ascii_lowercase().as_str()))
+            }
+        }
     }
 }
 
 /// A scalar in the values.
 pub(super) struct ValuesLeaf<'v> {
-    /// Its keys, with dots between them.
-    path: String,
-    /// `None` in a list.
-    pub(super) key: Option<&'v Text>,
+    pub(super) position: ValuePosition<'v>,
     pub(super) text: &'v Text,
-    /// The `name` of the item of a list that it is in.
-    pub(super) item: Option<&'v str>,
-    pub(super) is_in_list: bool,
 }
 
-impl ValuesLeaf<'_> {
+/// The position of a value within a chart's values.
+#[derive(Default)]
+pub(super) struct ValuePosition<'v> {
+    /// The keys that lead to the value, joined with dots. List indices are omitted.
+    path: String,
+    /// The key of the value, or `None` for a list item.
+    pub(super) key: Option<&'v Text>,
+    /// The `name` of the nearest enclosing list item that has one.
+    pub(super) item_name: Option<&'v str>,
+}
+
+impl<'v> ValuePosition<'v> {
+    fn enter_item(&self, item: &'v YamlValue) -> ValuePosition<'v> {
+        let item_name = item.get("name").scalar().map(Text::as_str).or(self.item_name);
+        ValuePosition { path: self.path.clone(), key: None, item_name }
+    }
+
+    fn enter_key(&self, key: &'v Text) -> ValuePosition<'v> {
+        let path = if self.path.is_empty() { key.to_string() } else { format!("{}.{key}", self.path) };
+        ValuePosition { path, key: Some(key), item_name: self.item_name }
+    }
+
+    /// Returns `true` for the value of the key at `path`, but not for an item of a list there.
     pub(super) fn is_at(&self, path: &str) -> bool {
         self.path == path && self.key.is_some()
     }
 
-    pub(super) fn is_below(&self, path: &str) -> bool {
+    /// Returns `true` for the value at `path` and for everything inside it.
+    pub(super) fn is_within(&self, path: &str) -> bool {
         self.path.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
     }
-}
 
-/// The values of one chart, by what a template prints for them.
-pub(super) struct ChartValues<'v> {
-    pub(super) root: &'v YamlValue,
-    leaves: HashMap<String, Vec<ValuesLeaf<'v>>>,
-}
-
-impl<'v> ChartValues<'v> {
-    pub(super) fn new(root: &'v YamlValue) -> ChartValues<'v> {
-        let mut leaves: HashMap<String, Vec<ValuesLeaf<'v>>> = HashMap::default();
-        let mut open = vec![(String::new(), None, root, None, false)];
-        while let Some((path, key, value, item, is_in_list)) = open.pop() {
-            for one in value.list() {
-                open.push((
-                    path.clone(),
-                    None,
-                    one,
-                    one.get("name").scalar().map(Text::as_str).or(item),
-                    true,
-                ));
-            }
-            for (key, one) in value.entries() {
-                let below = if path.is_empty() { key.to_string() } else { format!("{path}.{key}") };
-                open.push((below, Some(key), one, item, is_in_list));
-            }
-            if let Some(text) = value.scalar() {
-                leaves.entry(printed(text.as_str())).or_default().push(ValuesLeaf {
-                    path,
-                    key,
-                    text,
-                    item,
-                    is_in_list,
-                });
-            }
-        }
-        ChartValues { root, leaves }
-    }
-
-    pub(super) fn equal_to(&self, word: &str) -> &[ValuesLeaf<'v>] {
-        self.leaves
-            .get(&printed(word))
-            .filter(|all| all.len() <= MOST_EQUAL && !word.is_empty())
-            .map_or(&[], Vec::as_slice)
-    }
-
-    /// The scalars below a path, if they have several lines.
-    pub(super) fn texts(&self, path: &str) -> impl Iterator<Item = &'v Text> {
-        self.root.at(path).texts_with("\n")
-    }
-
-    /// Does `if` take the value at a path for true? `None` if that is not sure.
-    pub(super) fn truth(&self, path: &str) -> Option<bool> {
-        match self.root.at(path) {
-            YamlValue::Missing => Some(false),
-            YamlValue::Unknown(_) => None,
-            YamlValue::List(items, _) => Some(!items.is_empty()),
-            YamlValue::Map(entries, _) => Some(!entries.is_empty()),
-            YamlValue::Scalar(_, None) => Some(false),
-            YamlValue::Scalar(text, Some(KubernetesType::Text)) => Some(!text.as_str().is_empty()),
-            YamlValue::Scalar(text, _) => Some(
-                !["false", "no", "off", "n", "0", "0.0"]
-                    .contains(&text.as_str().to_ascii_lowercase().as_str()),
-            ),
-        }
+    pub(super) fn key_name(&self) -> Option<&'v str> {
+        self.key.map(Text::as_str)
     }
 }
 
-/// Normalizes a value, so that `8388608` and `8.388608e+06` compare equal.
-fn printed(text: &str) -> String {
+/// Normalizes a value, so that `8388608` equals `8.388608e+06`, which is how Helm prints that number.
+fn normalize(text: &str) -> String {
     match text.parse::<f64>() {
         Ok(number) if text.contains("e+") => number.to_string(),
         _ => text.trim().to_owned(),
