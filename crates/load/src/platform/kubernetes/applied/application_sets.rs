@@ -1,24 +1,73 @@
-//! The Applications that the generators `list` and `git.directories` of an ApplicationSet make.
+//! Expands the `list` and `git.directories` generators of an Argo CD ApplicationSet into the parameters of its Applications.
 
 use super::paths::YamlPaths;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::source::Glob;
 
-/// A larger set is not followed.
+/// An ApplicationSet that generates more Applications than this is not expanded.
 const MAX_APPLICATIONS: usize = 1000;
 
-/// The values of one Application. A tag without one stays as it is.
+/// Returns the parameters of each Application that the ApplicationSet `set` in `file` generates.
+///
+/// An unsupported generator, or a set that is too large, yields one Application without parameters.
+pub(super) fn generate_parameters(
+    paths: &YamlPaths<'_>,
+    file: &str,
+    set: &YamlValue,
+) -> Vec<ApplicationParameters> {
+    let mut applications = Vec::new();
+    for generator in set.items("spec.generators") {
+        if generator.has("list.elements") {
+            applications.extend(
+                generator.items("list.elements").iter().map(ApplicationParameters::from_list_element),
+            );
+        } else if generator.has("git.directories") {
+            let folders = selected_folders(paths, file, generator.items("git.directories"));
+            applications.extend(folders.iter().map(|folder| ApplicationParameters::from_folder(folder)));
+        } else {
+            applications.push(ApplicationParameters::default());
+        }
+
+        if applications.len() > MAX_APPLICATIONS {
+            return vec![ApplicationParameters::default()];
+        }
+    }
+    applications
+}
+
+/// The names and values of the parameters of one generated Application.
 #[derive(Default)]
 pub(super) struct ApplicationParameters(Vec<(String, String)>);
 
 impl ApplicationParameters {
+    fn from_list_element(element: &YamlValue) -> ApplicationParameters {
+        let entries = element.entries().iter();
+        ApplicationParameters(
+            entries.map(|(key, value)| (key.to_string(), value.as_str().to_owned())).collect(),
+        )
+    }
+
+    fn from_folder(folder: &str) -> ApplicationParameters {
+        let name = path::file_name(folder);
+        let normalised =
+            name.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
+        let pairs = [
+            ("path", folder),
+            ("path.path", folder),
+            ("path.basename", name),
+            ("path.basenameNormalized", &normalised),
+        ];
+        ApplicationParameters(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).into())
+    }
+
+    /// Replaces each `{{name}}` or `{{ .name }}` in `template` with the value of that parameter. Other tags stay as they are.
     pub(super) fn fill(&self, template: &str) -> String {
         let mut parts = template.split("{{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let (tag, rest) = part.split_once("}}").unwrap_or_default();
-            match self.0.iter().find(|(key, _)| key == tag.trim().trim_start_matches('.')) {
+            match self.0.iter().find(|(name, _)| name == tag.trim().trim_start_matches('.')) {
                 Some((_, value)) => filled.extend([value.as_str(), rest]),
                 None => filled.extend(["{{", part]),
             }
@@ -27,70 +76,38 @@ impl ApplicationParameters {
     }
 }
 
-/// Those of each Application of the set in `file`.
-pub(super) fn parameters(paths: &YamlPaths<'_>, file: &str, set: &YamlValue) -> Vec<ApplicationParameters> {
-    let mut all = Vec::new();
-    for generator in set.items("spec.generators") {
-        if generator.has("list.elements") {
-            all.extend(generator.items("list.elements").iter().map(of_element));
-        } else if generator.has("git.directories") {
-            let folders = folders(paths, file, generator.items("git.directories"));
-            all.extend(folders.iter().map(|folder| of_folder(folder)));
-        } else {
-            all.push(ApplicationParameters::default());
-        }
-
-        if all.len() > MAX_APPLICATIONS {
-            return vec![ApplicationParameters::default()];
-        }
-    }
-    all
-}
-
-fn of_element(element: &YamlValue) -> ApplicationParameters {
-    let entries = element.entries().iter();
-    ApplicationParameters(entries.map(|(key, value)| (key.to_string(), value.as_str().to_owned())).collect())
-}
-
-fn of_folder(folder: &str) -> ApplicationParameters {
-    let name = path::file_name(folder);
-    let normalised = name.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
-    let pairs = [
-        ("path", folder),
-        ("path.path", folder),
-        ("path.basename", name),
-        ("path.basenameNormalized", &normalised),
-    ];
-    ApplicationParameters(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).into())
-}
-
-/// The folders that match, from the top of the repository.
-fn folders(paths: &YamlPaths<'_>, file: &str, entries: &[YamlValue]) -> Vec<String> {
-    let (mut found, mut excluded) = (Vec::new(), HashSet::default());
-    for entry in entries {
-        let matching = matching(paths, file, entry.str("path")).unwrap_or_default();
+/// Returns the folders that the entries of `git.directories` select and do not exclude, relative to the repository root.
+fn selected_folders(paths: &YamlPaths<'_>, file: &str, directories: &[YamlValue]) -> Vec<String> {
+    let mut included = Vec::new();
+    let mut excluded = HashSet::default();
+    for entry in directories {
+        let folders = folders_matching(paths, file, entry.str("path")).unwrap_or_default();
         if entry.is_true("exclude") {
-            excluded.extend(matching);
+            excluded.extend(folders);
         } else {
-            found.extend(matching);
+            included.extend(folders);
         }
     }
-    distinct(found.into_iter().filter(|folder| !excluded.contains(folder)))
+    distinct(included.into_iter().filter(|folder| !excluded.contains(folder)))
 }
 
-fn matching(paths: &YamlPaths<'_>, file: &str, pattern: &str) -> Option<Vec<String>> {
+/// Returns the folders that match a `pattern` such as `apps/*`, once for each YAML file in them.
+///
+/// Returns `None` if the pattern is invalid, or if the folder before its first wildcard has no YAML files.
+fn folders_matching(paths: &YamlPaths<'_>, file: &str, pattern: &str) -> Option<Vec<String>> {
     let glob = Glob::new(&path::join("/", pattern)).ok()?;
-    let fixed = path::parent(pattern.split(['*', '?', '[']).next()?);
-    let start = paths.in_repository(file, fixed)?;
-    let depth = path::normalise(pattern).split('/').count();
+    let literal_prefix = path::parent(pattern.split(['*', '?', '[']).next()?);
+    let resolved_prefix = paths.resolve_from_root(file, literal_prefix)?;
+    let pattern_depth = path::normalise(pattern).split('/').count();
 
-    let mut found = Vec::new();
-    for name in paths.below(&start) {
-        let name = path::join(fixed, name.get(start.len()..)?.trim_start_matches('/'));
-        let folder = Vec::from_iter(path::parent(&name).split('/').take(depth)).join("/");
+    let mut folders = Vec::new();
+    for yaml_file in paths.files_below(&resolved_prefix) {
+        let below_prefix = yaml_file.get(resolved_prefix.len()..)?.trim_start_matches('/');
+        let from_root = path::join(literal_prefix, below_prefix);
+        let folder = Vec::from_iter(path::parent(&from_root).split('/').take(pattern_depth)).join("/");
         if !folder.is_empty() && glob.matches(&folder) {
-            found.push(folder);
+            folders.push(folder);
         }
     }
-    Some(found)
+    Some(folders)
 }

@@ -1,4 +1,4 @@
-//! The resources of Flux and Argo CD, and the calls of kubectl, that apply files.
+//! Finds the paths that Flux resources, Argo CD resources and `kubectl` commands apply.
 
 use super::super::argo;
 use super::super::commands::DeployToolCall;
@@ -11,157 +11,174 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::kubernetes::applied::{Deployer, ManifestApplier};
 use kraftlint_reading::source::Glob;
 
-/// Argo CD matches a whole path as if it were one name, so `*` also stands for folders.
-const SLASH: &str = "\u{1}";
+/// Replaces `/` in globs and paths before they are matched, because in Argo CD, `*` also matches across folders.
+const SLASH_SUBSTITUTE: &str = "\u{1}";
 
-/// One of them, with one of its paths as it is written.
+/// One path that a resource or a command applies, with the options that it is applied with.
 #[derive(Default)]
 pub(super) struct AppliedPath {
-    pub(super) by: ManifestApplier,
-    /// The namespace of all objects.
-    pub(super) forced: Option<Text>,
-    /// The namespace of those that name none.
-    pub(super) default: Option<Text>,
-    /// More kustomizations, seen from its path.
+    /// The resource or command. Its `path` is still as written, and not yet resolved.
+    pub(super) applier: ManifestApplier,
+    /// The namespace that overrides the namespace of every object.
+    pub(super) forced_namespace: Option<Text>,
+    /// The namespace for the objects that have none.
+    pub(super) default_namespace: Option<Text>,
+    /// Additional Kustomize components, relative to the applied path.
     pub(super) components: Vec<Text>,
-    /// It leaves out the folders below its own.
-    is_flat: bool,
+    skips_subfolders: bool,
     include: Vec<Glob>,
     exclude: Vec<Glob>,
 }
 
 impl AppliedPath {
-    /// Does it take this file of a folder without a kustomization?
-    pub(super) fn takes(&self, file: &str) -> bool {
-        if self.is_flat && file.contains('/') {
+    /// Returns `true` if the file at `relative_path` is applied when the applied path is a folder without a kustomization.
+    pub(super) fn selects(&self, relative_path: &str) -> bool {
+        if self.skips_subfolders && relative_path.contains('/') {
             return false;
         }
-        let file = &file.replace('/', SLASH);
-        let is_included = self.include.is_empty() || self.include.iter().any(|glob| glob.matches(file));
-        is_included && !self.exclude.iter().any(|glob| glob.matches(file))
+        let name = &relative_path.replace('/', SLASH_SUBSTITUTE);
+        let is_included = self.include.is_empty() || self.include.iter().any(|glob| glob.matches(name));
+        is_included && !self.exclude.iter().any(|glob| glob.matches(name))
     }
 }
 
-/// A kustomization that somebody applies.
-pub(super) fn by_hand(file: &str) -> AppliedPath {
-    let by = ManifestApplier { title: file.to_owned(), file: file.to_owned(), ..ManifestApplier::default() };
-    AppliedPath { by, ..AppliedPath::default() }
+/// Returns the applier for the kustomization in `file`, which somebody is assumed to apply by hand.
+pub(super) fn from_kustomization(file: &str) -> AppliedPath {
+    let applier =
+        ManifestApplier { title: file.to_owned(), file: file.to_owned(), ..ManifestApplier::default() };
+    AppliedPath { applier, ..AppliedPath::default() }
 }
 
-pub(super) fn of_object(paths: &YamlPaths<'_>, file: &str, object: &KubernetesObject) -> Vec<AppliedPath> {
-    let root = &object.root;
+/// Returns the paths that `object` in `file` applies, if it is a Flux or Argo CD resource.
+pub(super) fn from_object(paths: &YamlPaths<'_>, file: &str, object: &KubernetesObject) -> Vec<AppliedPath> {
     match object.deployer() {
         None => Vec::new(),
-        Some(Deployer::Flux) => Vec::from_iter(of_flux(file, object)),
+        Some(Deployer::Flux) => Vec::from_iter(from_flux_resource(file, object)),
         Some(Deployer::Argo) if object.is("Application") => {
-            of_argo(file, root, &ApplicationParameters::default())
+            from_application(file, &object.root, &ApplicationParameters::default())
         }
-        Some(Deployer::Argo) => {
-            let mut all = Vec::new();
-            for parameters in application_sets::parameters(paths, file, root) {
-                all.extend(of_argo(file, root.at("spec.template"), &parameters));
-            }
-            for start in &mut all {
-                start.by.prunes = !root.is_true("spec.syncPolicy.preserveResourcesOnDeletion");
-            }
-            all
-        }
+        Some(Deployer::Argo) => from_application_set(paths, file, &object.root),
     }
 }
 
-fn of_flux(file: &str, object: &KubernetesObject) -> Option<AppliedPath> {
+/// Returns the path that a Flux Kustomization or HelmRelease applies, unless its source seems to be outside this repository.
+fn from_flux_resource(file: &str, object: &KubernetesObject) -> Option<AppliedPath> {
     let spec = object.root.at("spec");
     let is_release = object.is("HelmRelease");
-    let (source, named) = match is_release {
-        true => (spec.at("chart.spec.sourceRef"), spec.str("chart.spec.chart")),
-        false => (spec.at("sourceRef"), spec.str("path")),
+    let (source, written_path) = if is_release {
+        (spec.at("chart.spec.sourceRef"), spec.str("chart.spec.chart"))
+    } else {
+        (spec.at("sourceRef"), spec.str("path"))
     };
-    // Every repository has a top folder, so only the name of the source says that it is this one.
-    let is_elsewhere = path::normalise(named).is_empty() && source.str("name") != "flux-system";
-    if is_elsewhere || source.str("kind") == "HelmRepository" {
+    // `path: ./` exists in every repository, so only the source name `flux-system` shows that this repository is meant.
+    let is_other_repository = path::normalise(written_path).is_empty() && source.str("name") != "flux-system";
+    if is_other_repository || source.str("kind") == "HelmRepository" {
         return None;
     }
 
     let prunes = is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan");
-    let by = ManifestApplier {
+    let applier = ManifestApplier {
         title: format!("the {} {} in {file}", object.kind, object.name()),
         file: file.to_owned(),
-        path: named.to_owned(),
+        path: written_path.to_owned(),
         deployer: Some(Deployer::Flux),
         prunes: prunes && !spec.is_true("suspend"),
         ..ManifestApplier::default()
     };
-    let target = spec.text("targetNamespace");
-    let (forced, default) = if is_release { (None, target) } else { (target, None) };
-    Some(AppliedPath { by, forced, default, components: spec.texts("components"), ..AppliedPath::default() })
+    let namespace = spec.text("targetNamespace");
+    let (forced_namespace, default_namespace) =
+        if is_release { (None, namespace) } else { (namespace, None) };
+    let components = spec.texts("components");
+    Some(AppliedPath { applier, forced_namespace, default_namespace, components, ..AppliedPath::default() })
 }
 
-fn of_argo(file: &str, root: &YamlValue, parameters: &ApplicationParameters) -> Vec<AppliedPath> {
-    let filled = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
-    let name = parameters.fill(root.str("metadata.name"));
-    let has_finalizer = root.at("metadata.finalizers").texts_with("resources-finalizer").next().is_some();
+/// Returns the paths of all Applications that an Argo CD ApplicationSet generates.
+fn from_application_set(paths: &YamlPaths<'_>, file: &str, set: &YamlValue) -> Vec<AppliedPath> {
+    let mut applied_paths = Vec::new();
+    for parameters in application_sets::generate_parameters(paths, file, set) {
+        applied_paths.extend(from_application(file, set.at("spec.template"), &parameters));
+    }
+    for applied_path in &mut applied_paths {
+        applied_path.applier.prunes = !set.is_true("spec.syncPolicy.preserveResourcesOnDeletion");
+    }
+    applied_paths
+}
 
-    let mut all = Vec::new();
-    for source in argo::sources(root) {
+/// Returns the path of each Git source of an Argo CD Application, with the `parameters` of its ApplicationSet filled in.
+fn from_application(
+    file: &str,
+    application: &YamlValue,
+    parameters: &ApplicationParameters,
+) -> Vec<AppliedPath> {
+    let fill_text = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
+    let name = parameters.fill(application.str("metadata.name"));
+    let has_finalizer =
+        application.at("metadata.finalizers").texts_with("resources-finalizer").next().is_some();
+
+    let mut applied_paths = Vec::new();
+    for source in argo::sources(application) {
         if !source.has("path") || source.has("chart") {
             continue;
         }
-        // A tag without quotes is not a text.
-        let named = parameters.fill(source.at("path").scalar().map_or("{{}}", Text::as_str));
-        let release = source.text("helm.releaseName").map(|own| parameters.fill(own.as_str()));
-        let by = ManifestApplier {
+        // An unquoted `path: {{ path }}` is not a scalar. An empty tag marks that path as unknown.
+        let written_path = parameters.fill(source.at("path").scalar().map_or("{{}}", Text::as_str));
+        let release = match source.text("helm.releaseName") {
+            Some(release) => parameters.fill(release.as_str()),
+            None => name.clone(),
+        };
+        let applier = ManifestApplier {
             title: format!("the Application {name} in {file}"),
             file: file.to_owned(),
             deployer: Some(Deployer::Argo),
-            release: release.or_else(|| Some(name.clone())).filter(|name| is_plain(name)),
-            prunes: has_finalizer && !path::normalise(&named).is_empty(),
-            path: named,
+            release: is_plain(&release).then_some(release),
+            prunes: has_finalizer && !path::normalise(&written_path).is_empty(),
+            path: written_path,
             object: None,
         };
-        all.push(AppliedPath {
-            by,
-            forced: source.text("kustomize.namespace").map(filled),
-            default: root.text("spec.destination.namespace").map(filled),
+        applied_paths.push(AppliedPath {
+            applier,
+            forced_namespace: source.text("kustomize.namespace").map(fill_text),
+            default_namespace: application.text("spec.destination.namespace").map(fill_text),
             components: source.texts("kustomize.components"),
-            is_flat: !source.is_true("directory.recurse"),
-            include: globs(source.str("directory.include")),
-            exclude: globs(source.str("directory.exclude")),
+            skips_subfolders: !source.is_true("directory.recurse"),
+            include: parse_globs(source.str("directory.include")),
+            exclude: parse_globs(source.str("directory.exclude")),
         });
     }
-    all
+    applied_paths
 }
 
-/// `{kafka,topics}.yaml`
-fn globs(pattern: &str) -> Vec<Glob> {
-    let pattern = &pattern.replace('/', SLASH);
-    let (start, rest) = pattern.split_once('{').unwrap_or(("", pattern));
-    let (choices, end) = rest.split_once('}').unwrap_or((rest, ""));
-    choices.split(',').filter_map(|choice| Glob::new(&format!("{start}{choice}{end}")).ok()).collect()
+/// Returns a glob for each alternative in an Argo CD pattern such as `{kafka,topics}.yaml`.
+fn parse_globs(pattern: &str) -> Vec<Glob> {
+    let pattern = &pattern.replace('/', SLASH_SUBSTITUTE);
+    let (prefix, rest) = pattern.split_once('{').unwrap_or(("", pattern));
+    let (choices, suffix) = rest.split_once('}').unwrap_or((rest, ""));
+    choices.split(',').filter_map(|choice| Glob::new(&format!("{prefix}{choice}{suffix}")).ok()).collect()
 }
 
-/// Those of a script or a pipeline.
-pub(super) fn of_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<AppliedPath> {
+/// Returns the paths that the `kubectl` and `oc` commands in a script or a pipeline apply.
+pub(super) fn from_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<AppliedPath> {
     let scripts = reader.scripts_with(candidate.role, file, &["kubectl", "oc "]);
     let commands = scripts.iter().flat_map(|script| &script.commands);
-    commands.flat_map(|command| of_kubectl(&candidate.path, command)).collect()
+    commands.flat_map(|command| from_kubectl(&candidate.path, command)).collect()
 }
 
-fn of_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
+fn from_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
     let Some(call @ DeployToolCall { verb: "apply" | "create", .. }) = DeployToolCall::of_kubectl(command)
     else {
         return Vec::new();
     };
 
-    let start = |named: Slice<'_>| AppliedPath {
-        by: ManifestApplier {
+    let to_applied_path = |written_path: Slice<'_>| AppliedPath {
+        applier: ManifestApplier {
             title: format!("kubectl in {file}"),
             file: file.to_owned(),
-            path: named.as_str().to_owned(),
+            path: written_path.as_str().to_owned(),
             ..ManifestApplier::default()
         },
-        default: call.all(&["-n", "--namespace"]).last().map(Slice::to_text),
-        is_flat: !command.has_word("-R") && !command.has_word("--recursive"),
+        default_namespace: call.all(&["-n", "--namespace"]).last().map(Slice::to_text),
+        skips_subfolders: !command.has_word("-R") && !command.has_word("--recursive"),
         ..AppliedPath::default()
     };
-    call.all(&["-f", "--filename", "-k", "--kustomize"]).map(start).collect()
+    call.all(&["-f", "--filename", "-k", "--kustomize"]).map(to_applied_path).collect()
 }

@@ -1,6 +1,6 @@
-//! The files that were applied before the change, and no longer are. They count as deleted.
+//! Finds the files that were applied before a change and no longer are. A plan treats them as deleted.
 //!
-//! A file that nothing applies in either revision may be applied by hand, so it stays.
+//! A file that nothing applies in either revision may be applied by hand, so it is kept.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,141 +9,178 @@ use super::super::charts::deploy_kafka;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
-/// Also adds a doubt for each file of Kafka about which that is not clear.
-pub(crate) fn find(reader: &Reader<'_>, now: &mut AppliedManifests) -> HashSet<FileId> {
+/// Returns the files that the change stops applying. Adds a doubt to `after` where the effect on Kafka's files is unclear.
+// RENAME find_dropped_files
+pub(crate) fn find(reader: &Reader<'_>, after: &mut AppliedManifests) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
-    let mut change = Change::new(reader, &earlier.model.applied, now);
+    let mut comparison = Comparison::new(reader, &earlier.model.applied, after);
 
+    // A dropped file may define an applier, whose files are then dropped as well.
     loop {
-        let count = change.dropped.len();
-        for file in now.files.keys() {
-            change.judge(file);
+        let previous_count = comparison.dropped_files.len();
+        for file in after.files.keys() {
+            comparison.check_file(file);
         }
-        if change.dropped.len() == count {
+        if comparison.dropped_files.len() == previous_count {
             break;
         }
     }
 
-    let Change { dropped, doubts, .. } = change;
-    let dropped = dropped.iter().filter_map(|file| reader.sources.find(file)).collect();
-    now.doubts.extend(doubts);
-    dropped
+    let Comparison { dropped_files, doubts, .. } = comparison;
+    let dropped_files = dropped_files.iter().filter_map(|file| reader.sources.find(file)).collect();
+    after.doubts.extend(doubts);
+    dropped_files
 }
 
-/// May a new deployer apply any of the files?
-pub(super) fn has_new_open_deployer(then: &AppliedManifests, now: &AppliedManifests) -> bool {
-    !now.open_deployers.is_subset(&then.open_deployers)
+/// Returns `true` if the change adds a Flux or Argo CD resource whose path is unknown, and which may therefore apply any file.
+pub(super) fn adds_deployer_with_unknown_path(before: &AppliedManifests, after: &AppliedManifests) -> bool {
+    !after.open_deployers.is_subset(&before.open_deployers)
 }
 
-struct Change<'c> {
+/// Compares the appliers of each file in two revisions. Appliers are identified by their titles.
+struct Comparison<'c> {
     reader: &'c Reader<'c>,
-    then: &'c AppliedManifests,
-    now: &'c AppliedManifests,
-    /// Each applier, with the last part of the name of an old file that it starts to apply.
-    taken_up: HashSet<(&'c str, &'c str)>,
-    /// The appliers that had a server among their files.
-    with_kafka: HashSet<&'c str>,
-    dropped: HashSet<&'c str>,
+    before: &'c AppliedManifests,
+    after: &'c AppliedManifests,
+    /// The title of an applier and the base name of a file, for each existing file that the applier starts to apply.
+    newly_applied: HashSet<(&'c str, &'c str)>,
+    /// The titles of the appliers that applied a file with Kafka nodes before the change.
+    kafka_appliers: HashSet<&'c str>,
+    dropped_files: HashSet<&'c str>,
     doubts: BTreeSet<String>,
 }
 
-impl<'c> Change<'c> {
-    fn new(reader: &'c Reader<'c>, then: &'c AppliedManifests, now: &'c AppliedManifests) -> Change<'c> {
-        let (taken_up, with_kafka, dropped, doubts) = Default::default();
-        let mut change = Change { reader, then, now, taken_up, with_kafka, dropped, doubts };
-        for (file, is) in &now.files {
-            let Some(was) = then.files.get(file) else { continue };
-            for by in missing_from(was, is) {
-                change.taken_up.insert((&by.title, path::file_name(file)));
+impl<'c> Comparison<'c> {
+    fn new(
+        reader: &'c Reader<'c>,
+        before: &'c AppliedManifests,
+        after: &'c AppliedManifests,
+    ) -> Comparison<'c> {
+        let mut newly_applied = HashSet::default();
+        let mut kafka_appliers = HashSet::default();
+        for (file, new_appliers) in &after.files {
+            let Some(old_appliers) = before.files.get(file) else { continue };
+            for applier in difference(new_appliers, old_appliers) {
+                newly_applied.insert((applier.title.as_str(), path::file_name(file)));
             }
-            if !was.is_empty() && change.has_server(file) {
-                change.with_kafka.extend(was.iter().map(|by| by.title.as_str()));
+            if !old_appliers.is_empty() && defines_nodes(reader, file) {
+                kafka_appliers.extend(old_appliers.iter().map(|applier| applier.title.as_str()));
             }
         }
-        change
+
+        let (dropped_files, doubts) = (HashSet::default(), BTreeSet::new());
+        Comparison { reader, before, after, newly_applied, kafka_appliers, dropped_files, doubts }
     }
 
-    fn has_server(&self, file: &str) -> bool {
-        self.reader.sources.find(file).is_some_and(|file| deploy_kafka(self.reader, &[file]))
-    }
+    /// Marks `file` as dropped, or adds a doubt, if its appliers have changed.
+    fn check_file(&mut self, file: &'c str) {
+        let Some(old_appliers) = self.before.files.get(file) else { return };
+        let Some(new_appliers) = self.after.files.get(file) else { return };
+        let active_appliers =
+            Vec::from_iter(new_appliers.iter().filter(|applier| self.is_active(applier)).cloned());
 
-    fn may_affect_nodes(&self, name: &str) -> bool {
-        const KINDS: [&str; 4] = ["kind: ConfigMap", "kind: Job", "kind: NetworkPolicy", "kind: Secret"];
-        let Some(file) = self.reader.sources.find(name) else { return false };
-        self.has_server(name) || (self.reader.says(file, &KINDS) && self.reader.says(file, &["kafka"]))
-    }
-
-    fn judge(&mut self, file: &'c str) {
-        let (Some(was), Some(is)) = (self.then.files.get(file), self.now.files.get(file)) else { return };
-        let is = Vec::from_iter(is.iter().filter(|by| self.is_at_work(by)).cloned());
-
-        if let Some(by) = missing_from(was, &is).first() {
-            if was.is_empty() && self.then.unfollowed.contains_key(&by.title) && self.may_affect_nodes(file) {
+        // A file that gains an applier is not dropped.
+        if let Some(gained) = difference(&active_appliers, old_appliers).first() {
+            let starts_being_applied = old_appliers.is_empty() && has_applier(self.before, gained);
+            if starts_being_applied && may_affect_nodes(self.reader, file) {
                 self.doubts.insert(format!(
                     "{} now applies {file}, which was compared as if it were already deployed",
-                    by.title
+                    gained.title
                 ));
             }
             return;
         }
 
-        for by in missing_from(&is, was) {
-            if !self.deletes(by) || is.iter().any(|other| self.stands_in_for(other, by)) {
+        for lost in difference(old_appliers, &active_appliers) {
+            if !self.implies_deletion(lost)
+                || active_appliers.iter().any(|remaining| self.covers_for(remaining, lost))
+            {
                 continue;
             }
-            if !self.may_have_replaced(by, file) {
-                self.dropped.insert(file);
-            } else if self.with_kafka.contains(by.title.as_str()) {
+            if !self.may_apply_replacement(lost, file) {
+                self.dropped_files.insert(file);
+            } else if self.kafka_appliers.contains(lost.title.as_str()) {
                 self.doubts.insert(format!(
                     "what {} applies now was not compared with what it applied before",
-                    by.title
+                    lost.title
                 ));
             }
         }
     }
 
-    /// False for a deployer that is dropped itself, and for a kustomization that has just lost its includer.
-    fn is_at_work(&self, by: &ManifestApplier) -> bool {
-        let was = self.then.files.get(&by.file).map_or(&[][..], Vec::as_slice);
-        let is_left_over = is_kustomization(by)
-            && !was.is_empty()
-            && was.iter().all(|old| old.deployer.is_some() || old.path != by.path);
-        !is_left_over && !self.dropped.contains(by.file.as_str())
+    /// Returns `false` if the applier's own file is dropped, or if it is a kustomization that has only just become outermost because
+    /// nothing includes or deploys it any more.
+    fn is_active(&self, applier: &ManifestApplier) -> bool {
+        let old_appliers = self.before.files.get(&applier.file).map_or(&[][..], Vec::as_slice);
+        let is_orphaned = is_kustomization(applier)
+            && !old_appliers.is_empty()
+            && old_appliers.iter().all(|old| old.deployer.is_some() || old.path != applier.path);
+        !is_orphaned && !self.dropped_files.contains(applier.file.as_str())
     }
 
-    /// Is what it no longer applies meant to go? A script that stops to apply a file deletes nothing.
-    fn deletes(&self, by: &ManifestApplier) -> bool {
-        let exists = self.now.unfollowed.contains_key(&by.title) && !self.dropped.contains(by.file.as_str());
-        by.prunes || (exists && (by.deployer.is_some() || is_kustomization(by)))
+    /// Returns `true` if the objects that `applier` stops applying are meant to be deleted. That is never so for a script.
+    fn implies_deletion(&self, applier: &ManifestApplier) -> bool {
+        let still_exists =
+            has_applier(self.after, applier) && !self.dropped_files.contains(applier.file.as_str());
+        let is_declarative = applier.deployer.is_some() || is_kustomization(applier);
+        applier.prunes || (still_exists && is_declarative)
     }
 
-    /// Does `other` keep a file that `by` drops? Otherwise they are two stages, and one of them loses it.
-    fn stands_in_for(&self, other: &ManifestApplier, by: &ManifestApplier) -> bool {
+    /// Returns `true` if `remaining` keeps a file deployed that `lost` no longer applies.
+    ///
+    /// Otherwise the two appliers are separate environments, and one of them loses the file.
+    fn covers_for(&self, remaining: &ManifestApplier, lost: &ManifestApplier) -> bool {
         // Each release of a chart is compared on its own.
-        let is_chart = self.now.files.contains_key(&path::child(&other.path, "Chart.yaml"));
-        let is_part = other.path != by.path && path::is_below(&other.path, &by.path);
-        let mut includers = self.now.files.get(&by.file).into_iter().flatten();
-        let is_included = is_kustomization(by) && includers.any(|one| one.title == other.title);
-        is_chart || is_part || is_included || (other.deployer.is_some() && by.deployer.is_none())
+        let installs_chart = self.after.files.contains_key(&path::child(&remaining.path, "Chart.yaml"));
+        let applies_subfolder = remaining.path != lost.path && path::is_below(&remaining.path, &lost.path);
+        let mut includers = self.after.files.get(&lost.file).into_iter().flatten();
+        let includes_lost =
+            is_kustomization(lost) && includers.any(|includer| includer.title == remaining.title);
+        let is_managed_by_gitops = remaining.deployer.is_some() && lost.deployer.is_none();
+        installs_chart || applies_subfolder || includes_lost || is_managed_by_gitops
     }
 
-    fn may_have_replaced(&self, by: &ManifestApplier, file: &str) -> bool {
-        let unfollowed = self.now.unfollowed.get(&by.title).zip(self.then.unfollowed.get(&by.title));
-        unfollowed.is_some_and(|(is, was)| !is.is_subset(was))
-            || self.taken_up.contains(&(by.title.as_str(), path::file_name(file)))
-            || has_new_open_deployer(self.then, self.now)
+    /// Returns `true` if something else may be applied in place of `file`: a new reference of `applier` that could not be followed,
+    /// another file with the same base name, or the unknown path of a new deployer.
+    fn may_apply_replacement(&self, applier: &ManifestApplier, file: &str) -> bool {
+        let unfollowed =
+            self.after.unfollowed.get(&applier.title).zip(self.before.unfollowed.get(&applier.title));
+        unfollowed.is_some_and(|(new, old)| !new.is_subset(old))
+            || self.newly_applied.contains(&(applier.title.as_str(), path::file_name(file)))
+            || adds_deployer_with_unknown_path(self.before, self.after)
     }
 }
 
-fn is_kustomization(by: &ManifestApplier) -> bool {
-    by.title == by.file
+/// Returns `true` if `applier` exists in `revision`. Every applier has an entry in `unfollowed`, even if that is empty.
+fn has_applier(revision: &AppliedManifests, applier: &ManifestApplier) -> bool {
+    revision.unfollowed.contains_key(&applier.title)
 }
 
-/// The `candidates` that are not among `appliers`.
-fn missing_from<'a>(
-    appliers: &[Arc<ManifestApplier>],
-    candidates: &'a [Arc<ManifestApplier>],
+/// Returns `true` for a kustomization that is applied by hand. Only such an applier has the path of its file as its title.
+fn is_kustomization(applier: &ManifestApplier) -> bool {
+    applier.title == applier.file
+}
+
+fn defines_nodes(reader: &Reader<'_>, name: &str) -> bool {
+    reader.sources.find(name).is_some_and(|file| deploy_kafka(reader, &[file]))
+}
+
+/// Returns `true` if the file defines Kafka nodes, or mentions Kafka and has a kind of object that can affect nodes.
+fn may_affect_nodes(reader: &Reader<'_>, name: &str) -> bool {
+    const KINDS: [&str; 4] = ["kind: ConfigMap", "kind: Job", "kind: NetworkPolicy", "kind: Secret"];
+    let Some(file) = reader.sources.find(name) else { return false };
+    defines_nodes(reader, name) || (reader.says(file, &KINDS) && reader.says(file, &["kafka"]))
+}
+
+/// Returns the `appliers` that are not among `excluded`.
+fn difference<'a>(
+    appliers: &'a [Arc<ManifestApplier>],
+    excluded: &[Arc<ManifestApplier>],
 ) -> Vec<&'a ManifestApplier> {
-    let titles: HashSet<&str> = appliers.iter().map(|by| by.title.as_str()).collect();
-    candidates.iter().map(Arc::as_ref).filter(|by| !titles.contains(by.title.as_str())).collect()
+    let excluded_titles: HashSet<&str> = excluded.iter().map(|applier| applier.title.as_str()).collect();
+    appliers
+        .iter()
+        .map(Arc::as_ref)
+        .filter(|applier| !excluded_titles.contains(applier.title.as_str()))
+        .collect()
 }

@@ -1,5 +1,7 @@
-//! Who applies which files. `applied_paths` finds the deployers and commands, `routes` follows them through the
-//! kustomizations, and `targets` gives each object its namespaces. `dropped` and `releases` look at the earlier revision.
+//! Works out which commands, GitOps resources and kustomizations apply which manifests.
+//!
+//! `applied_paths` finds the paths that they name, `routes` follows those through the kustomizations, and `targets` gives each object
+//! its namespaces. `dropped`, `releases` and `unread_charts` compare with the earlier revision.
 
 mod application_sets;
 mod applied_paths;

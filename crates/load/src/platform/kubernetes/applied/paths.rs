@@ -1,10 +1,11 @@
-//! The files and folders that deployers and commands name.
+//! Resolves the paths that GitOps resources and commands name against the YAML files being checked.
 
 use crate::shared::prelude::*;
 
-/// The YAML files of a run.
+/// The paths of all YAML files being checked.
 pub(super) struct YamlPaths<'p> {
     sorted: Vec<String>,
+    /// The repository root.
     root: &'p str,
 }
 
@@ -18,26 +19,32 @@ impl<'p> YamlPaths<'p> {
         &self.sorted
     }
 
-    pub(super) fn has(&self, file: &str) -> bool {
-        self.sorted.binary_search_by(|own| own.as_str().cmp(file)).is_ok()
+    pub(super) fn contains(&self, file: &str) -> bool {
+        self.sorted.binary_search_by(|path| path.as_str().cmp(file)).is_ok()
     }
 
-    pub(super) fn below(&self, folder: &str) -> Vec<&String> {
+    /// Returns the YAML files in `folder` and its subfolders.
+    pub(super) fn files_below(&self, folder: &str) -> Vec<&String> {
         path::all_below(&self.sorted, folder).collect()
     }
 
-    /// What `file` means by a path from the top of its repository, which may be any folder above it.
-    pub(super) fn in_repository(&self, file: &str, named: &str) -> Option<String> {
-        let named = named.trim_start_matches('/');
-        self.existing(self.root, named).or_else(|| self.nearest(file, named))
+    /// Resolves a path that `file` gives relative to the root of its repository.
+    ///
+    /// The checked folder may hold several repositories, so the folders above `file` are tried if the path does not exist at `root`.
+    pub(super) fn resolve_from_root(&self, file: &str, written_path: &str) -> Option<String> {
+        let relative = written_path.trim_start_matches('/');
+        self.resolve_in(self.root, relative).or_else(|| self.resolve_upwards(file, relative))
     }
 
-    /// The same for a script, which mostly runs in its own folder.
-    pub(super) fn nearest(&self, file: &str, named: &str) -> Option<String> {
-        path::folders_above(file).find_map(|top| self.existing(top, named))
+    /// Resolves `relative` against the folder of `file`, where a script usually runs, or else against the nearest parent that has it.
+    pub(super) fn resolve_upwards(&self, file: &str, relative: &str) -> Option<String> {
+        path::folders_above(file).find_map(|folder| self.resolve_in(folder, relative))
     }
 
-    fn existing(&self, top: &str, named: &str) -> Option<String> {
-        Some(path::join(top, named)).filter(|found| path::all_below(&self.sorted, found).next().is_some())
+    /// Joins `folder` and `relative`, if the result is a YAML file or a folder that contains one.
+    fn resolve_in(&self, folder: &str, relative: &str) -> Option<String> {
+        let joined = path::join(folder, relative);
+        let exists = path::all_below(&self.sorted, &joined).next().is_some();
+        if exists { Some(joined) } else { None }
     }
 }

@@ -1,98 +1,154 @@
-//! A release without a known name or namespace gets a placeholder. That must not be compared with a real
-//! name, so the later revision takes over what the earlier one was made with.
+//! Chooses the name and namespace with which a Helm release is rendered, so that two revisions stay comparable.
+//!
+//! A release without a known name or namespace gets a placeholder. Comparing a placeholder with a real name would look like a rename,
+//! so in that case the later revision reuses what the earlier revision was rendered with.
 
 use super::super::objects::ChartInstaller;
 use super::super::substitution::is_plain;
-use super::dropped::has_new_open_deployer;
+use super::dropped::adds_deployer_with_unknown_path;
 use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, HelmRelease, ReleaseName};
 
-/// Those of one revision.
+/// A Helm release as the files describe it.
+pub(crate) struct ReleaseInFiles<'w> {
+    /// The `Chart.yaml`, if the chart is among the files.
+    pub(crate) chart: Option<FileId>,
+    /// The files that give the release its values.
+    pub(crate) values: &'w [FileId],
+    /// The key of the release's values in an umbrella chart.
+    // RENAME umbrella_key
+    pub(crate) part: Option<String>,
+    pub(crate) installer: Option<&'w ChartInstaller>,
+    /// The name and namespace that the installation itself gives.
+    // RENAME explicit_name
+    pub(crate) own: ReleaseName,
+}
+
+impl ReleaseInFiles<'_> {
+    /// Returns what identifies the release across revisions: the paths of its files, and its key in an umbrella chart.
+    fn identity(&self, sources: &Sources) -> Vec<String> {
+        let files = self.chart.iter().chain(self.values);
+        let mut identity = distinct(files.map(|file| sources.name(*file).to_owned()));
+        identity.extend(self.part.clone());
+        identity
+    }
+}
+
+/// Resolves and records the names of the Helm releases in one revision.
+// RENAME ReleaseNameResolver
 pub(crate) struct ReleasesInFiles<'r> {
+    // RENAME routes
     pub(crate) ways: &'r ApplyRoutes,
     pub(crate) applied: &'r mut AppliedManifests,
 }
 
-/// A release as the files have it.
-pub(crate) struct ReleaseInFiles<'w> {
-    /// Its `Chart.yaml`, if that is here.
-    pub(crate) chart: Option<FileId>,
-    /// The files with its values.
-    pub(crate) values: &'w [FileId],
-    /// Its key in an umbrella chart.
-    pub(crate) part: Option<String>,
-    pub(crate) installer: Option<&'w ChartInstaller>,
-    pub(crate) own: ReleaseName,
-}
-
 impl ReleasesInFiles<'_> {
-    /// What to make its objects with. `None` if the change removes its deployer, and only leaves its values.
+    /// Records a release, and returns the name and namespace to render it with.
+    ///
+    /// Returns `None` if the change removes the release's Flux or Argo CD resource, and only leaves its values behind.
+    // RENAME resolve
     pub(crate) fn name(&mut self, reader: &Reader<'_>, written: &ReleaseInFiles<'_>) -> Option<ReleaseName> {
-        let files = written.chart.iter().chain(written.values);
-        let mut key = distinct(files.map(|file| reader.sources.name(*file).to_owned()));
-        key.extend(written.part.clone());
-
+        let identity = written.identity(&reader.sources);
         let mut release = HelmRelease {
-            stated: self.stated(&reader.sources, written),
+            stated: self.stated_name(&reader.sources, written),
             used: written.own.clone(),
             deployer: written.installer.and_then(|installer| installer.deployer),
         };
-        if let Some(then) = reader.options.earlier.map(|earlier| &earlier.model.applied)
-            && let Some([was]) = then.releases.get(&key).map(Vec::as_slice)
-            && !self.applied.releases.contains_key(&key)
+
+        // A release is only paired if the earlier revision has exactly one with this identity, and it is the first in this revision.
+        if let Some(before) = reader.options.earlier.map(|earlier| &earlier.model.applied)
+            && let Some([old_release]) = before.releases.get(&identity).map(Vec::as_slice)
+            && !self.applied.releases.contains_key(&identity)
         {
-            let is_applied =
-                written.chart.is_some_and(|file| !self.ways.of(reader.sources.name(file)).is_empty());
-            let may_be_installed =
-                written.installer.is_some() || is_applied || has_new_open_deployer(then, self.applied);
-            if was.deployer.is_some() && !may_be_installed {
+            if old_release.deployer.is_some() && !self.may_be_installed(&reader.sources, written, before) {
                 return None;
             }
 
-            let file = key.first().map_or("", String::as_str);
+            let file = identity.first().map_or("", String::as_str);
             release.used = ReleaseName {
-                name: self.settle(file, "name", was, &release, |all| &all.name),
-                namespace: self.settle(file, "namespace", was, &release, |all| &all.namespace),
+                name: self.choose_comparable(NamePart::Name, file, old_release, &release),
+                namespace: self.choose_comparable(NamePart::Namespace, file, old_release, &release),
             };
         }
 
         let used = release.used.clone();
-        self.applied.releases.entry(key).or_default().push(release);
+        self.applied.releases.entry(identity).or_default().push(release);
         Some(used)
     }
 
-    /// An ApplicationSet may say what the installation itself does not.
-    fn stated(&self, sources: &Sources, written: &ReleaseInFiles<'_>) -> ReleaseName {
-        let own = written.own.clone();
-        let Some([way]) = written.chart.map(|file| self.ways.of(sources.name(file))) else { return own };
+    /// Returns `true` if the release has an installer, its chart is applied, or a deployer that is new since `before` may apply it.
+    fn may_be_installed(
+        &self,
+        sources: &Sources,
+        written: &ReleaseInFiles<'_>,
+        before: &AppliedManifests,
+    ) -> bool {
+        let is_applied = written.chart.is_some_and(|file| !self.ways.for_file(sources.name(file)).is_empty());
+        written.installer.is_some() || is_applied || adds_deployer_with_unknown_path(before, self.applied)
+    }
 
-        let namespace = way.default.as_ref().map(Text::to_string).filter(|name| is_plain(name));
+    /// Returns the name and namespace that the files give. The only applier of the chart, such as an ApplicationSet, fills in any gaps.
+    fn stated_name(&self, sources: &Sources, written: &ReleaseInFiles<'_>) -> ReleaseName {
+        let explicit = written.own.clone();
+        let Some([route]) = written.chart.map(|file| self.ways.for_file(sources.name(file))) else {
+            return explicit;
+        };
+
+        let namespace = route.default_namespace.as_ref().map(Text::to_string).filter(|name| is_plain(name));
         ReleaseName {
-            name: own.name.or_else(|| way.by.release.clone()),
-            namespace: own.namespace.or(namespace),
+            name: explicit.name.or_else(|| route.applier.release.clone()),
+            namespace: explicit.namespace.or(namespace),
         }
     }
 
-    fn settle(
+    /// Returns the name or namespace to render `new_release` with, and adds a doubt about `file` if that may hide a real change.
+    fn choose_comparable(
         &mut self,
+        part: NamePart,
         file: &str,
-        what: &str,
-        was: &HelmRelease,
-        is: &HelmRelease,
-        part: fn(&ReleaseName) -> &Option<String>,
+        old_release: &HelmRelease,
+        new_release: &HelmRelease,
     ) -> Option<String> {
-        let (old, new, used) = (part(&was.stated), part(&is.stated), part(&was.used));
-        let are_known = old.is_some() && new.is_some();
-        if are_known && used.is_some() {
-            return new.clone();
+        let old_stated = part.get(&old_release.stated);
+        let new_stated = part.get(&new_release.stated);
+        let old_used = part.get(&old_release.used);
+        let are_both_stated = old_stated.is_some() && new_stated.is_some();
+        if are_both_stated && old_used.is_some() {
+            return new_stated.cloned();
         }
 
-        if old != new && (are_known || part(&is.used) != used) {
+        let hides_change =
+            old_stated != new_stated && (are_both_stated || part.get(&new_release.used) != old_used);
+        if hides_change {
+            let label = part.label();
             self.applied.doubts.insert(format!(
-                "{file}: the {what} of its release was not compared; with another one, the nodes start empty"
+                "{file}: the {label} of its release was not compared; with another one, the nodes start empty"
             ));
         }
-        used.clone()
+        old_used.cloned()
+    }
+}
+
+/// One of the two fields of a [`ReleaseName`].
+#[derive(Clone, Copy)]
+enum NamePart {
+    Name,
+    Namespace,
+}
+
+impl NamePart {
+    fn get(self, release: &ReleaseName) -> Option<&String> {
+        match self {
+            NamePart::Name => release.name.as_ref(),
+            NamePart::Namespace => release.namespace.as_ref(),
+        }
+    }
+
+    fn label(self) -> &'static str {
+        match self {
+            NamePart::Name => "name",
+            NamePart::Namespace => "namespace",
+        }
     }
 }

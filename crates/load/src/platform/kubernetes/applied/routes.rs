@@ -1,4 +1,4 @@
-//! Follows each deployer, command and outermost kustomization to the files that it applies.
+//! Follows each Flux or Argo CD resource, `kubectl` command and outermost kustomization to the files that it applies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,34 +12,10 @@ use super::paths::YamlPaths;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
-/// One way in which a file is applied.
-#[derive(Clone)]
-pub(crate) struct ApplyRoute {
-    pub(crate) by: Arc<ManifestApplier>,
-    /// The namespace of all objects.
-    pub(crate) forced: Option<Text>,
-    /// The namespace of those that name none.
-    pub(crate) default: Option<Text>,
-}
-
-/// Those of all files, by name.
-#[derive(Default)]
-pub(crate) struct ApplyRoutes(HashMap<String, Vec<ApplyRoute>>);
-
-impl ApplyRoutes {
-    pub(crate) fn of(&self, file: &str) -> &[ApplyRoute] {
-        self.0.get(file).map_or(&[], Vec::as_slice)
-    }
-
-    /// Takes out those that start in one of these files.
-    pub(crate) fn leave_out(&mut self, sources: &Sources, files: &HashSet<FileId>) {
-        for ways in self.0.values_mut() {
-            ways.retain(|way| sources.find(&way.by.file).is_none_or(|file| !files.contains(&file)));
-        }
-    }
-}
-
-/// Also leaves in `applied` what another revision is compared with.
+/// Returns the routes by which each YAML file is applied, and records the appliers in `applied` for comparison with another revision.
+///
+/// Commands and kustomizations that are applied by hand are only followed when revisions are compared.
+// RENAME find_routes
 pub(crate) fn find(
     reader: &Reader<'_>,
     candidates: &[(Candidate, FileId)],
@@ -56,29 +32,57 @@ pub(crate) fn find(
         search.follow_deployer(object);
     }
     if is_compared {
-        search.follow_kustomizations();
+        search.follow_outermost_kustomizations();
         for (candidate, file) in candidates {
-            for start in applied_paths::of_commands(reader, candidate, *file) {
-                search.follow(search.paths.nearest(&candidate.path, &start.by.path), &start);
+            for start in applied_paths::from_commands(reader, candidate, *file) {
+                search.follow(search.paths.resolve_upwards(&candidate.path, &start.applier.path), &start);
             }
         }
     }
 
     for file in search.paths.all() {
-        let appliers = search.ways.of(file).iter().map(|way| Arc::clone(&way.by));
+        let appliers = search.routes.for_file(file).iter().map(|route| Arc::clone(&route.applier));
         search.applied.files.insert(file.clone(), appliers.collect());
     }
-    search.ways
+    search.routes
+}
+
+/// One way in which a file is applied.
+#[derive(Clone)]
+pub(crate) struct ApplyRoute {
+    pub(crate) applier: Arc<ManifestApplier>,
+    /// The namespace that overrides the namespace of every object.
+    pub(crate) forced_namespace: Option<Text>,
+    /// The namespace for the objects that have none.
+    pub(crate) default_namespace: Option<Text>,
+}
+
+/// The routes of all applied files, by path.
+#[derive(Default)]
+pub(crate) struct ApplyRoutes(HashMap<String, Vec<ApplyRoute>>);
+
+impl ApplyRoutes {
+    pub(crate) fn for_file(&self, file: &str) -> &[ApplyRoute] {
+        self.0.get(file).map_or(&[], Vec::as_slice)
+    }
+
+    /// Removes the routes whose applier is defined in one of the `files`.
+    // RENAME remove_appliers_in
+    pub(crate) fn leave_out(&mut self, sources: &Sources, files: &HashSet<FileId>) {
+        for routes in self.0.values_mut() {
+            routes
+                .retain(|route| sources.find(&route.applier.file).is_none_or(|file| !files.contains(&file)));
+        }
+    }
 }
 
 struct Search<'s> {
     sources: &'s Sources,
     paths: YamlPaths<'s>,
-    /// By their folders.
-    kustomizations: BTreeMap<&'s str, &'s KubernetesObject>,
-    broken: HashSet<FileId>,
+    kustomizations_by_folder: BTreeMap<&'s str, &'s KubernetesObject>,
+    files_with_errors: HashSet<FileId>,
     applied: &'s mut AppliedManifests,
-    ways: ApplyRoutes,
+    routes: ApplyRoutes,
 }
 
 impl<'s> Search<'s> {
@@ -89,110 +93,139 @@ impl<'s> Search<'s> {
         applied: &'s mut AppliedManifests,
     ) -> Search<'s> {
         let sources = &reader.sources;
-        let mut kustomizations = BTreeMap::new();
+        let mut kustomizations_by_folder = BTreeMap::new();
         for object in objects.all.iter().filter(|object| is_kustomization(sources.name(object.file()))) {
-            kustomizations.entry(path::parent(sources.name(object.file()))).or_insert(object);
+            kustomizations_by_folder.entry(path::parent(sources.name(object.file()))).or_insert(object);
         }
 
-        let broken: HashSet<FileId> = objects.errors.iter().map(|error| error.span.file).collect();
-        for file in broken.iter().filter(|file| reader.says(**file, &["argoproj.io/v", "fluxcd.io/v"])) {
+        // An Argo CD or Flux resource in a file with errors may apply any path.
+        let files_with_errors: HashSet<FileId> = objects.errors.iter().map(|error| error.span.file).collect();
+        for file in
+            files_with_errors.iter().filter(|file| reader.says(**file, &["argoproj.io/v", "fluxcd.io/v"]))
+        {
             applied.open_deployers.insert(sources.name(*file).to_owned());
         }
 
         let paths = YamlPaths::new(reader.names.root, candidates);
-        Search { sources, paths, kustomizations, broken, applied, ways: ApplyRoutes::default() }
+        Search {
+            sources,
+            paths,
+            kustomizations_by_folder,
+            files_with_errors,
+            applied,
+            routes: ApplyRoutes::default(),
+        }
     }
 
+    /// Follows the paths that `object` applies, if it is a Flux or Argo CD resource.
     fn follow_deployer(&mut self, object: &KubernetesObject) {
         let file = self.sources.name(object.file());
-        // With a wrong `apiVersion`, Flux applies nothing, and so prunes nothing either.
+        // With a wrong `apiVersion`, Flux neither applies nor prunes anything, so no file may be treated as dropped.
         if object.is("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
             self.applied.open_deployers.insert(file.to_owned());
         }
 
-        for mut start in applied_paths::of_object(&self.paths, file, object) {
-            start.by.object = Some(object.kind.span());
-            if !is_plain(&start.by.path) {
+        for mut start in applied_paths::from_object(&self.paths, file, object) {
+            start.applier.object = Some(object.kind.span());
+            if !is_plain(&start.applier.path) {
                 self.applied.open_deployers.insert(file.to_owned());
             }
-            self.follow(self.paths.in_repository(file, &start.by.path), &start);
+            self.follow(self.paths.resolve_from_root(file, &start.applier.path), &start);
         }
     }
 
-    /// Somebody applies those by hand that neither a deployer nor another one includes.
-    fn follow_kustomizations(&mut self) {
-        let all = self.kustomizations.clone();
+    /// Follows the kustomizations that no deployer and no other kustomization includes. They are assumed to be applied by hand.
+    fn follow_outermost_kustomizations(&mut self) {
+        let kustomizations = self.kustomizations_by_folder.clone();
         let included: HashSet<String> =
-            all.iter().flat_map(|(folder, object)| entries(folder, &object.root)).collect();
+            kustomizations.iter().flat_map(|(folder, object)| entries(folder, &object.root)).collect();
 
-        for (folder, object) in all {
+        for (folder, object) in kustomizations {
             let file = self.sources.name(object.file());
+            // Even an empty entry records that the kustomization exists in this revision.
             self.applied.unfollowed.entry(file.to_owned()).or_default();
-            let is_part = included.contains(folder) || object.root.str("kind") == "Component";
-            if !is_part && self.ways.of(file).is_empty() {
-                self.follow(Some(folder.to_owned()), &applied_paths::by_hand(file));
+            let is_building_block = included.contains(folder) || object.root.str("kind") == "Component";
+            if !is_building_block && self.routes.for_file(file).is_empty() {
+                self.follow(Some(folder.to_owned()), &applied_paths::from_kustomization(file));
             }
         }
     }
 
-    /// `top` is what the path of `start` leads to.
-    fn follow(&mut self, top: Option<String>, start: &AppliedPath) {
-        let unfollowed = match top {
-            Some(top) => self.walk(top, start),
-            None => vec![start.by.path.clone()],
+    /// Adds the routes of `start`, and records what could not be followed. `resolved_path` is `None` if its path was not found.
+    fn follow(&mut self, resolved_path: Option<String>, start: &AppliedPath) {
+        let unfollowed = match resolved_path {
+            Some(resolved_path) => self.add_routes(resolved_path, start),
+            None => vec![start.applier.path.clone()],
         };
-        self.applied.unfollowed.entry(start.by.title.clone()).or_default().extend(unfollowed);
+        self.applied.unfollowed.entry(start.applier.title.clone()).or_default().extend(unfollowed);
     }
 
-    /// Returns the entries that lead nowhere.
-    fn walk(&mut self, top: String, start: &AppliedPath) -> Vec<String> {
-        let by = Arc::new(ManifestApplier { path: top.clone(), ..start.by.clone() });
-        let first = ApplyRoute { by, forced: start.forced.clone(), default: start.default.clone() };
-        let components = start.components.iter().map(|one| (path::join(&top, one.as_str()), first.clone()));
-        let mut open = Vec::from_iter(components);
-        open.push((top, first));
+    /// Adds a route to each file that `start` reaches from `resolved_path`. Returns the paths that could not be followed.
+    fn add_routes(&mut self, resolved_path: String, start: &AppliedPath) -> Vec<String> {
+        let initial_route = ApplyRoute {
+            applier: Arc::new(ManifestApplier { path: resolved_path.clone(), ..start.applier.clone() }),
+            forced_namespace: start.forced_namespace.clone(),
+            default_namespace: start.default_namespace.clone(),
+        };
+        let mut pending = Vec::new();
+        for component in &start.components {
+            pending.push((path::join(&resolved_path, component.as_str()), initial_route.clone()));
+        }
+        pending.push((resolved_path, initial_route));
 
-        let (mut seen, mut unfollowed) = (HashSet::default(), Vec::new());
-        while let Some((entry, mut way)) = open.pop() {
-            if !seen.insert((entry.clone(), way.forced.as_ref().map(Text::to_string))) {
+        let mut visited = HashSet::default();
+        let mut unfollowed = Vec::new();
+        while let Some((entry, mut route)) = pending.pop() {
+            // The same base may be applied once to each namespace.
+            if !visited.insert((entry.clone(), route.forced_namespace.as_ref().map(Text::to_string))) {
                 continue;
             }
-            if self.paths.has(&entry) {
-                self.ways.0.entry(entry).or_default().push(way);
+            if self.paths.contains(&entry) {
+                self.routes.0.entry(entry).or_default().push(route);
                 continue;
             }
 
-            let inside = match self.kustomizations.get(entry.as_str()) {
-                Some(object) if self.broken.contains(&object.file()) || !misspelt(object).is_empty() => {
-                    Vec::new()
+            let children = match self.kustomizations_by_folder.get(entry.as_str()) {
+                Some(kustomization) => {
+                    route.forced_namespace =
+                        route.forced_namespace.or_else(|| kustomization.root.text("namespace"));
+                    self.kustomization_entries(&entry, kustomization)
                 }
-                Some(object) => {
-                    way.forced = way.forced.or_else(|| object.root.text("namespace"));
-                    let mut inside = entries(&entry, &object.root);
-                    inside.push(self.sources.name(object.file()).to_owned());
-                    inside
-                }
-                None => self.in_folder(&entry, start),
+                None => self.folder_entries(&entry, start),
             };
-            if inside.is_empty() && !entry.ends_with(".json") {
+            // `paths` has only YAML files, so a JSON patch is not expected among them.
+            if children.is_empty() && !entry.ends_with(".json") {
                 unfollowed.push(entry);
             }
-            open.extend(inside.into_iter().map(|entry| (entry, way.clone())));
+            pending.extend(children.into_iter().map(|child| (child, route.clone())));
         }
         unfollowed
     }
 
-    /// The files of a folder without a kustomization. A folder below it that has one counts as a whole.
-    fn in_folder(&self, folder: &str, start: &AppliedPath) -> Vec<String> {
-        let is_chart = self.paths.has(&path::child(folder, "Chart.yaml"));
-        let mut found = Vec::new();
-        for file in self.paths.below(folder) {
-            if is_chart || start.takes(file.get(folder.len()..).unwrap_or_default().trim_start_matches('/')) {
-                let between = path::folders_above(file).take_while(|above| *above != folder);
-                let outermost = between.filter(|above| self.kustomizations.contains_key(above)).last();
-                found.push(outermost.unwrap_or(file).to_owned());
+    /// Returns the paths that the `kustomization` in `folder` names, and its own path. Returns none if it has errors or misspelt keys.
+    fn kustomization_entries(&self, folder: &str, kustomization: &KubernetesObject) -> Vec<String> {
+        if self.files_with_errors.contains(&kustomization.file()) || !misspelt(kustomization).is_empty() {
+            return Vec::new();
+        }
+        let mut paths = entries(folder, &kustomization.root);
+        paths.push(self.sources.name(kustomization.file()).to_owned());
+        paths
+    }
+
+    /// Returns the files that `start` applies in a `folder` without a kustomization. A subfolder that has one replaces its files.
+    fn folder_entries(&self, folder: &str, start: &AppliedPath) -> Vec<String> {
+        let is_chart = self.paths.contains(&path::child(folder, "Chart.yaml"));
+        let mut paths = Vec::new();
+        for file in self.paths.files_below(folder) {
+            let relative_path = file.get(folder.len()..).unwrap_or_default().trim_start_matches('/');
+            if is_chart || start.selects(relative_path) {
+                let subfolders = path::folders_above(file).take_while(|parent| *parent != folder);
+                let outermost_kustomization = subfolders
+                    .filter(|subfolder| self.kustomizations_by_folder.contains_key(subfolder))
+                    .last();
+                paths.push(outermost_kustomization.unwrap_or(file).to_owned());
             }
         }
-        found
+        paths
     }
 }

@@ -1,4 +1,4 @@
-//! Which programs need a Secret, and which objects make one. Strimzi makes one for each KafkaUser.
+//! Records which objects create a Secret, and which running programs refer to one.
 
 use super::super::objects::{KubernetesObject, KubernetesObjects};
 use super::super::operators::kinds;
@@ -6,16 +6,19 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ObjectLocation, SecretSource, SecretUse};
 
+/// Adds the sources and the uses of Secrets among `objects` to `applied`.
+// RENAME record_secrets
 pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut AppliedManifests) {
-    let plain = objects.plain().count();
-    for (at, (folder, object)) in objects.applied(sources).enumerate() {
+    // The generated objects follow those that are written in the files.
+    let written_count = objects.plain().count();
+    for (index, (folder, object)) in objects.applied(sources).enumerate() {
         let location = ObjectLocation {
             folder: folder.to_owned(),
             namespace: object.namespace().to_owned(),
-            is_made: at >= plain,
+            is_made: index >= written_count,
         };
 
-        if let Some(name) = made_by(object) {
+        if let Some(name) = created_secret(object) {
             let login = object.root.text("spec.authentication.type");
             let cluster = object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str().to_owned();
             applied.secrets.entry(name.to_owned()).or_default().push(SecretSource {
@@ -23,8 +26,8 @@ pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut 
                 login,
                 cluster,
             });
-        } else if is_program(object) {
-            for secret in needed_by(object) {
+        } else if is_running_program(object) {
+            for secret in referenced_secrets(object) {
                 let (program, secret) = (object.title(), secret.to_string());
                 applied.secret_uses.push(SecretUse { location: location.clone(), program, secret });
             }
@@ -32,7 +35,8 @@ pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut 
     }
 }
 
-fn made_by(object: &KubernetesObject) -> Option<&str> {
+/// Returns the name of the Secret that `object` is or results in. Strimzi creates a Secret for each KafkaUser.
+fn created_secret(object: &KubernetesObject) -> Option<&str> {
     match object.kind.as_str() {
         "ExternalSecret" if object.root.has("spec.target.name") => Some(object.root.str("spec.target.name")),
         "KafkaUser" | "Secret" | "SealedSecret" | "ExternalSecret" => Some(object.name()),
@@ -40,13 +44,14 @@ fn made_by(object: &KubernetesObject) -> Option<&str> {
     }
 }
 
-/// A Job has done its work.
-fn is_program(object: &KubernetesObject) -> bool {
-    let runs = !object.is("Job") && object.root.str("spec.replicas") != "0";
-    runs && (object.pod().is_some() || kinds::is_resource(object))
+/// Returns `true` for a workload or an operator's resource that keeps running, unlike a Job or a resource with `replicas: 0`.
+fn is_running_program(object: &KubernetesObject) -> bool {
+    let keeps_running = !object.is("Job") && object.root.str("spec.replicas") != "0";
+    keeps_running && (object.pod().is_some() || kinds::is_resource(object))
 }
 
-fn needed_by(object: &KubernetesObject) -> Vec<Text> {
+/// Returns the names of the Secrets that `object` refers to anywhere in its fields.
+fn referenced_secrets(object: &KubernetesObject) -> Vec<Text> {
     let mut names = Vec::new();
     for (key, value) in object.root.walk() {
         match key {

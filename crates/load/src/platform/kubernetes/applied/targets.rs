@@ -1,4 +1,4 @@
-//! Who applies each workload and each resource of an operator, and to which namespace.
+//! Records what applies each workload and each operator resource, and to which namespace.
 
 use std::sync::Arc;
 
@@ -9,83 +9,102 @@ use super::routes::{ApplyRoute, ApplyRoutes};
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ApplyTarget, ManifestApplier, Placement};
 
+/// Adds a [`Placement`] to `applied` for each workload and operator resource among the written and generated `objects`.
+// RENAME record_placements
 pub(crate) fn add(
     sources: &Sources,
     objects: &KubernetesObjects,
-    ways: &ApplyRoutes,
+    routes: &ApplyRoutes,
     applied: &mut AppliedManifests,
 ) {
-    let mut add = |folder: &str, object: &KubernetesObject, ways: &[ApplyRoute]| {
-        if object.pod().is_some() || kinds::is_resource(object) {
-            let file = sources.name(sources.template_of(object.file())).to_owned();
-            let targets = ways.iter().map(|way| target(object, way)).collect();
-            applied.objects.insert((folder.to_owned(), object.title().span()), Placement { file, targets });
-        }
-    };
-
     for object in objects.plain() {
         let file = sources.name(object.file());
-        add(path::parent(file), object, ways.of(file));
+        record_placement(sources, path::parent(file), object, routes.for_file(file), applied);
     }
 
-    let mut makers = HashMap::default();
-    for made in &objects.made {
-        makers.extend(made.variant.outputs.iter().map(|output| (*output, made.variant.file)));
-        let ways = of_set(sources, made, ways, &makers);
-        for object in &made.objects {
-            add(&made.folder, object, &ways);
+    let mut variant_files = HashMap::default();
+    for generated in &objects.made {
+        variant_files
+            .extend(generated.variant.outputs.iter().map(|output| (*output, generated.variant.file)));
+        let generated_routes = routes_of_generated(sources, generated, routes, &variant_files);
+        for object in &generated.objects {
+            record_placement(sources, &generated.folder, object, &generated_routes, applied);
         }
     }
 }
 
-/// `makers` has the kustomization for each file that Kustomize has printed.
-fn of_set(
+fn record_placement(
     sources: &Sources,
-    made: &GeneratedObjects,
-    ways: &ApplyRoutes,
-    makers: &HashMap<FileId, FileId>,
+    folder: &str,
+    object: &KubernetesObject,
+    routes: &[ApplyRoute],
+    applied: &mut AppliedManifests,
+) {
+    if object.pod().is_some() || kinds::is_resource(object) {
+        let file = sources.name(sources.template_of(object.file())).to_owned();
+        let targets = routes.iter().map(|route| apply_target(object, route)).collect();
+        applied.objects.insert((folder.to_owned(), object.title().span()), Placement { file, targets });
+    }
+}
+
+/// Returns the routes by which the objects of an overlay or a Helm release are applied.
+///
+/// `variant_files` maps each rendered file to the file that it was rendered for, because an overlay may generate the installer of a chart.
+fn routes_of_generated(
+    sources: &Sources,
+    generated: &GeneratedObjects,
+    routes: &ApplyRoutes,
+    variant_files: &HashMap<FileId, FileId>,
 ) -> Vec<ApplyRoute> {
-    if made.installers.is_empty() {
-        return ways.of(sources.name(made.variant.file)).to_vec();
+    if generated.installers.is_empty() {
+        return routes.for_file(sources.name(generated.variant.file)).to_vec();
     }
 
-    let mut all = Vec::new();
-    for installer in &made.installers {
-        let file = sources.name(*makers.get(&installer.place.file).unwrap_or(&installer.place.file));
-        let own = of_installer(installer, file);
-        if !installer.follows_its_file || ways.of(file).is_empty() {
-            all.push(own);
+    let mut generated_routes = Vec::new();
+    for installer in &generated.installers {
+        let file = sources.name(*variant_files.get(&installer.place.file).unwrap_or(&installer.place.file));
+        let direct_route = installer_route(installer, file);
+        if !installer.follows_its_file || routes.for_file(file).is_empty() {
+            generated_routes.push(direct_route);
             continue;
         }
 
-        for outer in ways.of(file) {
-            let by = ManifestApplier {
-                deployer: installer.deployer.or(outer.by.deployer),
-                ..ManifestApplier::clone(&outer.by)
+        // The release goes to the namespace that its installer, such as a HelmRelease, is itself applied to.
+        for outer in routes.for_file(file) {
+            let applier = ManifestApplier {
+                deployer: installer.deployer.or(outer.applier.deployer),
+                ..ManifestApplier::clone(&outer.applier)
             };
-            let default = [&outer.forced, &own.default, &outer.default].into_iter().find_map(Option::clone);
-            all.push(ApplyRoute { by: Arc::new(by), forced: outer.forced.clone(), default });
+            let namespaces =
+                [&outer.forced_namespace, &direct_route.default_namespace, &outer.default_namespace];
+            generated_routes.push(ApplyRoute {
+                applier: Arc::new(applier),
+                forced_namespace: outer.forced_namespace.clone(),
+                default_namespace: namespaces.into_iter().find_map(Option::clone),
+            });
         }
     }
-    all
+    generated_routes
 }
 
-fn of_installer(installer: &ChartInstaller, file: &str) -> ApplyRoute {
-    let by = ManifestApplier {
+/// Returns the route for a chart that the `installer` in `file` installs directly.
+fn installer_route(installer: &ChartInstaller, file: &str) -> ApplyRoute {
+    let applier = ManifestApplier {
         title: file.to_owned(),
         deployer: installer.deployer,
         ..ManifestApplier::default()
     };
-    let default = installer.namespace.as_ref().map(|name| Text::decoded(name, installer.place));
-    ApplyRoute { by: Arc::new(by), forced: None, default }
+    let default_namespace = installer.namespace.as_ref().map(|name| Text::decoded(name, installer.place));
+    ApplyRoute { applier: Arc::new(applier), forced_namespace: None, default_namespace }
 }
 
-fn target(object: &KubernetesObject, way: &ApplyRoute) -> ApplyTarget {
-    let namespace = match &way.forced {
+/// Returns where `route` applies `object`. A namespace that is empty, or contains a variable or a template tag, is unknown.
+fn apply_target(object: &KubernetesObject, route: &ApplyRoute) -> ApplyTarget {
+    let namespace = match &route.forced_namespace {
         Some(forced) => Some(forced.clone()),
         None if object.root.has("metadata.namespace") => object.root.text("metadata.namespace"),
-        None => way.default.clone(),
+        None => route.default_namespace.clone(),
     };
     let is_known = |name: &Text| !name.as_str().is_empty() && is_plain(name.as_str());
-    ApplyTarget { by: Arc::clone(&way.by), namespace: namespace.filter(is_known) }
+    ApplyTarget { by: Arc::clone(&route.applier), namespace: namespace.filter(is_known) }
 }
