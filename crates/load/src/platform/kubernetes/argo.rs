@@ -1,11 +1,13 @@
-//! What an Application of Argo CD deploys.
+//! Reads the sources of an Argo CD `Application`.
 
 use crate::shared::yaml::value::YamlValue;
 
-/// Its sources. With `sources`, Argo CD ignores `source` (its user guide, "Multiple Sources for an Application").
+/// Returns the entries of `spec.sources`, or else `spec.source` as the only entry.
+///
+/// If an application has both, Argo CD ignores `source`. See "Multiple Sources for an Application" in its user guide.
 pub(super) fn sources(application: &YamlValue) -> &[YamlValue] {
     match application.items("spec.sources") {
         [] => std::slice::from_ref(application.at("spec.source")),
-        several => several,
+        sources => sources,
     }
 }

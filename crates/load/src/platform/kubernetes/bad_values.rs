@@ -1,6 +1,6 @@
-//! The values for Kafka's ports, ids and disks that Kubernetes refuses. All others are left to the API server.
+//! Finds values that the Kubernetes API server rejects in Kafka's workloads, Services and claims.
 //!
-//! `oracle/platforms` compares these with a real one.
+//! Only the fields that affect Kafka's ports, ids and disks are checked. `oracle/platforms` compares the results with a real API server.
 
 use super::objects::KubernetesObject;
 use super::services::GroupServices;
@@ -13,11 +13,8 @@ use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_model::kubernetes::updates::{BadValue, BadValueReason};
 use kraftlint_reading::size::SizeNotation;
 
-const LONGEST_CONTAINER_PORT: usize = 15;
-const LONGEST_SERVICE_PORT: usize = 63;
-
-/// What a variable can have of its pod, besides a label or an annotation.
-const FIELD_PATHS: [&str; 10] = [
+/// The values of `fieldRef.fieldPath` that a variable may use, apart from a single label or annotation.
+const VALID_FIELD_PATHS: [&str; 10] = [
     "metadata.name",
     "metadata.namespace",
     "metadata.uid",
@@ -30,125 +27,169 @@ const FIELD_PATHS: [&str; 10] = [
     "status.podIPs",
 ];
 
+/// Returns the rejected values in the workloads that may run a node, and in their Services and claims.
 pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupServices<'m>) -> Vec<BadValue> {
-    let (mut all, mut seen) = (Vec::new(), HashSet::default());
+    let mut bad_values = Vec::new();
+    let mut visited = HashSet::default();
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
-        for object in updates::objects_of(workload, services) {
-            let is_real = object.is_whole() && ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
-            if !is_real || !seen.insert(object.kind.span()) || validation::is_patched(workload.group, object)
+        for object in updates::related_objects(workload, services) {
+            let is_checkable =
+                object.is_whole() && ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
+            if !is_checkable
+                || !visited.insert(object.kind.span())
+                || validation::is_patch_or_patched(workload.group, object)
             {
                 continue;
             }
 
-            let (mut found, spec) = (Found { object, all: &mut all }, object.root.at("spec"));
+            let mut checker = ObjectChecker { object, bad_values: &mut bad_values };
+            let spec = object.root.at("spec");
             match object.kind.as_str() {
-                "Service" => found.in_service(spec),
-                "PersistentVolumeClaim" => found.in_claim(spec),
-                _ if object.is("Pod") || spec.has("selector") => found.in_workload(workload),
+                "Service" => checker.check_service(spec),
+                "PersistentVolumeClaim" => checker.check_claim(spec),
+                _ if object.is("Pod") || spec.has("selector") => checker.check_workload(workload),
                 _ => {}
             }
         }
     }
-    all
+    bad_values
 }
 
-struct Found<'f> {
-    object: &'f KubernetesObject,
-    all: &'f mut Vec<BadValue>,
+/// Collects the rejected values of one object.
+struct ObjectChecker<'a> {
+    object: &'a KubernetesObject,
+    bad_values: &'a mut Vec<BadValue>,
 }
 
-impl Found<'_> {
-    fn add(&mut self, value: &YamlValue, fault: BadValueReason) {
-        let Some(value) = value.scalar().filter(|value| is_plain(value.as_str())) else { return };
-        self.all.push(BadValue {
-            title: format!("{} {}", self.object.kind, self.object.name()),
-            object: self.object.root.place().unwrap_or(value.span()),
-            value: value.clone(),
-            fault,
-        });
-    }
-
-    fn in_workload(&mut self, workload: &WorkloadObject<'_>) {
-        let templates = workload.object.root.items("spec.volumeClaimTemplates");
-        for template in templates {
-            self.in_claim(template.at("spec"));
+impl ObjectChecker<'_> {
+    fn check_workload(&mut self, workload: &WorkloadObject<'_>) {
+        let claim_templates = workload.object.root.items("spec.volumeClaimTemplates");
+        for template in claim_templates {
+            self.check_claim(template.at("spec"));
         }
 
         for container in workload.spec.items("initContainers").iter().chain(workload.spec.items("containers"))
         {
-            self.in_ports(container.items("ports"), LONGEST_CONTAINER_PORT);
+            self.check_port_names(container.items("ports"), PortOwner::Container);
             for variable in container.items("env") {
-                self.in_field_path(variable.at("valueFrom.fieldRef.fieldPath"));
+                self.check_field_path(variable.at("valueFrom.fieldRef.fieldPath"));
             }
         }
 
-        let mut volumes = Vec::from_iter(workload.spec.items("volumes").iter().map(|one| one.str("name")));
-        volumes.extend(templates.iter().map(|template| template.str("metadata.name")));
-        if !volumes.iter().all(|name| is_plain(name)) {
+        self.check_mounts(workload, claim_templates);
+    }
+
+    /// Reports the mounts of the main container that name neither a volume nor a claim template.
+    fn check_mounts(&mut self, workload: &WorkloadObject<'_>, claim_templates: &[YamlValue]) {
+        let mut volume_names =
+            Vec::from_iter(workload.spec.items("volumes").iter().map(|volume| volume.str("name")));
+        volume_names.extend(claim_templates.iter().map(|template| template.str("metadata.name")));
+        // A volume named `${VOLUME}` may turn out to match any mount.
+        if !volume_names.iter().all(|name| is_plain(name)) {
             return;
         }
+
         for mount in workload.main.items("volumeMounts") {
-            if !volumes.contains(&mount.str("name")) {
-                self.add(mount.at("name"), BadValueReason::MissingVolume);
+            if !volume_names.contains(&mount.str("name")) {
+                self.report(mount.at("name"), BadValueReason::MissingVolume);
             }
         }
     }
 
-    fn in_service(&mut self, spec: &YamlValue) {
+    fn check_service(&mut self, spec: &YamlValue) {
         let ports = spec.items("ports");
-        self.in_ports(ports, LONGEST_SERVICE_PORT);
+        self.check_port_names(ports, PortOwner::Service);
         if ports.len() > 1
             && let Some(unnamed) = ports.iter().find(|port| port.str("name").is_empty())
         {
-            self.add(unnamed.at("port"), BadValueReason::UnnamedPort);
+            self.report(unnamed.at("port"), BadValueReason::UnnamedPort);
         }
 
         if spec.str("clusterIP") == "None" && ["LoadBalancer", "NodePort"].contains(&spec.str("type")) {
-            self.add(spec.at("type"), BadValueReason::Headless);
+            self.report(spec.at("type"), BadValueReason::Headless);
         }
     }
 
-    fn in_ports(&mut self, ports: &[YamlValue], longest: usize) {
-        let mut names = HashSet::default();
+    fn check_port_names(&mut self, ports: &[YamlValue], owner: PortOwner) {
+        let mut used_names = HashSet::default();
         for port in ports {
             let (value, name) = (port.at("name"), port.str("name"));
             if value.kind() != Some(KubernetesType::Text) || name.is_empty() {
                 continue;
             }
 
-            if !is_port_name(name, longest == LONGEST_CONTAINER_PORT) {
-                self.add(value, BadValueReason::InvalidPortName);
-            } else if name.len() > longest {
-                self.add(value, BadValueReason::LongPortName(longest));
-            } else if !names.insert(name) {
-                self.add(value, BadValueReason::RepeatedPortName);
+            if !owner.allows_characters_of(name) {
+                self.report(value, BadValueReason::InvalidPortName);
+            } else if name.len() > owner.max_name_length() {
+                self.report(value, BadValueReason::LongPortName(owner.max_name_length()));
+            } else if !used_names.insert(name) {
+                self.report(value, BadValueReason::RepeatedPortName);
             }
         }
     }
 
-    fn in_claim(&mut self, spec: &YamlValue) {
+    fn check_claim(&mut self, spec: &YamlValue) {
         let size = spec.at("resources.requests.storage");
-        // Any other text may be a placeholder that a script fills in.
-        let is_amount = size.kind() == Some(KubernetesType::Text)
+        // Text that does not start with a digit, such as `DISK_SIZE`, may be a placeholder that a script fills in.
+        let is_quantity = size.kind() == Some(KubernetesType::Text)
             && size.as_str().starts_with(|c: char| c.is_ascii_digit());
-        if is_amount && SizeNotation::Kubernetes.bytes(size.as_str()).is_none() {
-            self.add(size, BadValueReason::InvalidSize);
+        if is_quantity && SizeNotation::Kubernetes.bytes(size.as_str()).is_none() {
+            self.report(size, BadValueReason::InvalidSize);
         }
     }
 
-    fn in_field_path(&mut self, value: &YamlValue) {
+    fn check_field_path(&mut self, value: &YamlValue) {
         let path = value.as_str();
-        let is_entry = path.ends_with("']")
+        let is_label_or_annotation = path.ends_with("']")
             && (path.starts_with("metadata.labels['") || path.starts_with("metadata.annotations['"));
-        if !is_entry && !FIELD_PATHS.contains(&path) {
-            self.add(value, BadValueReason::UnknownFieldPath);
+        if !is_label_or_annotation && !VALID_FIELD_PATHS.contains(&path) {
+            self.report(value, BadValueReason::UnknownFieldPath);
         }
+    }
+
+    /// Records `value` as rejected, unless it is not a scalar or contains a placeholder.
+    fn report(&mut self, value: &YamlValue, reason: BadValueReason) {
+        let Some(value) = value.scalar().filter(|value| is_plain(value.as_str())) else { return };
+        self.bad_values.push(BadValue {
+            title: format!("{} {}", self.object.kind, self.object.name()),
+            object: self.object.root.place().unwrap_or(value.span()),
+            value: value.clone(),
+            fault: reason,
+        });
     }
 }
 
-fn is_port_name(name: &str, is_of_container: bool) -> bool {
-    if is_of_container && (name.contains("--") || !name.contains(char::is_alphabetic)) {
-        return false;
+/// What a port belongs to. The rules for port names are stricter in a container than in a Service.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PortOwner {
+    Container,
+    Service,
+}
+
+impl PortOwner {
+    fn max_name_length(self) -> usize {
+        match self {
+            PortOwner::Container => 15,
+            PortOwner::Service => 63,
+        }
     }
-    name.trim_matches('-') == name && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
+
+    /// Returns `true` if `name` is a valid port name, regardless of its length.
+    fn allows_characters_of(self, name: &str) -> bool {
+        if self == PortOwner::Container && (name.contains("--") || !name.contains(char::is_alphabetic)) {
+            return false;
+        }
+        name.trim_matches('-') == name && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_services_allow_numeric_port_names() {
+        assert!(PortOwner::Service.allows_characters_of("9092"));
+        assert!(!PortOwner::Container.allows_characters_of("9092"));
+    }
 }

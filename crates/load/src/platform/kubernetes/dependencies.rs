@@ -1,41 +1,54 @@
-//! The charts that a chart includes.
+//! Reads the dependencies of a Helm chart.
 
 use super::installs::{InstalledChart, tree};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
-/// The entries of `dependencies` for the chart in `folder`. Old charts have them in a file of their own.
+/// Returns the entries of `dependencies` for the chart in `folder`. Charts for Helm 2 list them in `requirements.yaml`.
+// RENAME read
 pub(super) fn of(reader: &Reader<'_>, folder: &str) -> Vec<YamlValue> {
-    let names = ["Chart.yaml", "requirements.yaml"].map(|name| path::child(folder, name));
-    let files = names.iter().filter_map(|name| reader.sources.find(name));
+    let paths = ["Chart.yaml", "requirements.yaml"].map(|name| path::child(folder, name));
+    let files = paths.iter().filter_map(|path| reader.sources.find(path));
     let documents = files.filter_map(|file| tree::document(&reader.yaml(file)));
     documents.flat_map(|chart| chart.items("dependencies").to_vec()).collect()
 }
 
-/// Its folder, if the chart in `folder` takes it from the same repository.
-pub(super) fn local(dependency: &YamlValue, folder: &str) -> Option<String> {
-    Some(path::join(folder, dependency.str("repository").strip_prefix("file://")?))
+/// Returns the folder of a dependency with a repository such as `file://../kafka`, which is relative to `chart_folder`.
+// RENAME local_folder
+pub(super) fn local(dependency: &YamlValue, chart_folder: &str) -> Option<String> {
+    Some(path::join(chart_folder, dependency.str("repository").strip_prefix("file://")?))
 }
 
 pub(super) fn is_bitnami_kafka(dependency: &YamlValue) -> bool {
     InstalledChart::remote(dependency.str("repository"), dependency.str("name")).is_some()
 }
 
-/// The key of a dependency's values.
+/// Returns the key under which the parent chart has the values for a dependency: the alias, or else the name.
+// RENAME values_key
 pub(super) fn key(dependency: &YamlValue) -> &str {
-    Some(dependency.str("alias")).filter(|alias| !alias.is_empty()).unwrap_or(dependency.str("name"))
+    match dependency.str("alias") {
+        "" => dependency.str("name"),
+        alias => alias,
+    }
 }
 
-/// The first path of `condition` that has a value decides, or else one tag that is on.
+/// Returns `true` if Helm installs the dependency, given the `values` of the parent chart.
+///
+/// The first path in `condition` that has a value decides. Without one, the dependency is only disabled if some of its
+/// tags have a value and all of these are false.
 pub(super) fn is_enabled(dependency: &YamlValue, values: &YamlValue) -> bool {
-    let is_off =
-        |value: &YamlValue| ["false", "no", "off"].contains(&value.as_str().to_ascii_lowercase().as_str());
-    let condition = dependency
-        .str("condition")
-        .split(',')
-        .map(|path| values.at(path.trim()))
-        .find(|value| value.scalar().is_some());
+    for path in dependency.str("condition").split(',') {
+        let condition = values.at(path.trim());
+        if condition.scalar().is_some() {
+            return !is_false(condition);
+        }
+    }
+
     let tags = dependency.items("tags").iter().map(|tag| values.get("tags").get(tag.as_str()));
-    let tags: Vec<&YamlValue> = tags.filter(|value| value.scalar().is_some()).collect();
-    condition.map_or_else(|| tags.is_empty() || !tags.into_iter().all(is_off), |value| !is_off(value))
+    let set_tags: Vec<&YamlValue> = tags.filter(|value| value.scalar().is_some()).collect();
+    set_tags.is_empty() || !set_tags.into_iter().all(is_false)
+}
+
+fn is_false(value: &YamlValue) -> bool {
+    ["false", "no", "off"].contains(&value.as_str().to_ascii_lowercase().as_str())
 }

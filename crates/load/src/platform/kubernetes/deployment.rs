@@ -1,9 +1,10 @@
-//! A group of objects as a deployment.
+//! Turns a group of objects that are applied together into a [`Deployment`].
 
 use std::sync::Arc;
 
 use super::groups::ObjectGroup;
 use super::network_policies::PolicyDirection;
+use super::processes::Scaling;
 use super::services::GroupServices;
 use super::workload::{WorkloadObject, is_kafka};
 use super::{bad_values, network_policies, operators, ordinals, pods, processes, updates, validation};
@@ -13,105 +14,122 @@ use kraftlint_model::kubernetes::updates::AdmissionFacts;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause};
 use kraftlint_model::{DoubtAspect, KubernetesResources, Platform, ProcessPhase, UnreadDeployment};
 
+/// Returns the deployment for `group`, and the doubts that its overlays raise.
+///
+/// StatefulSets with too many pods to read one by one are added to `unread`, and those that exceed the budget to `gaps`.
 pub(super) fn read<'m>(
     group: &'m ObjectGroup<'m>,
     unread: &mut Vec<UnreadDeployment>,
-    left_out: &mut Vec<InputGap>,
-) -> (Deployment, AdmissionFacts, Vec<Doubt>) {
+    gaps: &mut Vec<InputGap>,
+) -> (Deployment, Vec<Doubt>) {
     let services = GroupServices::new(group);
-    let mut workloads: Vec<WorkloadObject<'_>> =
-        group.own.iter().filter_map(|object| WorkloadObject::of(group, object)).collect();
-    let is_known = |workload: &WorkloadObject<'_>| {
-        is_kafka(group, workload.main) || neighbour::of_image(workload.main.str("image")).is_some()
-    };
-    workloads.retain(|workload| group.is_for_kafka || is_known(workload));
-    let scaled: HashSet<&str> =
+    let workloads = relevant_workloads(group);
+    let autoscaled_names: HashSet<&str> =
         group.visible.iter().map(|object| object.root.str("spec.scaleTargetRef.name")).collect();
-    let machine_ports = group
-        .own
-        .iter()
-        .flat_map(|object| object.root.walk())
-        .filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
-    let mut resources = KubernetesResources {
-        pods: Vec::new(),
-        services: services.iter().map(|(_, service)| Arc::clone(service)).collect(),
-        network_policies: network_policies::of(group, PolicyDirection::Ingress),
-        egress_policies: network_policies::of(group, PolicyDirection::Egress),
-        invalid: validation::invalid_objects(group),
-        strimzi: operators::strimzi::read(group),
-        machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
-        redrawn: group.made.map(|made| made.redrawn.clone()).unwrap_or_default(),
-        is_local: group.all.commands.is_local(group.folder),
-    };
+    let mut resources = resources_without_pods(group, &services);
     let mut deployment = Deployment {
         folder: group.folder.to_owned(),
         is_made: group.made.is_some(),
         fragment: true,
         ..Deployment::default()
     };
+
     for workload in &workloads {
-        for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str()), left_out)
-        {
-            let main = processes.iter().position(|process| process.phase == ProcessPhase::Main).unwrap_or(0);
-            resources.pods.push(pods::read(
-                workload,
-                &services,
-                &processes,
-                deployment.processes.len() + main,
-            ));
-            deployment.processes.extend(processes);
+        let scaling = if autoscaled_names.contains(workload.name.as_str()) {
+            Scaling::Automatic
+        } else {
+            Scaling::Manual
+        };
+        for pod_processes in processes::read_by_pod(workload, &services, scaling, gaps) {
+            let main_offset =
+                pod_processes.iter().position(|process| process.phase == ProcessPhase::Main).unwrap_or(0);
+            let main_index = deployment.processes.len() + main_offset;
+            resources.pods.push(pods::read(workload, &services, &pod_processes, main_index));
+            deployment.processes.extend(pod_processes);
         }
-        unread.extend(ordinals::too_many(workload));
+        unread.extend(ordinals::check_pod_limit(workload));
         deployment.files.push(workload.object.file());
     }
     deployment.files.dedup();
+
     if !workloads.is_empty() {
-        deployment.other_endpoints = services.other_endpoints(&deployment.processes);
-        deployment.namespace = namespace(group, &workloads);
+        deployment.other_endpoints = services.unresolved_endpoints(&deployment.processes);
+        deployment.namespace = common_namespace(group, &workloads);
     }
     deployment.platform = Platform::Kubernetes(Box::new(resources));
-
-    let admission = AdmissionFacts {
+    deployment.admission = Some(Box::new(AdmissionFacts {
         workloads: updates::read(group, &workloads, &services),
         bad_values: bad_values::find(&workloads, &services),
-    };
-    (deployment, admission, doubts(group, &workloads))
+    }));
+    (deployment, overlay_doubts(group, &workloads))
 }
 
-/// The namespace of all workloads, if it is certain and decides which names they know.
-fn namespace(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Option<String> {
-    let space = group.namespace_of(workloads.first()?.object);
-    let is_there = |WorkloadObject { object, spec, .. }: &WorkloadObject<'_>| {
-        group.namespace_of(object) == space
-            && !object.is_template
-            && !spec.has("dnsConfig")
-            && !spec.has("hostAliases")
-    };
-    let is_only =
-        group.overlays.iter().filter_map(|overlay| overlay.namespace.as_ref()).all(|other| other == space);
-    (is_only && workloads.iter().all(is_there) && !space.is_empty() && !space.contains('$'))
-        .then(|| space.to_owned())
+/// Returns all workloads of a group whose folder mentions Kafka. In other groups, only Kafka and known neighbours are returned.
+fn relevant_workloads<'m>(group: &'m ObjectGroup<'m>) -> Vec<WorkloadObject<'m>> {
+    let mut workloads =
+        Vec::from_iter(group.own.iter().filter_map(|object| WorkloadObject::new(group, object)));
+    workloads.retain(|workload| {
+        group.mentions_kafka
+            || is_kafka(group, workload.main)
+            || neighbour::of_image(workload.main.str("image")).is_some()
+    });
+    workloads
 }
 
-/// What overlays may do to the workloads and to the resources of operators.
-fn doubts(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Vec<Doubt> {
-    let changeable = || {
-        workloads
-            .iter()
-            .map(|workload| workload.object)
-            .chain(group.own.iter().copied().filter(|object| operators::kinds::is_resource(object)))
-    };
-    let mut found = Vec::new();
-    for overlay in group.patches() {
-        found.extend(overlay.renames.map(|key| DoubtCause::Overlay.may_change(DoubtAspect::Names, key)));
+fn resources_without_pods<'m>(group: &ObjectGroup<'m>, services: &GroupServices<'m>) -> KubernetesResources {
+    let fields = group.own.iter().flat_map(|object| object.root.walk());
+    let machine_ports = fields.filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
+    KubernetesResources {
+        pods: Vec::new(),
+        services: services.iter().map(|entry| Arc::clone(&entry.service)).collect(),
+        network_policies: network_policies::read(group, PolicyDirection::Ingress),
+        egress_policies: network_policies::read(group, PolicyDirection::Egress),
+        invalid: validation::invalid_objects(group),
+        strimzi: operators::strimzi::read(group),
+        machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
+        redrawn: group.made.map(|generated| generated.redrawn.clone()).unwrap_or_default(),
+        is_local: group.all.commands.deploys_to_local_cluster(group.folder),
+    }
+}
+
+/// Returns the namespace of all `workloads`, if it is certain and determines which host names their pods can resolve.
+fn common_namespace(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Option<String> {
+    let namespace = group.namespace_of(workloads.first()?.object);
+    if namespace.is_empty() || namespace.contains('$') {
+        return None;
+    }
+
+    let mut overlay_namespaces = group.overlays.iter().filter_map(|overlay| overlay.namespace.as_ref());
+    if overlay_namespaces.any(|overlay_namespace| overlay_namespace != namespace) {
+        return None;
+    }
+
+    for WorkloadObject { object, spec, .. } in workloads {
+        let has_custom_dns = spec.has("dnsConfig") || spec.has("hostAliases");
+        if group.namespace_of(object) != namespace || object.is_template || has_custom_dns {
+            return None;
+        }
+    }
+    Some(namespace.to_owned())
+}
+
+/// Returns a doubt for each overlay that may rename objects, or edit or scale a workload or an operator's resource.
+fn overlay_doubts(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Vec<Doubt> {
+    let mut doubts = Vec::new();
+    for overlay in group.patching_overlays() {
+        doubts.extend(overlay.renames.map(|key| DoubtCause::Overlay.may_change(DoubtAspect::Names, key)));
         let Some(patch) = overlay.patches else { continue };
-        for object in changeable().filter(|object| overlay.may_edit(object)) {
+
+        let operator_resources =
+            group.own.iter().copied().filter(|object| operators::kinds::is_resource(object));
+        let objects = workloads.iter().map(|workload| workload.object).chain(operator_resources);
+        for object in objects.filter(|object| overlay.may_edit(object)) {
             let doubt = |aspect| DoubtCause::Overlay.may_change(aspect, patch).workload(Some(object.name()));
-            found.push(doubt(DoubtAspect::Settings));
+            doubts.push(doubt(DoubtAspect::Settings));
             if overlay.may_scale(object) {
-                found.push(doubt(DoubtAspect::Count));
+                doubts.push(doubt(DoubtAspect::Count));
             }
         }
     }
-    found
+    doubts
 }

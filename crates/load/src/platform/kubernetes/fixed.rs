@@ -1,4 +1,4 @@
-//! What cannot change once an object exists, in a form that two revisions can be compared in.
+//! Reads the immutable fields of StatefulSets, claims and node pools, in a canonical form in which two revisions can be compared.
 
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
@@ -8,56 +8,34 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::{ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
 
-pub(super) fn name_of(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
-    let overlays = group.all.overlays.of([object.file()]);
-    let mut name = uniform(object.root.at("metadata.name"), &object.kind);
-    if overlays.iter().any(|overlay| overlay.renames.is_some()) {
-        name.push_hole(name.span());
-    }
-    // The kustomization beside an object overrides its namespace. Any other is only one way to apply it.
-    let own = object.root.text("metadata.namespace");
-    let mut moving = overlays.iter().filter_map(|overlay| Some((overlay, overlay.namespace.as_ref()?)));
-    let namespace = match (moving.next(), moving.next()) {
-        (None, _) => own,
-        (Some((overlay, space)), None) if overlay.folder.as_deref() == Some(group.folder) => {
-            Some(Text::decoded(space, name.span()))
-        }
-        _ => None,
-    };
-    ObjectName {
-        name,
-        namespace: namespace.filter(|space| is_plain(space.as_str()) && !space.as_str().is_empty()),
-    }
-}
-
-/// The name of the first pod of a StatefulSet.
-pub(super) fn first_pod(set: &ObjectName, object: &KubernetesObject) -> String {
-    let start = or_default(uniform(object.root.at("spec.ordinals.start"), &set.name), "0");
-    format!("{}-{}", set.name.as_str(), start.as_str())
-}
-
-/// `None` unless Kubernetes can create a StatefulSet of the object. A patch has no selector.
-pub(super) fn of_stateful_set(
-    &WorkloadObject { group, object, .. }: &WorkloadObject<'_>,
-) -> Option<FixedSpec> {
+/// Returns the immutable fields of a StatefulSet.
+///
+/// Returns `None` for other workloads, and if Kubernetes could not create the StatefulSet because its selector is missing,
+/// as in a patch, or does not match its pods.
+pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<FixedSpec> {
+    let WorkloadObject { group, object, .. } = *workload;
     let spec = object.root.at("spec");
     if !object.is("StatefulSet") || !spec.has("selector") {
         return None;
     }
-    let gets_labels = group.all.overlays.of([object.file()]).iter().any(|overlay| overlay.adds_labels);
-    let labels = spec.labels("template.metadata.labels");
-    if !gets_labels && !spec.labels("selector.matchLabels").iter().all(|label| labels.contains(label)) {
+
+    let gets_labels = group.all.gets_labels(object);
+    let pod_labels = spec.labels("template.metadata.labels");
+    if !gets_labels && !spec.labels("selector.matchLabels").iter().all(|label| pod_labels.contains(label)) {
         return None;
     }
 
-    let name = name_of(group, object);
+    let identity = name_of(group, object);
     let field = |key: &'static str, default: &str| {
-        let value = or_default(uniform(spec.at(key), &name.name), default);
-        let is_open = group.all.may_set(object, key) || key == "selector" && gets_labels;
-        (key, if is_open { Text::hole(value.span()) } else { value })
+        let value = or_default(uniform(spec.at(key), &identity.name), default);
+        let may_change = group.all.may_set(object, key) || (key == "selector" && gets_labels);
+        (key, if may_change { Text::hole(value.span()) } else { value })
     };
     let mut fields =
         vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
+    if !is_retention_when_scaled_known(workload) {
+        fields.push(("whenScaled", Text::hole(identity.name.span())));
+    }
 
     let claims = spec.at("volumeClaimTemplates");
     let are_claims_known = matches!(claims, YamlValue::List(..) | YamlValue::Missing)
@@ -68,69 +46,91 @@ pub(super) fn of_stateful_set(
         None
     };
 
-    let deletes_claims = |when: &str| {
-        spec.at("persistentVolumeClaimRetentionPolicy").str(when) == "Delete"
-            && !spec.items("volumeClaimTemplates").is_empty()
-            && !group.all.may_set(object, when)
-    };
-    let policy = spec.at("persistentVolumeClaimRetentionPolicy");
-    let is_written = matches!(policy, YamlValue::Missing | YamlValue::Map(..))
-        && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()));
-    if !is_written || group.all.may_set(object, "whenScaled") {
-        fields.push(("whenScaled", Text::hole(name.name.span())));
-    }
-
     Some(FixedSpec {
-        first_pod: first_pod(&name, object),
-        object: name,
+        first_pod: first_pod_name(&identity, object),
+        object: identity,
         fields,
         templates,
-        deletes_claims_with_set: deletes_claims("whenDeleted"),
-        deletes_claims_with_pods: deletes_claims("whenScaled"),
+        deletes_claims_with_set: deletes_claims(workload, "whenDeleted"),
+        deletes_claims_with_pods: deletes_claims(workload, "whenScaled"),
     })
 }
 
-fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTemplate> {
-    let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
-    let at = |path: &str| uniform(template.at(path), &name);
-
-    let mut fields = of_claim(template.at("spec"), &name);
-    fields.extend([
-        ("labels", if gets_labels { Text::hole(name.span()) } else { at("metadata.labels") }),
-        ("annotations", at("metadata.annotations")),
-        ("namespace", at("metadata.namespace")),
-        ("finalizers", at("metadata.finalizers")),
-        ("volumeAttributesClassName", at("spec.volumeAttributesClassName")),
-    ]);
-    Some(ClaimTemplate { size: at("spec.resources.requests.storage"), fields, name })
+/// Returns `true` if the files determine what happens to the claims of a StatefulSet when it is scaled down.
+fn is_retention_when_scaled_known(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> bool {
+    let policy = object.root.at("spec").at("persistentVolumeClaimRetentionPolicy");
+    matches!(policy, YamlValue::Missing | YamlValue::Map(..))
+        && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()))
+        && !group.all.may_set(object, "whenScaled")
 }
 
-/// What cannot change in the `spec` of a claim.
-pub(super) fn of_claim(spec: &YamlValue, name: &Text) -> Vec<ObjectField> {
-    let at = |path: &str| uniform(spec.at(path), name);
-    // An empty class means none, and a missing one means the default.
+/// Returns `true` if a StatefulSet is certain to delete its claims on `event`, which is `whenDeleted` or `whenScaled`.
+fn deletes_claims(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>, event: &str) -> bool {
+    let spec = object.root.at("spec");
+    spec.at("persistentVolumeClaimRetentionPolicy").str(event) == "Delete"
+        && !spec.items("volumeClaimTemplates").is_empty()
+        && !group.all.may_set(object, event)
+}
+
+/// Reads an entry of `volumeClaimTemplates`. Returns `None` if its name is unknown.
+fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTemplate> {
+    let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
+    let value_at = |path: &str| uniform(template.at(path), &name);
+
+    let mut fields = claim_fields(template.at("spec"), &name);
+    fields.extend([
+        ("labels", if gets_labels { Text::hole(name.span()) } else { value_at("metadata.labels") }),
+        ("annotations", value_at("metadata.annotations")),
+        ("namespace", value_at("metadata.namespace")),
+        ("finalizers", value_at("metadata.finalizers")),
+        ("volumeAttributesClassName", value_at("spec.volumeAttributesClassName")),
+    ]);
+    Some(ClaimTemplate { size: value_at("spec.resources.requests.storage"), fields, name })
+}
+
+/// Returns the immutable fields in the `spec` of the claim called `name`.
+pub(super) fn claim_fields(spec: &YamlValue, name: &Text) -> Vec<ObjectField> {
+    let value_at = |path: &str| uniform(spec.at(path), name);
+    // `storageClassName: ""` means no class, whereas a missing key means the default class, so the two must not compare equal.
     let class = match spec.at("storageClassName") {
         YamlValue::Scalar(class, Some(_)) if class.as_str().is_empty() => {
             Text::decoded("\"\"", class.place())
         }
-        _ => at("storageClassName"),
+        _ => value_at("storageClassName"),
     };
     vec![
         ("storageClassName", class),
-        ("accessModes", at("accessModes")),
-        ("volumeMode", or_default(at("volumeMode"), "Filesystem")),
-        ("selector", at("selector")),
-        ("volumeName", at("volumeName")),
-        ("dataSource", at("dataSource")),
-        ("dataSourceRef", at("dataSourceRef")),
-        ("limits", at("resources.limits")),
+        ("accessModes", value_at("accessModes")),
+        ("volumeMode", or_default(value_at("volumeMode"), "Filesystem")),
+        ("selector", value_at("selector")),
+        ("volumeName", value_at("volumeName")),
+        ("dataSource", value_at("dataSource")),
+        ("dataSourceRef", value_at("dataSourceRef")),
+        ("limits", value_at("resources.limits")),
     ]
 }
 
-/// `storage` of a node pool.
+/// Reads the `storage` of a Strimzi node pool. Returns `None` if it has no volumes, or if its type or a volume's id is unknown.
+// RENAME pool_storage
 pub(super) fn of_pool(storage: &YamlValue) -> Option<PoolStorage> {
     let kind = storage.text("type").filter(|kind| is_plain(kind.as_str()))?;
-    let volume = |volume: &YamlValue, id: Option<u32>, anchor: Text| PoolVolume {
+    if kind.as_str() != "jbod" {
+        return Some(PoolStorage { volumes: vec![pool_volume(storage, None, kind.clone())], kind });
+    }
+
+    let mut volumes = Vec::new();
+    for volume in storage.items("volumes") {
+        let id = volume.text("id")?;
+        volumes.push(pool_volume(volume, Some(id.number()?), id));
+    }
+    if volumes.is_empty() {
+        return None;
+    }
+    Some(PoolStorage { kind, volumes })
+}
+
+fn pool_volume(volume: &YamlValue, id: Option<u32>, anchor: Text) -> PoolVolume {
+    PoolVolume {
         id,
         size: uniform(volume.at("size"), &anchor),
         fields: ["type", "class", "selector"].map(|key| (key, uniform(volume.at(key), &anchor))).into(),
@@ -138,43 +138,82 @@ pub(super) fn of_pool(storage: &YamlValue) -> Option<PoolStorage> {
         deletes_claim: volume.is_true("deleteClaim"),
         metadata: volume.text("kraftMetadata"),
         anchor,
-    };
-    let numbered = |one: &YamlValue| one.text("id").and_then(|id| Some(volume(one, Some(id.number()?), id)));
-    let volumes = match kind.as_str() {
-        "jbod" => storage.items("volumes").iter().map(numbered).collect::<Option<_>>()?,
-        _ => vec![volume(storage, None, kind.clone())],
-    };
-    Some(PoolStorage { kind, volumes }).filter(|storage| !storage.volumes.is_empty())
+    }
 }
 
-/// A value as one line. If it is missing, it has the place of its `owner`.
+/// Returns the name and namespace that `object` has in the cluster. If an overlay may rename it, the name ends in a hole.
+// RENAME object_identity
+pub(super) fn name_of(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
+    let overlays = group.all.overlays.including_object(object);
+    let mut name = uniform(object.root.at("metadata.name"), &object.kind);
+    if overlays.iter().any(|overlay| overlay.renames.is_some()) {
+        name.push_hole(name.span());
+    }
+
+    let mut with_namespace =
+        overlays.iter().filter_map(|overlay| Some((overlay, overlay.namespace.as_ref()?)));
+    let namespace = match (with_namespace.next(), with_namespace.next()) {
+        (None, _) => object.root.text("metadata.namespace"),
+        // The kustomization in the object's own folder overrides the object's namespace.
+        (Some((overlay, namespace)), None) if overlay.is_in_folder(group.folder) => {
+            Some(Text::decoded(namespace, name.span()))
+        }
+        // Any other overlay is only one of the ways to apply the object.
+        _ => None,
+    };
+    let namespace =
+        namespace.filter(|namespace| is_plain(namespace.as_str()) && !namespace.as_str().is_empty());
+    ObjectName { name, namespace }
+}
+
+/// Returns the name of the first pod of a StatefulSet, such as `kafka-0`.
+pub(super) fn first_pod_name(identity: &ObjectName, stateful_set: &KubernetesObject) -> String {
+    let ordinal = or_default(uniform(stateful_set.root.at("spec.ordinals.start"), &identity.name), "0");
+    format!("{}-{}", identity.name.as_str(), ordinal.as_str())
+}
+
+/// Returns `value` in canonical form, or a hole if any part of it is unknown.
+///
+/// A missing value becomes an empty text at the location of `owner`.
+// RENAME canonical_text
 pub(super) fn uniform(value: &YamlValue, owner: &Text) -> Text {
     let span = value.scalar().map(Text::span).or(value.place()).unwrap_or(owner.span());
-    line(value).map_or_else(|| Text::hole(span), |line| Text::decoded(line, span))
+    match canonical_string(value) {
+        Some(string) => Text::decoded(string, span),
+        None => Text::hole(span),
+    }
 }
 
-/// As Kubernetes compares: order counts in a list but not in a mapping, and an empty one is as good as none.
-fn line(value: &YamlValue) -> Option<String> {
-    let (open, parts, close) = match value {
+/// Serialises `value` in flow style, such as `{a: 1, b: [x, y]}`. Returns `None` if any part of it is unknown.
+///
+/// As in Kubernetes, order matters in a list but not in a mapping, and an empty collection equals a missing one.
+fn canonical_string(value: &YamlValue) -> Option<String> {
+    let mut parts = Vec::new();
+    let (open, close) = match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => return Some(String::new()),
         YamlValue::Unknown(_) => return None,
         YamlValue::Scalar(text, _) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
-        YamlValue::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
+        YamlValue::List(items, _) => {
+            for item in items {
+                parts.push(canonical_string(item)?);
+            }
+            ('[', ']')
+        }
         YamlValue::Map(entries, _) => {
-            let mut parts = Vec::new();
             for (key, value) in entries {
-                let text = line(value)?;
-                if !text.is_empty() || value.scalar().is_some() {
-                    parts.push(format!("{key}: {text}"));
+                let string = canonical_string(value)?;
+                if !string.is_empty() || value.scalar().is_some() {
+                    parts.push(format!("{key}: {string}"));
                 }
             }
             parts.order();
-            ('{', parts, '}')
+            ('{', '}')
         }
     };
     Some(if parts.is_empty() { String::new() } else { format!("{open}{}{close}", parts.join(", ")) })
 }
 
+/// Returns `value`, or `default` at the same location if `value` is empty.
 pub(super) fn or_default(value: Text, default: &str) -> Text {
     if value.as_str().is_empty() { Text::decoded(default, value.span()) } else { value }
 }

@@ -1,21 +1,25 @@
-//! The labels by which a Service selects the pods of a workload.
+//! Brings the selectors of Services and the labels of pods into a form in which they can be compared for a whole workload.
+//!
+//! Kubernetes labels each pod of a StatefulSet with its name and its ordinal. Here the name is reduced to that of the StatefulSet, and
+//! the ordinal to the empty string, so that a Service for the pod `kafka-0` matches the workload `kafka`.
 
 use super::objects::KubernetesObject;
 use kraftlint_knowledge::kubernetes::{POD_INDEX_LABEL, POD_NAME_LABEL};
 
+/// The key and the value of a label.
 pub(super) type PodLabel = (String, String);
 
-/// A label of a selector, in which the name of a pod stands for its set, and its number is left out.
-pub(super) fn for_set((key, value): &PodLabel) -> PodLabel {
+/// Returns a label of a selector without the ordinal of a pod, so that it can be compared with [`pod_labels`].
+pub(super) fn without_ordinal((key, value): &PodLabel) -> PodLabel {
     let value = match key.as_str() {
         POD_INDEX_LABEL => "",
-        POD_NAME_LABEL => value.rsplit_once('-').map_or(value.as_str(), |(set, _)| set),
+        POD_NAME_LABEL => value.rsplit_once('-').map_or(value.as_str(), |(stateful_set, _)| stateful_set),
         _ => value,
     };
     (key.clone(), value.to_owned())
 }
 
-/// The labels of a workload's pods, in the same form.
+/// Returns the labels of a workload's pods. For a StatefulSet, these include the name and index labels, without an ordinal.
 pub(super) fn pod_labels(workload: &KubernetesObject) -> Vec<PodLabel> {
     let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
     if workload.is("StatefulSet") {

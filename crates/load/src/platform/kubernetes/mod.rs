@@ -1,9 +1,8 @@
-//! Kubernetes. Manifests are decoded into one list of objects (`objects`), also those of charts and overlays (`render`).
-//! Those that are applied together (`groups`) become a
-//! deployment with typed resources (`deployment`), with one file for each kind of them.
+//! Loads Kubernetes manifests, Helm charts and Kustomize overlays into the model.
 //!
-//! A Service may be in the folder next to its pods, unless that is for another stage. A `ConfigMap` may be in any folder if only one
-//! has its name.
+//! 1. `objects` decodes the manifests into one list of objects. `render` and `bitnami` add the objects that charts and overlays generate.
+//! 2. `grouping` divides the objects into groups that are applied together.
+//! 3. `deployment` turns each group into a deployment, and `operators` adds the nodes that operators create.
 
 mod applied;
 mod argo;
@@ -11,54 +10,56 @@ mod bad_values;
 mod bitnami;
 pub(crate) mod charts;
 pub(crate) mod commands;
+mod context;
 mod dependencies;
 mod deployment;
+mod duplicate_objects;
+mod field_paths;
 mod fixed;
+mod grouping;
 mod groups;
 mod installs;
 pub(crate) mod kustomization_slips;
 pub(crate) mod kustomize;
 mod labels;
-mod namesakes;
 mod nearby_services;
 mod network_policies;
+mod node_dependencies;
 pub(crate) mod objects;
 pub(crate) mod operators;
 mod ordinals;
-mod patch_reach;
 mod pods;
 mod processes;
 mod render;
-mod replaced;
+mod script_actions;
 mod service_links;
 mod services;
 mod substitution;
 mod updates;
-mod uses;
+mod used_files;
 mod validation;
 mod variables;
 mod volumes;
 mod workload;
 
-use std::cell::LazyCell;
-
 use super::builds::{ByFolder, ImageBuilds, own_images};
 use crate::shared::prelude::*;
 use applied::releases::ReleasesInFiles;
+use applied::routes::ApplyRoutes;
 use applied::without_kustomize::OtherAppliers;
 use charts::ChartFolders;
-use commands::DeployToolCalls;
-use groups::SharedObjects;
+use context::ManifestContext;
 use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
-use kraftlint_model::{DoubtAspect, Operator, Platform};
+use kraftlint_model::{DoubtAspect, Platform};
 use kraftlint_reading::budget::Budget;
 use kustomize::KustomizeOverlays;
 use objects::KubernetesObjects;
 use operators::release::{InstalledOperators, STRIMZI};
-use operators::strimzi_clients;
 use render::RenderResults;
+use script_actions::ScriptActions;
+pub(crate) use used_files::note_used;
 
-/// What later phases need of the manifests.
+/// The decoded manifests, overlays and charts, which later phases of loading look up.
 pub(crate) struct Manifests {
     pub(crate) objects: KubernetesObjects,
     pub(crate) overlays: KustomizeOverlays,
@@ -66,127 +67,144 @@ pub(crate) struct Manifests {
     pub(crate) rendered: RenderResults,
 }
 
-/// Adds the deployments in the manifests among the `candidates`, and the nodes that operators make.
+/// Adds to `model` the deployments that the manifests among `candidates` define, and the nodes that operators create.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
     let mut objects = KubernetesObjects::decode(reader, candidates);
-    let mut ways = applied::routes::find(reader, candidates, &objects, &mut model.applied);
+    let mut routes = applied::routes::find(reader, candidates, &objects, &mut model.applied);
+
+    // A file that was applied in the earlier revision, but no longer is, is treated as deleted.
     let dropped = applied::dropped::find(reader, &mut model.applied);
     objects.leave_out(&dropped);
-    ways.leave_out(&reader.sources, &dropped);
-    let candidates = &Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
+    routes.leave_out(&reader.sources, &dropped);
+    let written_files =
+        Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
 
-    let charts = ChartFolders::find(reader, candidates);
+    let charts = ChartFolders::find(reader, &written_files);
     installs::slips::of_files(reader, &charts.values_files(&reader.sources));
-    model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
-    model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
+    model.broken_beside_nodes = broken_manifests_without_nodes(&reader.sources, &objects);
 
-    let mut releases = ReleasesInFiles { ways: &ways, applied: &mut model.applied };
-    let mut rendered = render::all(reader, &mut objects, &charts, candidates, &mut releases);
+    // From here on, the output of Helm and Kustomize takes the place of their input.
+    let mut releases = ReleasesInFiles { ways: &routes, applied: &mut model.applied };
+    let mut rendered = render::all(reader, &mut objects, &charts, &written_files, &mut releases);
     rendered.inputs.extend(dropped);
     releases.applied.not_rendered = rendered.failed_files(&reader.sources);
-    let (written, candidates) = (candidates, &rendered.instead_of_inputs(&reader.sources, candidates));
-    let (overlays, commands) =
-        (KustomizeOverlays::find(reader, &objects), DeployToolCalls::find(reader, candidates, &objects));
+    let candidates = &rendered.instead_of_inputs(&reader.sources, &written_files);
+
+    let overlays = KustomizeOverlays::find(reader, &objects);
+    let scripts = ScriptActions::find(reader, candidates, &objects);
     objects.leave_out(&overlays.patches_without_settings(&objects));
-    let replaced_values = overlays.replaced_values(&objects);
+    model.replaced_values = overlays.replaced_values(&objects);
+
     let budget = Budget::default();
+    let rendered_charts = &rendered.with_bitnami;
     model.bitnami_releases = bitnami::read(
         reader,
-        written,
-        &rendered.with_bitnami,
+        &written_files,
+        rendered_charts,
         &overlays,
         &mut objects,
         &budget,
         &mut releases,
     );
     model.chart_notes = std::mem::take(&mut rendered.notes);
-    model.replaced_values = replaced_values;
-    for made in &objects.made {
-        let mut variant = made.variant.clone();
-        variant.name.clone_from(&made.folder);
-        model.variants.made.insert(made.folder.clone(), variant);
-    }
-    applied::targets::add(&reader.sources, &objects, &ways, &mut model.applied);
-    if reader.options.is_compared {
-        applied::secrets::add(&reader.sources, &objects, &mut model.applied);
-        if reader.options.renderer.is_none() && charts.for_kafka().next().is_some() {
-            let installs = installs::find(reader, candidates, &overlays, &objects);
-            applied::unread_charts::add(reader, &charts, installs, model);
-        }
-    }
 
-    let strimzi = InstalledOperators::find(&STRIMZI, reader, candidates, &objects);
+    let manifests = Manifests { objects, overlays, charts, rendered };
+    add_variants(model, &manifests.objects);
+    applied::targets::add(&reader.sources, &manifests.objects, &routes, &mut model.applied);
+    if reader.options.is_compared {
+        add_facts_for_comparison(reader, model, candidates, &manifests);
+    }
+    add_deployments(reader, model, candidates, &manifests, &routes, &scripts, &budget);
+    add_strimzi_clients(reader, model, candidates, &manifests.objects);
+    manifests
+}
+
+/// Returns the manifests that have a syntax error and show no sign of a Kafka node.
+fn broken_manifests_without_nodes(sources: &Sources, objects: &KubernetesObjects) -> HashSet<FileId> {
+    let mut files: HashSet<FileId> = objects.errors.iter().map(|error| error.span.file).collect();
+    files.retain(|file| !node_dependencies::may_concern_nodes(sources.file(*file).bytes()));
+    files
+}
+
+/// Records the overlay or values file behind each set of generated objects.
+fn add_variants(model: &mut Model, objects: &KubernetesObjects) {
+    for generated in &objects.made {
+        let mut variant = generated.variant.clone();
+        variant.name.clone_from(&generated.folder);
+        model.variants.made.insert(generated.folder.clone(), variant);
+    }
+}
+
+/// Records what only a comparison of two revisions needs: Secrets, and the releases of charts that are not rendered.
+fn add_facts_for_comparison(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    manifests: &Manifests,
+) {
+    let Manifests { objects, overlays, charts, .. } = manifests;
+    applied::secrets::add(&reader.sources, objects, &mut model.applied);
+
+    if reader.options.renderer.is_none() && charts.for_kafka().next().is_some() {
+        let installs = installs::find(reader, candidates, overlays, objects);
+        applied::unread_charts::add(reader, charts, installs, model);
+    }
+}
+
+/// Adds a deployment for each group of objects, and then the nodes that operators create in these deployments.
+fn add_deployments(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    manifests: &Manifests,
+    routes: &ApplyRoutes,
+    scripts: &ScriptActions,
+    budget: &Budget,
+) {
+    let Manifests { objects, overlays, rendered, .. } = manifests;
+    let strimzi = InstalledOperators::find(&STRIMZI, reader, candidates, objects);
     let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod());
-    let wanted = own_images(pods.flat_map(|pod| pod.items("spec.containers")).map(|one| one.str("image")));
-    let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::Yes);
-    let all = SharedObjects::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);
-    let groups = groups::of(&all, &objects);
-    let (mut unread, mut left_out) = (Vec::new(), Vec::new());
-    let mut deployed = Vec::new();
+    let containers = pods.flat_map(|pod| pod.items("spec.containers"));
+    let custom_images = own_images(containers.map(|container| container.str("image")));
+    let builds = ImageBuilds::find(reader, model, candidates, &custom_images, ByFolder::Yes);
+    let context = ManifestContext::new(reader, objects, overlays, scripts, &builds, &strimzi, budget);
+    let groups = grouping::group_objects(&context, objects);
+
+    let (mut unread, mut gaps) = (Vec::new(), Vec::new());
+    let mut deployed_groups = Vec::new();
     for group in &groups {
-        let (deployment, admission, mut doubts) = deployment::read(group, &mut unread, &mut left_out);
-        let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
-        doubts.extend(other_name.map(|place| DoubtCause::Code.may_change(DoubtAspect::Names, *place)));
-        let at = model.deployments.push(Deployment { admission: Some(Box::new(admission)), ..deployment });
-        model.doubts.add_all(doubts, [DoubtTarget::Deployment(at)]);
-        deployed.push((at, group));
+        let (deployment, mut doubts) = deployment::read(group, &mut unread, &mut gaps);
+        // A pod name in a chart's values may suggest that the release has another name than the one it was rendered with.
+        if let Some(pod_name) = deployment.maker().and_then(|folder| rendered.other_names.get(folder)) {
+            doubts.push(DoubtCause::Code.may_change(DoubtAspect::Names, *pod_name));
+        }
+
+        let deployment_ref = model.deployments.push(deployment);
+        model.doubts.add_all(doubts, [DoubtTarget::Deployment(deployment_ref)]);
+        deployed_groups.push((deployment_ref, group));
     }
     model.chart_notes.guessed_releases.clone_from(&rendered.guessed_names);
-    let others = OtherAppliers::new(reader, &ways, !model.applied.open_deployers.is_empty());
-    operators::add(&deployed, &others, model, &mut left_out);
+
+    let other_appliers = OtherAppliers::new(reader, routes, !model.applied.open_deployers.is_empty());
+    operators::add(&deployed_groups, &other_appliers, model, &mut gaps);
     reader.log.unread.append(&mut unread);
-    reader.log.left_out.append(&mut left_out);
+    reader.log.left_out.append(&mut gaps);
+}
+
+/// Gives each Strimzi cluster the addresses under which clients in the YAML files refer to it.
+fn add_strimzi_clients(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    objects: &KubernetesObjects,
+) {
     let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
         Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
         _ => &mut [],
     });
-    strimzi_clients::add(reader, &objects, candidates, clusters.collect());
-    Manifests { objects, overlays, charts, rendered }
-}
-
-/// The files with the settings and Services of nodes, and those with clients.
-fn contributing_files(model: &Model) -> HashSet<FileId> {
-    let mut files: HashSet<FileId> = model.clients.iter().map(|client| client.anchor.file).collect();
-    for (node, pod) in model.pods() {
-        files.extend(node.settings.iter().map(|setting| setting.value.file()));
-        files.extend(pod.services.iter().map(|service| service.name.file()));
-    }
-    let clusters = model.nodes.iter().filter_map(|node| model.strimzi_cluster(node));
-    files.extend(clusters.filter_map(|cluster| Some(cluster.operator.as_ref()?.file())));
-    files
-}
-
-/// Notes the files that gave something to a node, a client or a known program.
-pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &KubernetesObjects) {
-    let contributing = LazyCell::new(|| contributing_files(model));
-    let has_operator = model.nodes.iter().any(|node| node.member.is_some());
-    for object in objects.plain() {
-        let file = reader.sources.name(object.file());
-        if has_operator && operators::kinds::belongs_to_cluster(object) {
-            reader.log.note(file, true, "resources for an operator");
-        } else if contributing.contains(&object.file()) {
-            reader.log.note(file, true, "Kubernetes manifests");
-        }
-    }
-
-    let nodes = model.nodes.iter().map(|node| (node.process, node.anchor));
-    for (process, anchor) in
-        nodes.chain(model.neighbours.iter().map(|program| (program.process, program.anchor)))
-    {
-        if process.is_some_and(|at| model.pod_of(at).is_some()) {
-            reader.log.note(reader.sources.name(anchor.file), true, "Kubernetes manifests");
-        }
-    }
-    for node in &model.nodes {
-        let what = match node.member.as_ref().map(|member| member.operator) {
-            Some(Operator::Strimzi) => "a Strimzi cluster",
-            Some(Operator::Confluent) => "a Confluent for Kubernetes cluster",
-            None => continue,
-        };
-        reader.log.note(reader.sources.name(node.anchor.file), true, what);
-    }
+    operators::strimzi_clients::add(reader, objects, candidates, clusters.collect());
 }

@@ -1,54 +1,65 @@
-//! Services that are not in the folder of their pods, as with `services/` beside `workloads/`.
+//! Matches workloads with Services in a parent, child or sibling folder, as with `services/` next to `workloads/`.
 
-use super::labels::{PodLabel, for_set, pod_labels};
+use super::labels::{PodLabel, pod_labels, without_ordinal};
 use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
 
-/// What ties a Service to a workload.
+const DEFAULT_KAFKA_PORT: u16 = 9092;
+
+/// A property by which a Service can be matched with a workload.
 #[derive(Clone, PartialEq, Eq, Hash)]
-enum Tie<'m> {
+enum MatchKey<'m> {
+    /// The name of the Service, which equals the workload's name or its `serviceName`.
     Name(&'m str),
     Label(PodLabel),
-    /// The Service selects no pod anywhere, but has Kafka's usual port.
-    Port,
+    /// The Service selects a label that no pod has, but exposes Kafka's default port. It matches any StatefulSet.
+    KafkaPort,
 }
 
-/// The Services that no workload of their own folder uses.
+/// An index of the Services that no workload in their own folder uses.
 pub(super) struct NearbyServices<'m> {
     sources: &'m Sources,
-    /// Each under its own folder, and under the one above.
-    by_tie: HashMap<(&'m str, Tie<'m>), Vec<&'m KubernetesObject>>,
+    /// The Services by folder and key. Each Service is listed under its own folder and under the parent folder.
+    index: HashMap<(&'m str, MatchKey<'m>), Vec<&'m KubernetesObject>>,
 }
 
 impl<'m> NearbyServices<'m> {
     pub(super) fn new(sources: &'m Sources, objects: &[&'m KubernetesObject]) -> NearbyServices<'m> {
         let folder_of = |object: &KubernetesObject| path::parent(sources.name(object.file()));
-        let mut used = HashSet::default();
-        for workload in objects {
-            used.extend(ties_of_workload(workload).into_iter().map(|tie| (folder_of(workload), tie)));
+        let mut keys_with_folder = HashSet::default();
+        for object in objects {
+            keys_with_folder.extend(workload_keys(object).into_iter().map(|key| (folder_of(object), key)));
         }
-        let anywhere: HashSet<&Tie<'m>> = used.iter().map(|(_, tie)| tie).collect();
+        let keys_in_any_folder: HashSet<&MatchKey<'m>> =
+            keys_with_folder.iter().map(|(_, key)| key).collect();
 
-        let mut by_tie: HashMap<_, Vec<&KubernetesObject>> = HashMap::default();
+        let mut index: HashMap<_, Vec<&KubernetesObject>> = HashMap::default();
         for &service in objects.iter().filter(|object| object.is("Service")) {
-            let (folder, name, selector) = (folder_of(service), Tie::Name(service.name()), selector(service));
-            let is_used = |tie: &Tie<'m>| used.contains(&(folder, tie.clone()));
-            if is_used(&name) || selector.iter().all(is_used) {
+            let folder = folder_of(service);
+            let name = MatchKey::Name(service.name());
+            let mut keys = selector_keys(service);
+            let matches_in_folder = |key: &MatchKey<'m>| keys_with_folder.contains(&(folder, key.clone()));
+            if matches_in_folder(&name) || keys.iter().all(matches_in_folder) {
                 continue;
             }
 
-            let is_stray = !selector.iter().all(|tie| anywhere.contains(tie));
-            let port = (is_stray && has_kafkas_port(service)).then_some(Tie::Port);
-            for tie in selector.into_iter().chain([name]).chain(port) {
-                for place in path::upwards(folder).chain([""]).take(2) {
-                    by_tie.entry((place, tie.clone())).or_default().push(service);
+            let selects_unknown_label = !keys.iter().all(|key| keys_in_any_folder.contains(key));
+            keys.push(name);
+            if selects_unknown_label && has_default_kafka_port(service) {
+                keys.push(MatchKey::KafkaPort);
+            }
+            for key in keys {
+                for scope in folder_and_parent(folder) {
+                    index.entry((scope, key.clone())).or_default().push(service);
                 }
             }
         }
-        NearbyServices { sources, by_tie }
+        NearbyServices { sources, index }
     }
 
-    /// Those for the workloads among `objects`. Of two with one name, it is unclear which is applied.
+    /// Returns the nearby Services for the workloads among `objects`, which are in `folder`.
+    ///
+    /// If two different Services have the same name, neither is returned, because it is unknown which one is applied.
     pub(super) fn for_workloads(
         &self,
         folder: &'m str,
@@ -56,67 +67,91 @@ impl<'m> NearbyServices<'m> {
     ) -> Vec<&'m KubernetesObject> {
         let mut by_name = Groups::default();
         for workload in objects {
-            let ties = ties_of_workload(workload);
-            let mut services = self.tied_to(folder, &ties);
-            services.retain(|service| {
-                ties.contains(&Tie::Name(service.name()))
-                    || selector(service).iter().all(|tie| ties.contains(tie))
-            });
-            if workload.is("StatefulSet") {
-                services.extend(self.tied_to(folder, &[Tie::Port]));
-            }
-
-            for service in services {
+            for service in self.matching_services(folder, workload) {
                 if self.may_be_applied_with(service, workload) {
                     by_name.add(service.name(), service);
                 }
             }
         }
 
-        let is_one = |same: &Vec<&KubernetesObject>| same.is_sorted_by(|a, b| std::ptr::eq(*a, *b));
-        by_name.into_values().filter(is_one).filter_map(|same| same.first().copied()).collect()
-    }
-
-    fn tied_to(&self, folder: &'m str, ties: &[Tie<'m>]) -> Vec<&'m KubernetesObject> {
-        let mut found = Vec::new();
-        for place in path::upwards(folder).chain([""]).take(2) {
-            for tie in ties {
-                found.extend(self.by_tie.get(&(place, tie.clone())).into_iter().flatten());
+        let mut services = Vec::new();
+        for matches in by_name.into_values() {
+            if let Some((first, rest)) = matches.split_first()
+                && rest.iter().all(|other| std::ptr::eq(*first, *other))
+            {
+                services.push(*first);
             }
         }
-        found
+        services
     }
 
-    /// Not if it is in another namespace, a sample, or for another stage.
+    /// Returns the Services near `folder` that match `workload` by name, selector or port. A Service may occur more than once.
+    fn matching_services(
+        &self,
+        folder: &'m str,
+        workload: &'m KubernetesObject,
+    ) -> Vec<&'m KubernetesObject> {
+        let keys = workload_keys(workload);
+        let mut services = self.services_with_any_key(folder, &keys);
+        services.retain(|service| {
+            keys.contains(&MatchKey::Name(service.name()))
+                || selector_keys(service).iter().all(|key| keys.contains(key))
+        });
+
+        if workload.is("StatefulSet") {
+            services.extend(self.services_with_any_key(folder, &[MatchKey::KafkaPort]));
+        }
+        services
+    }
+
+    fn services_with_any_key(&self, folder: &'m str, keys: &[MatchKey<'m>]) -> Vec<&'m KubernetesObject> {
+        let mut services = Vec::new();
+        for scope in folder_and_parent(folder) {
+            for key in keys {
+                services.extend(self.index.get(&(scope, key.clone())).into_iter().flatten());
+            }
+        }
+        services
+    }
+
+    /// Returns `false` if `service` is in another namespace than `workload`, is a sample or backup, or is for another stage or variant.
     fn may_be_applied_with(&self, service: &KubernetesObject, workload: &KubernetesObject) -> bool {
-        let spaces = [service.namespace(), workload.namespace()];
-        if !spaces.contains(&"") && service.namespace() != workload.namespace() {
+        let both_have_namespace = !service.namespace().is_empty() && !workload.namespace().is_empty();
+        if both_have_namespace && service.namespace() != workload.namespace() {
             return false;
         }
 
-        let (own, other) = (self.sources.name(service.file()), self.sources.name(workload.file()));
-        let shared = path::common(path::parent(own), path::parent(other));
-        let [own, other] = [own, other].map(|file| file.strip_prefix(shared).unwrap_or(file));
-        let stages = by_name::variant(other);
-        !by_name::is_spare(own)
-            && by_name::variant(path::parent(own)).iter().all(|word| stages.contains(word))
-            && by_name::stage(own).is_none_or(|stage| by_name::stage(other) == Some(stage))
+        // Only the parts of the paths below their common folder can set the two apart.
+        let (service_file, workload_file) =
+            (self.sources.name(service.file()), self.sources.name(workload.file()));
+        let common_folder = path::common(path::parent(service_file), path::parent(workload_file));
+        let [service_file, workload_file] =
+            [service_file, workload_file].map(|file| file.strip_prefix(common_folder).unwrap_or(file));
+
+        let workload_variant = by_name::variant(workload_file);
+        !by_name::is_spare(service_file)
+            && by_name::variant(path::parent(service_file)).iter().all(|word| workload_variant.contains(word))
+            && by_name::stage(service_file).is_none_or(|stage| by_name::stage(workload_file) == Some(stage))
     }
 }
 
-/// Its names, and the labels of its pods. Empty for any other object.
-fn ties_of_workload(object: &KubernetesObject) -> Vec<Tie<'_>> {
+fn folder_and_parent(folder: &str) -> impl Iterator<Item = &str> {
+    path::upwards(folder).chain([""]).take(2)
+}
+
+/// Returns the name, the `serviceName` and the pod labels of a workload, or nothing for any other object.
+fn workload_keys(object: &KubernetesObject) -> Vec<MatchKey<'_>> {
     if object.pod().is_none() {
         return Vec::new();
     }
-    let names = [object.name(), object.root.str("spec.serviceName")].map(Tie::Name);
-    names.into_iter().chain(pod_labels(object).into_iter().map(Tie::Label)).collect()
+    let names = [object.name(), object.root.str("spec.serviceName")].map(MatchKey::Name);
+    names.into_iter().chain(pod_labels(object).into_iter().map(MatchKey::Label)).collect()
 }
 
-fn selector<'m>(service: &KubernetesObject) -> Vec<Tie<'m>> {
-    service.root.labels("spec.selector").iter().map(for_set).map(Tie::Label).collect()
+fn selector_keys<'m>(service: &KubernetesObject) -> Vec<MatchKey<'m>> {
+    service.root.labels("spec.selector").iter().map(without_ordinal).map(MatchKey::Label).collect()
 }
 
-fn has_kafkas_port(service: &KubernetesObject) -> bool {
-    service.root.items("spec.ports").iter().any(|port| port.port("port") == Some(9092))
+fn has_default_kafka_port(service: &KubernetesObject) -> bool {
+    service.root.items("spec.ports").iter().any(|port| port.port("port") == Some(DEFAULT_KAFKA_PORT))
 }

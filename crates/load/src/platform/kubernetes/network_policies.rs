@@ -1,8 +1,11 @@
-//! NetworkPolicies, for one direction at a time.
+//! Reads NetworkPolicies, for one direction of traffic at a time. Whatever cannot be evaluated is assumed to allow the traffic.
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 
+use std::ops::RangeInclusive;
+
 use super::groups::ObjectGroup;
+use super::labels::PodLabel;
 use super::objects::KubernetesObject;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
@@ -14,44 +17,34 @@ pub(super) enum PolicyDirection {
     Egress,
 }
 
-/// The policies of a group. Labels that an overlay adds may make any policy fit its pods.
-pub(super) fn of(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<NetworkPolicy> {
-    let adds_labels = group.overlays.iter().any(|overlay| overlay.adds_labels);
-    let read = |object: &&KubernetesObject| match object.kind.as_str() {
-        // Calico has policies of this kind, too.
-        "NetworkPolicy"
-            if object.is_whole()
-                && !adds_labels
-                && !group.all.is_patched(object)
-                && object.root.str("apiVersion") == "networking.k8s.io/v1" =>
+/// Returns the policies of `group` that apply to traffic in `direction`.
+pub(super) fn read(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<NetworkPolicy> {
+    // The labels that an overlay adds may make any policy select the group's pods.
+    let overlay_adds_labels = group.overlays.iter().any(|overlay| overlay.adds_labels);
+
+    let mut policies = Vec::new();
+    for object in &group.own {
+        if !overlay_adds_labels && is_unmodified_standard_policy(group, object) {
+            policies.extend(read_policy(object, direction));
+        } else if object.kind.as_str().ends_with("NetworkPolicy")
+            || (overlay_adds_labels && object.pod().is_some())
         {
-            policy(object, direction)
+            policies.push(unknown_policy(object));
         }
-        kind => (kind.ends_with("NetworkPolicy") || adds_labels && object.pod().is_some())
-            .then(|| unknown(object)),
-    };
-    group.own.iter().filter_map(read).collect()
+    }
+    policies
 }
 
-fn policy(object: &KubernetesObject, direction: PolicyDirection) -> Option<NetworkPolicy> {
-    let (name, rules, peers) = match direction {
-        PolicyDirection::Ingress => ("Ingress", object.root.items("spec.ingress"), "from"),
-        PolicyDirection::Egress => ("Egress", object.root.items("spec.egress"), "to"),
-    };
-    let applies = match object.root.items("spec.policyTypes") {
-        [] => matches!(direction, PolicyDirection::Ingress) || !rules.is_empty(),
-        types => types.iter().any(|one| one.as_str() == name),
-    };
-    applies.then(|| NetworkPolicy {
-        name: object.title(),
-        namespace: object.namespace().to_owned(),
-        pods: selector(object.root.at("spec.podSelector")),
-        rules: rules.iter().map(|one| rule(one, peers)).collect(),
-    })
+/// Returns `true` if `object` is a NetworkPolicy of Kubernetes itself that is applied as written. Calico uses the same kind.
+fn is_unmodified_standard_policy(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
+    object.is("NetworkPolicy")
+        && object.is_whole()
+        && !group.all.is_patched(object)
+        && object.root.str("apiVersion") == "networking.k8s.io/v1"
 }
 
-/// One that may allow anything.
-fn unknown(object: &KubernetesObject) -> NetworkPolicy {
+/// Returns a policy that may select any pod and may allow any traffic.
+fn unknown_policy(object: &KubernetesObject) -> NetworkPolicy {
     NetworkPolicy {
         name: object.title(),
         namespace: String::new(),
@@ -60,21 +53,81 @@ fn unknown(object: &KubernetesObject) -> NetworkPolicy {
     }
 }
 
-/// `None` if the manifests cannot show which pods it means.
-fn selector(selector: &YamlValue) -> Option<Vec<(String, String)>> {
-    let mut labels = selector.labels("matchLabels");
-    for entry in selector.items("matchExpressions") {
-        labels.push((entry.str("key").to_owned(), expression(entry)?));
+/// Reads a NetworkPolicy. Returns `None` if it does not apply to `direction`.
+fn read_policy(object: &KubernetesObject, direction: PolicyDirection) -> Option<NetworkPolicy> {
+    let (policy_type, rules, peers_key) = match direction {
+        PolicyDirection::Ingress => ("Ingress", object.root.items("spec.ingress"), "from"),
+        PolicyDirection::Egress => ("Egress", object.root.items("spec.egress"), "to"),
+    };
+    let applies = match object.root.items("spec.policyTypes") {
+        // By default, a policy applies to ingress, and to egress if it has rules for it.
+        [] => matches!(direction, PolicyDirection::Ingress) || !rules.is_empty(),
+        types => types.iter().any(|entry| entry.as_str() == policy_type),
+    };
+    if !applies {
+        return None;
     }
-    if labels.iter().any(|(key, value)| is_added(key) || value.contains('$')) {
+
+    let read_rule = |rule: &YamlValue| NetworkPolicyRule {
+        ports: allowed_tcp_ports(rule.items("ports")),
+        from: allowed_peers(rule.items(peers_key)),
+    };
+    Some(NetworkPolicy {
+        name: object.title(),
+        namespace: object.namespace().to_owned(),
+        pods: read_selector(object.root.at("spec.podSelector")),
+        rules: rules.iter().map(read_rule).collect(),
+    })
+}
+
+/// Returns the TCP ports that a rule allows, or `None` if it may allow any port, as with an empty list or a named port.
+fn allowed_tcp_ports(ports: &[YamlValue]) -> Option<Vec<RangeInclusive<u16>>> {
+    if ports.is_empty() {
+        return None;
+    }
+
+    let mut ranges = Vec::new();
+    for port in ports.iter().filter(|port| !matches!(port.str("protocol"), "UDP" | "SCTP")) {
+        let first = port.port("port")?;
+        ranges.push(first..=port.port("endPort").unwrap_or(first));
+    }
+    Some(ranges)
+}
+
+/// Returns the peers that the entries of `from` or `to` allow, or `None` if they may allow any pod.
+fn allowed_peers(entries: &[YamlValue]) -> Option<Vec<NetworkPolicyPeer>> {
+    if entries.is_empty() {
+        return None;
+    }
+
+    let mut peers = Vec::new();
+    for entry in entries {
+        // An `ipBlock` or a bare `namespaceSelector` may cover any pod.
+        if !entry.has("podSelector") {
+            return None;
+        }
+        let labels = read_selector(entry.at("podSelector"))?;
+        peers.push(NetworkPolicyPeer { labels, is_local: !entry.has("namespaceSelector") });
+    }
+    Some(peers)
+}
+
+/// Returns the labels that `selector` requires, or `None` if the manifests cannot show which pods it selects.
+fn read_selector(selector: &YamlValue) -> Option<Vec<PodLabel>> {
+    let mut labels = selector.labels("matchLabels");
+    for expression in selector.items("matchExpressions") {
+        labels.push((expression.str("key").to_owned(), format_expression(expression)?));
+    }
+    if labels.iter().any(|(key, value)| is_added_by_kubernetes(key) || value.contains('$')) {
         return None;
     }
     Some(labels)
 }
 
-fn expression(entry: &YamlValue) -> Option<String> {
-    let values = Vec::from_iter(entry.items("values").iter().map(YamlValue::as_str)).join(",");
-    match entry.str("operator") {
+/// Formats an entry of `matchExpressions` as a label value such as `in (a,b)`. Returns `None` for an unknown operator.
+fn format_expression(expression: &YamlValue) -> Option<String> {
+    let values = Vec::from_iter(expression.items("values").iter().map(YamlValue::as_str)).join(",");
+    match expression.str("operator") {
         "In" => Some(format!("in ({values})")),
         "NotIn" => Some(format!("notin ({values})")),
         "Exists" => Some("in (*)".to_owned()),
@@ -83,28 +136,7 @@ fn expression(entry: &YamlValue) -> Option<String> {
     }
 }
 
-/// Kubernetes adds these labels to the pods of StatefulSets, Deployments and Jobs.
-fn is_added(key: &str) -> bool {
-    POD_LABELS.contains(&key) || key.ends_with("job-name") || key.ends_with("-hash")
-}
-
-/// Reads one rule. `peers` is the key that lists the other end of the connection.
-fn rule(rule: &YamlValue, peers: &str) -> NetworkPolicyRule {
-    let list = |key: &str| Some(rule.items(key)).filter(|list| !list.is_empty());
-    let range =
-        |port: &YamlValue| port.port("port").map(|first| first..=port.port("endPort").unwrap_or(first));
-    let is_tcp = |port: &&YamlValue| !matches!(port.str("protocol"), "UDP" | "SCTP");
-    // Any pod may be in a namespace or in a block of addresses.
-    let peer = |peer: &YamlValue| {
-        if !peer.has("podSelector") {
-            return None;
-        }
-        let labels = selector(peer.at("podSelector"))?;
-        Some(NetworkPolicyPeer { labels, is_local: !peer.has("namespaceSelector") })
-    };
-
-    NetworkPolicyRule {
-        ports: list("ports").and_then(|ports| ports.iter().filter(is_tcp).map(range).collect()),
-        from: list(peers).and_then(|peers| peers.iter().map(peer).collect()),
-    }
+/// Returns `true` for a label that Kubernetes adds to the pods of StatefulSets, Deployments or Jobs, such as `pod-template-hash`.
+fn is_added_by_kubernetes(label_key: &str) -> bool {
+    POD_LABELS.contains(&label_key) || label_key.ends_with("job-name") || label_key.ends_with("-hash")
 }

@@ -1,169 +1,208 @@
-//! What pods have beyond the processes of other platforms: probes, claims, numbered copies.
+//! Reads the facts about a pod that processes on other platforms lack, such as its probes, volumes and Services.
 
 use std::sync::Arc;
 
 use super::services::GroupServices;
+use super::substitution::is_plain;
+use super::variables::{sources, unexpanded};
 use super::workload::{self, WorkloadObject};
-use super::{fixed, ordinals, service_links, substitution, variables, volumes};
+use super::{fixed, ordinals, service_links, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::storage::mounts::provider;
 use kraftlint_model::{Pod, PodCommand, Probe, ProbeAction, ProcessPhase, StatefulSet};
 
-/// Reads the pod of a workload. `main` is the index of its main process in the deployment.
+/// Reads the pod of `workload` that runs `processes`. `main_index` is the index of its main process in the deployment.
 pub(super) fn read<'m>(
     workload: &'m WorkloadObject<'m>,
     services: &GroupServices<'m>,
     processes: &[Process],
-    main: usize,
+    main_index: usize,
 ) -> Pod {
     let WorkloadObject { group, object, spec, main: container, .. } = *workload;
     let ordinal = processes.first().and_then(|process| process.instance.ordinal);
-    let is_alone = spec.items("containers").len() == 1;
     let starts_in_order =
         object.is("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
-    let words = workload::words(container);
-    let sets_owner =
-        |place: &YamlValue| place.has("securityContext.fsGroup") || place.has("securityContext.runAsUser");
-
-    let (mut shell_variables, mut name_variables) = (Vec::new(), Vec::new());
-    if !workload::has_own_entrypoint(group, container) {
-        shell_variables = variables::unreplaced(container);
-        shell_variables.extend(variables::unreplaced_in_sources(group, container));
-        shell_variables.retain(|(_, written)| written.starts_with("$(") || !group.all.is_substituted(object));
-        name_variables = variables::with_pod_name(container);
-    }
-
-    let main_process = processes.iter().find(|process| process.phase == ProcessPhase::Main);
-    let is_prepared_by_init = main_process.is_some_and(Process::init_may_change_rights);
-
-    let mut hostname = spec.text("hostname");
-    if hostname.is_none() && object.is("Pod") {
-        hostname = object.root.text("metadata.name");
-    }
-    let awaited_port =
-        if starts_in_order { port_number(container, container.at("readinessProbe.tcpSocket")) } else { None };
+    // A custom entrypoint may expand or rewrite any variable.
+    let has_custom_entrypoint = workload::has_custom_entrypoint(group, container);
+    let is_applied_as_written = object.is_whole() && !group.has_patches();
 
     Pod {
-        process: main,
+        process: main_index,
         kind: object.kind.to_string(),
-        hostname,
+        hostname: hostname(workload),
         readiness: container.span("readinessProbe"),
         starts_in_order,
         waits_for_deletion: object.root.str("spec.updateStrategy.type") == "OnDelete",
-        awaited_port,
+        awaited_port: if starts_in_order {
+            probed_port(container, container.at("readinessProbe.tcpSocket"))
+        } else {
+            None
+        },
         count: object.root.text("spec.replicas"),
-        script: (container.has("command") || container.has("args"))
-            .then(|| Vec::from_iter(words.iter().map(Text::as_str)).join(" ")),
+        script: command_line(container),
         probes: ["startupProbe", "readinessProbe", "livenessProbe"]
             .into_iter()
-            .filter_map(|key| probe(container, container.at(key)))
+            .filter_map(|key| read_probe(container, container.at(key)))
             .collect(),
-        commands: spec
-            .items("initContainers")
-            .iter()
-            .chain([container])
-            .filter_map(|one| command(workload, one))
+        commands: workload
+            .init_and_main_containers()
+            .filter_map(|container| read_command(workload, container))
             .collect(),
-        set: stateful_set(workload),
-        fixed: fixed::of_stateful_set(workload),
-        shell_variables,
-        name_variables,
-        is_prepared: sets_owner(spec) || sets_owner(container) || is_prepared_by_init,
-        has_fs_group: spec.has("securityContext.fsGroup"),
-        removes_lost_found: removes_lost_found(workload),
-        plain_file: plain_file(workload),
-        labels: match object.pod() {
-            Some(pod) if is_alone => pod.labels("metadata.labels"),
-            _ => Vec::new(),
+        set: read_stateful_set(workload),
+        fixed: fixed::stateful_set_spec(workload),
+        shell_variables: if has_custom_entrypoint { Vec::new() } else { unexpanded::find(workload) },
+        name_variables: if has_custom_entrypoint {
+            Vec::new()
+        } else {
+            variables::pod_name_variables(container)
         },
-        services: services.of_pod(object, ordinal).map(|(_, service)| Arc::clone(service)).collect(),
+        is_prepared: may_change_disk_owner(workload, processes),
+        has_fs_group: spec.has("securityContext.fsGroup"),
+        removes_lost_found: mentions_lost_and_found(workload),
+        plain_file: non_executable_command(workload),
+        labels: labels_if_single_container(workload),
+        services: services.selecting_pod(object, ordinal).map(|entry| Arc::clone(&entry.service)).collect(),
         service_links: processes
             .iter()
             .filter_map(|process| service_links::find(workload, services, process))
             .collect(),
-        missing_keys: if object.is_whole() && !group.has_patches() {
-            variables::missing_keys(group, container)
+        missing_keys: if is_applied_as_written {
+            sources::missing_keys(group, container)
         } else {
             Vec::new()
         },
         has_kafka: workload::is_kafka(group, container),
-        own_values: variables::own_values(container),
-        secret_cluster_id: variables::secret_cluster_id(group, container),
-        volumes: volumes::of(workload, container).map(|mounted| mounted.volume(ordinal)).collect(),
-        may_get_volumes: object.is_template
-            || volumes::of(workload, container).any(|mounted| mounted.target.known().is_none())
-            || ["volumes", "volumeMounts", "volumeClaimTemplates"]
-                .iter()
-                .any(|key| group.all.may_set(object, key)),
+        own_values: variables::per_pod_variables(container),
+        secret_cluster_id: sources::secret_cluster_id(group, container),
+        volumes: volumes::mounted_in(workload, container)
+            .map(|mounted| mounted.into_pod_volume(ordinal))
+            .collect(),
+        may_get_volumes: may_have_unknown_volumes(workload),
     }
 }
 
-fn probe(container: &YamlValue, probe: &YamlValue) -> Option<Probe> {
-    let port = |way: &str| port_number(container, Some(probe.at(way)).filter(|action| !action.has("host"))?);
-    let words = probe.words("exec.command").map(script::without_preamble);
-    let script = words.as_ref().map(|all| script::parse_argv(&all.words)).unwrap_or_default();
-    let action = words
+/// Returns `spec.hostname`, or else the name of a bare Pod. For other workloads, Kubernetes generates the host name.
+fn hostname(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<Text> {
+    match spec.text("hostname") {
+        None if object.is("Pod") => object.root.text("metadata.name"),
+        hostname => hostname,
+    }
+}
+
+/// Returns `command` and `args` joined by spaces, or `None` if the container has neither.
+fn command_line(container: &YamlValue) -> Option<String> {
+    if !container.has("command") && !container.has("args") {
+        return None;
+    }
+    let words = workload::command_words(container);
+    Some(Vec::from_iter(words.iter().map(Text::as_str)).join(" "))
+}
+
+/// Returns the pod's labels, or none if it has several containers, any of which may answer a connection.
+fn labels_if_single_container(workload: &WorkloadObject<'_>) -> Vec<(String, String)> {
+    match workload.object.pod() {
+        Some(pod) if workload.spec.items("containers").len() == 1 => pod.labels("metadata.labels"),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns `true` if the pod sets `fsGroup` or `runAsUser`, or has an init container that may change file permissions.
+fn may_change_disk_owner(workload: &WorkloadObject<'_>, processes: &[Process]) -> bool {
+    let sets_owner =
+        |parent: &YamlValue| parent.has("securityContext.fsGroup") || parent.has("securityContext.runAsUser");
+    let main_process = processes.iter().find(|process| process.phase == ProcessPhase::Main);
+    main_process.is_some_and(Process::init_may_change_rights)
+        || sets_owner(workload.spec)
+        || sets_owner(workload.main)
+}
+
+/// Returns `true` if a template or a patch may add volumes or mounts, or a mount path is unknown.
+fn may_have_unknown_volumes<'m>(workload: &'m WorkloadObject<'m>) -> bool {
+    let WorkloadObject { group, object, main, .. } = *workload;
+    object.is_template
+        || volumes::mounted_in(workload, main).any(|mounted| mounted.target.known().is_none())
+        || ["volumes", "volumeMounts", "volumeClaimTemplates"]
+            .iter()
+            .any(|key| group.all.may_set(object, key))
+}
+
+/// Reads a probe of `container`. Returns `None` unless it runs a command, or connects to the pod itself by TCP or HTTP.
+fn read_probe(container: &YamlValue, probe: &YamlValue) -> Option<Probe> {
+    let port_in_pod = |handler_key: &str| {
+        let handler = probe.at(handler_key);
+        if handler.has("host") { None } else { probed_port(container, handler) }
+    };
+    let command = probe.words("exec.command").map(script::without_preamble);
+    let script = command.as_ref().map(|command| script::parse_argv(&command.words)).unwrap_or_default();
+    let action = command
         .map(ProbeAction::Run)
-        .or_else(|| port("tcpSocket").map(ProbeAction::Connect))
-        .or_else(|| port("httpGet").map(ProbeAction::Get))?;
+        .or_else(|| port_in_pod("tcpSocket").map(ProbeAction::Connect))
+        .or_else(|| port_in_pod("httpGet").map(ProbeAction::Get))?;
 
-    Some(Probe {
-        action,
-        script,
-        timeout: probe.text("timeoutSeconds").or_else(|| probe.span("timeoutSeconds").map(Text::hole)),
-    })
+    let timeout = probe.text("timeoutSeconds").or_else(|| probe.span("timeoutSeconds").map(Text::hole));
+    Some(Probe { action, script, timeout })
 }
 
-/// A probe may ask for a port by its name.
-fn port_number(container: &YamlValue, action: &YamlValue) -> Option<Text> {
-    let asked = action.text("port")?;
-    match container.items("ports").iter().find(|port| port.str("name") == asked.as_str()) {
-        Some(port) => Some(port.text("containerPort")?.placed(asked.span())),
-        None => Some(asked),
+/// Returns the `port` of a probe's `tcpSocket` or `httpGet`. A port name is replaced by the number that `container` declares for it.
+fn probed_port(container: &YamlValue, handler: &YamlValue) -> Option<Text> {
+    let name_or_number = handler.text("port")?;
+    match container.items("ports").iter().find(|port| port.str("name") == name_or_number.as_str()) {
+        Some(port) => Some(port.text("containerPort")?.placed(name_or_number.span())),
+        None => Some(name_or_number),
     }
 }
 
-fn command<'m>(workload: &'m WorkloadObject<'m>, container: &'m YamlValue) -> Option<PodCommand> {
-    let words = Some(workload::words(container)).filter(|words| !words.is_empty())?;
-    let mounts =
-        volumes::of(workload, container).map(|mounted| (mounted.target.clone(), mounted.config().is_some()));
+fn read_command<'m>(workload: &'m WorkloadObject<'m>, container: &'m YamlValue) -> Option<PodCommand> {
+    let words = workload::command_words(container);
+    if words.is_empty() {
+        return None;
+    }
+
+    let mounts = volumes::mounted_in(workload, container)
+        .map(|mounted| (mounted.target.clone(), mounted.config_source().is_some()));
     let script = script::parse_argv(&words);
     Some(PodCommand { actions: script.clone().without_messages(), script, words, mounts: mounts.collect() })
 }
 
-/// Does a command of the pod, or a script that it mounts, name this folder?
-fn removes_lost_found<'m>(workload: &'m WorkloadObject<'m>) -> bool {
+/// Returns `true` if a command in the pod's `spec`, or in a mounted ConfigMap, names the folder `lost+found`.
+fn mentions_lost_and_found<'m>(workload: &'m WorkloadObject<'m>) -> bool {
     const FOLDER: &str = "lost+found";
-    let containers = workload.spec.items("initContainers").iter().chain([workload.main]);
-    let files = containers
-        .flat_map(|container| volumes::of(workload, container))
-        .filter_map(|mounted| mounted.files())
+    let mounted_files = workload
+        .init_and_main_containers()
+        .flat_map(|container| volumes::mounted_in(workload, container))
+        .filter_map(|mounted| mounted.config_map_files())
         .flatten();
-    let mut texts = workload
-        .spec
-        .texts_with(FOLDER)
-        .cloned()
-        .chain(files.map(|(_, text)| text).filter(|text| text.as_str().contains(FOLDER)));
-    texts.any(|text| script::parse_words(text.slice()).mentions(FOLDER))
+    let in_files =
+        mounted_files.map(|(_, content)| content).filter(|content| content.as_str().contains(FOLDER));
+
+    let mut candidates = workload.spec.texts_with(FOLDER).cloned().chain(in_files);
+    candidates.any(|text| script::parse_words(text.slice()).mentions(FOLDER))
 }
 
-/// The first word of the container's command, if it is a file from a ConfigMap without a mode.
-fn plain_file<'m>(workload: &'m WorkloadObject<'m>) -> Option<Text> {
-    let file = workload.main.items("command").first()?.scalar()?;
-    let mounts = Vec::from_iter(volumes::of(workload, workload.main));
-    let options = provider(&mounts, file.as_str(), |mounted| &mounted.target)?.config()?;
-    (!options.has("defaultMode") && !options.items("items").iter().any(|item| item.has("mode")))
-        .then(|| file.clone())
+/// Returns the first word of the main container's `command` if it is a file from a ConfigMap or Secret that sets no file mode.
+///
+/// Such a file gets the mode 0644, so it cannot be executed.
+fn non_executable_command<'m>(workload: &'m WorkloadObject<'m>) -> Option<Text> {
+    let program = workload.main.items("command").first()?.scalar()?;
+    let mounts = Vec::from_iter(volumes::mounted_in(workload, workload.main));
+    let source = provider(&mounts, program.as_str(), |mounted| &mounted.target)?.config_source()?;
+
+    let sets_mode = source.has("defaultMode") || source.items("items").iter().any(|item| item.has("mode"));
+    if sets_mode { None } else { Some(program.clone()) }
 }
 
-fn stateful_set(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<StatefulSet> {
-    // These change how names are resolved.
-    let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
+/// Returns what determines the DNS names of a StatefulSet's pods, or `None` for other workloads and if the names are uncertain.
+fn read_stateful_set(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<StatefulSet> {
+    let has_custom_dns =
+        ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
+    if !object.is("StatefulSet") || object.is_template || has_custom_dns {
+        return None;
+    }
+
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);
-    let first = ordinals::first(object)?;
-    let is_final = !object.is_template
-        && substitution::is_plain(name.as_str())
-        && substitution::is_plain(service.as_str());
-    (object.is("StatefulSet") && !is_special && is_final).then_some(StatefulSet { name, service, first })
+    if !is_plain(name.as_str()) || !is_plain(service.as_str()) {
+        return None;
+    }
+    Some(StatefulSet { name, service, first: ordinals::first_ordinal(object)? })
 }

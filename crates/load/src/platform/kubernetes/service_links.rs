@@ -1,61 +1,99 @@
-//! The names of Services become variables in every pod: `KAFKA_PORT` exists if a Service is called `kafka`, and some images refuse it.
+//! Finds Services whose names keep a container from starting.
+//!
+//! Kubernetes injects variables for each Service into the pods of its namespace. A Service called `kafka` sets
+//! `KAFKA_PORT=tcp://10.0.0.1:9092`, which some images reject and some programs mistake for their own port.
 
-use super::services::GroupServices;
+use super::services::{GroupService, GroupServices};
 use super::workload::WorkloadObject;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::only_leads_to_entrypoint;
 use kraftlint_knowledge::{image, neighbour};
 use kraftlint_model::{Process, ServiceLink};
+use kraftlint_reading::text::Text;
 
-/// The first Service because of which a container does not start.
+/// A variable that keeps a container from starting if Kubernetes injects it.
+struct HarmfulVariable {
+    name: String,
+    /// Whether the program reads the variable as its own port, rather than rejecting it.
+    is_read_as_port: bool,
+}
+
+/// Returns the first Service whose injected `…_PORT` variable keeps `process` from starting.
 pub(super) fn find(
     workload: &WorkloadObject<'_>,
     services: &GroupServices<'_>,
     process: &Process,
 ) -> Option<ServiceLink> {
-    let is_on = !workload.spec.has("enableServiceLinks") || workload.spec.is_true("enableServiceLinks");
-    let refused = Some(refused(workload, process)?).filter(|refused| is_on && !refused.is_empty())?;
-    // Headless Services have no variables.
-    let mut linked = services.iter().filter(|(object, service)| {
-        !service.is_headless && object.namespace() == workload.object.namespace()
-    });
-    linked.find_map(|(_, service)| {
-        let variable = format!("{}_PORT", service.name.known()?.to_ascii_uppercase().replace('-', "_"));
-        let (_, is_port) = refused.iter().find(|(name, _)| *name == variable)?;
-        Some(ServiceLink {
-            variable,
-            service: service.name.clone(),
-            image: process.image.clone()?,
-            is_port: *is_port,
-        })
-    })
+    if workload.spec.has("enableServiceLinks") && !workload.spec.is_true("enableServiceLinks") {
+        return None;
+    }
+    let image = process.image.as_ref()?;
+    let harmful_variables = harmful_variables(workload, process, image);
+    if harmful_variables.is_empty() {
+        return None;
+    }
+
+    for GroupService { object, service, .. } in services.iter() {
+        // Kubernetes injects no variables for a headless Service.
+        if service.is_headless || object.namespace() != workload.object.namespace() {
+            continue;
+        }
+        let Some(service_name) = service.name.known() else { continue };
+
+        let variable = format!("{}_PORT", service_name.to_ascii_uppercase().replace('-', "_"));
+        if let Some(harmful) = harmful_variables.iter().find(|harmful| harmful.name == variable) {
+            return Some(ServiceLink {
+                variable,
+                service: service.name.clone(),
+                image: image.clone(),
+                is_port: harmful.is_read_as_port,
+            });
+        }
+    }
+    None
 }
 
-/// The variables that its image refuses and that it does not set itself, and whether the program expects its own port in each.
-fn refused(workload: &WorkloadObject<'_>, process: &Process) -> Option<Vec<(String, bool)>> {
-    let image = process.image.as_ref()?;
+/// Returns the variables that would break `image`, apart from those that `process` sets itself and so overrides.
+fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &Text) -> Vec<HarmfulVariable> {
     let program = neighbour::of_image(image.as_str());
-    let is_set = |name: &str| process.variable(name).is_some();
-    let of_kafka = image::identify(image, workload.group.all.reader.options_of_process(process).images)
-        .refused_variables
-        .iter();
-    let of_others = program.into_iter().flat_map(|program| {
-        let always = program.refusals.iter().filter(|refusal| refusal.values.is_empty());
-        always.map(|refusal| program.variable(refusal.key))
+    let image_facts = image::identify(image, workload.group.all.reader.options_of_process(process).images);
+
+    let rejected_by_kafka = image_facts.refused_variables.iter().map(|(name, _)| (*name).to_owned());
+    let rejected_by_program = program.into_iter().flat_map(|program| {
+        let with_any_value = program.refusals.iter().filter(|refusal| refusal.values.is_empty());
+        with_any_value.map(|refusal| program.variable(refusal.key))
     });
-    let reaches_script = |name: &String| {
-        !process.has_command()
-            || (only_leads_to_entrypoint(process.actions()) && !process.actions().mentions(name))
-    };
-    let by_script = of_kafka.map(|(name, _)| (*name).to_owned()).chain(of_others).filter(reaches_script);
-    let release = ImageReference::parse(image.as_str()).numbers();
-    // Karapace's start script takes the port from the variable for its part.
-    let may_have_own = process.environment_incomplete.is_some()
-        || process.has_command() && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"].into_iter().any(is_set);
-    let ports = program
-        .into_iter()
-        .flat_map(|program| program.port_variables)
-        .filter(|(_, of)| !may_have_own && of.has(&release) == Some(true));
-    let all = by_script.map(|name| (name, false)).chain(ports.map(|(name, _)| ((*name).to_owned(), true)));
-    Some(all.filter(|(name, _)| !is_set(name)).collect())
+    let rejected =
+        rejected_by_kafka.chain(rejected_by_program).filter(|name| reaches_entrypoint(process, name));
+    let mut variables = Vec::from_iter(rejected.map(|name| HarmfulVariable { name, is_read_as_port: false }));
+
+    if let Some(program) = program
+        && !may_override_port(process)
+    {
+        let version = ImageReference::parse(image.as_str()).numbers();
+        for (name, releases) in program.port_variables {
+            if releases.has(&version) == Some(true) {
+                variables.push(HarmfulVariable { name: (*name).to_owned(), is_read_as_port: true });
+            }
+        }
+    }
+
+    variables.retain(|variable| process.variable(&variable.name).is_none());
+    variables
+}
+
+/// Returns `true` if the image's entrypoint runs and sees `variable` unchanged. A command may, for example, `unset KAFKA_PORT` first.
+fn reaches_entrypoint(process: &Process, variable: &str) -> bool {
+    !process.has_command()
+        || (only_leads_to_entrypoint(process.actions()) && !process.actions().mentions(variable))
+}
+
+/// Returns `true` if `process` may set its port in a way that overrides the injected variable.
+fn may_override_port(process: &Process) -> bool {
+    // Karapace's start script takes the port from the variable for the registry or for the REST proxy.
+    let sets_karapace_port = process.has_command()
+        && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"]
+            .into_iter()
+            .any(|name| process.variable(name).is_some());
+    process.environment_incomplete.is_some() || sets_karapace_port
 }

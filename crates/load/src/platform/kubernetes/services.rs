@@ -1,9 +1,9 @@
-//! Services: which pods they lead to, and under which names.
+//! Reads the Services of a group, and works out which pods they select and under which DNS names these pods can be reached.
 
 use std::sync::Arc;
 
 use super::groups::ObjectGroup;
-use super::labels::{PodLabel, for_set, pod_labels};
+use super::labels::{PodLabel, pod_labels, without_ordinal};
 use super::objects::KubernetesObject;
 use super::ordinals;
 use super::substitution::{self, is_plain};
@@ -12,185 +12,246 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
 use kraftlint_model::{Endpoint, EndpointKind, Instance, KubernetesService, ServicePort};
 
-/// The Services of a group.
+/// The Services that are visible in a group.
 pub(super) struct GroupServices<'m> {
     group: &'m ObjectGroup<'m>,
-    all: Vec<(&'m KubernetesObject, Arc<KubernetesService>)>,
-    /// The labels that each one asks for.
-    selectors: Vec<Vec<PodLabel>>,
-    /// Each Service under the one of its labels that the fewest others have.
-    by_label: HashMap<PodLabel, Vec<usize>>,
-    /// The numbers of the containers' ports by name; `None` if they differ.
-    ports: HashMap<&'m str, Option<u16>>,
+    entries: Vec<GroupService<'m>>,
+    /// The index of each Service, listed only under the label of its selector that the fewest Services use.
+    by_rarest_label: HashMap<PodLabel, Vec<usize>>,
+    /// The number of each named container port in the group; `None` if it is unknown or differs between containers.
+    container_ports: HashMap<&'m str, Option<u16>>,
+}
+
+/// A Service, both as it is written and as the model stores it.
+pub(super) struct GroupService<'m> {
+    pub(super) object: &'m KubernetesObject,
+    pub(super) service: Arc<KubernetesService>,
+    /// The selector without pod ordinals, so that a Service for a single pod matches the whole workload.
+    workload_selector: Vec<PodLabel>,
 }
 
 impl<'m> GroupServices<'m> {
     pub(super) fn new(group: &'m ObjectGroup<'m>) -> GroupServices<'m> {
-        let all: Vec<_> =
-            group.of_kind("Service").map(|object| (object, Arc::new(read(group, object)))).collect();
-        let selectors: Vec<Vec<PodLabel>> =
-            all.iter().map(|(_, service)| service.selector.iter().map(for_set).collect()).collect();
-
-        let mut counts: HashMap<&PodLabel, usize> = HashMap::default();
-        selectors.iter().flatten().for_each(|label| *counts.entry(label).or_default() += 1);
-        let mut by_label: HashMap<_, Vec<usize>> = HashMap::default();
-        for (at, selector) in selectors.iter().enumerate() {
-            if let Some(rarest) = selector.iter().min_by_key(|label| counts.get(label)) {
-                by_label.entry(rarest.clone()).or_default().push(at);
-            }
+        let mut entries = Vec::new();
+        for object in group.objects_of_kind("Service") {
+            let service = Arc::new(read_service(group, object));
+            let workload_selector = service.selector.iter().map(without_ordinal).collect();
+            entries.push(GroupService { object, service, workload_selector });
         }
 
-        let mut ports = HashMap::default();
-        let containers =
-            group.own.iter().filter_map(|object| object.pod()).flat_map(|pod| pod.items("spec.containers"));
-        for port in containers.flat_map(|container| container.items("ports")) {
-            let number = port.port("containerPort");
-            let known = ports.entry(port.str("name")).or_insert(number);
-            if *known != number {
-                *known = None;
-            }
-        }
-
-        GroupServices { group, all, selectors, by_label, ports }
+        let by_rarest_label = index_by_rarest_label(&entries);
+        GroupServices { group, entries, by_rarest_label, container_ports: container_ports_by_name(group) }
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = &(&'m KubernetesObject, Arc<KubernetesService>)> {
-        self.all.iter()
+    pub(super) fn iter(&self) -> impl Iterator<Item = &GroupService<'m>> {
+        self.entries.iter()
     }
 
-    /// Those that lead to the pods of a workload, or to one of them.
-    fn of(
-        &self,
-        workload: &KubernetesObject,
-    ) -> impl Iterator<Item = &(&'m KubernetesObject, Arc<KubernetesService>)> {
-        let labels = pod_labels(workload);
-        let fits = |at: &usize| {
-            self.selectors.get(*at).is_some_and(|wanted| wanted.iter().all(|label| labels.contains(label)))
-        };
-        let mut found: Vec<usize> = labels
-            .iter()
-            .filter_map(|label| self.by_label.get(label))
-            .flatten()
-            .copied()
-            .filter(fits)
-            .collect();
-        found.order();
-        found.into_iter().filter_map(|at| self.all.get(at))
-    }
-
-    /// The Services of a workload that lead to the pod with this ordinal, or all of them if it is `None`.
-    pub(super) fn of_pod(
+    /// Returns the Services that select the pod of `workload` with this `ordinal`, or any of its pods if `ordinal` is `None`.
+    pub(super) fn selecting_pod(
         &self,
         workload: &KubernetesObject,
         ordinal: Option<u32>,
-    ) -> impl Iterator<Item = &(&'m KubernetesObject, Arc<KubernetesService>)> {
-        let fits = move |(key, value): &PodLabel| {
-            if !POD_LABELS.contains(&key.as_str()) {
-                return true;
-            }
-            let wanted = value.rsplit('-').next();
-            wanted.zip(ordinal).is_none_or(|(wanted, own)| wanted.parse() == Ok(own))
-        };
-        self.of(workload).filter(move |(_, service)| service.selector.iter().all(fits))
+    ) -> impl Iterator<Item = &GroupService<'m>> {
+        self.selecting_workload(workload).filter(move |entry| {
+            ordinal.is_none_or(|ordinal| {
+                entry.service.selector.iter().all(|label| allows_ordinal(label, ordinal))
+            })
+        })
     }
 
-    /// Those of them with which a client reaches that pod, or else each pod, at the port that it asks for.
-    fn straight_to(
+    /// Returns the Services that select all pods of `workload`, or one of them.
+    fn selecting_workload(&self, workload: &KubernetesObject) -> impl Iterator<Item = &GroupService<'m>> {
+        let labels = pod_labels(workload);
+        let selects_workload = |index: &usize| {
+            self.entries
+                .get(*index)
+                .is_some_and(|entry| entry.workload_selector.iter().all(|label| labels.contains(label)))
+        };
+
+        let candidates = labels.iter().filter_map(|label| self.by_rarest_label.get(label)).flatten().copied();
+        let mut indices: Vec<usize> = candidates.filter(selects_workload).collect();
+        indices.order();
+        indices.into_iter().filter_map(|index| self.entries.get(index))
+    }
+
+    /// Returns the Services whose names act as aliases of a pod, because a client reaches the pod at the port that it connects to.
+    ///
+    /// If `ordinal` is `None`, a Service has to select every pod of `workload`.
+    fn alias_services(
         &self,
         workload: &KubernetesObject,
         ordinal: Option<u32>,
     ) -> impl Iterator<Item = &'m KubernetesObject> {
-        let keeps = |port: &ServicePort| {
-            port.number().or_else(|| *self.ports.get(port.target.as_str())?) == Some(port.port)
-        };
-        let is_straight = move |service: &KubernetesService| {
-            (ordinal.is_some() || !service.is_for_one_pod())
-                && (service.is_headless || service.has_all_ports && service.ports.iter().all(keeps))
-        };
-        self.of_pod(workload, ordinal)
-            .filter(move |(_, service)| is_straight(service))
-            .map(|(object, _)| *object)
+        self.selecting_pod(workload, ordinal)
+            .filter(move |entry| ordinal.is_some() || !entry.service.is_for_one_pod())
+            .filter(|entry| self.preserves_ports(&entry.service))
+            .map(|entry| entry.object)
     }
 
-    /// The names under which others find an instance of a workload.
+    /// Returns `true` if `service` is headless, or is known to forward each of its ports to the same port number.
+    fn preserves_ports(&self, service: &KubernetesService) -> bool {
+        let target_number =
+            |port: &ServicePort| port.number().or_else(|| *self.container_ports.get(port.target.as_str())?);
+        service.is_headless
+            || (service.has_all_ports
+                && service.ports.iter().all(|port| target_number(port) == Some(port.port)))
+    }
+
+    /// Returns the DNS names under which other pods reach `instance` of `workload`.
     ///
     /// Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
     pub(super) fn endpoints(&self, workload: &'m KubernetesObject, instance: &Instance) -> Vec<Endpoint> {
-        let services =
-            self.straight_to(workload, instance.ordinal).map(|service| (service, service.name().to_owned()));
-        let own = host_names(workload, instance.ordinal).into_iter().map(|name| (workload, name));
-        services.chain(own).flat_map(|(object, name)| self.names(object, &name, &instance.name)).collect()
+        let mut endpoints = Vec::new();
+        for service in self.alias_services(workload, instance.ordinal) {
+            endpoints.extend(self.qualified_endpoints(service, service.name(), &instance.name));
+        }
+        for host_name in pod_host_names(workload, instance.ordinal) {
+            endpoints.extend(self.qualified_endpoints(workload, &host_name, &instance.name));
+        }
+        endpoints
     }
 
-    /// The names of the Services that lead to other ports, or to pods that are not here. Nobody knows what answers there.
-    pub(super) fn other_endpoints(&self, processes: &[Process]) -> Vec<Endpoint> {
+    /// Returns the DNS names of the Services that remap ports, or that select no pod of the group.
+    ///
+    /// These names resolve, but it is unknown what answers at them.
+    pub(super) fn unresolved_endpoints(&self, processes: &[Process]) -> Vec<Endpoint> {
         let workloads = self.group.own.iter().filter(|object| object.pod().is_some());
-        let of_workloads =
-            workloads.flat_map(|workload| self.straight_to(workload, None)).map(KubernetesObject::name);
-        let of_pods = processes.iter().flat_map(|process| process.instance.aliases()).map(Text::as_str);
-        let straight: HashSet<&str> = of_workloads.chain(of_pods).chain([""]).collect();
-        let others = self.iter().filter(|(object, _)| !straight.contains(object.name()));
-        others.flat_map(|(object, service)| self.names(object, object.name(), &service.name)).collect()
+        let workload_aliases =
+            workloads.flat_map(|workload| self.alias_services(workload, None)).map(KubernetesObject::name);
+        let pod_aliases = processes.iter().flat_map(|process| process.instance.aliases()).map(Text::as_str);
+        let aliases: HashSet<&str> = workload_aliases.chain(pod_aliases).collect();
+
+        let mut endpoints = Vec::new();
+        for GroupService { object, service, .. } in self.iter() {
+            if !object.name().is_empty() && !aliases.contains(object.name()) {
+                endpoints.extend(self.qualified_endpoints(object, object.name(), &service.name));
+            }
+        }
+        endpoints
     }
 
-    /// `name` in the namespace of `object`, and as it is written in others.
-    fn names(&self, object: &'m KubernetesObject, name: &str, place: &Text) -> Vec<Endpoint> {
-        let own =
-            Some(self.group.namespace_of(object)).filter(|space| !space.is_empty()).unwrap_or("default");
-        let others = self.group.overlays.iter().filter_map(|overlay| overlay.namespace.as_deref());
-        let spaces = [own].into_iter().chain(others.filter(|space| *space != own));
-        let longer = spaces
-            .flat_map(|space| ["", ".svc", ".svc.cluster.local"].map(|end| format!("{name}.{space}{end}")));
-        let endpoint = |host| Endpoint {
-            host: Text::decoded(host, place.span()),
+    /// Returns `name` and its longer forms, such as `name.NAMESPACE.svc`, for each namespace that `object` may be applied to.
+    ///
+    /// All endpoints get the location of `anchor`.
+    fn qualified_endpoints(&self, object: &'m KubernetesObject, name: &str, anchor: &Text) -> Vec<Endpoint> {
+        let base_namespace = match self.group.namespace_of(object) {
+            "" => "default",
+            namespace => namespace,
+        };
+        let overlay_namespaces =
+            self.group.overlays.iter().filter_map(|overlay| overlay.namespace.as_deref());
+        let other_namespaces = overlay_namespaces.filter(|namespace| *namespace != base_namespace);
+
+        let alias = |host: String| Endpoint {
+            host: Text::decoded(host, anchor.span()),
             kind: EndpointKind::Alias,
             network: None,
         };
-        [name.to_owned()].into_iter().chain(longer).map(endpoint).collect()
+        let mut endpoints = vec![alias(name.to_owned())];
+        for namespace in [base_namespace].into_iter().chain(other_namespaces) {
+            endpoints.extend(
+                ["", ".svc", ".svc.cluster.local"].map(|suffix| alias(format!("{name}.{namespace}{suffix}"))),
+            );
+        }
+        endpoints
     }
 }
 
-/// `kafka-0.peers`: the names that a pod has below a Service. An instance without a number has those of all pods.
-fn host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<String> {
-    let governing = workload.root.str("spec.serviceName");
-    if governing.is_empty() {
-        let name =
+fn index_by_rarest_label(entries: &[GroupService<'_>]) -> HashMap<PodLabel, Vec<usize>> {
+    let mut counts: HashMap<&PodLabel, usize> = HashMap::default();
+    for label in entries.iter().flat_map(|entry| &entry.workload_selector) {
+        *counts.entry(label).or_default() += 1;
+    }
+
+    let mut by_label: HashMap<PodLabel, Vec<usize>> = HashMap::default();
+    for (index, entry) in entries.iter().enumerate() {
+        if let Some(rarest) = entry.workload_selector.iter().min_by_key(|label| counts.get(label)) {
+            by_label.entry(rarest.clone()).or_default().push(index);
+        }
+    }
+    by_label
+}
+
+fn container_ports_by_name<'m>(group: &ObjectGroup<'m>) -> HashMap<&'m str, Option<u16>> {
+    let mut numbers = HashMap::default();
+    let containers = group.own.iter().copied().flat_map(KubernetesObject::containers);
+    for port in containers.flat_map(|container| container.items("ports")) {
+        let number = port.port("containerPort");
+        let recorded = numbers.entry(port.str("name")).or_insert(number);
+        if *recorded != number {
+            *recorded = None;
+        }
+    }
+    numbers
+}
+
+/// Returns `false` if a label of a selector picks a single pod, by its name `kafka-1` or its index `1`, that has another `ordinal`.
+fn allows_ordinal((key, value): &PodLabel, ordinal: u32) -> bool {
+    if !POD_LABELS.contains(&key.as_str()) {
+        return true;
+    }
+    value.rsplit('-').next().is_none_or(|selected| selected.parse() == Ok(ordinal))
+}
+
+/// Returns the names that pods have below their governing Service, such as `kafka-0.kafka-headless`.
+///
+/// If `ordinal` is `None`, the names of all pods are returned.
+fn pod_host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<String> {
+    let governing_service = workload.root.str("spec.serviceName");
+    if governing_service.is_empty() {
+        let explicit_name =
             |pod: &YamlValue| Some(format!("{}.{}", pod.text("spec.hostname")?, pod.text("spec.subdomain")?));
-        return Vec::from_iter(workload.pod().and_then(name));
+        return Vec::from_iter(workload.pod().and_then(explicit_name));
     }
-    let numbers = ordinal.map(|own| own..own + 1).or_else(|| ordinals::written(workload)).unwrap_or(0..1);
-    numbers.map(|number| format!("{}-{number}.{governing}", workload.name())).collect()
+
+    let ordinals = match ordinal {
+        Some(ordinal) => ordinal..ordinal + 1,
+        None => ordinals::declared_range(workload).unwrap_or(0..1),
+    };
+    ordinals.map(|ordinal| format!("{}-{ordinal}.{governing_service}", workload.name())).collect()
 }
 
-fn read(group: &ObjectGroup<'_>, object: &KubernetesObject) -> KubernetesService {
+fn read_service(group: &ObjectGroup<'_>, object: &KubernetesObject) -> KubernetesService {
     let spec = object.root.at("spec");
-    let port = |port: &YamlValue| {
-        let target = port.text("targetPort").or_else(|| port.text("port"))?;
-        Some(ServicePort { port: port.port("port")?, target, node_port: port.text("nodePort") })
-    };
-    let (ports, selector) =
-        (Vec::from_iter(spec.items("ports").iter().filter_map(port)), spec.labels("selector"));
-    let mut overlays = group.overlays.iter().copied().chain(group.all.overlays.of([object.file()]));
-    let has_final_labels = object.is_whole()
-        && !selector.iter().any(|(_, value)| substitution::is_in(value))
-        && !overlays.any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
+    let ports = Vec::from_iter(spec.items("ports").iter().filter_map(read_port));
+    let selector = spec.labels("selector");
+    let is_external = spec.str("type") == "ExternalName";
+    let may_publish_unready_pods =
+        spec.is_true("publishNotReadyAddresses") || !is_plain(spec.str("publishNotReadyAddresses"));
+
     KubernetesService {
         name: substitution::with_holes(&object.title()),
         is_headless: spec.str("clusterIP") == "None",
         is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
-        is_external: spec.str("type") == "ExternalName",
-        is_ready_only: spec.str("type") != "ExternalName"
-            && !spec.is_true("publishNotReadyAddresses")
-            && is_plain(spec.str("publishNotReadyAddresses")),
+        is_external,
+        is_ready_only: !is_external && !may_publish_unready_pods,
         is_final: object.is_whole() && !group.all.is_patched(object),
         has_all_ports: ports.len() == spec.items("ports").len(),
         ports,
-        stray_labels: selector
-            .iter()
-            .filter(|label| has_final_labels && !group.all.may_have_label(label))
-            .cloned()
-            .collect(),
+        stray_labels: unmatched_labels(group, object, &selector),
         selector_place: spec.span("selector").unwrap_or(object.kind.span()),
         selector,
     }
+}
+
+fn read_port(port: &YamlValue) -> Option<ServicePort> {
+    let target = port.text("targetPort").or_else(|| port.text("port"))?;
+    Some(ServicePort { port: port.port("port")?, target, node_port: port.text("nodePort") })
+}
+
+/// Returns the labels in the `selector` of `service` that no pod has. Returns none if a template or an overlay may change the labels.
+fn unmatched_labels(
+    group: &ObjectGroup<'_>,
+    service: &KubernetesObject,
+    selector: &[PodLabel],
+) -> Vec<PodLabel> {
+    let mut overlays = group.overlays.iter().copied().chain(group.all.overlays.including_object(service));
+    let labels_may_change = !service.is_whole()
+        || selector.iter().any(|(_, value)| substitution::is_in(value))
+        || overlays.any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
+    if labels_may_change {
+        return Vec::new();
+    }
+    selector.iter().filter(|label| !group.all.any_pod_may_have_label(label)).cloned().collect()
 }

@@ -1,5 +1,7 @@
-//! The parts of a manifest that Flux, `envsubst`, a plugin of Argo CD or a pipeline fills in before it is
-//! applied. That step is often in another repository, so the form of such a part has to be sign enough.
+//! Recognises the placeholders that Flux, `envsubst`, an Argo CD plugin or a pipeline fills in before a manifest is applied.
+//!
+//! That step is often in another repository, so placeholders are recognised by their form alone: `${NAME}`, `$NAME`, `#{NAME}#`,
+//! `<NAME>`, `__NAME__` or `NAME_PLACEHOLDER`.
 
 use std::ops::Range;
 
@@ -7,91 +9,130 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja;
 use kraftlint_reading::text::HOLE;
 
-/// No part is longer, which keeps the search linear.
-const LONGEST: usize = 256;
+/// How far to search for the end of a placeholder. The limit keeps the scan of a text linear.
+const MAX_PLACEHOLDER_LENGTH: usize = 256;
 
-struct Part<'t> {
+/// Variables that are assumed to be expanded inside the running pod, and so are never placeholders for a deployment tool.
+const POD_VARIABLES: [&str; 3] = ["HOSTNAME", "POD_NAME", "POD_IP"];
+
+struct Placeholder<'t> {
+    /// The bytes of the whole placeholder, including its delimiters.
     range: Range<usize>,
     name: &'t str,
 }
 
+// RENAME has_placeholder
 pub(super) fn is_in(text: &str) -> bool {
-    next(text, 0).is_some()
+    find_placeholder(text, 0).is_some()
 }
 
-/// Does neither Helm, Flux nor `envsubst` fill in a part of it?
+/// Returns `true` if `text` has no template tag, `$`, hole or placeholder, so that it reaches Kubernetes as written.
+// RENAME is_literal
 pub(super) fn is_plain(text: &str) -> bool {
     !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !is_in(text)
 }
 
-/// With a hole for each such part, and for each tag of a template.
-pub(super) fn with_holes(value: &Text) -> Text {
-    in_pod(&jinja::with_holes(value), |_| false)
+/// Returns `true` if the first placeholder in `text` is called `name`, as in a variable with `name: ZONE` and `value: ${ZONE}`.
+pub(super) fn is_first_placeholder(name: &str, text: &str) -> bool {
+    find_placeholder(text, 0).is_some_and(|placeholder| placeholder.name == name)
 }
 
-/// With a hole for each such part whose name is not the pod's own. Those are meant for the running pod.
-pub(super) fn in_pod(value: &Text, is_own: impl Fn(&str) -> bool) -> Text {
-    let mut out = Text::at(value.place());
-    let (mut done, mut at) = (0, 0);
-    while let Some(Part { range, name }) = next(value.as_str(), at) {
-        at = range.end;
-        if ["HOSTNAME", "POD_NAME", "POD_IP"].contains(&name) || is_own(name) {
+/// Returns `value` with a hole for each template tag, and for each placeholder apart from [`POD_VARIABLES`].
+pub(super) fn with_holes(value: &Text) -> Text {
+    with_holes_except(&jinja::with_holes(value), |_| false)
+}
+
+/// Returns `value` with a hole for each placeholder, except for [`POD_VARIABLES`] and the names that `is_expanded_in_pod` accepts.
+pub(super) fn with_holes_except(value: &Text, is_expanded_in_pod: impl Fn(&str) -> bool) -> Text {
+    let mut result = Text::at(value.place());
+    let (mut copied_until, mut search_from) = (0, 0);
+    while let Some(Placeholder { range, name }) = find_placeholder(value.as_str(), search_from) {
+        search_from = range.end;
+        if POD_VARIABLES.contains(&name) || is_expanded_in_pod(name) {
             continue;
         }
-        out.push(value.slice().range(done..range.start));
-        out.push_hole(value.slice().range(range).span());
-        done = at;
+        result.push(value.slice().range(copied_until..range.start));
+        result.push_hole(value.slice().range(range).span());
+        copied_until = search_from;
     }
-    if done == 0 {
+    if copied_until == 0 {
         return value.clone();
     }
 
-    out.push(value.slice().range(done..value.as_str().len()));
-    out
+    result.push(value.slice().range(copied_until..value.as_str().len()));
+    result
 }
 
-/// `name: ZONE` with `value: ${ZONE}`: the name is one of the step before.
-pub(super) fn passes_on(name: &str, value: &str) -> bool {
-    next(value, 0).is_some_and(|part| part.name == name)
-}
-
-pub(super) fn is_in_name(c: char) -> bool {
+/// Returns `true` if `c` may occur in the name of a placeholder.
+pub(super) fn is_name_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
-fn next(text: &str, from: usize) -> Option<Part<'_>> {
-    let mut is_in_word = false;
-    for (at, c) in text.get(from..)?.char_indices() {
-        let start = from + at;
-        let may_start = matches!(c, '$' | '#' | '<' | '_') || (c.is_ascii_uppercase() && !is_in_word);
-        is_in_word = is_in_name(c);
-        if may_start && let Some(Part { range, name }) = at_start(text.get(start..)?) {
-            return Some(Part { range: start..start + range.end, name });
+/// Returns the first placeholder in `text` that starts at or after the byte offset `from`.
+fn find_placeholder(text: &str, from: usize) -> Option<Placeholder<'_>> {
+    let mut is_inside_word = false;
+    for (offset, c) in text.get(from..)?.char_indices() {
+        let start = from + offset;
+        let may_start_placeholder =
+            matches!(c, '$' | '#' | '<' | '_') || (c.is_ascii_uppercase() && !is_inside_word);
+        is_inside_word = is_name_char(c);
+        if may_start_placeholder
+            && let Some(Placeholder { range, name }) = leading_placeholder(text.get(start..)?)
+        {
+            return Some(Placeholder { range: start..start + range.end, name });
         }
     }
     None
 }
 
-fn at_start(text: &str) -> Option<Part<'_>> {
-    let through = |close: u8| Some(text.bytes().take(LONGEST).position(|byte| byte == close)? + 1);
-    let sign = ["${", "#{", "$", "<"].into_iter().find(|sign| text.starts_with(sign)).unwrap_or("");
-    let rest = text.get(sign.len()..)?;
-    let length = rest.chars().take(LONGEST).take_while(|c| is_in_name(*c)).count();
-    let (name, after) = rest.split_at_checked(length)?;
+/// Returns the placeholder that `text` starts with.
+fn leading_placeholder(text: &str) -> Option<Placeholder<'_>> {
+    let opener = ["${", "#{", "$", "<"].into_iter().find(|opener| text.starts_with(opener)).unwrap_or("");
+    let after_opener = text.get(opener.len()..)?;
+    let name_length =
+        after_opener.chars().take(MAX_PLACEHOLDER_LENGTH).take_while(|c| is_name_char(*c)).count();
+    let (name, after_name) = after_opener.split_at_checked(name_length)?;
     if !name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
         return None;
     }
 
-    let is_constant = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
-    let is_for_provider = after.strip_prefix(':').is_some_and(|path| !path.starts_with(['=', '-', '?', '+']));
+    let is_uppercase = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
+    // Kafka resolves `${file:/path:key}` with a config provider, whereas `${NAME:-default}` is shell syntax.
+    let is_config_provider =
+        after_name.strip_prefix(':').is_some_and(|path| !path.starts_with(['=', '-', '?', '+']));
     let is_marked = (name.starts_with("__") && name.ends_with("__")) || name.contains("PLACEHOLDER");
-    let end = match sign {
-        "${" if !is_for_provider => through(b'}')?,
-        "#{" => through(b'}').map(|end| end + usize::from(text.as_bytes().get(end) == Some(&b'#')))?,
-        "<" if is_constant || name == "path" || after.starts_with('-') => through(b'>')?,
-        "$" if is_constant => sign.len() + length,
-        "" if is_constant && is_marked => length,
+    let end = match opener {
+        "${" if !is_config_provider => offset_after(text, b'}')?,
+        // Both `#{NAME}` and `#{NAME}#` are in use.
+        "#{" => {
+            let end = offset_after(text, b'}')?;
+            if text.as_bytes().get(end) == Some(&b'#') { end + 1 } else { end }
+        }
+        // `<HOST>`, `<your-host>`, or `<path:secret/kafka#password>` for Argo CD's Vault plugin.
+        "<" if is_uppercase || name == "path" || after_name.starts_with('-') => offset_after(text, b'>')?,
+        "$" if is_uppercase => opener.len() + name_length,
+        "" if is_uppercase && is_marked => name_length,
         _ => return None,
     };
-    Some(Part { range: 0..end, name })
+    Some(Placeholder { range: 0..end, name })
+}
+
+/// Returns the offset just after the first `closer` in `text`, if it is within [`MAX_PLACEHOLDER_LENGTH`] bytes.
+fn offset_after(text: &str, closer: u8) -> Option<usize> {
+    Some(text.bytes().take(MAX_PLACEHOLDER_LENGTH).position(|byte| byte == closer)? + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn recognises_placeholders_by_form() {
+        for text in ["${zone:-a}", "$ZONE", "#{Zone}#", "<your-host>", "__ZONE__", "ZONE_PLACEHOLDER"] {
+            assert!(is_in(text), "{text}");
+        }
+        for text in ["${file:/etc/kafka:key}", "$(ZONE)", "$zone", "PLAINTEXT"] {
+            assert!(!is_in(text), "{text}");
+        }
+    }
 }

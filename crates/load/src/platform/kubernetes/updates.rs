@@ -1,4 +1,4 @@
-//! Finds the objects that the pods of Kafka depend on, and reads the fields that limit their updates.
+//! Finds the objects that Kafka's pods depend on, and reads the fields that limit how these objects can be updated.
 
 use super::fixed::{self, or_default, uniform};
 use super::groups::ObjectGroup;
@@ -13,41 +13,42 @@ use kraftlint_knowledge::kubernetes::decoded;
 use kraftlint_model::ObjectField;
 use kraftlint_model::kubernetes::updates::{FixedObject, UpdateLimits};
 
-/// By the name of the workload, or of the resource that Confluent's operator makes one of.
+/// Returns the update limits of each workload that may run nodes, and of each cluster resource of Confluent's operator, by name.
 pub(super) fn read<'m>(
     group: &'m ObjectGroup<'m>,
     workloads: &[WorkloadObject<'m>],
     services: &GroupServices<'m>,
 ) -> HashMap<String, UpdateLimits> {
-    let mut found = HashMap::default();
+    let mut limits_by_name = HashMap::default();
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
         let objects =
-            objects_of(workload, services).into_iter().filter_map(|object| fixed_object(group, object));
-        let updates =
-            UpdateLimits { objects: objects.collect(), first_updated: first_updated(workload).unwrap_or(0) };
-        found.insert(workload.name.as_str().to_owned(), updates);
+            related_objects(workload, services).into_iter().filter_map(|object| fixed_object(group, object));
+        let limits = UpdateLimits {
+            objects: objects.collect(),
+            first_updated: first_updated_ordinal(workload).unwrap_or(0),
+        };
+        limits_by_name.insert(workload.name.as_str().to_owned(), limits);
     }
 
-    for object in group
-        .own
-        .iter()
-        .filter(|object| kinds::has_nodes(object) && object.root.has("spec.dataVolumeCapacity"))
-    {
-        let objects = Vec::from_iter(fixed_object(group, object));
-        found.insert(object.name().to_owned(), UpdateLimits { objects, first_updated: 0 });
+    for object in &group.own {
+        // Only the resources of Confluent's operator have `dataVolumeCapacity`.
+        if kinds::has_nodes(object) && object.root.has("spec.dataVolumeCapacity") {
+            let objects = Vec::from_iter(fixed_object(group, object));
+            limits_by_name.insert(object.name().to_owned(), UpdateLimits { objects, first_updated: 0 });
+        }
     }
-    found
+    limits_by_name
 }
 
-/// The workload itself, its Services, and the claims, ConfigMaps and Secrets that its pods name.
-pub(super) fn objects_of<'m>(
+/// Returns the workload itself, its Services, and the claims, ConfigMaps and Secrets that its pods refer to.
+pub(super) fn related_objects<'m>(
     workload: &WorkloadObject<'m>,
     services: &GroupServices<'m>,
 ) -> Vec<&'m KubernetesObject> {
     let WorkloadObject { group, object, spec, .. } = *workload;
-    let mut named = Vec::new();
+    let mut references = Vec::new();
     for (key, value) in spec.walk() {
-        named.push(match key {
+        references.push(match key {
             "persistentVolumeClaim" => ("PersistentVolumeClaim", value.str("claimName")),
             "configMap" | "configMapKeyRef" | "configMapRef" => ("ConfigMap", value.str("name")),
             "secret" if value.has("secretName") => ("Secret", value.str("secretName")),
@@ -57,39 +58,45 @@ pub(super) fn objects_of<'m>(
     }
 
     let mut objects = vec![object];
-    objects.extend(services.of_pod(object, None).map(|(service, _)| *service));
-    for (kind, name) in distinct(named) {
-        objects.extend(group.get(kind, name).or_else(|| group.all.only(kind, name)));
+    objects.extend(services.selecting_pod(object, None).map(|entry| entry.object));
+    for (kind, name) in distinct(references) {
+        objects.extend(group.get_in_any_folder(kind, name));
     }
     objects
 }
 
-fn first_updated(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> Option<u32> {
+/// Returns the lowest ordinal that a rolling update reaches, if the workload has a `partition` that no patch may change.
+fn first_updated_ordinal(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> Option<u32> {
     let partition: u32 = object.root.str("spec.updateStrategy.rollingUpdate.partition").parse().ok()?;
     if group.all.may_set(object, "updateStrategy") {
         return None;
     }
-    ordinals::first(object)?.checked_add(partition)
+    ordinals::first_ordinal(object)?.checked_add(partition)
 }
 
+/// Returns the identity and the restricted fields of `object`. A field that an overlay or a script may change is a hole.
+///
+/// Returns `None` if the object is incomplete, is recreated rather than updated, or has no such fields.
 fn fixed_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<FixedObject> {
-    if !object.is_whole() || is_recreated(object) {
+    if !object.is_whole() || is_recreated_on_change(object) {
         return None;
     }
 
-    let name = fixed::name_of(group, object);
-    let mut fields = fields_of(object, &name.name)?;
-    let gets_labels = group.all.overlays.of([object.file()]).iter().any(|overlay| overlay.adds_labels);
+    let identity = fixed::name_of(group, object);
+    let mut fields = restricted_fields(object, &identity.name)?;
+    let gets_labels = group.all.gets_labels(object);
     for (key, value) in &mut fields {
         if group.all.may_set(object, key) || (*key == "selector" && gets_labels) {
             *value = Text::hole(value.span());
         }
     }
-    Some(FixedObject { kind: object.kind.to_string(), object: name, fields })
+    Some(FixedObject { kind: object.kind.to_string(), object: identity, fields })
 }
 
-/// Helm, Flux or Argo CD deletes it instead of updating it. For a claim, that is no way out.
-fn is_recreated(object: &KubernetesObject) -> bool {
+/// Returns `true` if an annotation makes Helm, Flux or Argo CD delete and recreate `object` instead of updating it.
+///
+/// This is never true for a claim, because recreating it would lose its data.
+fn is_recreated_on_change(object: &KubernetesObject) -> bool {
     let annotation = |name: &str| object.root.at("metadata.annotations").get(name).as_str();
     let is_forced = !annotation("helm.sh/hook").is_empty()
         || annotation("kustomize.toolkit.fluxcd.io/force").eq_ignore_ascii_case("enabled")
@@ -97,21 +104,23 @@ fn is_recreated(object: &KubernetesObject) -> bool {
     is_forced && !object.is("PersistentVolumeClaim")
 }
 
-/// `None` for other kinds, and for a patch, which lacks what each object of its kind has.
-fn fields_of(object: &KubernetesObject, name: &Text) -> Option<Vec<ObjectField>> {
+/// Returns the fields of `object` whose changes Kubernetes or an operator may reject. Missing fields get the location of `name`.
+///
+/// Returns `None` for other kinds, and for a patch, which is recognised by its lack of a required field such as `selector`.
+fn restricted_fields(object: &KubernetesObject, name: &Text) -> Option<Vec<ObjectField>> {
     let (root, spec) = (&object.root, object.root.at("spec"));
     let field = |key: &'static str| (key, uniform(spec.at(key), name));
 
     Some(match object.kind.as_str() {
         "PersistentVolumeClaim" if spec.has("accessModes") => {
-            let mut fields = fixed::of_claim(spec, name);
+            let mut fields = fixed::claim_fields(spec, name);
             fields.push(("storage", uniform(spec.at("resources.requests.storage"), name)));
             fields
         }
         "Service" => vec![field("clusterIP"), field("type")],
         "DaemonSet" | "Deployment" if spec.has("selector") => vec![field("selector")],
         "StatefulSet" if spec.has("selector") => {
-            vec![("updateStrategy", strategy(spec.at("updateStrategy"), name))]
+            vec![("updateStrategy", update_strategy_type(spec.at("updateStrategy"), name))]
         }
         "ConfigMap" | "Secret" => vec![
             ("type", or_default(uniform(root.at("type"), name), "Opaque")),
@@ -123,15 +132,19 @@ fn fields_of(object: &KubernetesObject, name: &Text) -> Option<Vec<ObjectField>>
     })
 }
 
-/// Its type only matters while the files leave `rollingUpdate` to the server.
-fn strategy(strategy: &YamlValue, owner: &Text) -> Text {
+/// Returns the `type` of an `updateStrategy`, or a hole if the manifest sets `rollingUpdate`.
+///
+/// A change of the type only matters if `rollingUpdate` is left for the API server to fill in.
+fn update_strategy_type(strategy: &YamlValue, owner: &Text) -> Text {
     match strategy.span("rollingUpdate") {
         Some(place) => Text::hole(place),
         None => uniform(strategy.at("type"), owner),
     }
 }
 
-/// It is only compared, and never shown.
+/// Returns the entries of an immutable ConfigMap or Secret as sorted `KEY=VALUE` lines, or `""` if the object is mutable.
+///
+/// The result may contain secrets. It is only compared, and never shown.
 fn immutable_data(object: &KubernetesObject) -> String {
     if !object.root.is_true("immutable") {
         return String::new();
@@ -140,8 +153,8 @@ fn immutable_data(object: &KubernetesObject) -> String {
     let mut entries = Vec::new();
     for field in ["binaryData", "data", "stringData"] {
         for (key, value) in object.root.labels(field) {
-            let plain = if field == "data" && object.is("Secret") { decoded(&value) } else { None };
-            entries.push(format!("{key}={}", plain.unwrap_or(value)));
+            let decoded_value = if field == "data" && object.is("Secret") { decoded(&value) } else { None };
+            entries.push(format!("{key}={}", decoded_value.unwrap_or(value)));
         }
     }
     entries.order();

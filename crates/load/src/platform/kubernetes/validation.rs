@@ -1,146 +1,163 @@
-//! Compares the objects that concern Kafka with what Kubernetes demands of them.
+//! Validates the objects that mention Kafka against the schemas of Kubernetes and of the operators.
 
+use super::duplicate_objects;
+use super::field_paths::{PathStep, for_each_match, format_path};
 use super::groups::ObjectGroup;
-use super::namesakes;
+use super::node_dependencies::NodeDependencies;
 use super::objects::KubernetesObject;
 use super::substitution::is_plain;
-use super::uses::ObjectTexts;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema::{self, FieldRequirement, KubernetesType, SchemaField};
 use kraftlint_knowledge::{field_names, spelling};
 use kraftlint_model::{FieldFlaw, InvalidField, InvalidObject};
 
+/// Returns the objects of `group` that have invalid or misspelt fields, followed by those that duplicate an earlier object.
 pub(super) fn invalid_objects(group: &ObjectGroup<'_>) -> Vec<InvalidObject> {
-    if !group.is_for_kafka {
+    if !group.mentions_kafka {
         return Vec::new();
     }
-    let uses = ObjectTexts::default();
-    let whole = group.own.iter().filter(|object| object.is_whole());
-    whole.filter_map(|object| validate(group, &uses, object)).chain(namesakes::find(group, &uses)).collect()
+
+    let dependencies = NodeDependencies::default();
+    let complete_objects = group.own.iter().filter(|object| object.is_whole());
+    let mut invalid =
+        Vec::from_iter(complete_objects.filter_map(|object| validate(group, &dependencies, object)));
+    invalid.extend(duplicate_objects::find(group, &dependencies));
+    invalid
 }
 
+/// Returns the problems of `object`, or `None` if it has none, does not mention Kafka, or has no known schema.
 fn validate<'m>(
     group: &ObjectGroup<'m>,
-    uses: &ObjectTexts<'m>,
+    dependencies: &NodeDependencies<'m>,
     object: &KubernetesObject,
 ) -> Option<InvalidObject> {
-    let root = &object.root;
-    let own = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
-    let mut found = Vec::new();
-    let mut check = |value: &YamlValue, path: &str, fields: &[SchemaField]| {
-        for (pattern, demand) in fields {
-            visit(value, pattern, &mut vec![Step::Key(path)], &mut |steps, value| {
-                found.extend(judge(*demand, value).and_then(|flaw| field(steps, value, flaw)));
-            });
-        }
-    };
-    [schema::METADATA].into_iter().chain(own).for_each(|fields| check(root, "", fields));
-    if let Some(pod) = object.pod() {
-        check(pod, "", schema::POD);
-        check(pod, "template", if object.is("Pod") { &[] } else { schema::METADATA });
-        let containers = pod.items("spec.initContainers").iter().chain(pod.items("spec.containers"));
-        containers.for_each(|container| check(container, "", schema::CONTAINER));
-    }
-    found.extend(stray_selector(root));
-    let overlays = group.all.overlays.of([object.file()]);
-    let is_patched = is_patched(group, object);
+    let mut fields = schema_violations(object)?;
+    fields.extend(check_selector_matches_pods(&object.root));
+
+    // A patch may supply or correct a field, but a wrong type is always reported.
+    let overlays = group.all.overlays.including_object(object);
+    let is_patched = is_patch_or_patched(group, object);
     let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
-    found.retain(|field| match field.flaw {
+    fields.retain(|field| match field.flaw {
         FieldFlaw::Type { .. } => true,
         FieldFlaw::SelectsOthers(_) => !is_patched && !gets_labels,
         _ => !is_patched,
     });
-    found.extend(object.repeated.iter().map(|(first, key)| InvalidField {
-        path: key.as_str().to_owned(),
-        place: key.place(),
-        flaw: FieldFlaw::Repeated(*first),
+
+    fields.extend(object.repeated_keys.iter().map(|key| InvalidField {
+        path: key.second.as_str().to_owned(),
+        place: key.second.place(),
+        flaw: FieldFlaw::Repeated(key.first),
     }));
 
-    let misspelt = misspelt(object);
-    let is_invalid = !found.is_empty() || !misspelt.is_empty();
-    (is_invalid && root.says_kafka()).then(|| InvalidObject {
+    let misspelt = misspelt_keys(object);
+    let is_valid = fields.is_empty() && misspelt.is_empty();
+    if is_valid || !object.root.says_kafka() {
+        return None;
+    }
+    Some(InvalidObject {
         misspelt,
         namesake: None,
-        is_for_nodes: uses.have(group, object),
+        is_for_nodes: dependencies.contains(group, object),
         kind: object.kind.clone(),
         name: object.title(),
-        span: root.place().unwrap_or(object.kind.span()),
+        span: object.root.place().unwrap_or(object.kind.span()),
         is_kustomized: !overlays.is_empty(),
-        fields: found,
+        fields,
     })
 }
 
-/// A patch only has what it changes, and may correct anything else.
-pub(super) fn is_patched(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
-    let file = path::file_name(group.all.reader.sources.name(object.file()));
-    group.all.is_patched(object) || file.split(['-', '_', '.']).any(|word| word == "patch")
+/// Returns `true` if a patch may change `object`, or if its file is named like a patch, such as `kafka-patch.yaml`.
+pub(super) fn is_patch_or_patched(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
+    let file_name = path::file_name(group.all.reader.sources.name(object.file()));
+    group.all.is_patched(object) || file_name.split(['-', '_', '.']).any(|word| word == "patch")
 }
 
-/// A field that is only unknown may be newer than our lists.
-fn misspelt(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
+/// Returns the fields of `object` that violate its schema, or `None` if no schema is known for its kind and API version.
+fn schema_violations(object: &KubernetesObject) -> Option<Vec<InvalidField>> {
     let root = &object.root;
-    let own = field_names::of(root.str("apiVersion"), object.kind.as_str());
-    let mut parts = vec![(root, field_names::OBJECT), (root, own)];
-    if let Some(pod) = object.pod() {
-        let containers = pod.items("spec.initContainers").iter().chain(pod.items("spec.containers"));
-        parts.push((pod, field_names::POD));
-        parts.extend(containers.map(|container| (container, field_names::CONTAINER)));
-    }
+    let kind_schemas = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
 
-    let mut found = Vec::new();
-    for (part, names) in parts {
-        for (pattern, known) in names {
-            visit(part, pattern, &mut Vec::new(), &mut |_, mapping| {
-                for (key, _) in mapping.entries() {
-                    found.extend(spelling::meant(key.as_str(), known).map(|meant| (key.clone(), meant)));
-                }
-            });
+    let mut violations = Vec::new();
+    for fields in [schema::METADATA].into_iter().chain(kind_schemas) {
+        check_fields(root, "", fields, &mut violations);
+    }
+    if let Some(pod) = object.pod() {
+        check_fields(pod, "", schema::POD, &mut violations);
+        // The metadata of a bare Pod was checked above.
+        if !object.is("Pod") {
+            check_fields(pod, "template", schema::METADATA, &mut violations);
+        }
+        for container in all_containers(pod) {
+            check_fields(container, "", schema::CONTAINER, &mut violations);
         }
     }
-    found
+    Some(violations)
 }
 
-/// One step on the way to a field.
-enum Step<'v> {
-    Key(&'v str),
-    Entry(&'v Text),
-    Item(usize, &'v YamlValue),
-}
-
-/// Calls `see` with each value that matches `pattern`, and the path to it.
-fn visit<'v>(
-    value: &'v YamlValue,
-    pattern: &str,
-    steps: &mut Vec<Step<'v>>,
-    see: &mut impl FnMut(&[Step<'v>], &'v YamlValue),
+/// Adds the values below `parent` that violate one of `fields` to `violations`. Their reported paths start with `path_prefix`.
+fn check_fields(
+    parent: &YamlValue,
+    path_prefix: &str,
+    fields: &[SchemaField],
+    violations: &mut Vec<InvalidField>,
 ) {
-    if pattern.is_empty() {
-        return see(steps, value);
-    }
-
-    let (first, rest) = pattern.split_once('.').unwrap_or((pattern, ""));
-    let items = if first == "*" { value.list() } else { &[] };
-    let entries = value.entries().iter().filter(|(key, _)| first == "*" || key.as_str() == first);
-    let below = items.iter().enumerate().map(|(at, item)| (Step::Item(at, item), item));
-    for (step, value) in below.chain(entries.map(|(key, value)| (Step::Entry(key), value))) {
-        steps.push(step);
-        visit(value, rest, steps, see);
-        steps.pop();
+    for (pattern, requirement) in fields {
+        for_each_match(parent, pattern, &mut vec![PathStep::Prefix(path_prefix)], &mut |path, value| {
+            if let Some(flaw) = check_requirement(*requirement, value) {
+                violations.extend(invalid_field(path, value, flaw));
+            }
+        });
     }
 }
 
-fn field(steps: &[Step<'_>], value: &YamlValue, flaw: FieldFlaw) -> Option<InvalidField> {
-    let spell = |step: &Step<'_>| match step {
-        Step::Key(key) => (*key).to_owned(),
-        Step::Entry(key) => format!(".{key}"),
-        Step::Item(at, item) if item.str("name").is_empty() => format!("[{at}]"),
-        Step::Item(_, item) => format!("[{}]", item.str("name")),
-    };
+/// Returns how `value` violates `requirement`. Null values, unknown values and likely placeholders are accepted.
+fn check_requirement(requirement: FieldRequirement, value: &YamlValue) -> Option<FieldFlaw> {
+    let (actual_type, text) = (value.kind()?, value.as_str());
+    match requirement {
+        FieldRequirement::Is(expected_type) => {
+            if actual_type == expected_type || may_be_placeholder(text, actual_type, expected_type) {
+                return None;
+            }
+            Some(FieldFlaw::Type { found: actual_type, wanted: expected_type })
+        }
+        FieldRequirement::Has(keys) => {
+            let missing = Vec::from_iter(keys.iter().copied().filter(|key| !value.has(key)));
+            if actual_type != KubernetesType::Mapping || missing.is_empty() {
+                return None;
+            }
+            Some(FieldFlaw::Lacks(missing))
+        }
+        FieldRequirement::OneOf(allowed) => {
+            // Text such as `SERVICE_TYPE` or `${type}` may be a placeholder.
+            let is_literal = text.contains(char::is_lowercase)
+                && text.chars().all(|c| c.is_alphanumeric() || "-, ".contains(c));
+            if !is_literal || allowed.contains(&text) {
+                return None;
+            }
+            Some(FieldFlaw::NotOneOf(text.to_owned(), allowed))
+        }
+        FieldRequirement::Removed(advice) => Some(FieldFlaw::Removed(advice)),
+    }
+}
 
-    // A list or a mapping has many lines, so a key stands for it.
-    let key = match steps.last() {
-        Some(Step::Entry(key)) => Some(*key),
+/// Returns `true` if a value of the wrong type may be replaced before it is applied.
+///
+/// Where a number is expected, `"9092"` is a mistake, but a script may replace `KAFKA_PORT`. The same holds for booleans.
+fn may_be_placeholder(text: &str, actual_type: KubernetesType, expected_type: KubernetesType) -> bool {
+    match (actual_type, expected_type) {
+        (KubernetesType::Text, KubernetesType::Number) if text.parse::<i64>().is_err() => true,
+        (KubernetesType::Text, KubernetesType::Boolean) if schema::boolean(text).is_none() => true,
+        _ => !is_plain(text),
+    }
+}
+
+/// Describes the `flaw` of the `value` at `path`, and chooses the location to point to.
+fn invalid_field(path: &[PathStep<'_>], value: &YamlValue, flaw: FieldFlaw) -> Option<InvalidField> {
+    // A list or a mapping spans many lines, so its key is marked instead. For a list item, this is the item's first key.
+    let key = match path.last() {
+        Some(PathStep::Key(key)) => Some(*key),
         _ => value.entries().first().map(|(key, _)| key),
     };
     let is_about_value = value.scalar().is_some() && !matches!(flaw, FieldFlaw::Removed(_));
@@ -148,49 +165,53 @@ fn field(steps: &[Step<'_>], value: &YamlValue, flaw: FieldFlaw) -> Option<Inval
         Some(key) if !is_about_value => key.place(),
         _ => value.place()?,
     };
-
-    let path = String::from_iter(steps.iter().map(spell));
-    Some(InvalidField { path: path.trim_start_matches('.').to_owned(), place, flaw })
+    Some(InvalidField { path: format_path(path), place, flaw })
 }
 
-fn judge(demand: FieldRequirement, value: &YamlValue) -> Option<FieldFlaw> {
-    let (found, text) = (value.kind()?, value.as_str());
-    match demand {
-        // Any other text may be a placeholder that a script fills in.
-        FieldRequirement::Is(KubernetesType::Number)
-            if found == KubernetesType::Text && text.parse::<i64>().is_err() =>
-        {
-            None
-        }
-        FieldRequirement::Is(KubernetesType::Boolean)
-            if found == KubernetesType::Text && schema::boolean(text).is_none() =>
-        {
-            None
-        }
-        FieldRequirement::Is(wanted) => {
-            (found != wanted && is_plain(text)).then_some(FieldFlaw::Type { found, wanted })
-        }
-        FieldRequirement::Has(keys) => {
-            let missing = Vec::from_iter(keys.iter().copied().filter(|key| !value.has(key)));
-            (found == KubernetesType::Mapping && !missing.is_empty()).then_some(FieldFlaw::Lacks(missing))
-        }
-        FieldRequirement::OneOf(words) => {
-            let is_word = text.contains(char::is_lowercase)
-                && text.chars().all(|c| c.is_alphanumeric() || "-, ".contains(c));
-            (is_word && !words.contains(&text)).then(|| FieldFlaw::NotOneOf(text.to_owned(), words))
-        }
-        FieldRequirement::Removed(advice) => Some(FieldFlaw::Removed(advice)),
+/// Returns the first label in a workload's selector that its own pod template lacks, or has with another value.
+fn check_selector_matches_pods(root: &YamlValue) -> Option<InvalidField> {
+    let pod_labels = root.at("spec.template.metadata.labels");
+    if pod_labels.entries().is_empty() {
+        return None;
     }
+
+    for (key, value) in root.at("spec.selector.matchLabels").entries() {
+        let (selected, actual) = (value.as_str(), pod_labels.get(key.as_str()).as_str());
+        if selected != actual && [key.as_str(), selected, actual].into_iter().all(is_plain) {
+            let flaw = FieldFlaw::SelectsOthers(format!("{key}: {selected}"));
+            return Some(InvalidField { path: "spec.selector".to_owned(), place: value.place()?, flaw });
+        }
+    }
+    None
 }
 
-/// A workload must select its own pods.
-fn stray_selector(root: &YamlValue) -> Option<InvalidField> {
-    let labels = Some(root.at("spec.template.metadata.labels")).filter(|all| !all.entries().is_empty())?;
-    let mut wanted = root.at("spec.selector.matchLabels").entries().iter();
-    let (key, value) = wanted.find(|(key, value)| {
-        let (wanted, own) = (value.as_str(), labels.get(key.as_str()).as_str());
-        wanted != own && [key.as_str(), wanted, own].into_iter().all(is_plain)
-    })?;
-    let flaw = FieldFlaw::SelectsOthers(format!("{key}: {}", value.as_str()));
-    Some(InvalidField { path: "spec.selector".to_owned(), place: value.place()?, flaw })
+/// Returns the keys of `object` that closely resemble a valid field, each with the name of that field.
+///
+/// Other unknown keys are not reported, because they may be newer than kraftlint's lists of fields.
+fn misspelt_keys(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
+    let root = &object.root;
+    let kind_fields = field_names::of(root.str("apiVersion"), object.kind.as_str());
+    let mut sections = vec![(root, field_names::OBJECT), (root, kind_fields)];
+    if let Some(pod) = object.pod() {
+        sections.push((pod, field_names::POD));
+        sections.extend(all_containers(pod).map(|container| (container, field_names::CONTAINER)));
+    }
+
+    let mut misspelt = Vec::new();
+    for (section, fields_by_pattern) in sections {
+        for (pattern, valid_fields) in fields_by_pattern {
+            for_each_match(section, pattern, &mut Vec::new(), &mut |_, mapping| {
+                for (key, _) in mapping.entries() {
+                    misspelt.extend(
+                        spelling::meant(key.as_str(), valid_fields).map(|intended| (key.clone(), intended)),
+                    );
+                }
+            });
+        }
+    }
+    misspelt
+}
+
+fn all_containers(pod: &YamlValue) -> impl Iterator<Item = &YamlValue> {
+    pod.items("spec.initContainers").iter().chain(pod.items("spec.containers"))
 }

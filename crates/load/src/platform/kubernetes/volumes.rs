@@ -1,8 +1,7 @@
-//! What is mounted in a container.
+//! Resolves the `volumeMounts` of a container to their volumes, claims and files.
 
-use super::fixed;
-use super::substitution;
 use super::workload::{self, WorkloadObject};
+use super::{fixed, substitution};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::kubernetes::decoded;
@@ -10,241 +9,310 @@ use kraftlint_model::{PodVolume, VolumeClaim, VolumeSource};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::jinja;
 
+/// The path of a file within its volume, and the file's content.
+type VolumeFile = (Text, Text);
+
+/// Returns the volumes that `container` mounts. Entries of `volumeMounts` without a name or a path are skipped.
+pub(super) fn mounted_in<'m>(
+    workload: &'m WorkloadObject<'m>,
+    container: &'m YamlValue,
+) -> impl Iterator<Item = MountedVolume<'m>> {
+    container.items("volumeMounts").iter().filter_map(move |mount| MountedVolume::resolve(workload, mount))
+}
+
 /// An entry of `volumeMounts`, with its volume.
 pub(super) struct MountedVolume<'m> {
     workload: &'m WorkloadObject<'m>,
     name: Text,
+    /// The mount path.
     pub(super) target: Text,
     mount: &'m YamlValue,
-    /// The entry of `volumes`, which is missing for a claim of a StatefulSet.
+    /// The entry of `volumes`. It is [`MISSING`] if there is none, as is usual for a claim template.
     volume: &'m YamlValue,
-    /// The claim behind it, which is missing if it is not in the files.
+    /// The claim or claim template, if the volume has one. It is [`MISSING`] if the claim is not visible in the workload's group.
     claim: Option<&'m YamlValue>,
-    /// That claim is an entry of `volumeClaimTemplates`.
-    is_template: bool,
-}
-
-pub(super) fn of<'m>(
-    workload: &'m WorkloadObject<'m>,
-    container: &'m YamlValue,
-) -> impl Iterator<Item = MountedVolume<'m>> {
-    container.items("volumeMounts").iter().filter_map(move |mount| {
-        let name = mount.text("name")?;
-        let named = |all: &'m [YamlValue], key: &str| all.iter().find(|one| one.str(key) == name.as_str());
-        let volume = named(workload.spec.items("volumes"), "name").unwrap_or(&MISSING);
-        let claimed = volume.has("persistentVolumeClaim").then(|| {
-            let object =
-                workload.group.get("PersistentVolumeClaim", volume.str("persistentVolumeClaim.claimName"));
-            object.map_or(&MISSING, |object| &object.root)
-        });
-        let template = named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name");
-        let (claim, is_template) = (template.or(claimed), template.is_some());
-        let target = substitution::with_holes(&mount.text("mountPath")?);
-        Some(MountedVolume { workload, target, name, mount, volume, claim, is_template })
-    })
-}
-
-/// The files of a ConfigMap or a Secret that a volume with these `options` has, under their paths there.
-fn chosen(data: Vec<(Text, Text)>, options: &YamlValue) -> Vec<(Text, Text)> {
-    let file = |item: &YamlValue| {
-        let (_, text) = data.iter().find(|(key, _)| key.as_str() == item.str("key"))?;
-        Some((item.text("path")?, text.clone()))
-    };
-    match options.items("items") {
-        [] => data,
-        items => items.iter().filter_map(file).collect(),
-    }
-}
-
-/// Does a container do more than prepare folders?
-fn may_write(container: &YamlValue) -> bool {
-    let prepares = |command: &Command| {
-        command.writes.is_empty()
-            && (command.delegates
-                || matches!(command.program(), "chgrp" | "chmod" | "chown" | "mkdir" | "set"))
-    };
-    !container.has("command") || !workload::script(container).commands.iter().all(prepares)
+    /// Whether `claim` is an entry of `volumeClaimTemplates`.
+    is_claim_template: bool,
 }
 
 impl<'m> MountedVolume<'m> {
-    /// Its options, if it is a ConfigMap or a Secret.
-    pub(super) fn config(&self) -> Option<&'m YamlValue> {
+    fn resolve(workload: &'m WorkloadObject<'m>, mount: &'m YamlValue) -> Option<MountedVolume<'m>> {
+        let name = mount.text("name")?;
+        let target = substitution::with_holes(&mount.text("mountPath")?);
+        let volumes = workload.spec.items("volumes");
+        let volume = volumes.iter().find(|volume| volume.str("name") == name.as_str()).unwrap_or(&MISSING);
+
+        let templates = workload.object.root.items("spec.volumeClaimTemplates");
+        let template = templates.iter().find(|template| template.str("metadata.name") == name.as_str());
+        let claim = if template.is_none() && volume.has("persistentVolumeClaim") {
+            let object =
+                workload.group.get("PersistentVolumeClaim", volume.str("persistentVolumeClaim.claimName"));
+            Some(object.map_or(&MISSING, |object| &object.root))
+        } else {
+            template
+        };
+        Some(MountedVolume {
+            workload,
+            name,
+            target,
+            mount,
+            volume,
+            claim,
+            is_claim_template: template.is_some(),
+        })
+    }
+
+    /// Returns the `configMap` or `secret` field of the volume, if it has one.
+    pub(super) fn config_source(&self) -> Option<&'m YamlValue> {
         ["configMap", "secret"].into_iter().find(|key| self.volume.has(key)).map(|key| self.volume.at(key))
     }
 
-    /// Claims are often kept in another folder, so that they outlive the workload.
-    fn claim_object(&self) -> Option<Text> {
-        const KIND: &str = "PersistentVolumeClaim";
-        let name = self.volume.at("persistentVolumeClaim.claimName").scalar()?.as_str();
-        let group = self.workload.group;
-        Some(group.get(KIND, name).or_else(|| group.all.only(KIND, name))?.title())
+    /// Returns the files of the volume, if it is a ConfigMap whose data is known.
+    pub(super) fn config_map_files(&self) -> Option<Vec<VolumeFile>> {
+        let name = self.volume.at("configMap.name").scalar()?;
+        let data = self.workload.group.data("ConfigMap", name.as_str())?;
+        Some(select_items(data, self.volume.at("configMap")))
     }
 
-    /// The paths and contents of its files, if it is a ConfigMap that is known.
-    pub(super) fn files(&self) -> Option<Vec<(Text, Text)>> {
-        let data =
-            self.workload.group.data("ConfigMap", self.volume.at("configMap.name").scalar()?.as_str())?;
-        Some(chosen(data, self.volume.at("configMap")))
-    }
-
-    /// The paths and contents of the JAAS files for servers in its Secrets. No check reads their other files.
-    fn jaas_files(&self) -> Vec<(Text, Text)> {
+    /// Returns the JAAS files for Kafka servers in the volume's Secrets. No rule reads the other files of a Secret.
+    fn jaas_files(&self) -> Vec<VolumeFile> {
         let group = self.workload.group;
-        let mut found = Vec::new();
+        let mut files = Vec::new();
         for source in self.volume.items("projected.sources").iter().chain([self.volume]) {
-            let options = source.at("secret");
-            let Some(name) = options.at("secretName").scalar().or(options.at("name").scalar()) else {
+            let source = source.at("secret");
+            let Some(name) = source.at("secretName").scalar().or(source.at("name").scalar()) else {
                 continue;
             };
             let Some(secret) = group.get("Secret", name.as_str()) else { continue };
-            if secret.is_broken || group.all.is_patched(secret) {
-                continue;
+            if !secret.is_broken && !group.all.is_patched(secret) {
+                files.extend(select_items(server_jaas_entries(&secret.root), source));
             }
-
-            let mut files = secret.root.pairs("stringData");
-            for (key, value) in secret.root.pairs("data") {
-                let is_overridden = files.iter().any(|(own, _)| own.as_str() == key.as_str());
-                if !is_overridden && contains_any(key.as_str(), &["jaas", ".conf"]) {
-                    files
-                        .extend(decoded(value.as_str()).map(|text| (key, Text::decoded(text, value.span()))));
-                }
-            }
-            files
-                .retain(|(_, text)| text.as_str().contains("KafkaServer") && !jinja::has_tags(text.as_str()));
-            found.extend(chosen(files, options));
         }
-        found
+        files
     }
 
-    /// What the process sees: each file of a ConfigMap, or the volume as a whole with its JAAS files.
-    pub(super) fn mounts(self) -> Vec<Mount> {
-        if let Some(files) = self.files() {
-            return files.into_iter().filter_map(|file| self.file_mount(file)).collect();
+    /// Returns the mounts that the process sees: one for each file of a known ConfigMap, or else the whole volume and its JAAS files.
+    pub(super) fn into_mounts(self) -> Vec<Mount> {
+        if let Some(files) = self.config_map_files() {
+            return self.file_mounts(files);
         }
-        let mut mounts =
-            Vec::from_iter(self.jaas_files().into_iter().filter_map(|file| self.file_mount(file)));
+        let mut mounts = self.file_mounts(self.jaas_files());
+        // With `subPath`, the JAAS file is all that is mounted.
         if !mounts.is_empty() && self.mount.has("subPath") {
             return mounts;
         }
 
-        let (source, kind) = match () {
-            () if self.claim.is_some() => (MountSource::Volume(self.name), "volume"),
-            () if self.volume.has("hostPath") => (MountSource::Named(self.name), "bind"),
-            () if self.volume.has("emptyDir") => (MountSource::Other, "emptyDir"),
-            () => (MountSource::Other, "files"),
+        let (source, volume_type) = if self.claim.is_some() {
+            (MountSource::Volume(self.name), "volume")
+        } else if self.volume.has("hostPath") {
+            (MountSource::Named(self.name), "bind")
+        } else if self.volume.has("emptyDir") {
+            (MountSource::Other, "emptyDir")
+        } else {
+            (MountSource::Other, "files")
         };
         let read_only = self.mount.is_true("readOnly");
-        mounts
-            .insert(0, Mount { target: self.target, source, kind: MountKind::Volume(Some(kind)), read_only });
+        mounts.insert(
+            0,
+            Mount { target: self.target, source, kind: MountKind::Volume(Some(volume_type)), read_only },
+        );
         mounts
     }
 
-    fn file_mount(&self, (file, content): (Text, Text)) -> Option<Mount> {
-        let (file, folder) = (file.as_str(), self.target.as_str().trim_end_matches('/'));
-        let target = match self.mount.text("subPath") {
-            Some(part) => (part.as_str() == file).then(|| self.target.clone())?,
-            None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
-        };
-        let source =
-            MountSource::Content(if by_name::is_sh(file) { jinja::with_holes(&content) } else { content });
-        Some(Mount { target, source, kind: MountKind::Config, read_only: true })
+    /// Returns a mount for each of `files`, or only for the one that `subPath` selects.
+    fn file_mounts(&self, files: Vec<VolumeFile>) -> Vec<Mount> {
+        let folder = self.target.as_str().trim_end_matches('/');
+        let mut mounts = Vec::new();
+        for (file, content) in files {
+            let file = file.as_str();
+            let target = match self.mount.text("subPath") {
+                Some(sub_path) if sub_path.as_str() == file => self.target.clone(),
+                Some(_) => continue,
+                None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
+            };
+            let content = if by_name::is_sh(file) { jinja::with_holes(&content) } else { content };
+            mounts.push(Mount {
+                target,
+                source: MountSource::Content(content),
+                kind: MountKind::Config,
+                read_only: true,
+            });
+        }
+        mounts
     }
 
-    /// Where it is mounted, and its name with the folder in it, if containers can pass files through it.
-    pub(super) fn shared(&self) -> Option<(String, String)> {
+    /// Returns the mount path and `VOLUME/SUB_PATH`, if containers can pass files to each other through this volume.
+    pub(super) fn shared_folder(&self) -> Option<(String, String)> {
         let is_writable = self.volume.has("emptyDir") || self.claim.is_some();
-        (is_writable && !self.mount.has("subPathExpr")).then(|| {
-            (path::normalise(self.target.as_str()), path::join(self.name.as_str(), self.mount.str("subPath")))
-        })
+        if !is_writable || self.mount.has("subPathExpr") {
+            return None;
+        }
+        Some((
+            path::normalise(self.target.as_str()),
+            path::join(self.name.as_str(), self.mount.str("subPath")),
+        ))
     }
 
-    /// Is it an `emptyDir` in which only the command of its own `container` can put files?
+    /// Returns `true` if the volume is an `emptyDir` in which only the command of `container` can create files.
     pub(super) fn starts_empty(&self, container: &YamlValue) -> bool {
         let WorkloadObject { group, object, spec, .. } = self.workload;
-        let is_known = object.is_whole() && !group.has_patches() && !container.has("lifecycle.postStart");
-        if !self.volume.has("emptyDir") || self.is_template || !is_known {
+        let is_empty_dir = self.volume.has("emptyDir") && !self.is_claim_template;
+        let are_writers_known =
+            object.is_whole() && !group.has_patches() && !container.has("lifecycle.postStart");
+        if !is_empty_dir || !are_writers_known {
             return false;
         }
 
-        let is_writable =
+        let is_writable_mount =
             |mount: &YamlValue| mount.str("name") == self.name.as_str() && !mount.is_true("readOnly");
-        let all = spec.items("initContainers").iter().chain(spec.items("containers"));
-        let mut others = all.filter(|other| !std::ptr::eq(*other, container));
-        !others.any(|other| other.items("volumeMounts").iter().any(is_writable) && may_write(other))
+        let containers = spec.items("initContainers").iter().chain(spec.items("containers"));
+        let mut others = containers.filter(|other| !std::ptr::eq(*other, container));
+        !others
+            .any(|other| other.items("volumeMounts").iter().any(is_writable_mount) && may_create_files(other))
     }
 
-    /// The volume as the pod with this ordinal sees it.
-    pub(super) fn volume(self, ordinal: Option<u32>) -> PodVolume {
+    /// Returns the volume as the pod with this `ordinal` sees it.
+    pub(super) fn into_pod_volume(self, ordinal: Option<u32>) -> PodVolume {
         let class = self.claim.and_then(|claim| claim.at("spec.storageClassName").scalar());
-        let bound = class.and_then(|class| self.host_path_of(class.as_str()));
-        let host_path = bound.unwrap_or(self.volume).at("hostPath");
-        let definition = class.and_then(|class| self.workload.group.all.only("StorageClass", class.as_str()));
-        let is_by_hand =
-            definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner");
-        // Without a type, the container runtime creates the folder.
-        let is_created = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
+        let bound_host_volume = class.and_then(|class| self.only_host_path_volume(class.as_str()));
+        let host_path = bound_host_volume.unwrap_or(self.volume).at("hostPath");
+        // Without a type, the container runtime creates a missing folder.
+        let creates_host_folder = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
+
+        let claim = if self.claim.is_some() && bound_host_volume.is_none() {
+            let is_by_hand = class.is_some_and(|class| self.is_provisioned_manually(class.as_str()));
+            Some(VolumeClaim { class: class.cloned(), is_by_hand })
+        } else {
+            None
+        };
 
         PodVolume {
-            backing: self.backing(ordinal),
+            backing: self.backing_storage(ordinal),
             unknown_source: self.unknown_source(),
-            folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
-            unknown_folder: self.if_unknown(self.mount.at("subPath")),
+            folder: self.canonical_string(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
+            unknown_folder: self.hole_if_unknown(self.mount.at("subPath")),
             is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
-            claim: (self.claim.is_some() && bound.is_none())
-                .then(|| VolumeClaim { class: class.cloned(), is_by_hand }),
-            claim_object: self.claim_object(),
-            new_folder: if is_created { host_path.text("path") } else { None },
-            is_config: self.config().is_some(),
+            claim,
+            claim_object: self.claim_object_name(),
+            new_folder: if creates_host_folder { host_path.text("path") } else { None },
+            is_config: self.config_source().is_some(),
             is_read_only: self.mount.is_true("readOnly"),
             name: self.name,
             target: self.target,
         }
     }
 
+    /// Returns where the pod with this `ordinal` stores the data of the volume.
+    fn backing_storage(&self, ordinal: Option<u32>) -> VolumeSource {
+        if self.claim.is_some() {
+            VolumeSource::Claim(self.qualified_claim_name(ordinal))
+        } else if self.volume.has("hostPath") {
+            VolumeSource::Machine(self.canonical_string(self.volume.at("hostPath.path")))
+        } else if self.volume.has("emptyDir") || self.volume.has("ephemeral") {
+            VolumeSource::Pod
+        } else {
+            VolumeSource::Other
+        }
+    }
+
+    /// Returns the name of the claim, preceded by its namespace if that is known, as in `prod/data-kafka-0`.
+    fn qualified_claim_name(&self, ordinal: Option<u32>) -> String {
+        let WorkloadObject { group, object, .. } = self.workload;
+        let owner = fixed::name_of(group, object);
+        let claim_name = if self.is_claim_template {
+            let pod_name = match ordinal {
+                Some(ordinal) => format!("{}-{ordinal}", owner.name),
+                None => fixed::first_pod_name(&owner, object),
+            };
+            format!("{}-{pod_name}", self.canonical_string(self.mount.at("name")))
+        } else {
+            self.canonical_string(self.volume.at("persistentVolumeClaim.claimName"))
+        };
+        path::child(owner.namespace.as_ref().map_or("", Text::as_str), &claim_name)
+    }
+
+    /// Returns the name in the manifest of the claim. Claims are often kept in another folder, so that they outlive the workload.
+    fn claim_object_name(&self) -> Option<Text> {
+        let name = self.volume.at("persistentVolumeClaim.claimName").scalar()?.as_str();
+        Some(self.workload.group.get_in_any_folder("PersistentVolumeClaim", name)?.title())
+    }
+
+    fn is_provisioned_manually(&self, storage_class: &'m str) -> bool {
+        let definition = self.workload.group.all.unique_object("StorageClass", storage_class);
+        definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner")
+    }
+
+    /// Returns the `spec` of the only PersistentVolume of `storage_class`, if it is a `hostPath` that is not reserved for a claim.
+    fn only_host_path_volume(&self, storage_class: &str) -> Option<&'m YamlValue> {
+        let specs =
+            self.workload.group.objects_of_kind("PersistentVolume").map(|volume| volume.root.at("spec"));
+        let mut in_class = specs
+            .filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == storage_class);
+        let spec = in_class.next()?;
+
+        // With several volumes, or a reserved one, it is unknown which claim is bound to which.
+        if in_class.next().is_some() || !spec.has("hostPath") || spec.has("claimRef") {
+            return None;
+        }
+        Some(spec)
+    }
+
+    /// Returns a hole if a template fills in the claim name or the host path.
     fn unknown_source(&self) -> Option<Text> {
         let fields = ["persistentVolumeClaim.claimName", "hostPath.path"];
         let field = fields.into_iter().find(|field| self.volume.has(field))?;
-        self.if_unknown(self.volume.at(field))
+        self.hole_if_unknown(self.volume.at(field))
     }
 
-    fn if_unknown(&self, value: &YamlValue) -> Option<Text> {
-        Some(fixed::uniform(value, &self.name)).filter(|text| text.known().is_none())
+    fn hole_if_unknown(&self, value: &YamlValue) -> Option<Text> {
+        let text = fixed::uniform(value, &self.name);
+        if text.known().is_some() { None } else { Some(text) }
     }
 
-    fn backing(&self, ordinal: Option<u32>) -> VolumeSource {
-        let WorkloadObject { group, object, .. } = self.workload;
-        let owner = match () {
-            () if self.claim.is_some() => fixed::name_of(group, object),
-            () if self.volume.has("hostPath") => {
-                return VolumeSource::Machine(self.text(self.volume.at("hostPath.path")));
-            }
-            () if self.volume.has("emptyDir") || self.volume.has("ephemeral") => return VolumeSource::Pod,
-            () => return VolumeSource::Other,
-        };
-        let name = match self.is_template {
-            true => {
-                let pod = ordinal
-                    .map_or_else(|| fixed::first_pod(&owner, object), |own| format!("{}-{own}", owner.name));
-                format!("{}-{pod}", self.text(self.mount.at("name")))
-            }
-            false => self.text(self.volume.at("persistentVolumeClaim.claimName")),
-        };
-        VolumeSource::Claim(path::child(owner.namespace.as_ref().map_or("", Text::as_str), &name))
-    }
-
-    /// A value, or a hole if a template fills it in.
-    fn text(&self, value: &YamlValue) -> String {
+    /// Returns `value` as a string, which is a single hole if a template fills in any part of it.
+    fn canonical_string(&self, value: &YamlValue) -> String {
         fixed::uniform(value, &self.name).as_str().to_owned()
     }
+}
 
-    /// The `spec` of a PersistentVolume of this class that is a folder of the machine.
-    fn host_path_of(&self, class: &str) -> Option<&'m YamlValue> {
-        let specs = self.workload.group.of_kind("PersistentVolume").map(|volume| volume.root.at("spec"));
-        let mut of_class =
-            specs.filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == class);
-        // With several of them, or one that is reserved, it is unclear which claim gets which.
-        of_class
-            .next()
-            .filter(|spec| of_class.next().is_none() && spec.has("hostPath") && !spec.has("claimRef"))
+/// Returns the files that a volume makes from the `data` of a ConfigMap or Secret.
+///
+/// If `source` has `items`, only the listed keys become files, under the paths given there.
+fn select_items(data: Vec<(Text, Text)>, source: &YamlValue) -> Vec<VolumeFile> {
+    let file_for_item = |item: &YamlValue| {
+        let (_, content) = data.iter().find(|(key, _)| key.as_str() == item.str("key"))?;
+        Some((item.text("path")?, content.clone()))
+    };
+    match source.items("items") {
+        [] => data,
+        items => items.iter().filter_map(file_for_item).collect(),
     }
+}
+
+/// Returns the decoded entries of `secret` that contain `KafkaServer` and have no template tags.
+fn server_jaas_entries(secret: &YamlValue) -> Vec<(Text, Text)> {
+    let mut entries = secret.pairs("stringData");
+    for (key, value) in secret.pairs("data") {
+        let is_overridden = entries.iter().any(|(existing, _)| existing.as_str() == key.as_str());
+        if !is_overridden
+            && contains_any(key.as_str(), &["jaas", ".conf"])
+            && let Some(content) = decoded(value.as_str())
+        {
+            entries.push((key, Text::decoded(content, value.span())));
+        }
+    }
+    entries.retain(|(_, content)| {
+        content.as_str().contains("KafkaServer") && !jinja::has_tags(content.as_str())
+    });
+    entries
+}
+
+/// Returns `true` unless the command of `container` only creates folders and sets their permissions.
+fn may_create_files(container: &YamlValue) -> bool {
+    let only_prepares_folders = |command: &Command| {
+        command.writes.is_empty()
+            && (command.delegates
+                || matches!(command.program(), "chgrp" | "chmod" | "chown" | "mkdir" | "set"))
+    };
+    !container.has("command") || !workload::start_script(container).commands.iter().all(only_prepares_folders)
 }

@@ -1,0 +1,54 @@
+//! Decides which manifests the Kafka nodes depend on. A problem in any other manifest does not keep Kafka from running.
+
+use std::cell::OnceCell;
+
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
+use super::operators::kinds;
+use super::workload::is_kafka;
+use crate::shared::prelude::*;
+use crate::shared::search::kafka_signs;
+
+/// The objects of one group that define its nodes, or that the nodes depend on.
+#[derive(Default)]
+pub(super) struct NodeDependencies<'m> {
+    /// All scalars in the Kafka workloads and operator resources, collected on first use.
+    /// They include the values of labels, and the names of the objects that are referred to.
+    node_scalars: OnceCell<HashSet<&'m str>>,
+}
+
+impl<'m> NodeDependencies<'m> {
+    /// Returns `true` if `object` runs Kafka or is an operator's resource, or if such an object names it or matches its selector.
+    pub(super) fn contains(&self, group: &ObjectGroup<'m>, object: &KubernetesObject) -> bool {
+        if object.pod().is_some() || kinds::is_resource(object) {
+            return is_kafka_workload_or_resource(group, object);
+        }
+
+        let node_scalars = self.node_scalars.get_or_init(|| collect_node_scalars(group));
+        let selector = object.root.at("spec.selector").entries();
+        let selects_nodes =
+            !selector.is_empty() && selector.iter().all(|(_, value)| node_scalars.contains(value.as_str()));
+        selects_nodes || node_scalars.contains(object.name())
+    }
+}
+
+fn collect_node_scalars<'m>(group: &ObjectGroup<'m>) -> HashSet<&'m str> {
+    let node_objects =
+        group.own.iter().copied().filter(|object| is_kafka_workload_or_resource(group, object));
+    node_objects.flat_map(|object| object.root.walk()).map(|(_, value)| value.as_str()).collect()
+}
+
+fn is_kafka_workload_or_resource(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
+    kinds::is_resource(object) || object.containers().iter().any(|container| is_kafka(group, container))
+}
+
+/// Returns `true` if a line of `manifest` suggests a Kafka node. This is for files that do not parse.
+pub(super) fn may_concern_nodes(manifest: &[u8]) -> bool {
+    const NODE_KEYWORDS: [&str; 5] =
+        ["kafka.strimzi.io/", "platform.confluent.io/", "process.roles", "PROCESS_ROLES", "_LISTENERS"];
+    let names_kafka = |(key, value): (&str, &str)| {
+        (key.ends_with("image") || key == "app") && kafka_signs::names_server(value)
+    };
+    kafka_signs::lines(manifest)
+        .any(|line| contains_any(line.text, &NODE_KEYWORDS) || line.pair().is_some_and(names_kafka))
+}

@@ -1,0 +1,105 @@
+//! One Kubernetes object, with accessors for the fields that most kinds share.
+
+use crate::shared::prelude::*;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::kubernetes::applied::Deployer;
+
+/// A Kubernetes resource, or a kustomization.
+pub(crate) struct KubernetesObject {
+    pub(crate) kind: Text,
+    /// The whole object. It is [`YamlValue::Missing`] if only the kind could be recovered after a syntax error.
+    pub(crate) root: YamlValue,
+    /// Whether a template engine or a generator fills in a part of the object.
+    pub(crate) is_template: bool,
+    /// Whether the object has a syntax error, so that the rest of it is unknown.
+    // RENAME has_syntax_error
+    pub(crate) is_broken: bool,
+    pub(crate) repeated_keys: Vec<RepeatedObjectKey>,
+}
+
+/// A key that occurs twice in one mapping.
+pub(crate) struct RepeatedObjectKey {
+    pub(crate) first: Span,
+    pub(crate) second: Text,
+}
+
+impl KubernetesObject {
+    pub(super) fn new(kind: Text, root: YamlValue) -> KubernetesObject {
+        let is_template = root
+            .walk()
+            .any(|(_, value)| matches!(value, YamlValue::Unknown(_)) || value.as_str().contains("{{"));
+        KubernetesObject { kind, root, is_template, is_broken: false, repeated_keys: Vec::new() }
+    }
+
+    /// Creates an object from a value that kraftlint has built itself. Returns `None` if the value has no `kind`.
+    // RENAME from_value
+    pub(crate) fn of(root: YamlValue) -> Option<KubernetesObject> {
+        Some(KubernetesObject::new(root.text("kind")?, root))
+    }
+
+    pub(crate) fn file(&self) -> FileId {
+        self.kind.file()
+    }
+
+    // RENAME is_kind
+    pub(crate) fn is(&self, kind: &str) -> bool {
+        self.kind.as_str() == kind
+    }
+
+    /// Returns `metadata.name`, or `""` if it is missing or unknown.
+    pub(crate) fn name(&self) -> &str {
+        self.root.str("metadata.name")
+    }
+
+    /// Returns `metadata.name` with its location, or a hole at the object's kind if there is no name.
+    // RENAME name_text
+    pub(crate) fn title(&self) -> Text {
+        self.root.text("metadata.name").unwrap_or_else(|| Text::hole(self.kind.span()))
+    }
+
+    /// Returns `metadata.namespace`, or `""` if it is missing or unknown.
+    pub(crate) fn namespace(&self) -> &str {
+        self.root.str("metadata.namespace")
+    }
+
+    /// Removes `metadata.namespace`, for an object that was rendered with an assumed namespace.
+    // RENAME remove_namespace
+    pub(crate) fn forget_namespace(&mut self) {
+        let YamlValue::Map(entries, _) = &mut self.root else { return };
+        if let Some((_, YamlValue::Map(metadata, _))) =
+            entries.iter_mut().find(|(key, _)| key.as_str() == "metadata")
+        {
+            metadata.retain(|(key, _)| key.as_str() != "namespace");
+        }
+    }
+
+    /// Returns the GitOps controller that acts on this object, such as Flux for a `HelmRelease`.
+    pub(crate) fn deployer(&self) -> Option<Deployer> {
+        let is_in_api_group = |group: &str| self.root.str("apiVersion").starts_with(group);
+        match self.kind.as_str() {
+            "HelmRelease" => Some(Deployer::Flux),
+            "Kustomization" if is_in_api_group("kustomize.toolkit.fluxcd.io/") => Some(Deployer::Flux),
+            "Application" | "ApplicationSet" if is_in_api_group("argoproj.io/") => Some(Deployer::Argo),
+            _ => None,
+        }
+    }
+
+    /// Returns `true` if the object is not a template and has no syntax error.
+    // RENAME is_complete
+    pub(crate) fn is_whole(&self) -> bool {
+        !self.is_template && !self.is_broken
+    }
+
+    /// Returns the mapping with the `metadata` and `spec` of the object's pods, or `None` if the object is not a workload.
+    // RENAME pod_template
+    pub(crate) fn pod(&self) -> Option<&YamlValue> {
+        let candidates =
+            [self.root.at("spec.template"), self.root.at("spec.jobTemplate.spec.template"), &self.root];
+        candidates.into_iter().find(|pod| pod.has("spec.containers"))
+    }
+
+    /// Returns the containers of a workload, without its init containers.
+    pub(crate) fn containers(&self) -> &[YamlValue] {
+        self.pod().map(|pod| pod.items("spec.containers")).unwrap_or_default()
+    }
+}
