@@ -1,5 +1,7 @@
-//! The containers that run the programs in a folder. They are built from it, use the image of such a build, or have an
-//! image with the name of that folder.
+//! Matches source folders with the containers that run their code.
+//!
+//! A container runs the code in a folder if it is built from the folder, uses the image of such a build, or has an image with the same
+//! name as the folder.
 
 use std::cell::LazyCell;
 
@@ -8,60 +10,78 @@ use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::text::HOLE;
 
+/// The containers whose images are built from the checked files, apart from Kafka nodes.
 pub(super) struct BuiltContainers<'m> {
     model: &'m Model,
-    by_folder: HashMap<String, Vec<ProcessRef>>,
-    of_containers: HashMap<ProcessRef, ServiceBuild>,
+    /// The containers by the folder that is their build context.
+    by_context: HashMap<String, Vec<ProcessRef>>,
+    builds: HashMap<ProcessRef, ServiceBuild>,
 }
 
 impl<'m> BuiltContainers<'m> {
     pub(super) fn new(reader: &Reader<'_>, model: &'m Model) -> BuiltContainers<'m> {
-        let mut all =
-            BuiltContainers { model, by_folder: HashMap::default(), of_containers: HashMap::default() };
-        let (by_image, by_name) = (builds_by_image(model), LazyCell::new(|| folders_by_name(reader)));
-        for (at, process) in model.processes().filter(|(at, _)| model.node_of(*at).is_none()) {
-            let build = match (process.build.as_deref(), image(process)) {
-                (Some(own), _) => Some(own.clone()),
-                (None, Some(image)) => match by_image.get(image.repository) {
+        let mut containers =
+            BuiltContainers { model, by_context: HashMap::default(), builds: HashMap::default() };
+        let builds_by_image = builds_by_image(model);
+        let folders_by_name = LazyCell::new(|| dockerfile_folders_by_name(reader));
+
+        for (container, process) in model.processes() {
+            if model.node_of(container).is_some() {
+                continue;
+            }
+            let build = match (process.build.as_deref(), known_image(process)) {
+                (Some(build), _) => Some(build.clone()),
+                (None, Some(image)) => match builds_by_image.get(image.repository) {
                     Some(build) => build.cloned(),
-                    None => by_name.get(image.name).cloned().flatten().map(plain_build),
+                    None => folders_by_name.get(image.name).cloned().flatten().map(default_build),
                 },
                 (None, None) => None,
             };
-            if let Some((folder, build)) = build.and_then(|build| Some((build.folder.clone()?, build))) {
-                all.by_folder.entry(folder).or_default().push(at);
-                all.of_containers.insert(at, build);
+            if let Some(build) = build
+                && let Some(context) = build.folder.clone()
+            {
+                containers.by_context.entry(context).or_default().push(container);
+                containers.builds.insert(container, build);
             }
         }
-        all
+        containers
     }
 
-    pub(super) fn of(&self, container: ProcessRef) -> Option<&ServiceBuild> {
-        self.of_containers.get(&container)
+    /// Returns the build that produces the container's image.
+    pub(super) fn build(&self, container: ProcessRef) -> Option<&ServiceBuild> {
+        self.builds.get(&container)
     }
 
-    /// The containers whose images come from the nearest folder above this file.
-    pub(super) fn around(&self, file: &str) -> &[ProcessRef] {
-        path::folders_above(file).find_map(|folder| self.by_folder.get(folder)).map_or(&[], Vec::as_slice)
+    /// Returns the containers whose images come from the nearest build context above `file`.
+    pub(super) fn running_file(&self, file: &str) -> &[ProcessRef] {
+        path::folders_above(file).find_map(|folder| self.by_context.get(folder)).map_or(&[], Vec::as_slice)
     }
 
-    /// The same, but only containers that have a `build` of their own.
-    pub(super) fn built_around(&self, file: &str) -> Vec<ProcessRef> {
-        let is_built =
-            |at: &ProcessRef| self.model.process(*at).is_some_and(|process| process.build.is_some());
-        let above = path::folders_above(file).filter_map(|folder| self.by_folder.get(folder));
-        let mut built = above.map(|all| Vec::from_iter(all.iter().copied().filter(is_built)));
-        built.find(|all| !all.is_empty()).unwrap_or_default()
+    /// Like [`Self::running_file`], but only considers the containers that have a `build` section of their own.
+    pub(super) fn building_file(&self, file: &str) -> Vec<ProcessRef> {
+        let has_build = |container: &ProcessRef| {
+            self.model.process(*container).is_some_and(|process| process.build.is_some())
+        };
+        for containers in path::folders_above(file).filter_map(|folder| self.by_context.get(folder)) {
+            let with_build = Vec::from_iter(containers.iter().copied().filter(has_build));
+            if !with_build.is_empty() {
+                return with_build;
+            }
+        }
+        Vec::new()
     }
 
-    /// Is the container made from the module of this file? A folder with several modules is the context for all of them.
-    pub(super) fn has_module_of(&self, container: ProcessRef, file: &str) -> bool {
-        let (Some(build), Some(process)) = (self.of(container), self.model.process(container)) else {
+    /// Returns `true` if the container is built from the module that contains `file`.
+    ///
+    /// Several modules may share one build context. For `orders/src/…` in the context, a build argument, the Dockerfile's path, the build
+    /// target or the container's name must then contain `orders`.
+    pub(super) fn is_built_from_module(&self, container: ProcessRef, file: &str) -> bool {
+        let (Some(build), Some(process)) = (self.build(container), self.model.process(container)) else {
             return false;
         };
         let context = build.folder.as_deref().unwrap_or_default();
-        let below = file.get(context.len()..).unwrap_or_default().trim_start_matches('/');
-        let Some((module, _)) = below.split_once("/src/") else { return true };
+        let relative_path = file.get(context.len()..).unwrap_or_default().trim_start_matches('/');
+        let Some((module, _)) = relative_path.split_once("/src/") else { return true };
 
         let module = path::file_name(module);
         let arguments = build.args.iter().filter_map(|(_, value)| value.as_ref());
@@ -70,39 +90,41 @@ impl<'m> BuiltContainers<'m> {
     }
 }
 
-/// The build of each image. `None` if different folders are built under one name.
+/// Maps each image repository to its build, or to `None` if different builds produce that image.
 fn builds_by_image(model: &Model) -> HashMap<&str, Option<&ServiceBuild>> {
-    let mut all = HashMap::default();
+    let mut builds = HashMap::default();
     for (_, process) in model.processes() {
         if let Some(build) = process.build.as_deref()
-            && let Some(image) = image(process)
+            && let Some(image) = known_image(process)
         {
-            let known: &mut Option<&ServiceBuild> = all.entry(image.repository).or_insert(Some(build));
-            *known = known.filter(|known| known.file() == build.file() && known.folder == build.folder);
+            let entry: &mut Option<&ServiceBuild> = builds.entry(image.repository).or_insert(Some(build));
+            *entry = entry.filter(|earlier| earlier.file() == build.file() && earlier.folder == build.folder);
         }
     }
-    all
+    builds
 }
 
-/// The folders with a Dockerfile, by their own names. `None` if several have one name.
-fn folders_by_name(reader: &Reader<'_>) -> HashMap<String, Option<String>> {
-    let mut all = HashMap::default();
+/// Maps the name of each folder with a Dockerfile to its path, or to `None` if several Dockerfiles are in folders of that name.
+fn dockerfile_folders_by_name(reader: &Reader<'_>) -> HashMap<String, Option<String>> {
+    let mut folders = HashMap::default();
     for file in reader.files.listed(&|name| by_name::DOCKERFILES.contains(&name)) {
         let folder = path::parent(&file);
-        // The name of the checked folder depends on how it was given.
+        // The root folder is skipped, because its name depends on how the user wrote its path.
         if reader.names.below_root(&file).contains('/') {
             let name = path::file_name(folder).to_owned();
-            all.entry(name).and_modify(|known| *known = None).or_insert(Some(folder.to_owned()));
+            folders.entry(name).and_modify(|earlier| *earlier = None).or_insert(Some(folder.to_owned()));
         }
     }
-    all
+    folders
 }
 
-/// What `docker build FOLDER` makes.
-fn plain_build(folder: String) -> ServiceBuild {
+/// Returns the build that `docker build FOLDER` runs.
+fn default_build(folder: String) -> ServiceBuild {
     ServiceBuild { folder: Some(folder), ..ServiceBuild::default() }
 }
 
-fn image(process: &Process) -> Option<ImageReference<'_>> {
-    Some(ImageReference::parse(process.image.as_ref()?.as_str())).filter(|image| !image.name.contains(HOLE))
+/// Returns the container's image, unless a part of its name is unknown.
+fn known_image(process: &Process) -> Option<ImageReference<'_>> {
+    let image = ImageReference::parse(process.image.as_ref()?.as_str());
+    if image.name.contains(HOLE) { None } else { Some(image) }
 }

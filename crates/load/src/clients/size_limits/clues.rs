@@ -1,4 +1,4 @@
-//! What the other settings of a program say about its limit.
+//! Collects clues about the program that has a size limit from the settings around the limit: its role, brokers, topics and codec.
 
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{is_in_name, words};
@@ -7,12 +7,15 @@ use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
 use kraftlint_knowledge::neighbour::variables::bare;
 
-pub(super) const KAFKA: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
+/// The names of Kafka and of its libraries and tools, normalized by [`bare`] like the other word lists in this file.
+pub(super) const KAFKA_WORDS: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
 
-const OF_ADDRESSES: [&str; 8] =
+/// Parts of the keys whose values are the addresses of brokers.
+const ADDRESS_KEYS: [&str; 8] =
     ["bootstrap", "brokers", "kafkabroker", "kafkahost", "kafkaserver", "kafkaaddr", "kafkaurl", "kafkauri"];
 
-const OF_SERVERS: [&str; 8] = [
+/// Parts of the keys that only a Kafka server has.
+const SERVER_KEYS: [&str; 8] = [
     "advertisedlisteners",
     "processroles",
     "quorumvoters",
@@ -23,113 +26,143 @@ const OF_SERVERS: [&str; 8] = [
     "socketrequestmax",
 ];
 
-/// The clues in a service, a document, a command or a file.
+const DEFAULT_BROKER_PORT: u16 = 9092;
+
+/// An address at which a program expects a broker.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct BrokerAddress {
+    /// The host in lower case.
+    pub(super) host: String,
+    pub(super) port: u16,
+}
+
+/// What the text of one service, document, command or file suggests about the program that it configures.
 #[derive(Default)]
 pub(super) struct OwnerClues {
-    /// The hosts and ports of its brokers.
-    pub(super) brokers: HashSet<(String, u16)>,
+    pub(super) brokers: HashSet<BrokerAddress>,
+    /// The Spring profile that the text is for.
     pub(super) profile: Option<String>,
+    /// The topics that the text names. A topic that is not a literal name is a hole.
     pub(super) topics: Vec<Text>,
     pub(super) compresses: bool,
-    pub(super) says_kafka: bool,
+    pub(super) mentions_kafka: bool,
+    /// Whether the text has a setting for the brokers' addresses, even if its value is unknown.
     pub(super) names_brokers: bool,
     pub(super) produces: bool,
     pub(super) consumes: bool,
-    /// It has the settings of a broker, or changes them.
+    /// Whether the text contains or changes the settings of a broker.
     pub(super) configures_server: bool,
-    /// It changes settings while Kafka runs.
+    /// Whether the text changes settings while Kafka runs, as `kafka-configs --add-config` does.
     pub(super) alters_configs: bool,
 }
 
 impl OwnerClues {
-    /// Those in the variables of a container.
-    pub(super) fn of_process(process: &Process) -> OwnerClues {
+    /// Collects the clues in the variables of a container.
+    pub(super) fn from_process(process: &Process) -> OwnerClues {
         let mut clues = OwnerClues::default();
         for variable in &process.environment {
             let Some(value) = &variable.value else { continue };
-            clues.add(Text::decoded(format!("{}={value}", variable.name), value.span()).slice(), "");
+            let assignment = Text::decoded(format!("{}={value}", variable.name), value.span());
+            clues.add_statement(assignment.slice(), "");
         }
         clues
     }
 
-    /// Those in the settings of a known client.
-    pub(super) fn of_client(client: &Client) -> OwnerClues {
+    /// Collects the clues in the settings of a client in the model.
+    pub(super) fn from_client(client: &Client) -> OwnerClues {
         let mut clues = OwnerClues { profile: client.profile.clone(), ..OwnerClues::default() };
         clues.topics.clone_from(&client.output.topics);
         if !client.asks_default {
             clues.names_brokers = !client.bootstrap.is_empty();
-            client.bootstrap.iter().for_each(|(_, servers)| clues.add_brokers(servers.slice(), true));
+            for (_, servers) in &client.bootstrap {
+                clues.add_brokers(servers.slice());
+            }
         }
 
-        let mut codecs = client.producer_settings().filter_map(|own| own.get("compression.type"));
+        let mut codecs = client.producer_settings().filter_map(|settings| settings.get("compression.type"));
         clues.compresses = codecs.any(|codec| names_codec(&bare(codec.value.as_str())));
         clues
     }
 
-    /// Reads one statement. `heading` opens the block that it is in.
-    pub(super) fn add(&mut self, statement: Slice<'_>, heading: &str) {
-        let plain = bare(statement.as_str());
-        let has = |parts: &[&str]| contains_any(&plain, parts);
+    /// Adds the clues in one statement. `heading` is the line that opens the statement's block, and is empty at the top level.
+    pub(super) fn add_statement(&mut self, statement: Slice<'_>, heading: &str) {
+        let text = statement.as_str();
+        let normalized = bare(text);
+        let has = |parts: &[&str]| contains_any(&normalized, parts);
 
-        self.says_kafka |= has(&KAFKA) || has(&["bootstrapserver"]);
+        self.mentions_kafka |= has(&KAFKA_WORDS) || has(&["bootstrapserver"]);
         self.names_brokers |= has(&["bootstrap", "brokers", "brokerlist"]);
-        self.produces |= has(&["produce", "acks", "lingerms"]) || statement.as_str().contains(" -P");
-        self.consumes |= has(&["consume", "groupid"]) || statement.as_str().contains(" -C");
         self.alters_configs |= has(&["alterconfig", "addconfig"]);
-        self.configures_server |=
-            has(&OF_SERVERS) || has(&["alterconfig"]) || names_server(statement.as_str());
-        self.compresses |=
-            (has(&["compress", "codec", " z "]) || bare(heading).contains("compress")) && names_codec(&plain);
+        self.configures_server |= has(&SERVER_KEYS) || has(&["alterconfig"]) || refers_to_server(text);
 
-        if let Some(profile) = profile(statement.as_str(), heading) {
+        // kcat produces with `-P`, consumes with `-C`, and takes its codec from `-z`, which is normalized to `z`.
+        self.produces |= has(&["produce", "acks", "lingerms"]) || text.contains(" -P");
+        self.consumes |= has(&["consume", "groupid"]) || text.contains(" -C");
+        let is_about_compression = has(&["compress", "codec", " z "]) || bare(heading).contains("compress");
+        self.compresses |= is_about_compression && names_codec(&normalized);
+
+        if let Some(profile) = spring_profile(text, heading) {
             self.profile = Some(profile.to_owned());
         }
         self.topics.extend(topic(statement));
 
-        let is_for_brokers =
-            has(&OF_ADDRESSES) || contains_any(&bare(heading), &["bootstrapservers", "brokers"]);
-        self.add_brokers(statement, is_for_brokers);
-        if is_for_brokers && let Some(host) = host_without_port(statement.as_str()) {
-            self.brokers.insert((host.to_ascii_lowercase(), 9092));
+        let lists_brokers =
+            has(&ADDRESS_KEYS) || contains_any(&bare(heading), &["bootstrapservers", "brokers"]);
+        if !lists_brokers {
+            self.add_addresses(statement, is_typical_broker_port);
+            return;
+        }
+        self.add_brokers(statement);
+        if let Some(host) = host_without_port(text) {
+            self.brokers.insert(BrokerAddress { host: host.to_ascii_lowercase(), port: DEFAULT_BROKER_PORT });
         }
     }
 
-    /// Unless the text `is_for_brokers`, only ports such as 9092 and 29094 count.
-    pub(super) fn add_brokers(&mut self, text: Slice<'_>, is_for_brokers: bool) {
+    /// Adds the addresses in a text that is known to list brokers.
+    pub(super) fn add_brokers(&mut self, text: Slice<'_>) {
+        self.add_addresses(text, |_| true);
+    }
+
+    fn add_addresses(&mut self, text: Slice<'_>, is_broker_port: fn(u16) -> bool) {
+        // In `${BROKERS:-kafka:9092}`, the `-` is not part of the host.
         let with_defaults = Text::decoded(text.as_str().replace(":-", ": "), text.span());
-        for found in addresses(with_defaults.slice()) {
-            let Some((host, port)) = host_and_port(found.as_str()) else { continue };
-            let is_broker = is_for_brokers || (9092..=9098).contains(&(port % 10_000));
-            if is_broker && !is_in_sentence(text.as_str(), found.as_str()) {
-                self.brokers.insert((host.to_ascii_lowercase(), port));
+        for address in addresses(with_defaults.slice()) {
+            let Some((host, port)) = host_and_port(address.as_str()) else { continue };
+            if is_broker_port(port) && !is_in_sentence(text.as_str(), address.as_str()) {
+                self.brokers.insert(BrokerAddress { host: host.to_ascii_lowercase(), port });
             }
         }
     }
 }
 
-/// An address in a message or a help text is only an example. One in a command is not.
-fn is_in_sentence(statement: &str, address: &str) -> bool {
-    const FEWEST_WORDS: usize = 3;
-    let Some((before, _)) = statement.split_once(address) else { return false };
-    let Some(quote) = ['"', '\'', '`'].into_iter().find(|quote| before.matches(*quote).count() % 2 == 1)
-    else {
-        return false;
-    };
-
-    let text = before.rsplit(quote).next().unwrap_or_default();
-    let words =
-        text.split([' ', ',']).filter(|word| !word.is_empty() && word.chars().all(char::is_alphabetic));
-    words.count() >= FEWEST_WORDS && !text.contains(" -")
+/// Returns `true` for ports such as 9092 and 29094.
+fn is_typical_broker_port(port: u16) -> bool {
+    (9092..=9098).contains(&(port % 10_000))
 }
 
-/// Does it name the image of a broker, its file, or the tool that changes its settings?
-fn names_server(statement: &str) -> bool {
+/// Returns `true` if the address is only an example in a string of prose, as in `"a broker such as kafka:9092"`.
+///
+/// A string with an option before the address is a command, not prose.
+fn is_in_sentence(statement: &str, address: &str) -> bool {
+    const MIN_WORDS: usize = 3;
+    let Some((before, _)) = statement.split_once(address) else { return false };
+    let open_quote = ['"', '\'', '`'].into_iter().find(|quote| before.matches(*quote).count() % 2 == 1);
+    let Some(open_quote) = open_quote else { return false };
+
+    let string = before.rsplit(open_quote).next().unwrap_or_default();
+    let words =
+        string.split([' ', ',']).filter(|word| !word.is_empty() && word.chars().all(char::is_alphabetic));
+    words.count() >= MIN_WORDS && !string.contains(" -")
+}
+
+/// Returns `true` if the statement names a broker's image, its configuration file, or the tool that changes its settings.
+fn refers_to_server(statement: &str) -> bool {
     let image = ["FROM ", "image: "].iter().find_map(|key| statement.trim().strip_prefix(key));
     image.is_some_and(kafka_signs::names_server)
         || contains_any(statement, &["kafka-configs", "server.properties"])
 }
 
-/// The value in `KAFKA_HOST=bus.example.org`. Only its ending tells it from a field such as `config.kafka.host`.
+/// Returns the host in `KAFKA_HOST=bus.example.org`. A name needs a common domain, to tell it from a field such as `config.kafka.host`.
 fn host_without_port(statement: &str) -> Option<&str> {
     const DOMAINS: [&str; 8] = [".com", ".net", ".org", ".io", ".cloud", ".corp", ".internal", ".local"];
     let (_, value) = statement.split_once([':', '='])?;
@@ -138,12 +171,23 @@ fn host_without_port(statement: &str) -> Option<&str> {
     is_host.then_some(host)
 }
 
-pub(super) fn names_codec(plain: &str) -> bool {
-    contains_any(plain, &["gzip", "snappy", "lz4", "zstd"])
+/// Returns `true` if `text` contains the lower-case name of a compression codec.
+pub(super) fn names_codec(text: &str) -> bool {
+    contains_any(text, &["gzip", "snappy", "lz4", "zstd"])
 }
 
-/// Spring's `on-profile: cloud`, `profiles: cloud` and `@Profile("cloud")`.
-fn profile<'t>(statement: &'t str, heading: &str) -> Option<&'t str> {
+/// Returns `true` if a variable of the container, such as `APP_KAFKA_COMPRESSION`, names a codec for Kafka.
+pub(super) fn has_codec_variable(process: &Process) -> bool {
+    process.environment.iter().any(|variable| {
+        let name = bare(variable.name.as_str());
+        name.contains("compress")
+            && (name.contains("kafka") || name.contains("producer"))
+            && variable.value.as_ref().is_some_and(|value| names_codec(&bare(value.as_str())))
+    })
+}
+
+/// Returns the profile in Spring's `on-profile: cloud`, `profiles: cloud` or `@Profile("cloud")`, unless it is negated with `!`.
+fn spring_profile<'t>(statement: &'t str, heading: &str) -> Option<&'t str> {
     let (key, value) = statement.trim().split_once([':', '=', '('])?;
     let is_profile = key.ends_with("on-profile")
         || matches!(key, "@Profile" | "spring.profiles")
@@ -152,20 +196,22 @@ fn profile<'t>(statement: &'t str, heading: &str) -> Option<&'t str> {
     (is_profile && !value.is_empty() && !value.starts_with('!')).then_some(value)
 }
 
-/// The value of `--topic`, or of a key that names a topic. It is a hole unless it is a plain name.
+/// Returns the value of `--topic` or of a key that names a topic. A value that is not a literal topic name becomes a hole.
 fn topic(statement: Slice<'_>) -> Option<Text> {
     let value = match statement.as_str().split_once("--topic") {
         Some((_, rest)) => rest.trim_start_matches('=').split_whitespace().next()?,
-        None => {
-            let (key, value) = statement.as_str().split_once([':', '='])?;
-            let key = key.trim_matches(|c| !is_in_name(c));
-            TopicKey::of(&words(key).join("."))?;
-            value
-        }
+        None => topic_key_value(statement.as_str())?,
     };
 
     let name = value.trim().trim_matches(['"', '\'', ',', ';']);
-    let at = statement.as_str().rfind(name)?;
-    let written = statement.range(at..at + name.len());
+    let start = statement.as_str().rfind(name)?;
+    let written = statement.range(start..start + name.len());
     Some(if is_topic_name(name) { written.to_text() } else { Text::hole(written.span()) })
+}
+
+/// Returns the value of a `key: value` or `key=value` statement if the key names a topic.
+fn topic_key_value(statement: &str) -> Option<&str> {
+    let (key, value) = statement.split_once([':', '='])?;
+    let key = key.trim_matches(|c| !is_in_name(c));
+    TopicKey::of(&words(key).join(".")).map(|_| value)
 }

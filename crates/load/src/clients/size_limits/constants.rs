@@ -1,83 +1,108 @@
-//! The names that a source file sets exactly once, such as `LARGEST = 8 << 20`.
+//! Finds the constants of a source file in any language: the names that it assigns exactly once, such as `LARGEST = 8 << 20`.
 
 use crate::shared::prelude::*;
 
-const KEYWORDS: [&str; 6] = ["const", "final", "val", "readonly", "static", "constexpr"];
+const CONSTANT_KEYWORDS: [&str; 6] = ["const", "final", "val", "readonly", "static", "constexpr"];
 
-/// Go writes these after the name.
-const TYPES: [&str; 4] = ["int", "int32", "int64", "string"];
+/// The types that Go writes between a name and its `=`.
+const GO_TYPES: [&str; 4] = ["int", "int32", "int64", "string"];
 
-/// Such a line may give any of its names a value.
-const BINDING: [&str; 8] = ["def ", "async ", "func ", "function ", "fun ", "for ", "import ", "from "];
+/// The starts of lines that bind names without a `=`: as parameters, loop variables or imports.
+const BINDING_KEYWORDS: [&str; 8] =
+    ["def ", "async ", "func ", "function ", "fun ", "for ", "import ", "from "];
 
+/// The constants of one source file.
 #[derive(Default)]
 pub(super) struct Constants<'t> {
-    /// Where the value of each name starts. `None` if it may have several.
-    starts: HashMap<&'t str, Option<usize>>,
+    /// The byte offset of each name's value, or `None` for a name that may have several values.
+    value_offsets: HashMap<&'t str, Option<usize>>,
+}
+
+/// A line of code, with its position in the file.
+struct CodeLine<'t> {
+    text: &'t str,
+    offset: usize,
+    /// Whether the line is in Go's `const (…)`.
+    is_in_const_block: bool,
 }
 
 impl<'t> Constants<'t> {
-    /// `code` has no comments.
-    pub(super) fn of(code: &'t str) -> Constants<'t> {
+    /// Finds the constants in `code`, which must not contain comments.
+    pub(super) fn parse(code: &'t str) -> Constants<'t> {
         let mut constants = Constants::default();
-        let (mut start, mut is_in_block) = (0, false);
-        for line in code.split_inclusive('\n') {
-            is_in_block = line.starts_with("const (") || (is_in_block && !line.starts_with(')'));
-            constants.add_line(line, start, is_in_block);
-            start += line.len();
+        let (mut offset, mut is_in_const_block) = (0, false);
+        for text in code.split_inclusive('\n') {
+            is_in_const_block = text.starts_with("const (") || (is_in_const_block && !text.starts_with(')'));
+            constants.exclude_bound_names(text);
+            constants.add_assignments(&CodeLine { text, offset, is_in_const_block });
+            offset += text.len();
         }
         constants
     }
 
-    /// Where the value of `NAME`, `self.NAME` or `this.NAME` starts.
-    pub(super) fn start_of(&self, name: &str) -> Option<usize> {
-        let own = ["self.", "this."].iter().find_map(|owner| name.strip_prefix(owner));
-        *self.starts.get(own.unwrap_or(name))?
+    /// Returns the byte offset of the value of `NAME`, `self.NAME` or `this.NAME`, if `NAME` is a constant.
+    pub(super) fn value_offset(&self, name: &str) -> Option<usize> {
+        let field = ["self.", "this."].iter().find_map(|receiver| name.strip_prefix(receiver));
+        *self.value_offsets.get(field.unwrap_or(name))?
     }
 
-    /// `is_in_block`: the line is in Go's `const (…)`.
-    fn add_line(&mut self, line: &'t str, start: usize, is_in_block: bool) {
-        if starts_with_any(line.trim_start(), &BINDING) {
-            let head = line.split(") {").next().unwrap_or(line);
-            let variables = words(head).filter(|word| word.contains(char::is_lowercase));
-            self.starts.extend(variables.map(|name| (name, None)));
+    /// Marks the names in a line such as `def start(size):` as variables. Names without a lower-case letter are not affected.
+    fn exclude_bound_names(&mut self, line: &'t str) {
+        if starts_with_any(line.trim_start(), &BINDING_KEYWORDS) {
+            let signature = line.split(") {").next().unwrap_or(line);
+            let variables = identifiers(signature).filter(|word| word.contains(char::is_lowercase));
+            self.value_offsets.extend(variables.map(|name| (name, None)));
         }
+    }
 
-        let mut from = 0;
-        for (at, _) in line.match_indices('=') {
-            let (Some(left), Some(right)) = (line.get(from..at), line.get(at + 1..)) else { continue };
-            let is_statement = from == 0 && !right.trim_end().ends_with(',');
-            from = at + 1;
+    /// Records each assignment in the line. A name that is assigned twice is not a constant.
+    fn add_assignments(&mut self, line: &CodeLine<'t>) {
+        let mut start = 0;
+        for (equals, _) in line.text.match_indices('=') {
+            let (Some(left), Some(right)) = (line.text.get(start..equals), line.text.get(equals + 1..))
+            else {
+                continue;
+            };
+            // A later `=` in the line, or `size=9,`, may be a keyword argument.
+            let is_statement = start == 0 && !right.trim_end().ends_with(',');
+            start = equals + 1;
 
-            let Some(name) = assigned(left, right) else { continue };
-            let is_constant = is_statement && (is_in_block || declares_constant(left, name));
-            let value = is_constant.then_some(start + from);
-            self.starts.entry(name).and_modify(|earlier| *earlier = None).or_insert(value);
+            let Some(name) = assigned_name(left, right) else { continue };
+            let is_constant = is_statement && (line.is_in_const_block || declares_constant(left, name));
+            let value_offset = is_constant.then_some(line.offset + start);
+            self.value_offsets.entry(name).and_modify(|earlier| *earlier = None).or_insert(value_offset);
         }
     }
 }
 
-/// The name that gets a value by the `=` between these two texts.
-fn assigned<'t>(left: &'t str, right: &str) -> Option<&'t str> {
+/// Returns the name that the `=` between `left` and `right` assigns to, or `None` if the `=` is part of a comparison or an arrow.
+fn assigned_name<'t>(left: &'t str, right: &str) -> Option<&'t str> {
     let is_comparison =
         right.starts_with(['=', '>']) || left.ends_with('!') || left.ends_with(" <") || left.ends_with(" >");
     if is_comparison {
         return None;
     }
+
+    // The colon starts a type in `SIZE: int = 9`, but not in `if small: SIZE = 9`.
     let has_condition = starts_with_any(left.trim_start(), &["if ", "elif ", "else", "case "]);
-    let without_type = left.rsplit_once(':').filter(|_| !has_condition).map_or(left, |(name, _)| name);
-    words(without_type).rfind(|word| !TYPES.contains(word))
+    let without_type = match left.rsplit_once(':') {
+        Some((name, _)) if !has_condition => name,
+        _ => left,
+    };
+    identifiers(without_type).rfind(|word| !GO_TYPES.contains(word))
 }
 
-/// A field or a local variable may get its value in ways that have no `=`.
+/// Returns `true` if `left`, the text before a `=`, declares `name` as a constant: in upper case, without indentation, or with a keyword.
+///
+/// Other fields and local variables may also get values without a `=`.
 fn declares_constant(left: &str, name: &str) -> bool {
-    let is_plain = left.chars().all(|sign| sign.is_alphanumeric() || " \t_:&".contains(sign));
-    let is_fixed = !name.contains(char::is_lowercase)
+    let is_declaration = left.chars().all(|c| c.is_alphanumeric() || " \t_:&".contains(c));
+    let looks_constant = !name.contains(char::is_lowercase)
         || left.starts_with(name)
-        || words(left).any(|word| KEYWORDS.contains(&word));
-    is_plain && is_fixed
+        || identifiers(left).any(|word| CONSTANT_KEYWORDS.contains(&word));
+    is_declaration && looks_constant
 }
 
-fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
-    text.split(|sign: char| !sign.is_alphanumeric() && sign != '_').filter(|word| !word.is_empty())
+fn identifiers(text: &str) -> impl DoubleEndedIterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
 }

@@ -1,4 +1,4 @@
-//! Which files are searched for limits.
+//! Decides which files are searched for size limits, and opens them.
 
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::has_limit;
@@ -6,28 +6,30 @@ use crate::shared::search::source_code;
 use crate::uncertainty::unread::open_where;
 use kraftlint_reading::source::role_of;
 
-/// Opens the files with a limit that no other phase has needed.
-pub(super) fn open(reader: &mut Reader<'_>, model: &Model) {
-    let is_wanted = |file: &str| {
+/// Opens the configuration files, Dockerfiles and source files that name a limit and that no earlier phase has opened.
+pub(super) fn open_files_with_limits(reader: &mut Reader<'_>, model: &Model) {
+    let is_configuration = |file: &str| {
         by_name::may_have_settings(file) || by_name::dockerfile_variant(path::file_name(file)).is_some()
     };
-    open_where(reader, is_wanted, |_, text| has_limit(text));
+    open_where(reader, is_configuration, |_, text| has_limit(text));
 
     let files = reader.files;
     for name in files.listed(&by_name::is_program) {
-        if reader.sources.find(&name).is_some() || is_of_others(reader, model, &name) {
+        if reader.sources.find(&name).is_some() || is_vendored_or_built(reader, model, &name) {
             continue;
         }
         if source_code::with_sign(reader, &name).is_some_and(|text| has_limit(text.bytes()))
             && !files.is_ignored(&name)
         {
-            // A file that cannot be opened has nothing to point at.
+            // A file that cannot be opened is skipped, because no finding could point into it.
             let _ = reader.open(&name);
         }
     }
 }
 
-/// Other files, such as kraftlint's own, may only name a key.
+/// Returns `true` if a file of this kind may set a limit without writing its number, as code, scripts and templates can.
+///
+/// In other files, such as `kraftlint.toml`, a key without a number sets nothing.
 pub(super) fn may_compute_values(file: &str) -> bool {
     role_of(file).is_some()
         || by_name::is_template(file)
@@ -37,20 +39,21 @@ pub(super) fn may_compute_values(file: &str) -> bool {
         || file.ends_with(".conf")
 }
 
-pub(super) fn is_of_others(reader: &Reader<'_>, model: &Model, file: &str) -> bool {
+/// Returns `true` if the file is in a third-party library or in the output of a build.
+pub(super) fn is_vendored_or_built(reader: &Reader<'_>, model: &Model, file: &str) -> bool {
     by_name::is_copied_or_built(file, reader.names.top(model, file))
 }
 
-/// Is it the code of a test or an example, by its path?
+/// Returns `true` if the file is source code whose path suggests that it is not part of the application, such as a test or an example.
 pub(super) fn is_test_code(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
     let name = reader.sources.name(file);
-    by_name::is_program(name) && !is_of_program(reader, model, name)
+    by_name::is_program(name) && !belongs_to_application(reader, model, name)
 }
 
-/// False for tests, examples and the libraries of others.
-pub(super) fn is_of_program(reader: &Reader<'_>, model: &Model, file: &str) -> bool {
-    let top = reader.names.top(model, file);
-    by_name::is_own(file, top)
+/// Returns `true` unless the file's path suggests a test, an example or a third-party library.
+pub(super) fn belongs_to_application(reader: &Reader<'_>, model: &Model, file: &str) -> bool {
+    let root = reader.names.top(model, file);
+    by_name::is_own(file, root)
         && !by_name::is_test(path::file_name(file))
-        && !by_name::is_for_tests(by_name::folders_between(top, file))
+        && !by_name::is_for_tests(by_name::folders_between(root, file))
 }

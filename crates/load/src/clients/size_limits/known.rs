@@ -1,48 +1,44 @@
-//! What the model already knows about the lines that name a limit.
+//! Indexes what the model already knows about the lines that name a size limit.
+//!
+//! The search by name uses the index to skip the limits that other checks cover, and to get the values that containers and tools receive.
 
 use std::rc::Rc;
 
 use super::clues::OwnerClues;
-use super::mention::{KEY, LimitMention, MentionedSize};
+use super::mention::{LimitMention, MAX_REQUEST_SIZE, MentionedSize};
 use super::outline::FileOutline;
 use super::owner::{IGNORED_IN_CONNECTOR, LimitOwner};
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{LimitName, has_limit};
 use kraftlint_knowledge::neighbour::connect;
-use kraftlint_model::{ClusterRef, Clusters};
+use kraftlint_model::Clusters;
 
+/// A line in the user's files, as returned by [`original_line`].
 type Line = (FileId, usize);
 
-/// A client, with its cluster if that has nodes.
-#[derive(Clone)]
-pub(super) struct ClusterClient<'m> {
-    pub(super) client: &'m Client,
-    pub(super) cluster: Option<ClusterRef>,
-    pub(super) clues: Rc<OwnerClues>,
-}
-
+/// The model's facts about size limits, by the line that they come from.
 pub(super) struct KnownLimitLines<'m> {
     model: &'m Model,
     sources: &'m Sources,
-    pub(super) members: Vec<ClusterClient<'m>>,
-    /// The lines whose limits the model has.
-    lines: HashSet<Line>,
-    /// The names on those lines.
-    followed: HashSet<String>,
+    /// The lines that set or supply a limit of a node, topic or client in the model.
+    modelled_lines: HashSet<Line>,
+    /// The names of limits, as they are written on the `modelled_lines`.
+    modelled_names: HashSet<String>,
     /// The limits of clients that are not plain numbers.
-    formulas: HashMap<Line, Vec<&'m Text>>,
-    /// The variables of containers that have a limit in their name or value: one for each deployment.
+    expressions: HashMap<Line, Vec<&'m Text>>,
+    /// The container variables that have a limit in their name or value, with one container for each deployment.
     variables: HashMap<Line, Vec<(ProcessRef, &'m Variable)>>,
-    /// The keys and variables that nothing reads.
-    ignored: HashMap<Line, Vec<Span>>,
-    /// The files of all deployments, and their folders.
-    deployed: HashSet<FileId>,
+    /// The keys and variables that never reach a producer.
+    ignored_keys: HashMap<Line, Vec<Span>>,
+    /// The limits on the command lines of Kafka's tools, with the script's variables filled in.
+    tool_options: HashMap<Line, &'m Text>,
+    /// The lines on which a client has `message.max.bytes`, which is a broker's key that the Java client ignores.
+    broker_keys_in_clients: HashSet<Line>,
+    deployed_files: HashSet<FileId>,
+    /// The folders that contain the `deployed_files`.
     deployed_folders: HashSet<&'m str>,
-    /// The limits on the command lines of tools, with the variables of their script filled in.
-    options: HashMap<Line, &'m Text>,
-    /// The key of a broker in the file of a Java client, which ignores it.
-    misplaced: HashSet<Line>,
-    files_of_clients: HashSet<FileId>,
+    /// The files that define a client or a neighbour.
+    client_files: HashSet<FileId>,
 }
 
 impl<'m> KnownLimitLines<'m> {
@@ -50,237 +46,233 @@ impl<'m> KnownLimitLines<'m> {
         sources: &'m Sources,
         model: &'m Model,
         clusters: &Clusters,
-        named: &[(FileId, Vec<LimitName>)],
+        names_by_file: &[(FileId, Vec<LimitName>)],
     ) -> KnownLimitLines<'m> {
-        let of_neighbours = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
-        let deployed = model.files_of_deployments();
-        let mut known = KnownLimitLines {
+        let cluster_limits = cluster_limit_places(model, clusters);
+        let neighbour_files = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
+        let deployed_files = model.files_of_deployments();
+        let mut index = KnownLimitLines {
             model,
             sources,
-            members: members(model, clusters),
-            lines: places_in_clusters(model, clusters)
-                .into_iter()
-                .map(|place| line(sources, place))
-                .collect(),
-            followed: HashSet::default(),
-            formulas: HashMap::default(),
+            modelled_lines: cluster_limits.into_iter().map(|place| original_line(sources, place)).collect(),
+            modelled_names: HashSet::default(),
+            expressions: HashMap::default(),
             variables: HashMap::default(),
-            ignored: HashMap::default(),
-            deployed_folders: deployed.iter().map(|file| path::parent(sources.name(*file))).collect(),
-            deployed,
-            options: HashMap::default(),
-            misplaced: HashSet::default(),
-            files_of_clients: of_neighbours
+            ignored_keys: HashMap::default(),
+            tool_options: HashMap::default(),
+            broker_keys_in_clients: HashSet::default(),
+            deployed_folders: deployed_files.iter().map(|file| path::parent(sources.name(*file))).collect(),
+            deployed_files,
+            client_files: neighbour_files
                 .chain(model.clients.iter().map(|client| client.anchor.file))
                 .collect(),
         };
-        known.add_clients();
-        known.add_variables();
-        for key in ignored_keys(model) {
-            known.ignored.entry(line(sources, key.span())).or_default().push(key.span());
-        }
-        for (key, value) in model.tools.iter().flat_map(|tool| &tool.call.properties) {
-            if has_limit(key.as_str().as_bytes()) {
-                known.options.insert(line(sources, key.span()), value);
-            }
-        }
 
-        for (file, names) in named {
-            for name in names {
-                if known.lines.contains(&line(sources, Span::new(*file, name.range.clone()))) {
-                    known.followed.insert(name.written.clone());
-                }
-            }
+        index.add_client_settings();
+        index.add_container_variables();
+        for key in ignored_keys(model) {
+            index.ignored_keys.entry(original_line(sources, key.span())).or_default().push(key.span());
         }
-        known
+        index.add_tool_options();
+        index.add_modelled_names(names_by_file);
+        index
     }
 
-    fn add_clients(&mut self) {
-        for setting in self.model.clients.iter().filter_map(|client| client.settings.get("message.max.bytes"))
-        {
-            self.misplaced.insert(line(self.sources, setting.name.span()));
+    fn add_client_settings(&mut self) {
+        let (sources, clients) = (self.sources, &self.model.clients);
+        for setting in clients.iter().filter_map(|client| client.settings.get("message.max.bytes")) {
+            self.broker_keys_in_clients.insert(original_line(sources, setting.name.span()));
         }
 
-        let all = self.model.clients.iter().flat_map(Client::all_settings);
-        for setting in all.filter_map(|settings| settings.get(KEY)) {
+        let all_settings = clients.iter().flat_map(Client::all_settings);
+        for setting in all_settings.filter_map(|settings| settings.get(MAX_REQUEST_SIZE)) {
             let mut places = setting.overrides.clone();
             if setting.value.number::<i64>().is_some() {
-                places.extend(written(&setting.name, &setting.value));
+                places.extend(setting_places(&setting.name, &setting.value));
             } else {
-                self.formulas
-                    .entry(line(self.sources, setting.value.span()))
-                    .or_default()
-                    .push(&setting.value);
+                let line = original_line(sources, setting.value.span());
+                self.expressions.entry(line).or_default().push(&setting.value);
             }
-            self.lines.extend(places.into_iter().map(|place| line(self.sources, place)));
+            self.modelled_lines.extend(places.into_iter().map(|place| original_line(sources, place)));
         }
     }
 
-    fn add_variables(&mut self) {
-        for (at, process) in self.model.processes() {
+    fn add_container_variables(&mut self) {
+        for (container, process) in self.model.processes() {
             for variable in &process.environment {
                 let mut texts = variable.value.iter().chain([&variable.name]);
                 let Some(text) = texts.rfind(|text| has_limit(text.as_str().as_bytes())) else { continue };
-                let users = self.variables.entry(line(self.sources, text.span())).or_default();
-                if users.last().is_none_or(|(last, _)| last.deployment != at.deployment) {
-                    users.push((at, variable));
+                let users = self.variables.entry(original_line(self.sources, text.span())).or_default();
+                if users.last().is_none_or(|(previous, _)| previous.deployment != container.deployment) {
+                    users.push((container, variable));
                 }
             }
         }
     }
 
-    /// Does the model show what became of this limit?
-    pub(super) fn covers(&self, file: FileId, name: &LimitName) -> bool {
-        let place = Span::new(file, name.range.clone());
-        // Of the places that define one variable, the others are overridden or for another stage.
-        let is_replaced =
-            by_name::has_variables(self.sources.name(file)) && self.followed.contains(&name.written);
-        let line = line(self.sources, place);
-        let is_ignored = self.ignored.get(&line).into_iter().flatten().any(|key| key.contains(place));
-        is_replaced || is_ignored || self.lines.contains(&line) || self.is_saved(place, name)
+    fn add_tool_options(&mut self) {
+        for (key, value) in self.model.tools.iter().flat_map(|tool| &tool.call.properties) {
+            if has_limit(key.as_str().as_bytes()) {
+                self.tool_options.insert(original_line(self.sources, key.span()), value);
+            }
+        }
     }
 
-    /// Is it the limit of a server, where the saved files of the nodes show what became of it?
-    fn is_saved(&self, place: Span, name: &LimitName) -> bool {
+    fn add_modelled_names(&mut self, names_by_file: &[(FileId, Vec<LimitName>)]) {
+        for (file, names) in names_by_file {
+            for name in names {
+                let line = original_line(self.sources, Span::new(*file, name.range.clone()));
+                if self.modelled_lines.contains(&line) {
+                    self.modelled_names.insert(name.written.clone());
+                }
+            }
+        }
+    }
+
+    /// Returns `true` if the model already shows what effect the limit at `name` has.
+    pub(super) fn covers(&self, file: FileId, name: &LimitName) -> bool {
+        let place = Span::new(file, name.range.clone());
+        let line = original_line(self.sources, place);
+        // If the model uses one definition of a Helm or Ansible variable, the others are overridden or for another stage.
+        let is_modelled_variable =
+            by_name::has_variables(self.sources.name(file)) && self.modelled_names.contains(&name.written);
+        let is_ignored = self.ignored_keys.get(&line).into_iter().flatten().any(|key| key.contains(place));
+
+        is_modelled_variable
+            || is_ignored
+            || self.modelled_lines.contains(&line)
+            || self.is_covered_by_saved_settings(place, name)
+    }
+
+    /// Returns `true` for a broker's limit if all nearby nodes have a `server.properties` that was saved from the running node.
+    fn is_covered_by_saved_settings(&self, place: Span, name: &LimitName) -> bool {
         let file = self.sources.name(self.sources.origin(place).file);
         name.stem == "messagemaxbytes"
             && !by_name::is_program(file)
-            && !self.is_of_client(place.file)
+            && !self.is_client_file(place.file)
             && self.model.nodes.iter().any(|node| node.is_finished)
             && self.model.nodes_near(file).all(|node| node.is_finished)
     }
 
-    pub(super) fn is_of_client(&self, file: FileId) -> bool {
-        self.files_of_clients.contains(&file)
+    pub(super) fn is_client_file(&self, file: FileId) -> bool {
+        self.client_files.contains(&file)
     }
 
-    /// Is it in a service of a compose file that the projects beside it do not use, or in a variable that all of them override?
-    pub(super) fn is_left_out(&self, mention: &LimitMention, outline: &FileOutline<'_>) -> bool {
+    /// Returns `true` if the mention is in a Compose service but reaches no container.
+    ///
+    /// Either the projects in its folder do not use its file, or all of them override its variable.
+    pub(super) fn is_unused_in_compose(&self, mention: &LimitMention, outline: &FileOutline<'_>) -> bool {
         let file = mention.place.file;
         let path = self.sources.name(file);
         let headings = Vec::from_iter(outline.headings(mention.name.range.start).map(str::trim));
         let is_in_service = headings.last() == Some(&"services:")
-            && headings.iter().any(|own| starts_with_any(own, &["environment:", "command:", "entrypoint:"]));
+            && headings
+                .iter()
+                .any(|heading| starts_with_any(heading, &["environment:", "command:", "entrypoint:"]));
         let is_variable = headings.first() == Some(&"environment:")
-            && outline.before(mention.name.range.start).trim_matches([' ', '-', '"', '\'']).is_empty();
+            && outline.text_before(mention.name.range.start).trim_matches([' ', '-', '"', '\'']).is_empty();
 
         is_in_service
             && !by_name::is_template(path)
-            && (!self.deployed.contains(&file) || is_variable)
+            && (!self.deployed_files.contains(&file) || is_variable)
             && self.deployed_folders.contains(path::parent(path))
-            && !self.variables.contains_key(&line(self.sources, mention.place))
+            && !self.variables.contains_key(&original_line(self.sources, mention.place))
     }
 
-    /// The values of clients that this mention stands for.
-    pub(super) fn formulas(&self, mention: &LimitMention) -> impl Iterator<Item = Span> {
-        let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
-        let lines = [mention.place, place].map(|place| line(self.sources, place));
-        lines.into_iter().filter_map(|line| self.formulas.get(&line)).flatten().map(|value| value.span())
+    /// Returns the places of the client settings that are not plain numbers and that share a line with the mention or its value.
+    pub(super) fn expressions_at(&self, mention: &LimitMention) -> impl Iterator<Item = Span> {
+        let lines = [mention.place, mention.value_place()].map(|place| original_line(self.sources, place));
+        lines.into_iter().filter_map(|line| self.expressions.get(&line)).flatten().map(|value| value.span())
     }
 
-    /// The model knows better than the text what a container or a tool gets. Each deployment may have another value.
-    pub(super) fn complete(&self, mut mention: LimitMention) -> Vec<LimitMention> {
-        let line = line(self.sources, mention.place);
-        if self.misplaced.contains(&line) {
+    /// Gives the mention the value that a tool or container receives according to the model.
+    ///
+    /// A container variable yields one mention for each deployment, because each may give it a different value.
+    pub(super) fn resolve(&self, mut mention: LimitMention) -> Vec<LimitMention> {
+        let line = original_line(self.sources, mention.place);
+        if self.broker_keys_in_clients.contains(&line) {
             mention.owner = LimitOwner::Unclear;
         }
-        set_value(&mut mention, self.options.get(&line).copied());
+        set_size_if_number(&mut mention, self.tool_options.get(&line).copied());
 
         let Some(users) = self.variables.get(&line) else { return vec![mention] };
-        users.iter().map(|(at, variable)| self.in_container(mention.clone(), *at, variable)).collect()
+        users
+            .iter()
+            .map(|(container, variable)| self.resolve_in_container(mention.clone(), *container, variable))
+            .collect()
     }
 
-    fn in_container(&self, mut mention: LimitMention, at: ProcessRef, variable: &Variable) -> LimitMention {
-        set_value(&mut mention, variable.value.as_ref());
-        let clues = self.model.process(at).map(OwnerClues::of_process).unwrap_or_default();
+    fn resolve_in_container(
+        &self,
+        mut mention: LimitMention,
+        container: ProcessRef,
+        variable: &Variable,
+    ) -> LimitMention {
+        set_size_if_number(&mut mention, variable.value.as_ref());
+        let clues = self.model.process(container).map(OwnerClues::from_process).unwrap_or_default();
+        // A producer's variable on a broker's container may not reach any producer.
         if clues.configures_server && !clues.names_brokers && mention.owner == LimitOwner::Producer {
             mention.owner = LimitOwner::Unclear;
         }
         mention.clues.insert(0, Rc::new(clues));
-        LimitMention { process: Some(at), ..mention }
-    }
-
-    /// The limits among the settings of clients.
-    pub(super) fn settings(&self) -> Vec<(LimitMention, &ClusterClient<'m>)> {
-        let mut found = Vec::new();
-        for member in &self.members {
-            for setting in member.client.producer_settings().filter_map(|settings| settings.get(KEY)) {
-                found.extend(of_setting(setting, member.client).map(|mention| (mention, member)));
-            }
-        }
-        found
+        LimitMention { process: Some(container), ..mention }
     }
 }
 
-fn set_value(mention: &mut LimitMention, value: Option<&Text>) {
-    if let Some(size) = value.and_then(|value| MentionedSize::of(&mention.name, value)) {
-        (mention.size, mention.default_of, mention.refers_to) = (Some(size), None, None);
+fn set_size_if_number(mention: &mut LimitMention, value: Option<&Text>) {
+    if let Some(size) = value.and_then(|value| MentionedSize::parse(&mention.name, value)) {
+        mention.size = Some(size);
+        mention.default_of = None;
+        mention.refers_to = None;
     }
 }
 
-fn of_setting(setting: &Setting, client: &Client) -> Option<LimitMention> {
-    let key = setting.name.as_str();
-    let mention = LimitMention::of_producer(key, setting.value.span())?;
-    Some(LimitMention {
-        size: MentionedSize::of(&mention.name, &setting.value),
-        profile: key.strip_prefix('%').and_then(|key| key.split('.').next()).map(str::to_owned),
-        process: client.process,
-        ..mention
-    })
-}
-
-/// Limits that never reach the producer that they are meant for. KL401 and KL876 report most of them.
+/// Returns the keys and variables that never reach the producer that they are meant for. KL401 and KL876 report most of them.
 fn ignored_keys(model: &Model) -> Vec<&Text> {
-    let mut keys = Vec::from_iter(
-        model.nodes.iter().filter_map(|node| Some(&model.misplaced_producer_variable(node)?.name)),
-    );
+    let misplaced_variables = model.nodes.iter().filter_map(|node| model.misplaced_producer_variable(node));
+    let mut keys = Vec::from_iter(misplaced_variables.map(|variable| &variable.name));
 
     for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
-        let own = [KEY, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));
-        keys.extend(own.into_iter().flatten().map(|setting| &setting.name));
+        let settings =
+            [MAX_REQUEST_SIZE, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));
+        keys.extend(settings.into_iter().flatten().map(|setting| &setting.name));
     }
-    for connector in model.connectors.iter().filter(|own| !connect::has_own_clients(own.class.as_str())) {
-        let own = connector.settings.members.iter().map(|(key, _)| key);
-        keys.extend(own.filter(|key| IGNORED_IN_CONNECTOR.contains(&key.as_str())));
+    for connector in
+        model.connectors.iter().filter(|connector| !connect::has_own_clients(connector.class.as_str()))
+    {
+        let connector_keys = connector.settings.members.iter().map(|(key, _)| key);
+        keys.extend(connector_keys.filter(|key| IGNORED_IN_CONNECTOR.contains(&key.as_str())));
     }
     keys
 }
 
-fn line(sources: &Sources, place: Span) -> Line {
+/// Returns the line in the user's files that `place` comes from, even if `place` is in a rendered template.
+fn original_line(sources: &Sources, place: Span) -> Line {
     sources.line(sources.origin(place))
 }
 
-fn members<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClient<'m>> {
-    let mut all = Vec::new();
-    for (at, group) in clusters.entries() {
-        let cluster = if group.nodes.is_empty() { None } else { Some(at) };
-        for client in group.clients.iter().filter_map(|at| model.clients.get(*at)) {
-            all.push(ClusterClient { client, cluster, clues: Rc::new(OwnerClues::of_client(client)) });
-        }
-    }
-    all
-}
-
-/// Where the limits of brokers and topics are.
-fn places_in_clusters(model: &Model, clusters: &Clusters) -> Vec<Span> {
+/// Returns the places of the nodes' limits, and of all topic settings and dynamic settings that may be limits.
+fn cluster_limit_places(model: &Model, clusters: &Clusters) -> Vec<Span> {
     let mut places = Vec::new();
-    let of_nodes = model.nodes.iter().flat_map(|node| node.settings.iter());
-    for setting in of_nodes.filter(|setting| has_limit(setting.key().as_bytes())) {
-        places.extend(written(&setting.name, &setting.value).chain(setting.overrides.iter().copied()));
+    let node_settings = model.nodes.iter().flat_map(|node| node.settings.iter());
+    for setting in node_settings.filter(|setting| has_limit(setting.key().as_bytes())) {
+        places.extend(setting_places(&setting.name, &setting.value).chain(setting.overrides.iter().copied()));
     }
 
     let topics =
         clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).flat_map(|cluster| &cluster.topics);
-    for (key, value) in topics.filter_map(|at| model.topics.get(*at)).flat_map(|topic| &topic.configs) {
-        places.extend(written(key, value));
+    for (key, value) in topics.filter_map(|topic| model.topics.get(*topic)).flat_map(|topic| &topic.configs) {
+        places.extend(setting_places(key, value));
     }
-    let files = model.topic_files.values().flatten();
-    places.extend(files.filter_map(|topic| topic.limit.as_ref()).map(Text::span));
-    places.extend(model.dynamic_settings().iter().map(|stored| stored.key.span()));
+
+    let topics_in_files = model.topic_files.values().flatten();
+    places.extend(topics_in_files.filter_map(|topic| topic.limit.as_ref()).map(Text::span));
+    places.extend(model.dynamic_settings().iter().map(|setting| setting.key.span()));
     places
 }
 
-fn written(name: &Text, value: &Text) -> impl Iterator<Item = Span> {
-    let uses = value.slice().uses().map(|usage| usage.span);
-    [name.span(), value.place()].into_iter().chain(value.slice().spans()).chain(uses)
+/// Returns all places that make up a setting: its name, the pieces of its value, and the variable references in the value.
+fn setting_places(name: &Text, value: &Text) -> impl Iterator<Item = Span> {
+    let references = value.slice().uses().map(|usage| usage.span);
+    [name.span(), value.place()].into_iter().chain(value.slice().spans()).chain(references)
 }

@@ -1,4 +1,4 @@
-//! The places that name a limit which no check knows from the model.
+//! Finds the places that name a size limit which the model does not already have.
 
 use std::cell::LazyCell;
 
@@ -8,80 +8,88 @@ use super::mention::{LimitMention, MentionedSize};
 use super::outline::FileOutline;
 use super::owner::{self, LimitOwner};
 use super::topics;
-use super::value::{self, LimitValue};
+use super::value::{self, FileSyntax, LimitValue};
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{self, LimitName};
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_knowledge::neighbour::variables::bare;
 
-/// The names of limits in each file that has any, in the order of the paths.
+/// Returns the open files that contain names of limits, each with those names, sorted by path.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<LimitName>)> {
-    let set_aside: HashSet<FileId> = model.selection.set_aside.iter().map(|one| one.place.file).collect();
-    let mut found = Vec::new();
+    let set_aside: HashSet<FileId> = model.selection.set_aside.iter().map(|entry| entry.place.file).collect();
+    let mut by_file = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
-        let (path, names) = (reader.sources.name(file), limit_names::all(reader.sources.file(file).bytes()));
-        if !names.is_empty() && (!by_name::is_program(path) || !files::is_of_others(reader, model, path)) {
-            found.push((file, names));
+        let names = limit_names::all(reader.sources.file(file).bytes());
+        if names.is_empty() {
+            continue;
         }
+        let path = reader.sources.name(file);
+        if by_name::is_program(path) && files::is_vendored_or_built(reader, model, path) {
+            continue;
+        }
+        by_file.push((file, names));
     }
-    found.order_by_key(|(file, _)| reader.sources.name(*file));
-    found
+    by_file.order_by_key(|(file, _)| reader.sources.name(*file));
+    by_file
 }
 
-pub(super) fn in_file(
+/// Returns the mentions for those `names` in `file` that may take effect and that the model does not cover.
+pub(super) fn find_in_file(
     search: &NameSearch<'_>,
-    known: &KnownLimitLines<'_>,
+    known_lines: &KnownLimitLines<'_>,
     file: FileId,
     mut names: Vec<LimitName>,
 ) -> Vec<LimitMention> {
-    names.retain(|name| !known.covers(file, name));
+    names.retain(|name| !known_lines.covers(file, name));
     if names.is_empty() {
         return Vec::new();
     }
 
     let (path, code) = (search.reader.sources.name(file), search.reader.code(file));
     names.retain(|name| is_in_code(name, &code));
-    let outline = FileOutline::of(&code);
-    // Rust keeps its tests in the file of the code.
+    let outline = FileOutline::new(&code);
+    // Rust keeps its tests in the same file as the code.
     names.retain(|name| !outline.headings(name.range.start).any(|heading| heading.contains("mod test")));
-    let keys = LazyCell::new(|| outline.all_keys());
+    let keys_in_file = LazyCell::new(|| outline.full_keys());
 
-    let mut found = Vec::new();
+    let mut mentions = Vec::new();
     for name in names {
         let Some(mut mention) = read(name, &code, &outline, path) else { continue };
-        if !search.is_in_effect(mention.place) && !is_in_own_yaml(&mention, &code, &outline, path) {
+        if !search.is_in_effect(mention.place) && !is_key_in_custom_yaml(&mention, &code, &outline, path) {
             continue;
         }
 
-        // The file may set the variable itself.
-        let variable = mention.default_of.as_deref().map(bare);
+        // The default in `${app.size:1000}` does not apply if the same file sets `app.size`.
         if !by_name::is_program(path)
-            && variable.is_some_and(|own| own != mention.whole_key && keys.contains(&own))
+            && let Some(variable) = mention.default_of.as_deref().map(bare)
+            && variable != mention.full_key
+            && keys_in_file.contains(&variable)
         {
             mention.size = None;
         }
-        if !known.is_left_out(&mention, &outline) {
-            found.extend(known.complete(mention));
+        if !known_lines.is_unused_in_compose(&mention, &outline) {
+            mentions.extend(known_lines.resolve(mention));
         }
     }
-    found
+    mentions
 }
 
-/// False for a name in a comment or a message.
+/// Returns `true` unless the name is in a comment or a printed message, both of which are blank in `code`.
 pub(super) fn is_in_code(name: &LimitName, code: &Text) -> bool {
-    code.as_str().get(name.range.clone()).is_some_and(|own| own.ends_with(&name.written))
+    code.as_str().get(name.range.clone()).is_some_and(|text| text.ends_with(&name.written))
 }
 
+/// Reads the owner and the value of the limit at `name`. Returns `None` if the name sets no limit for a producer, topic or broker.
 pub(super) fn read(
     name: LimitName,
     code: &Text,
     outline: &FileOutline<'_>,
     path: &str,
 ) -> Option<LimitMention> {
-    let at = name.range.start;
-    let owner = owner::of(&name, outline, path);
-    if owner == LimitOwner::Other
+    let offset = name.range.start;
+    let owner = owner::infer(&name, outline, path);
+    if owner == LimitOwner::Unrelated
         || is_getter(&name, code.as_str())
         || is_ignored_by_connector(&name, code, outline)
     {
@@ -89,17 +97,14 @@ pub(super) fn read(
     }
 
     let (mut size, mut default_of, mut refers_to) = (None, None, None);
-    match value_of(&name, owner, code, outline, path) {
+    match read_value(&name, owner, code, outline, path) {
         LimitValue::Number(number) => {
             let bytes = number.amount.saturating_mul(name.unit?);
             size = Some(MentionedSize { bytes, written: code.slice().range(number.range).to_text() });
             default_of = number.variable;
         }
-        _ if name.unit.is_none() || !files::may_compute_values(path) => return None,
-        _ if owner == LimitOwner::Unclear && by_name::is_program(path) && !outline.clues(at).says_kafka => {
-            return None;
-        }
-        LimitValue::Named(other) => refers_to = Some(other),
+        _ if !may_set_limit_without_number(&name, owner, outline, path) => return None,
+        LimitValue::Reference(referenced) => refers_to = Some(referenced),
         LimitValue::Unknown => {}
         LimitValue::Absent if name.is_shared() => return None,
         LimitValue::Absent if !by_name::is_program(path) && is_between_words(&name, code.as_str()) => {
@@ -109,17 +114,14 @@ pub(super) fn read(
     }
 
     let place = Span::new(code.file(), name.range.clone());
-    let creates_topic = owner == LimitOwner::Cluster && by_name::is_source(path);
-    let whole_key = outline.path(at) + &bare(&name.written);
-    // Filebeat and the other Beats use gzip by default.
-    let compresses = whole_key.ends_with("outputkafkamaxmessagebytes")
-        && !outline.has_sibling(at, &["compression", "outputkafkacompression"]);
+    let may_create_topic = owner == LimitOwner::Cluster && by_name::is_source(path);
+    let full_key = outline.key_prefix(offset) + &bare(&name.written);
     Some(LimitMention {
-        whole_key,
-        compresses,
+        compresses: compresses_by_default(&full_key, outline, offset),
+        full_key,
         profile: profile(&name, outline),
-        clues: vec![outline.clues(at), outline.common_clues()],
-        topic: if creates_topic { topics::created_at(code, at, outline.constants()) } else { None },
+        clues: vec![outline.clues_at(offset), outline.common_clues()],
+        topic: if may_create_topic { topics::created_at(code, offset, outline.constants()) } else { None },
         size,
         default_of,
         refers_to,
@@ -127,27 +129,51 @@ pub(super) fn read(
     })
 }
 
-fn value_of(
+/// Reads the value after `name`. In source code, the file's constants are filled in.
+fn read_value(
     name: &LimitName,
     owner: LimitOwner,
     code: &Text,
     outline: &FileOutline<'_>,
     path: &str,
 ) -> LimitValue {
-    let value = value::after(code.as_str(), name, by_name::is_program(path));
-    let may_be_constant = match &value {
+    let syntax = if by_name::is_program(path) { FileSyntax::Code } else { FileSyntax::Settings };
+    let value = value::read(code.as_str(), name, syntax);
+    let needs_constants = match &value {
         LimitValue::Unknown => true,
-        // Otherwise, the constant is a mention of its own.
-        LimitValue::Named(other) => owner == LimitOwner::Cluster || other.unit.is_none(),
+        // Otherwise, the referenced constant is a mention of its own.
+        LimitValue::Reference(referenced) => owner == LimitOwner::Cluster || referenced.unit.is_none(),
         LimitValue::Number(_) | LimitValue::Absent => false,
     };
-    if !may_be_constant || !by_name::is_source(path) {
+    if !needs_constants || !by_name::is_source(path) {
         return value;
     }
-    value::with_constants(code.as_str(), name, outline.constants()).map_or(value, LimitValue::Number)
+    value::evaluate_with_constants(code.as_str(), name, outline.constants()).map_or(value, LimitValue::Number)
 }
 
-/// The model may lack a connector whose worker is not in these files.
+/// Returns `true` if a name that is not followed by a number may still set a limit for Kafka.
+fn may_set_limit_without_number(
+    name: &LimitName,
+    owner: LimitOwner,
+    outline: &FileOutline<'_>,
+    path: &str,
+) -> bool {
+    if name.unit.is_none() || !files::may_compute_values(path) {
+        return false;
+    }
+    let is_unclear_in_code = owner == LimitOwner::Unclear && by_name::is_program(path);
+    !is_unclear_in_code || outline.clues_at(name.range.start).mentions_kafka
+}
+
+/// Returns `true` for the Kafka output of Filebeat and the other Beats, which uses gzip unless `compression` is set.
+fn compresses_by_default(full_key: &str, outline: &FileOutline<'_>, offset: usize) -> bool {
+    full_key.ends_with("outputkafkamaxmessagebytes")
+        && !outline.has_sibling(offset, &["compression", "outputkafkacompression"])
+}
+
+/// Returns `true` for a key in a connector's configuration that Connect does not pass to the producer.
+///
+/// The text is searched because the model may lack a connector whose worker is not in these files.
 fn is_ignored_by_connector(name: &LimitName, code: &Text, outline: &FileOutline<'_>) -> bool {
     let mut classes =
         code.as_str().split("connector.class").skip(1).filter_map(|rest| rest.split([',', '\n']).next());
@@ -156,6 +182,7 @@ fn is_ignored_by_connector(name: &LimitName, code: &Text, outline: &FileOutline<
         && !classes.any(connect::has_own_clients)
 }
 
+/// Returns `true` if the name is in a sentence, such as `raise max.request.size first`.
 fn is_between_words(name: &LimitName, text: &str) -> bool {
     let before = text.get(..name.range.start).and_then(|before| before.strip_suffix(' '));
     let after = text.get(name.range.end..).and_then(|after| after.strip_prefix(' '));
@@ -163,25 +190,28 @@ fn is_between_words(name: &LimitName, text: &str) -> bool {
         && after.is_some_and(|word| word.starts_with(char::is_lowercase))
 }
 
-/// `getMaxRequestSize()` sets nothing. Where its result goes to a producer, the name of that setting counts.
+/// Returns `true` for a call such as `getMaxRequestSize()`, which sets nothing.
 fn is_getter(name: &LimitName, code: &str) -> bool {
     code.get(name.range.end..).is_some_and(|rest| rest.starts_with("()"))
 }
 
-/// Quarkus has `%prod.key`, and other programs a block for each stage.
+/// Returns the profile in Quarkus's `%prod.key`, or else the stage in the heading of an enclosing block, such as `production:`.
 fn profile(name: &LimitName, outline: &FileOutline<'_>) -> Option<String> {
-    if outline.before(name.range.start).trim() == "%" {
+    if outline.text_before(name.range.start).trim() == "%" {
         return name.written.split('.').next().map(str::to_owned);
     }
-    let mut keys = outline
-        .headings(name.range.start)
-        .map(|heading| heading.trim_matches(|c: char| !c.is_alphanumeric()));
-    keys.find_map(|key| key.split('.').find(|word| by_name::is_stage(word))).map(str::to_ascii_lowercase)
+    for heading in outline.headings(name.range.start) {
+        let key = heading.trim_matches(|c: char| !c.is_alphanumeric());
+        if let Some(stage) = key.split('.').find(|word| by_name::is_stage(word)) {
+            return Some(stage.to_ascii_lowercase());
+        }
+    }
+    None
 }
 
-/// Programs, and tools such as topicctl and JulieOps, have YAML of their own.
-fn is_in_own_yaml(mention: &LimitMention, code: &Text, outline: &FileOutline<'_>, path: &str) -> bool {
-    let before = outline.before(mention.name.range.start).trim_end_matches([' ', '"', '\'', '-']);
+/// Returns `true` if the mention looks like a setting in a YAML format that kraftlint does not know, such as that of topicctl or JulieOps.
+fn is_key_in_custom_yaml(mention: &LimitMention, code: &Text, outline: &FileOutline<'_>, path: &str) -> bool {
+    let before = outline.text_before(mention.name.range.start).trim_end_matches([' ', '"', '\'', '-']);
     let is_key = before.is_empty() || before.ends_with(['{', ',']);
 
     // In `'name=9000000': …`, the number is only a part of the key.
@@ -191,6 +221,6 @@ fn is_in_own_yaml(mention: &LimitMention, code: &Text, outline: &FileOutline<'_>
         return false;
     }
 
-    let is_meant = mention.owner != LimitOwner::Unclear || path.contains("topic");
-    is_key && is_meant && mention.size.is_some()
+    let is_for_kafka = mention.owner != LimitOwner::Unclear || path.contains("topic");
+    is_key && is_for_kafka && mention.size.is_some()
 }

@@ -3,9 +3,14 @@
 //! These limits are found by their names, in any format or language. A number that is probably a producer's limit is compared with each
 //! cluster that the producer may reach, and is marked as a guess. Any other limit gives no finding, but can keep the check of message
 //! sizes from passing.
+//!
+//! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit, [`target`] picks the
+//! clusters that the program may write to, and [`collector`] records the results for the model.
 
 mod builds;
 mod clues;
+mod cluster_client;
+mod collector;
 mod constants;
 mod defaults;
 mod files;
@@ -17,11 +22,11 @@ mod outline;
 mod owner;
 mod programs;
 mod references;
+mod search;
 mod sends;
 mod spring;
-mod stage;
 mod target;
 mod topics;
 mod value;
 
-pub(crate) use stage::add;
+pub(crate) use search::add;

@@ -1,27 +1,30 @@
-//! Whose limit a name is. The nearest word that tells decides: in the name, in its statement, or in a heading above.
+//! Infers whether a size limit belongs to a producer, to a topic or broker, or to something else.
+//!
+//! The nearest telling word decides: first in the limit's name, then in its statement, then in the headings above it. If no word tells,
+//! the other settings around the limit decide. The word lists in this file are separated by spaces.
 
-use super::clues::{KAFKA, OwnerClues};
+use super::clues::{KAFKA_WORDS, OwnerClues};
 use super::outline::FileOutline;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{LimitName, REQUEST, words};
 
 /// Other servers and protocols that have limits with the same names.
-const FOREIGN: &str = "multipart servlet http https tomcat jetty undertow netty kestrel nginx ingress body \
+const OTHER_SYSTEM_WORDS: &str = "multipart servlet http https tomcat jetty undertow netty kestrel nginx ingress body \
     grpc rpc websocket ws graphql smtp mqtt amqp rabbitmq nats pulsar rocketmq sqs redis etcd elasticsearch";
 
-/// These suggest a web server, unless something speaks of Kafka.
-const OF_WEB: &str = "server web api upload uploads rest";
+/// Words that suggest a web server, unless the context mentions Kafka.
+const WEB_SERVER_WORDS: &str = "server web api upload uploads rest";
 
-/// Text for people, and checks.
-const PROSE: &str = "print println printf logger assert expect raise throw grep description";
+/// Words that introduce a message or an assertion, which only talks about a limit.
+const MESSAGE_WORDS: &str = "print println printf logger assert expect raise throw grep description";
 
-const CONSUMER: &str = "consumer consumers fetch receive receivers reader incoming";
-const PRODUCER: &str = "producer producers outgoing";
+const CONSUMER_WORDS: &str = "consumer consumers fetch receive receivers reader incoming";
+const PRODUCER_WORDS: &str = "producer producers outgoing";
 
-/// These mean a producer if something else speaks of Kafka.
-const OUTPUT: &str = "output outputs sink sinks exporters writer publisher match";
+/// Words that mean a producer if the context mentions Kafka.
+const OUTPUT_WORDS: &str = "output outputs sink sinks exporters writer publisher match";
 
-/// Connect only gives `producer.override.max.request.size` to the producer of a connector.
+/// The limits in a connector's configuration that never reach its producer. Connect only passes on `producer.override.max.request.size`.
 pub(super) const IGNORED_IN_CONNECTOR: [&str; 7] = [
     "max.request.size",
     "message.max.bytes",
@@ -32,136 +35,171 @@ pub(super) const IGNORED_IN_CONNECTOR: [&str; 7] = [
     "producer.override.max.message.bytes",
 ];
 
-/// The distance of the nearest heading. The name and its statement come before it.
-const HEADING: usize = 2;
+/// The index of the limit's own name in [`WordContext::levels`]. The rest of its statement comes next.
+const NAME_LEVEL: usize = 0;
 
+/// The index of the innermost heading in [`WordContext::levels`].
+const HEADING_LEVEL: usize = 2;
+
+/// What a size limit applies to.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum LimitOwner {
     Producer,
     /// A topic or a broker.
     Cluster,
     Unclear,
-    /// A consumer, or something else than Kafka.
-    Other,
+    /// A consumer, something other than Kafka, or nothing at all.
+    Unrelated,
 }
 
-pub(super) fn of(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> LimitOwner {
-    let at = name.range.start;
-    let (clues, before) = (outline.clues(at), outline.before(at));
-    let is_source = by_name::is_program(file);
-    if is_not_for_records(name) || is_header(name, before) || (is_source && only_names_it(before)) {
-        return LimitOwner::Other;
+/// Infers the owner of the limit at `name` in `file`.
+pub(super) fn infer(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> LimitOwner {
+    let before = outline.text_before(name.range.start);
+    if is_unrelated_to_records(name) || is_http_header(name, before) {
+        return LimitOwner::Unrelated;
     }
-    if name.is_shared() && is_of_topic(name) {
+    if by_name::is_program(file) && is_import_or_prose(before) {
+        return LimitOwner::Unrelated;
+    }
+    if name.is_shared() && is_topic_key(name) {
         return LimitOwner::Cluster;
     }
-
-    if is_among_keys_of_broker(name, outline) {
-        return if name.is_shared() { LimitOwner::Cluster } else { LimitOwner::Other };
+    if is_among_broker_settings(name, outline) {
+        // A producer's key has no effect on a broker.
+        return if name.is_shared() { LimitOwner::Cluster } else { LimitOwner::Unrelated };
     }
 
-    let mut levels = vec![words(&name.written), words(&without_other_entries(before))];
-    levels.extend(outline.headings(at).map(|heading| words(&without_other_entries(heading))));
-    let of_pipeline = if is_source { None } else { by_side_of_pipeline(&levels) };
-    if !is_source && levels.len() == HEADING {
-        levels.push(words(path::file_name(file)));
-    }
-    // Any class or function may have a producer.
-    if is_source && !name.is_shared() && is_spelled_as_in_kafka(name) {
-        levels.truncate(HEADING);
-    }
-
-    let is_below_kafka = levels.iter().any(|level| says_kafka(level));
-    let told = of_pipeline.or_else(|| {
-        levels
-            .iter()
-            .enumerate()
-            .find_map(|(distance, level)| by_words(name, level, distance, is_below_kafka))
-    });
-    let owner = told.unwrap_or_else(|| by_other_settings(name, outline, is_below_kafka));
+    let context = WordContext::new(name, outline, file);
+    let owner = context.owner(name).unwrap_or_else(|| owner_from_settings(name, outline, &context));
     if owner != LimitOwner::Producer {
         return owner;
     }
 
-    // Many put the key of a producer among those of a broker.
-    let is_for_client = clues.names_brokers && levels.iter().any(|level| last_of(PRODUCER, level).is_some());
+    // People often put a producer's key among the settings of a broker.
+    let clues = outline.clues_at(name.range.start);
+    let is_for_client =
+        clues.names_brokers && context.levels.iter().any(|level| has_word(level, PRODUCER_WORDS));
     let is_misplaced = clues.configures_server && !is_for_client;
-    if is_misplaced || lacks_library(name, &clues) { LimitOwner::Unclear } else { LimitOwner::Producer }
+    if is_misplaced || is_library_name_out_of_context(name, &clues) {
+        LimitOwner::Unclear
+    } else {
+        LimitOwner::Producer
+    }
 }
 
-/// The owner of an option for librdkafka in Vector or Fluent Bit, where the outermost section decides. The user names the
-/// components in between, so `sources.producer_logs` is a consumer.
-fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<LimitOwner> {
-    if !levels.iter().take(HEADING + 1).flatten().any(|word| word.ends_with("rdkafka")) {
+/// The lower-case words around a limit.
+struct WordContext {
+    /// The words of the name, of the statement before the name, and of each heading from the inside out.
+    levels: Vec<Vec<String>>,
+    /// Whether any level mentions Kafka.
+    mentions_kafka: bool,
+    /// The result of [`owner_from_pipeline_section`], which takes precedence over single words.
+    pipeline_owner: Option<LimitOwner>,
+}
+
+impl WordContext {
+    fn new(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> WordContext {
+        let offset = name.range.start;
+        let mut levels =
+            vec![words(&name.written), words(&strip_sibling_entries(outline.text_before(offset)))];
+        levels.extend(outline.headings(offset).map(|heading| words(&strip_sibling_entries(heading))));
+
+        let mut pipeline_owner = None;
+        if !by_name::is_program(file) {
+            pipeline_owner = owner_from_pipeline_section(&levels);
+            // At the top level, a file name such as `producer.properties` serves as the heading.
+            if levels.len() == HEADING_LEVEL {
+                levels.push(words(path::file_name(file)));
+            }
+        } else if !name.is_shared() && has_kafka_spelling(name) {
+            // Any class or function may create a producer, so its name says nothing about `max.request.size`.
+            levels.truncate(HEADING_LEVEL);
+        }
+
+        let mentions_kafka = levels.iter().any(|level| has_kafka_word(level));
+        WordContext { levels, mentions_kafka, pipeline_owner }
+    }
+
+    /// Returns the owner that the nearest telling level suggests.
+    fn owner(&self, name: &LimitName) -> Option<LimitOwner> {
+        if self.pipeline_owner.is_some() {
+            return self.pipeline_owner;
+        }
+        self.levels.iter().enumerate().find_map(|(level, words)| self.owner_at_level(name, words, level))
+    }
+
+    /// Returns the owner that the `words` of one level suggest. Of two conflicting words, the later one wins.
+    fn owner_at_level(&self, name: &LimitName, words: &[String], level: usize) -> Option<LimitOwner> {
+        let last = |list| last_position(words, list);
+        let has = |list| has_word(words, list);
+
+        // Kafka's own key also appears in an HTTP request to Connect, or in a service with any name.
+        let may_be_other_system = !has_kafka_spelling(name) || level == NAME_LEVEL || level == HEADING_LEVEL;
+        if may_be_other_system && last(OTHER_SYSTEM_WORDS) > last(PRODUCER_WORDS).max(last("kafka")) {
+            return Some(LimitOwner::Unrelated);
+        }
+        if last(PRODUCER_WORDS) > last(CONSUMER_WORDS) {
+            return Some(LimitOwner::Producer);
+        }
+
+        // `sources.orders.config` configures a consumer.
+        let is_in_sources =
+            name.is_shared() && level >= HEADING_LEVEL && words.first().is_some_and(|word| word == "sources");
+        if is_in_sources || has(CONSUMER_WORDS) || (level <= HEADING_LEVEL && has(MESSAGE_WORDS)) {
+            return Some(LimitOwner::Unrelated);
+        }
+        if has(OUTPUT_WORDS) && self.mentions_kafka {
+            return Some(LimitOwner::Producer);
+        }
+
+        if name.is_shared() {
+            // kcat is a client, even if its command line names a topic or a broker.
+            return (has("topic topics broker") && !has("kcat kafkacat")).then_some(LimitOwner::Cluster);
+        }
+        if has_kafka_word(words) {
+            return Some(LimitOwner::Producer);
+        }
+        if has(WEB_SERVER_WORDS) && (level == NAME_LEVEL || !has_kafka_spelling(name)) {
+            // A service called `api` may well have a producer.
+            let may_have_producer = self.mentions_kafka || level > HEADING_LEVEL;
+            return Some(if may_have_producer { LimitOwner::Unclear } else { LimitOwner::Unrelated });
+        }
+        None
+    }
+}
+
+/// Returns the owner of a librdkafka option in Vector or Fluent Bit, where the outermost section decides.
+///
+/// The user names the components in between, so `sources.producer_logs` is a consumer.
+fn owner_from_pipeline_section(levels: &[Vec<String>]) -> Option<LimitOwner> {
+    if !levels.iter().take(HEADING_LEVEL + 1).flatten().any(|word| word.ends_with("rdkafka")) {
         return None;
     }
     // A key such as `fetch.message.max.bytes`, or a heading that is only `producer`, says more than the section.
-    let is_for_consumer = levels.first().is_some_and(|key| last_of(CONSUMER, key).is_some());
-    if is_for_consumer || levels.iter().any(|level| matches!(level.as_slice(), [word] if word == "producer"))
+    let is_consumer_key = levels.first().is_some_and(|key| has_word(key, CONSUMER_WORDS));
+    if is_consumer_key || levels.iter().any(|level| matches!(level.as_slice(), [word] if word == "producer"))
     {
         return None;
     }
     levels.iter().rev().find_map(|level| match level.first()?.as_str() {
-        "sources" | "input" | "inputs" => Some(LimitOwner::Other),
+        "sources" | "input" | "inputs" => Some(LimitOwner::Unrelated),
         "sinks" | "output" | "outputs" => Some(LimitOwner::Producer),
         _ => None,
     })
 }
 
-fn by_words(name: &LimitName, level: &[String], distance: usize, is_below_kafka: bool) -> Option<LimitOwner> {
-    let has = |list: &str| last_of(list, level).is_some();
-    // Kafka's own key also turns up in a request to Connect, or in a service with any name.
-    let may_be_foreign = !is_spelled_as_in_kafka(name) || distance == 0 || distance == HEADING;
-
-    if may_be_foreign && last_of(FOREIGN, level) > last_of(PRODUCER, level).max(last_of("kafka", level)) {
-        return Some(LimitOwner::Other);
-    }
-    if last_of(PRODUCER, level) > last_of(CONSUMER, level) {
-        return Some(LimitOwner::Producer);
-    }
-    // `sources.orders.config` configures a consumer.
-    let is_source =
-        name.is_shared() && distance >= HEADING && level.first().is_some_and(|word| word == "sources");
-    if is_source || has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
-        return Some(LimitOwner::Other);
-    }
-    if has(OUTPUT) && is_below_kafka {
-        return Some(LimitOwner::Producer);
-    }
-
-    if name.is_shared() {
-        return (has("topic topics broker") && !has("kcat kafkacat")).then_some(LimitOwner::Cluster);
-    }
-    if says_kafka(level) {
-        return Some(LimitOwner::Producer);
-    }
-    if has(OF_WEB) && (distance == 0 || !is_spelled_as_in_kafka(name)) {
-        // A service called `api` may well have a producer.
-        return Some(if is_below_kafka || distance > HEADING {
-            LimitOwner::Unclear
-        } else {
-            LimitOwner::Other
-        });
-    }
-    None
-}
-
-/// The position of the last of these `words` that is in the `list`.
-fn last_of(list: &str, words: &[String]) -> Option<usize> {
-    words.iter().rposition(|word| list.split(' ').any(|listed| listed == word))
-}
-
-fn by_other_settings(name: &LimitName, outline: &FileOutline<'_>, is_below_kafka: bool) -> LimitOwner {
-    let at = name.range.start;
-    let clues = outline.clues(at);
-    // A flat list, such as an env file, has the address of the brokers beside all other settings.
-    let may_be_for_web = name.stem == REQUEST && outline.is_beside_web_server(at);
-    let is_among_kafkas_keys = outline.has_sibling(at, &["acks", "lingerms"])
-        || (!may_be_for_web
-            && outline.has_sibling(at, &["bootstrapservers", "brokers", "metadatabrokerlist"]));
-    let is_for_kafka = is_below_kafka
-        || (is_among_kafkas_keys && !name.has_prefix)
-        || (is_spelled_as_in_kafka(name) && (clues.says_kafka || !name.has_prefix));
+/// Infers the owner from the other settings in the limit's block and in its part of the file.
+fn owner_from_settings(name: &LimitName, outline: &FileOutline<'_>, context: &WordContext) -> LimitOwner {
+    let offset = name.range.start;
+    let clues = outline.clues_at(offset);
+    // A flat list, such as an env file, has the brokers' address next to all other settings.
+    let may_be_for_web_server = name.stem == REQUEST && outline.is_in_web_server_block(offset);
+    let is_among_client_settings = outline.has_sibling(offset, &["acks", "lingerms"])
+        || (!may_be_for_web_server
+            && outline.has_sibling(offset, &["bootstrapservers", "brokers", "metadatabrokerlist"]));
+    let is_for_kafka = context.mentions_kafka
+        || (is_among_client_settings && !name.has_prefix)
+        || (has_kafka_spelling(name) && (clues.mentions_kafka || !name.has_prefix));
 
     if !is_for_kafka {
         return LimitOwner::Unclear;
@@ -169,30 +207,42 @@ fn by_other_settings(name: &LimitName, outline: &FileOutline<'_>, is_below_kafka
     if !name.is_shared() {
         return LimitOwner::Producer;
     }
-    if outline.has_sibling(at, &["groupid"]) && !outline.has_sibling(at, &["acks"]) {
-        return LimitOwner::Other;
+    if outline.has_sibling(offset, &["groupid"]) && !outline.has_sibling(offset, &["acks"]) {
+        return LimitOwner::Unrelated;
     }
     if clues.configures_server {
         return LimitOwner::Cluster;
     }
 
-    let is_client = clues.produces || (clues.names_brokers && !clues.consumes);
-    if is_client { LimitOwner::Producer } else { LimitOwner::Unclear }
+    let is_producer = clues.produces || (clues.names_brokers && !clues.consumes);
+    if is_producer { LimitOwner::Producer } else { LimitOwner::Unclear }
 }
 
-/// The name that one library uses means something else without that library.
-fn lacks_library(name: &LimitName, clues: &OwnerClues) -> bool {
+/// Returns the position of the last of the `words` that is in the space-separated `list`.
+fn last_position(words: &[String], list: &str) -> Option<usize> {
+    words.iter().rposition(|word| list.split(' ').any(|listed| listed == word))
+}
+
+fn has_word(words: &[String], list: &str) -> bool {
+    last_position(words, list).is_some()
+}
+
+fn has_kafka_word(words: &[String]) -> bool {
+    words.iter().any(|word| word.contains("kafka") || KAFKA_WORDS.contains(&word.as_str()))
+}
+
+/// Returns `true` for a name that only one library uses, such as `max_msg_bytes`, if nothing nearby mentions Kafka.
+///
+/// kafka-go's `BatchBytes` is so generic that it must also be spelled exactly.
+fn is_library_name_out_of_context(name: &LimitName, clues: &OwnerClues) -> bool {
     match name.stem {
-        "batchbytes" => !clues.says_kafka || name.identifier() != "BatchBytes",
-        stem => stem != REQUEST && !name.is_shared() && !clues.says_kafka,
+        "batchbytes" => !clues.mentions_kafka || name.identifier() != "BatchBytes",
+        stem => stem != REQUEST && !name.is_shared() && !clues.mentions_kafka,
     }
 }
 
-fn says_kafka(words: &[String]) -> bool {
-    words.iter().any(|word| word.contains("kafka") || KAFKA.contains(&word.as_str()))
-}
-
-fn is_spelled_as_in_kafka(name: &LimitName) -> bool {
+/// Returns `true` if the name ends with a key exactly as Kafka or one of its clients spells it.
+fn has_kafka_spelling(name: &LimitName) -> bool {
     const KEYS: [&str; 5] = [
         "max.request.size",
         "MAX_REQUEST_SIZE_CONFIG",
@@ -203,24 +253,26 @@ fn is_spelled_as_in_kafka(name: &LimitName) -> bool {
     ends_with_any(&name.written, &KEYS)
 }
 
-/// In a block with the settings of a broker, the key of a producer has no effect.
-fn is_among_keys_of_broker(name: &LimitName, outline: &FileOutline<'_>) -> bool {
-    let at = name.range.start;
+/// Returns `true` for one of Kafka's own keys in a block that has broker settings and no sign of a producer.
+fn is_among_broker_settings(name: &LimitName, outline: &FileOutline<'_>) -> bool {
+    let offset = name.range.start;
     matches!(name.written.as_str(), "max.request.size" | "message.max.bytes")
-        && outline.headings(at).next().is_some()
-        && outline.has_sibling(at, &["replicafetchmaxbytes", "socketrequestmaxbytes"])
-        && !outline.has_sibling(at, &["bootstrapservers", "acks"])
-        && !outline.headings(at).any(|heading| last_of(PRODUCER, &words(heading)).is_some())
+        && outline.headings(offset).next().is_some()
+        && outline.has_sibling(offset, &["replicafetchmaxbytes", "socketrequestmaxbytes"])
+        && !outline.has_sibling(offset, &["bootstrapservers", "acks"])
+        && !outline.headings(offset).any(|heading| has_word(&words(heading), PRODUCER_WORDS))
 }
 
-fn is_of_topic(name: &LimitName) -> bool {
+fn is_topic_key(name: &LimitName) -> bool {
     ends_with_any(&name.written, &["max.message.bytes", "MAX_MESSAGE_BYTES_CONFIG"])
         && !name.written.contains("producer.max")
 }
 
-/// Confluent's programs create their own topics, with limits that fit. Sarama's variable is for requests of
-/// any kind, and lets no larger message pass.
-fn is_not_for_records(name: &LimitName) -> bool {
+/// Returns `true` for a limit that does not affect the size of an application's records.
+///
+/// Confluent's metrics and telemetry go to topics of their own, with matching limits. Sarama's `MaxRequestSize` is for requests of any
+/// kind, and raising it lets no larger record pass.
+fn is_unrelated_to_records(name: &LimitName) -> bool {
     name.written == "sarama.MaxRequestSize"
         || contains_any(
             &words(&name.written).concat(),
@@ -228,41 +280,47 @@ fn is_not_for_records(name: &LimitName) -> bool {
         )
 }
 
-/// `X-Max-Request-Size`, `curl -H "Max-Request-Size: …"` or `headers.set("max-request-size", …)`
-fn is_header(name: &LimitName, before: &str) -> bool {
-    let call = before.trim_end_matches([' ', '"', '\'']).rsplit([' ', ',']).next().unwrap_or_default();
-    let is_given = before.ends_with(['"', '\'']) && last_of("header headers", &words(call)).is_some();
-    name.written.starts_with("X-") || call == "-H" || is_given
+/// Returns `true` for `X-Max-Request-Size`, `curl -H "Max-Request-Size: …"` and `headers.set("max-request-size", …)`.
+fn is_http_header(name: &LimitName, before: &str) -> bool {
+    let previous_token =
+        before.trim_end_matches([' ', '"', '\'']).rsplit([' ', ',']).next().unwrap_or_default();
+    let is_header_argument =
+        before.ends_with(['"', '\'']) && has_word(&words(previous_token), "header headers");
+    name.written.starts_with("X-") || previous_token == "-H" || is_header_argument
 }
 
-/// Is the name imported, or in the middle of a sentence?
-fn only_names_it(before: &str) -> bool {
+/// Returns `true` if the name that follows `before` is imported, or is in the middle of a sentence in a string.
+fn is_import_or_prose(before: &str) -> bool {
     if before.starts_with("import ") || before.starts_with("from ") {
         return true;
     }
     let is_in_string = ['"', '\'', '`'].iter().any(|quote| before.matches(*quote).count() % 2 == 1);
-    let last = before.split_whitespace().next_back().unwrap_or_default();
-    is_in_string && before.ends_with(' ') && !last.starts_with('-') && !last.contains('=')
+    // After `--option` or `key=value`, the string is a command or a list of settings.
+    let previous_word = before.split_whitespace().next_back().unwrap_or_default();
+    is_in_string && before.ends_with(' ') && !previous_word.starts_with('-') && !previous_word.contains('=')
 }
 
-/// In `Producer(topic=a, ` and `{"http": {}, "kafka": {`, only what opens the brackets around the name counts.
-fn without_other_entries(before: &str) -> String {
+/// Removes the finished entries from the text before a name, and keeps what opens the brackets around the name.
+///
+/// `Producer(topic=a, ` keeps only `Producer`, and `{"http": {}, "kafka": {` keeps only `"kafka":`.
+fn strip_sibling_entries(before: &str) -> String {
     let mut kept = String::new();
-    let mut starts = Vec::new();
-    for sign in before.chars() {
-        match sign {
+    let mut bracket_starts = Vec::new();
+    for character in before.chars() {
+        match character {
             '(' | '{' | '[' => {
                 kept.push(' ');
-                starts.push(kept.len());
+                bracket_starts.push(kept.len());
             }
-            ')' | '}' => kept.truncate(starts.pop().unwrap_or_default()),
-            ']' => _ = starts.pop(),
-            ',' => kept.truncate(starts.last().copied().unwrap_or(kept.len())),
-            _ => kept.push(sign),
+            ')' | '}' => kept.truncate(bracket_starts.pop().unwrap_or_default()),
+            // The content of `[section]` or `config["kafka"]` is kept.
+            ']' => _ = bracket_starts.pop(),
+            ',' => kept.truncate(bracket_starts.last().copied().unwrap_or(kept.len())),
+            _ => kept.push(character),
         }
     }
 
-    // Addresses have any names, such as `broker:9092`.
+    // The host in an address such as `broker:9092` says nothing about the limit.
     let is_address =
         |word: &&str| word.rsplit_once(':').is_some_and(|(_, port)| port.starts_with(char::is_numeric));
     Vec::from_iter(kept.split(' ').filter(|word| !is_address(word))).join(" ")

@@ -1,14 +1,15 @@
-//! The topics to which a module for the JVM sends, in whichever of its source files.
+//! Finds the topics that a size limit applies to: those that its file sends to, or else those that its JVM module sends to.
 
-use super::libraries::is_for_jvm;
+use super::libraries::is_jvm_source;
 use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::has_limit;
 
-const SOURCES: &str = "src/main/";
+/// The folder in which Maven and Gradle keep the code and resources of a module.
+const MAIN_SOURCE_FOLDER: &str = "src/main/";
 
-/// Code with one of these calls a producer, which it may have inherited.
-const PRODUCERS: [&str; 9] = [
+/// Code that uses a producer, which a class may also have inherited.
+const PRODUCER_PATTERNS: [&str; 9] = [
     "KafkaOperations",
     "KafkaTemplate",
     "Producer<",
@@ -17,11 +18,12 @@ const PRODUCERS: [&str; 9] = [
     "Producer.send(",
     "kafka.send(",
     "producer.send(",
+    // This matches both `template` and `kafkaTemplate`.
     "emplate.send(",
 ];
 
-/// With one of these, code writes to topics that no plain `send` names.
-const OTHER_WAYS: [&str; 16] = [
+/// Code that writes to topics without naming them in a `send` call.
+const INDIRECT_SEND_PATTERNS: [&str; 16] = [
     "::send",
     "@Externalized",
     "@Outgoing",
@@ -40,58 +42,83 @@ const OTHER_WAYS: [&str; 16] = [
     "setDefaultTopic",
 ];
 
-/// The source files that may send messages.
+/// The source files of JVM modules that may send messages.
 #[derive(Default)]
 pub(super) struct SendingFiles(Vec<FileId>);
 
 impl SendingFiles {
-    /// Opens them, unless no module has a limit.
+    /// Opens the source files that may send messages. Opens nothing unless an open file of some module names a limit.
     pub(super) fn open(reader: &mut Reader<'_>) -> SendingFiles {
         let mut senders = SendingFiles::default();
-        if !reader
-            .sources
-            .ids()
-            .map(|id| reader.sources.file(id))
-            .any(|file| module_of(file.name()).is_some() && has_limit(file.bytes()))
-        {
+        if !any_module_has_limit(&reader.sources) {
             return senders;
         }
-        for name in reader.files.listed(&is_for_jvm).iter().filter(|name| module_of(name).is_some()) {
+
+        for name in reader.files.listed(&is_jvm_source).iter().filter(|name| module_folder(name).is_some()) {
             let Ok(content) = reader.content(name) else { continue };
             let text = content.as_str();
-            if (contains_any(text, &PRODUCERS) || contains_any(text, &OTHER_WAYS))
-                && !reader.files.is_ignored(name)
-            {
+            let may_send =
+                contains_any(text, &PRODUCER_PATTERNS) || contains_any(text, &INDIRECT_SEND_PATTERNS);
+            if may_send && !reader.files.is_ignored(name) {
                 senders.0.extend(reader.open(name).ok());
             }
         }
         senders
     }
 
-    /// The topics of each module, by its folder. An unknown topic is a hole.
-    pub(super) fn topics<'r>(&self, reader: &'r Reader<'_>) -> HashMap<&'r str, Vec<Text>> {
+    /// Returns the topics that each of the `files` sends to, or its module's topics if it sends nothing. An unknown topic is a hole.
+    pub(super) fn topics_by_file(
+        &self,
+        reader: &Reader<'_>,
+        files: impl Iterator<Item = FileId>,
+    ) -> HashMap<FileId, Vec<Text>> {
+        let by_module = self.topics_by_module(reader);
+        let mut by_file = HashMap::default();
+        for file in distinct(files) {
+            let name = reader.sources.name(file);
+            let mut sent_to =
+                if by_name::is_source(name) { topics::sent_to(&reader.code(file)) } else { Vec::new() };
+            if sent_to.is_empty() {
+                sent_to =
+                    module_folder(name).and_then(|module| by_module.get(module)).cloned().unwrap_or_default();
+            }
+            by_file.insert(file, sent_to);
+        }
+        by_file
+    }
+
+    /// Returns the topics that each module sends to, by the module's folder. Returns no modules if a shared library may send for others.
+    fn topics_by_module<'r>(&self, reader: &'r Reader<'_>) -> HashMap<&'r str, Vec<Text>> {
         let mut by_module = HashMap::<&str, Vec<Text>>::default();
         for &file in &self.0 {
-            let Some(module) = module_of(reader.sources.name(file)) else { continue };
-            let (code, sent_to) = (reader.code(file), by_module.entry(module).or_default());
+            let Some(module) = module_folder(reader.sources.name(file)) else { continue };
+            let code = reader.code(file);
+            let sent_to = by_module.entry(module).or_default();
             sent_to.extend(topics::sent_to(&code));
-            if contains_any(code.as_str(), &OTHER_WAYS) {
+            if contains_any(code.as_str(), &INDIRECT_SEND_PATTERNS) {
                 sent_to.push(Text::hole(code.span()));
             }
         }
 
-        // A module without settings of its own may be a library, whose sends belong to any of the others.
-        let configured = reader.files.listed(&|file| file.contains("src/main/resources/application"));
-        let applications: HashSet<&str> = configured.iter().filter_map(|file| module_of(file)).collect();
-        let of_libraries = by_module.iter().filter(|(module, _)| !applications.contains(*module));
-        if of_libraries.flat_map(|(_, sent_to)| sent_to).next().is_some() && by_module.len() > 1 {
+        // A module without settings of its own may be a library, which sends on behalf of any other module.
+        let settings_files = reader.files.listed(&|file| file.contains("src/main/resources/application"));
+        let applications: HashSet<&str> =
+            settings_files.iter().filter_map(|file| module_folder(file)).collect();
+        let has_sending_library =
+            by_module.iter().any(|(module, sent_to)| !applications.contains(module) && !sent_to.is_empty());
+        if has_sending_library && by_module.len() > 1 {
             by_module.clear();
         }
         by_module
     }
 }
 
-/// The folder that has the `src/main` around this file.
-pub(super) fn module_of(file: &str) -> Option<&str> {
-    file.rsplit_once(SOURCES).map(|(module, _)| module)
+fn any_module_has_limit(sources: &Sources) -> bool {
+    let mut files = sources.ids().map(|id| sources.file(id));
+    files.any(|file| module_folder(file.name()).is_some() && has_limit(file.bytes()))
+}
+
+/// Returns the folder of the JVM module that contains `file`, such as `orders/` for `orders/src/main/java/App.java`.
+fn module_folder(file: &str) -> Option<&str> {
+    file.rsplit_once(MAIN_SOURCE_FOLDER).map(|(module, _)| module)
 }

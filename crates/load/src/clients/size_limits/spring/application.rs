@@ -1,12 +1,12 @@
-//! The files of a Spring application, the ways in which it is started, and the values that it has then.
+//! A Spring application, the containers that run it, and the size limit, codec and address that it has in each of them.
 
+use super::documents::{self, SpringDocument};
 use super::launch::{SpringLaunchSettings, last_value};
 use crate::clients::size_limits::builds::BuiltContainers;
 use crate::clients::size_limits::clues::{OwnerClues, names_codec};
 use crate::clients::size_limits::files;
-use crate::clients::size_limits::mention::KEY;
+use crate::clients::size_limits::mention::MAX_REQUEST_SIZE;
 use crate::shared::prelude::*;
-use crate::shared::programs::framework::{self, ApplicationProfile};
 use crate::shared::programs::limit_names::has_limit;
 use crate::shared::programs::program::{self, ProgramEntry};
 use kraftlint_knowledge::neighbour::variables::names_servers;
@@ -14,268 +14,224 @@ use kraftlint_knowledge::neighbour::{KnownProgram, SPRING};
 use kraftlint_model::ClientKind;
 use kraftlint_model::clients::size_limits::LimitUse;
 
-/// The `application*` files in one folder.
-pub(crate) struct SpringApplication {
-    program: &'static KnownProgram,
-    pub(super) parts: Vec<ProfileSettings>,
-    pub(crate) runs: Vec<SpringRun>,
-}
+const COMPRESSION_TYPE: &str = "compression.type";
 
-/// What one file sets for one profile, or for all.
-#[derive(Clone)]
-pub(super) struct ProfileSettings {
-    /// The name of the file, without its folder.
-    file: String,
-    /// The profile in the name of the file.
-    of_file: Option<String>,
-    /// The profiles that its documents name.
-    of_documents: Option<String>,
-    pub(super) entries: Vec<ProgramEntry>,
-}
-
-/// An application in one container.
-pub(crate) struct SpringRun {
-    pub(crate) container: ProcessRef,
-    pub(super) launch: SpringLaunchSettings,
-    /// Those that are on unless someone chooses others. `None` if that is not known.
-    profiles: Option<Vec<String>>,
-}
-
-/// The applications by their folders. Empty unless one of them has a limit.
-pub(crate) fn read(
+/// Returns the Spring applications by the folder of their `application*` files. Returns none unless at least one sets a size limit.
+pub(crate) fn read_applications(
     reader: &mut Reader<'_>,
     model: &Model,
     builds: &BuiltContainers<'_>,
 ) -> HashMap<String, SpringApplication> {
-    let all = Vec::from_iter(model.neighbours.iter().filter(|one| one.program.name == SPRING));
-    let mut settings = all.iter().flat_map(|one| one.settings.iter());
-    let (Some(first), true) = (all.first(), settings.any(|one| has_limit(one.key().as_bytes()))) else {
-        return HashMap::default();
-    };
+    let mut applications = HashMap::default();
+    let neighbours =
+        Vec::from_iter(model.neighbours.iter().filter(|neighbour| neighbour.program.name == SPRING));
+    let Some(spring) = neighbours.first().map(|neighbour| neighbour.program) else { return applications };
+    let mut settings = neighbours.iter().flat_map(|neighbour| neighbour.settings.iter());
+    if !settings.any(|setting| has_limit(setting.key().as_bytes())) {
+        return applications;
+    }
 
-    let folders =
-        HashSet::from_iter(all.iter().filter(|one| one.process.is_none()).map(|one| one.folder.as_str()));
-    let mut by_folder = Groups::default();
-    for file in reader.files.listed(&is_application_file) {
-        if folders.contains(path::parent(&file)) && files::is_of_program(reader, model, &file) {
-            by_folder.add(path::parent(&file).to_owned(), file);
+    let in_files = neighbours.iter().filter(|neighbour| neighbour.process.is_none());
+    let folders = HashSet::from_iter(in_files.map(|neighbour| neighbour.folder.as_str()));
+    let mut files_by_folder = Groups::default();
+    for file in reader.files.listed(&documents::is_application_file) {
+        if folders.contains(path::parent(&file)) && files::belongs_to_application(reader, model, &file) {
+            files_by_folder.add(path::parent(&file).to_owned(), file);
         }
     }
 
-    let mut applications = HashMap::default();
-    for (folder, mut names) in by_folder {
-        // A property file wins over YAML.
-        names.order_by_key(|name| name.ends_with(".properties"));
-        let parts =
-            with_imports(names.iter().flat_map(|name| parts_of(reader, first.program, name)).collect());
-        let mut application = SpringApplication { program: first.program, parts, runs: Vec::new() };
-
-        let file = path::child(&folder, "application");
-        for &at in builds.around(&file).iter().filter(|at| builds.has_module_of(**at, &file)) {
-            if let Some((process, build)) = model.process(at).zip(builds.of(at)) {
-                let starts = model.compose.stages.starts.get(&at.deployment);
-                application.add_run(at, SpringLaunchSettings::of(reader, process, build, starts));
-            }
-        }
+    for (folder, files) in files_by_folder {
+        let documents = documents::read(reader, spring, files);
+        let mut application = SpringApplication { program: spring, documents, runs: Vec::new() };
+        application.add_runs(reader, model, builds, &folder);
         applications.insert(folder, application);
     }
     applications
 }
 
-fn is_application_file(name: &str) -> bool {
-    (name.starts_with("application.") || name.starts_with("application-"))
-        && by_name::APPLICATION_FORMATS.contains(&by_name::extension(name))
+/// An application as it is started in one container.
+pub(crate) struct SpringRun {
+    pub(crate) container: ProcessRef,
+    pub(super) launch: SpringLaunchSettings,
+    /// The profiles that are active unless someone chooses others, or `None` if they are unknown.
+    profiles: Option<Vec<String>>,
 }
 
-fn parts_of(reader: &mut Reader<'_>, program: &'static KnownProgram, name: &str) -> Vec<ProfileSettings> {
-    let Ok(file) = reader.open(name) else { return Vec::new() };
-    let documents = if name.ends_with(".properties") {
-        ApplicationProfile::of_properties(file, program, &reader.parse(file), &reader.sources)
-    } else {
-        ApplicationProfile::of_yaml(&reader.yaml(file)).unwrap_or_default()
-    };
-
-    let of_file = by_name::profile(name).map(str::to_owned);
-    let part = |one: ApplicationProfile| ProfileSettings {
-        file: path::file_name(name).to_owned(),
-        of_file: of_file.clone(),
-        of_documents: one.profile,
-        entries: one.entries,
-    };
-    documents.into_iter().map(part).collect()
-}
-
-/// An imported file is no profile, whatever its name. It counts whenever a part that imports it does, and wins over that.
-/// So it is repeated for each such part.
-fn with_imports(parts: Vec<ProfileSettings>) -> Vec<ProfileSettings> {
-    const MOST_PARTS: usize = 1000;
-    let imported: HashSet<String> =
-        parts.iter().flat_map(ProfileSettings::imports).map(str::to_owned).collect();
-    let is_imported =
-        |part: &ProfileSettings| imported.contains(&part.file) && !part.file.starts_with("application.");
-    let (imports, mut all): (Vec<ProfileSettings>, Vec<ProfileSettings>) =
-        parts.into_iter().partition(is_imported);
-
-    let (mut seen, mut next) = (HashSet::default(), 0);
-    while let Some(importer) = all.get(next).filter(|_| all.len() < MOST_PARTS).cloned() {
-        next += 1;
-        for (position, part) in imports.iter().enumerate() {
-            let (of_file, of_documents) =
-                (importer.of_file.clone(), part.of_documents.clone().or(importer.of_documents.clone()));
-            let is_imported_here = importer.imports().any(|file| file == part.file);
-            if is_imported_here && seen.insert((position, of_file.clone(), of_documents.clone())) {
-                all.push(ProfileSettings { of_file, of_documents, ..part.clone() });
-            }
-        }
-    }
-    all
-}
-
-impl ProfileSettings {
-    /// The names of the files in its `spring.config.import`.
-    fn imports(&self) -> impl Iterator<Item = &str> {
-        let lists =
-            self.entries.iter().filter(|entry| entry.key.as_str().starts_with("spring.config.import"));
-        lists.flat_map(|list| list.value.as_str().split([',', ':', '/'])).map(str::trim)
-    }
-
-    fn is_common(&self) -> bool {
-        self.of_file.is_none() && self.of_documents.is_none()
-    }
-
-    /// Its place among the parts that count with these `profiles`. The highest wins.
-    fn rank(&self, profiles: &[&str]) -> Option<usize> {
-        if self.of_documents.as_ref().is_some_and(|named| !framework::is_on(named, profiles)) {
-            return None;
-        }
-        let Some(own) = &self.of_file else { return Some(0) };
-        profiles.iter().position(|name| name == own).map(|at| at + 1)
-    }
+/// The `application*` files in one folder, and the containers that run them.
+pub(crate) struct SpringApplication {
+    program: &'static KnownProgram,
+    pub(super) documents: Vec<SpringDocument>,
+    pub(crate) runs: Vec<SpringRun>,
 }
 
 impl SpringApplication {
-    fn add_run(&mut self, container: ProcessRef, launch: SpringLaunchSettings) {
-        let common = self.parts.iter().filter(|part| part.is_common());
-        let common = Vec::from_iter(common.flat_map(|part| &part.entries).cloned());
-        let mut conditions = self.parts.iter().filter_map(|part| part.of_documents.as_ref());
-        let has_expression = conditions.any(|named| named.contains(['&', '(']));
-
-        let profiles = launch.profiles(&common).filter(|_| !has_expression);
-        self.runs.push(SpringRun { container, launch, profiles });
+    /// Adds a run for each container that is built from the module around `folder`.
+    fn add_runs(
+        &mut self,
+        reader: &mut Reader<'_>,
+        model: &Model,
+        builds: &BuiltContainers<'_>,
+        folder: &str,
+    ) {
+        let file = path::child(folder, "application");
+        for &container in builds.running_file(&file) {
+            if builds.is_built_from_module(container, &file)
+                && let Some(process) = model.process(container)
+                && let Some(build) = builds.build(container)
+            {
+                let starts = model.compose.stages.starts.get(&container.deployment);
+                let launch = SpringLaunchSettings::read(reader, process, build, starts);
+                let profiles = self.active_profiles(&launch);
+                self.runs.push(SpringRun { container, launch, profiles });
+            }
+        }
     }
 
-    /// The entry in this line of its files, and the part that has it.
+    fn active_profiles(&self, launch: &SpringLaunchSettings) -> Option<Vec<String>> {
+        // Expressions such as `cloud & (eu | us)` are not evaluated.
+        let mut conditions = self.documents.iter().filter_map(|document| document.profile_condition.as_ref());
+        if conditions.any(|condition| condition.contains(['&', '('])) {
+            return None;
+        }
+        let base_entries = self.unconditional_documents().flat_map(|document| &document.entries);
+        launch.active_profiles(&Vec::from_iter(base_entries.cloned()))
+    }
+
+    fn unconditional_documents(&self) -> impl Iterator<Item = &SpringDocument> {
+        self.documents.iter().filter(|document| document.is_unconditional())
+    }
+
+    fn profile_documents(&self) -> impl Iterator<Item = &SpringDocument> {
+        self.documents.iter().filter(|document| !document.is_unconditional())
+    }
+
+    /// Returns the entry for the limit at `place`, with the first document that contains it.
     pub(super) fn entry_at(
         &self,
         sources: &Sources,
         place: Span,
-    ) -> Option<(&ProfileSettings, &ProgramEntry)> {
+    ) -> Option<(&SpringDocument, &ProgramEntry)> {
         self.entries_at(sources, place).next()
     }
 
-    /// The same for each part that has the line. There are several if several profiles import its file.
+    /// Returns the entry for the limit at `place` in each document that contains it. Several profiles may import the same file.
     fn entries_at<'a>(
         &'a self,
         sources: &Sources,
         place: Span,
-    ) -> impl Iterator<Item = (&'a ProfileSettings, &'a ProgramEntry)> {
+    ) -> impl Iterator<Item = (&'a SpringDocument, &'a ProgramEntry)> {
         let line = sources.line(place);
-        let all = self.parts.iter().flat_map(|part| part.entries.iter().map(move |entry| (part, entry)));
-        all.filter(move |(_, entry)| {
+        let entries = self
+            .documents
+            .iter()
+            .flat_map(|document| document.entries.iter().map(move |entry| (document, entry)));
+        entries.filter(move |(_, entry)| {
             entry.value.span().contains(place)
                 || (sources.line(entry.key.span()) == line && has_limit(entry.key.as_str().as_bytes()))
         })
     }
 
-    /// All settings of a run with these `profiles`, those that win last. Without a list, only the `assumed` part is taken to be on.
-    fn settings(
-        &self,
-        run: &SpringRun,
-        profiles: Option<&[String]>,
-        assumed: Option<&ProfileSettings>,
-    ) -> Vec<ProgramEntry> {
-        let mut parts = Vec::from_iter(self.parts.iter().filter(|part| part.is_common()));
-        match profiles {
-            Some(profiles) => {
-                let profiles = Vec::from_iter(profiles.iter().map(String::as_str));
-                parts = self.parts.iter().filter(|part| part.rank(&profiles).is_some()).collect();
-                parts.order_by_key(|part| part.rank(&profiles));
-            }
-            None => parts.extend(assumed.filter(|part| !part.is_common())),
-        }
-        parts.into_iter().flat_map(|part| &part.entries).chain(&run.launch.entries).cloned().collect()
+    /// Returns the settings of a run, in increasing precedence. If its profiles are unknown, this is [`Self::settings_assuming`].
+    fn settings(&self, run: &SpringRun, assumed: Option<&SpringDocument>) -> Vec<ProgramEntry> {
+        let Some(profiles) = &run.profiles else { return self.settings_assuming(run, assumed) };
+        let profiles = Vec::from_iter(profiles.iter().map(String::as_str));
+        let mut active =
+            Vec::from_iter(self.documents.iter().filter(|document| document.precedence(&profiles).is_some()));
+        active.order_by_key(|document| document.precedence(&profiles));
+        merge_entries(active.into_iter(), run)
     }
 
-    /// The setting that Spring gives its producer for this key of Kafka.
-    pub(super) fn of_producer(&self, entries: &[ProgramEntry], key: &str) -> Option<Setting> {
+    /// Returns the settings that a run has if only the unconditional documents and the `assumed` one apply, in increasing precedence.
+    fn settings_assuming(&self, run: &SpringRun, assumed: Option<&SpringDocument>) -> Vec<ProgramEntry> {
+        let profile_document = assumed.filter(|document| !document.is_unconditional());
+        merge_entries(self.unconditional_documents().chain(profile_document), run)
+    }
+
+    /// Returns the setting for Kafka's `key` that Spring derives from the `entries` for its producer.
+    pub(super) fn producer_setting(&self, entries: &[ProgramEntry], key: &str) -> Option<Setting> {
         let (_, settings) = program::parts(self.program, entries)
             .into_iter()
             .find(|(kind, _)| *kind == ClientKind::Producer)?;
         settings.get(key).cloned()
     }
 
-    /// What a run makes of the limit at this place in the files.
-    pub(crate) fn use_of(&self, sources: &Sources, run: &SpringRun, place: Span) -> LimitUse {
-        let Some((part, entry)) = self.entry_at(sources, place) else { return LimitUse::AsWritten };
-        let usual = self.settings(run, run.profiles.as_deref(), Some(part));
-        if self.wins(entry, &usual) {
-            return self.compression(run, &usual);
+    /// Returns how a run uses the limit at `place` in the application's files.
+    pub(crate) fn limit_use(&self, sources: &Sources, run: &SpringRun, place: Span) -> LimitUse {
+        let Some((document, entry)) = self.entry_at(sources, place) else { return LimitUse::AsWritten };
+        let settings = self.settings(run, Some(document));
+        if self.takes_effect(entry, &settings) {
+            return self.compression(run, &settings);
         }
-        // A default does not prove that no start chooses other profiles.
-        let other = self.settings(run, None, Some(part));
-        if !run.launch.has_fixed_profiles && self.wins(entry, &other) && !self.is_replaced_in_all(run, entry)
+
+        // Profiles that are only a default do not prove that nobody starts the container with others.
+        let alternative = self.settings_assuming(run, Some(document));
+        if !run.launch.has_fixed_profiles
+            && self.takes_effect(entry, &alternative)
+            && !self.is_replaced_in_all_profiles(run, entry)
         {
-            return self.compression(run, &other);
+            return self.compression(run, &alternative);
         }
         LimitUse::Replaced
     }
 
-    /// Whether there are several profiles, and each has its own value in place of this one.
-    fn is_replaced_in_all(&self, run: &SpringRun, entry: &ProgramEntry) -> bool {
-        let mut profiles = self.parts.iter().filter(|part| !part.is_common());
-        profiles.clone().count() > 1
-            && profiles.all(|part| !self.wins(entry, &self.settings(run, None, Some(part))))
+    /// Returns `true` if there are several documents for profiles, and each has its own value in place of `entry`.
+    fn is_replaced_in_all_profiles(&self, run: &SpringRun, entry: &ProgramEntry) -> bool {
+        let is_replaced_in =
+            |document| !self.takes_effect(entry, &self.settings_assuming(run, Some(document)));
+        self.profile_documents().count() > 1 && self.profile_documents().all(is_replaced_in)
     }
 
-    fn wins(&self, entry: &ProgramEntry, settings: &[ProgramEntry]) -> bool {
-        // Spring has several keys for the limit of its producer. Any other key only replaces itself.
-        let winner = match self.of_producer(std::slice::from_ref(entry), KEY) {
-            Some(_) => self.of_producer(settings, KEY).map(|setting| setting.value.span()),
+    /// Returns `true` if `entry` is among the `settings`, and no other setting overrides it.
+    fn takes_effect(&self, entry: &ProgramEntry, settings: &[ProgramEntry]) -> bool {
+        // Spring has several keys for the limit of its producer. Any other key is only overridden by itself.
+        let effective_value = match self.producer_setting(std::slice::from_ref(entry), MAX_REQUEST_SIZE) {
+            Some(_) => self.producer_setting(settings, MAX_REQUEST_SIZE).map(|setting| setting.value.span()),
             None => last_value(settings, entry.key.as_str()).map(Text::span),
         };
-        winner == Some(entry.value.span())
+        effective_value == Some(entry.value.span())
     }
 
-    /// Do the files show that the container of a run gets the limit at this place, unless something replaces it?
-    pub(crate) fn is_in_container(&self, sources: &Sources, run: &SpringRun, place: Span) -> bool {
-        let profiles = run.profiles.as_ref().map(|all| Vec::from_iter(all.iter().map(String::as_str)));
-        let is_on = |part: &ProfileSettings| {
-            part.is_common() || profiles.as_ref().is_some_and(|on| part.rank(on).is_some())
+    /// Returns `true` if the run is known to load a document with the limit at `place`. Another setting may still override the limit.
+    pub(crate) fn is_active_in_run(&self, sources: &Sources, run: &SpringRun, place: Span) -> bool {
+        let profiles = run.profiles.as_ref().map(|names| Vec::from_iter(names.iter().map(String::as_str)));
+        let is_loaded = |document: &SpringDocument| {
+            document.is_unconditional()
+                || profiles.as_ref().is_some_and(|active| document.precedence(active).is_some())
         };
-        !run.launch.has_other_files && self.entries_at(sources, place).any(|(part, _)| is_on(part))
+        !run.launch.has_external_config
+            && self.entries_at(sources, place).any(|(document, _)| is_loaded(document))
     }
 
-    /// What a run fills in for the limit at this place, if that is a placeholder such as `${LARGEST:1000000}`.
-    pub(crate) fn filled_in(&self, sources: &Sources, run: &SpringRun, place: Span) -> Option<Text> {
+    /// Returns the value that a run gives the limit at `place`, if the limit is a placeholder such as `${LARGEST:1000000}`.
+    pub(crate) fn resolve_placeholder(
+        &self,
+        sources: &Sources,
+        run: &SpringRun,
+        place: Span,
+    ) -> Option<Text> {
         let (_, entry) = self.entry_at(sources, place)?;
-        let is_placeholder = entry.value.as_str().trim_start().starts_with("${");
-        run.launch.resolve(&entry.value).filter(|_| is_placeholder).map(Slice::to_text)
+        if !entry.value.as_str().trim_start().starts_with("${") {
+            return None;
+        }
+        run.launch.resolve(&entry.value).map(Slice::to_text)
     }
 
-    /// The limit in the variables or options of a run, and what becomes of it.
-    pub(crate) fn limit_from_start(&self, run: &SpringRun) -> Option<(Span, LimitUse)> {
-        let limit = self.of_producer(&run.launch.entries, KEY)?;
-        Some((limit.value.span(), self.compression(run, &self.settings(run, run.profiles.as_deref(), None))))
+    /// Returns the place and the use of the limit that a run gets from a variable or a command-line option.
+    pub(crate) fn launch_limit(&self, run: &SpringRun) -> Option<(Span, LimitUse)> {
+        let limit = self.producer_setting(&run.launch.entries, MAX_REQUEST_SIZE)?;
+        Some((limit.value.span(), self.compression(run, &self.settings(run, None))))
     }
 
+    /// Returns whether a run with these `settings` compresses, or [`LimitUse::AsWritten`] if no codec is known.
     fn compression(&self, run: &SpringRun, settings: &[ProgramEntry]) -> LimitUse {
-        const CODEC: &str = "compression.type";
-        let mut of_profiles = self.parts.iter().filter(|part| !part.is_common());
-        let is_open = run.launch.has_other_files
-            || (run.profiles.is_none()
-                && of_profiles.any(|part| self.of_producer(&part.entries, CODEC).is_some()));
+        let sets_codec =
+            |document: &SpringDocument| self.producer_setting(&document.entries, COMPRESSION_TYPE).is_some();
+        // If external files or unknown profiles may change the codec, only the launch settings are certain.
+        let are_files_uncertain = run.launch.has_external_config
+            || (run.profiles.is_none() && self.profile_documents().any(sets_codec));
+        let certain_settings = if are_files_uncertain { &run.launch.entries } else { settings };
 
-        let codec = self.of_producer(if is_open { &run.launch.entries } else { settings }, CODEC);
+        let codec = self.producer_setting(certain_settings, COMPRESSION_TYPE);
         match codec.as_ref().and_then(|setting| run.launch.resolve(&setting.value)).map(Slice::as_str) {
             Some("none") => LimitUse::Uncompressed,
             Some(name) if names_codec(name) => LimitUse::Compressed,
@@ -283,18 +239,27 @@ impl SpringApplication {
         }
     }
 
-    /// The address of the brokers with which a run starts.
-    pub(crate) fn address(&self, run: &SpringRun) -> OwnerClues {
-        let (settings, mut clues) =
-            (self.settings(run, run.profiles.as_deref(), None), OwnerClues::default());
-        let is_of_producer = |entry: &&ProgramEntry| {
+    /// Returns clues that only contain the bootstrap servers of the run's producer.
+    pub(crate) fn address_clues(&self, run: &SpringRun) -> OwnerClues {
+        let settings = self.settings(run, None);
+        let is_producer_address = |entry: &&ProgramEntry| {
             names_servers(entry.key.as_str()) && !entry.key.as_str().contains("consumer")
         };
-        if let Some(ProgramEntry { value, .. }) = settings.iter().rfind(is_of_producer)
-            && let Some(servers) = run.launch.resolve(value)
+
+        let mut clues = OwnerClues::default();
+        if let Some(entry) = settings.iter().rfind(is_producer_address)
+            && let Some(servers) = run.launch.resolve(&entry.value)
         {
-            clues.add_brokers(servers, true);
+            clues.add_brokers(servers);
         }
         clues
     }
+}
+
+/// Returns the entries of the `documents`, followed by the run's launch settings, which override them.
+fn merge_entries<'d>(
+    documents: impl Iterator<Item = &'d SpringDocument>,
+    run: &'d SpringRun,
+) -> Vec<ProgramEntry> {
+    documents.flat_map(|document| &document.entries).chain(&run.launch.entries).cloned().collect()
 }

@@ -1,8 +1,8 @@
-//! Keys that look like a producer's limit, but that neither Spring nor the code of the application reads.
+//! Finds keys that look like a producer's size limit, but that neither Spring nor the application's code reads.
 
 use super::application::SpringApplication;
-use crate::clients::size_limits::libraries::{MAY_BE_IGNORED, is_for_jvm};
-use crate::clients::size_limits::mention::{KEY, LimitMention};
+use crate::clients::size_limits::libraries::{MAY_BE_IGNORED, is_jvm_source};
+use crate::clients::size_limits::mention::{LimitMention, MAX_REQUEST_SIZE};
 use crate::clients::size_limits::mentions;
 use crate::clients::size_limits::owner::LimitOwner;
 use crate::shared::prelude::*;
@@ -11,111 +11,120 @@ use crate::shared::programs::program::ProgramEntry;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::clients::size_limits::ForeignKey;
 
-/// What becomes of a key in the files or variables of an application.
+/// Whether anything reads a key in the files or variables of a Spring application.
 pub(crate) enum KeyUse {
-    /// Something reads it, or may do so.
+    /// Something reads the key, or may do so.
     Read,
-    /// Nothing reads it, and the application has Spring's own key, too.
-    Spare,
-    /// Nothing reads it, so the limit is not what its author meant.
+    /// Nothing reads the key, but the application also sets the limit under Spring's own key.
+    Redundant,
+    /// Nothing reads the key, so the limit is not what its author meant.
     Unread(ForeignKey),
 }
 
-/// Who may read the keys of Spring applications.
+/// An index of the Spring applications and of the code that may read their keys.
 pub(crate) struct SpringKeyReaders<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
+    /// The applications, by the folder of their configuration files.
     applications: &'m HashMap<String, SpringApplication>,
-    /// The folder of the application in each container. Of several, it is the first by name.
-    in_containers: HashMap<ProcessRef, &'m str>,
-    /// The setups with code for the JVM that names the limit in any spelling.
-    with_name_in_code: HashSet<&'m str>,
-    /// All such code.
-    code: Vec<String>,
+    /// The folder of the application in each container. Of several folders, the first by name is used.
+    folders_by_container: HashMap<ProcessRef, &'m str>,
+    /// The setups with JVM code that names `max.request.size` in any spelling.
+    setups_with_limit_in_code: HashSet<&'m str>,
+    /// The paths of all JVM source files, or none if there are no applications.
+    jvm_sources: Vec<String>,
+}
+
+/// A setting in the files or variables of an application.
+struct ApplicationEntry<'m> {
+    folder: &'m str,
+    application: &'m SpringApplication,
+    entry: &'m ProgramEntry,
 }
 
 impl<'m> SpringKeyReaders<'m> {
-    /// `named` has the files with the name of a limit, without tests.
+    /// Builds the index. `names_by_file` has the names of limits in each file that is not a test.
     pub(crate) fn new(
         reader: &'m Reader<'m>,
         model: &'m Model,
         applications: &'m HashMap<String, SpringApplication>,
-        named: &[(FileId, Vec<LimitName>)],
+        names_by_file: &[(FileId, Vec<LimitName>)],
     ) -> SpringKeyReaders<'m> {
-        let mut in_containers = HashMap::default();
+        let mut folders_by_container = HashMap::default();
         for (folder, application) in applications {
-            for at in application.runs.iter().map(|run| run.container) {
-                let first: &mut &str = in_containers.entry(at).or_insert(folder);
+            for run in &application.runs {
+                let first: &mut &str = folders_by_container.entry(run.container).or_insert(folder);
                 *first = folder.as_str().min(first);
             }
         }
 
-        let mut with_name_in_code = HashSet::default();
-        for (file, names) in named.iter().filter(|(file, _)| is_for_jvm(reader.sources.name(*file))) {
+        let mut setups_with_limit_in_code = HashSet::default();
+        for (file, names) in
+            names_by_file.iter().filter(|(file, _)| is_jvm_source(reader.sources.name(*file)))
+        {
             let code = reader.code(*file);
             if names.iter().any(|name| name.stem == REQUEST && mentions::is_in_code(name, &code)) {
-                with_name_in_code.insert(model.setup(reader.sources.name(*file)));
+                setups_with_limit_in_code.insert(model.setup(reader.sources.name(*file)));
             }
         }
-        let code = if applications.is_empty() { Vec::new() } else { reader.files.listed(&is_for_jvm) };
-        SpringKeyReaders { reader, model, applications, in_containers, with_name_in_code, code }
+
+        let jvm_sources =
+            if applications.is_empty() { Vec::new() } else { reader.files.listed(&is_jvm_source) };
+        SpringKeyReaders {
+            reader,
+            model,
+            applications,
+            folders_by_container,
+            setups_with_limit_in_code,
+            jvm_sources,
+        }
     }
 
-    pub(crate) fn use_of(&self, mention: &LimitMention) -> KeyUse {
-        let is_candidate = mention.owner == LimitOwner::Producer && mention.name.stem == REQUEST;
-        let Some((folder, application, entry)) = is_candidate.then(|| self.entry_of(mention)).flatten()
-        else {
+    /// Returns whether the mention's key is read. Anything but a producer's limit in a Spring application is assumed to be read.
+    pub(crate) fn classify(&self, mention: &LimitMention) -> KeyUse {
+        if mention.owner != LimitOwner::Producer || mention.name.stem != REQUEST {
+            return KeyUse::Read;
+        }
+        let Some(ApplicationEntry { folder, application, entry }) = self.find_entry(mention) else {
             return KeyUse::Read;
         };
+
         let key = entry.key.as_str();
         if !bare(key).contains(REQUEST)
             || self.may_be_read(folder, key)
-            || is_in_placeholder(application, key)
+            || is_used_in_placeholder(application, key)
         {
             return KeyUse::Read;
         }
-        if application.of_producer(&Vec::from_iter(all_entries(application).cloned()), KEY).is_some() {
-            return KeyUse::Spare;
-        }
 
-        let is_springs = key.starts_with("spring.kafka.");
-        // Spring passes such a key on, and KL501 reports that the client does not know it.
-        let is_for_client = key.contains(".properties.");
-        KeyUse::Unread(ForeignKey {
-            place: mention.place,
-            library: if is_springs { "Spring" } else { "the code of the application" },
-            effect: if is_springs { "the producer keeps its limit of 1 MiB" } else { MAY_BE_IGNORED },
-            ignored_bytes: mention
-                .size
-                .as_ref()
-                .map(|size| size.bytes)
-                .filter(|_| is_springs && !is_for_client),
-            advice: match mention.process {
-                Some(_) => "Set SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE instead.",
-                None => "Set spring.kafka.producer.properties.max.request.size instead.",
-            },
-        })
+        let entries = Vec::from_iter(all_entries(application).cloned());
+        if application.producer_setting(&entries, MAX_REQUEST_SIZE).is_some() {
+            return KeyUse::Redundant;
+        }
+        KeyUse::Unread(describe_unread_key(mention, key))
     }
 
-    /// The setting that a mention stands for, with its application and the folder of that.
-    fn entry_of(&self, mention: &LimitMention) -> Option<(&'m str, &'m SpringApplication, &'m ProgramEntry)> {
+    /// Returns the setting of a Spring application that the mention is in.
+    fn find_entry(&self, mention: &LimitMention) -> Option<ApplicationEntry<'m>> {
         let sources = &self.reader.sources;
-        let Some(at) = mention.process else {
+        let Some(container) = mention.process else {
             let folder = path::parent(sources.name(mention.place.file));
             let application = self.applications.get(folder)?;
-            return Some((folder, application, application.entry_at(sources, mention.place)?.1));
+            let (_, entry) = application.entry_at(sources, mention.place)?;
+            return Some(ApplicationEntry { folder, application, entry });
         };
 
-        let folder = *self.in_containers.get(&at)?;
+        let folder = *self.folders_by_container.get(&container)?;
         let application = self.applications.get(folder)?;
-        let run = application.runs.iter().find(|run| run.container == at)?;
+        let run = application.runs.iter().find(|run| run.container == container)?;
         let name = bare(&mention.name.written);
-        Some((folder, application, run.launch.entries.iter().find(|entry| bare(entry.key.as_str()) == name)?))
+        let entry = run.launch.entries.iter().find(|entry| bare(entry.key.as_str()) == name)?;
+        Some(ApplicationEntry { folder, application, entry })
     }
 
-    /// May Spring, a library or the code of the application in `folder` read this key?
+    /// Returns `true` if Spring, a library or the code of the application in `folder` may read `key`.
     fn may_be_read(&self, folder: &str, key: &str) -> bool {
-        if self.with_name_in_code.contains(self.model.setup(&path::child(folder, "application"))) {
+        if self.setups_with_limit_in_code.contains(self.model.setup(&path::child(folder, "application"))) {
             return true;
         }
         if key.starts_with("spring.kafka.") {
@@ -123,22 +132,43 @@ impl<'m> SpringKeyReaders<'m> {
                 || key.starts_with("spring.kafka.streams.properties.");
         }
 
-        // Code may pass on a whole block with Kafka's own keys, and these frameworks have keys of their own.
-        let is_passed_on = key.ends_with(KEY) || starts_with_any(key, &["spring.", "camel."]);
-        let module = folder.split_once("src/main/").map(|(module, _)| format!("{module}src/main"));
-        let has_code = module.is_some_and(|main| path::all_below(&self.code, &main).next().is_some());
-        is_passed_on || !has_code
+        // Code may pass on a whole block of Kafka's own keys. Other Spring projects and Camel have keys of their own.
+        let may_be_passed_on =
+            key.ends_with(MAX_REQUEST_SIZE) || starts_with_any(key, &["spring.", "camel."]);
+        // Without the application's code, nothing proves that the key is unread.
+        let main_folder = folder.split_once("src/main/").map(|(module, _)| format!("{module}src/main"));
+        let has_code =
+            main_folder.is_some_and(|main| path::all_below(&self.jvm_sources, &main).next().is_some());
+        may_be_passed_on || !has_code
     }
 }
 
-fn all_entries(application: &SpringApplication) -> impl Iterator<Item = &ProgramEntry> {
-    let of_starts = application.runs.iter().flat_map(|run| &run.launch.entries);
-    application.parts.iter().flat_map(|part| &part.entries).chain(of_starts)
+/// Describes the effect of a `key` that nothing reads, and what to write instead.
+fn describe_unread_key(mention: &LimitMention, key: &str) -> ForeignKey {
+    let is_spring_key = key.starts_with("spring.kafka.");
+    // Spring passes a key below `properties` on, and KL501 reports that the client does not know it.
+    let is_ignored_by_spring = is_spring_key && !key.contains(".properties.");
+    ForeignKey {
+        place: mention.place,
+        library: if is_spring_key { "Spring" } else { "the code of the application" },
+        effect: if is_spring_key { "the producer keeps its limit of 1 MiB" } else { MAY_BE_IGNORED },
+        ignored_bytes: if is_ignored_by_spring { mention.size.as_ref().map(|size| size.bytes) } else { None },
+        advice: match mention.process {
+            Some(_) => "Set SPRING_KAFKA_PRODUCER_PROPERTIES_MAX_REQUEST_SIZE instead.",
+            None => "Set spring.kafka.producer.properties.max.request.size instead.",
+        },
+    }
 }
 
-/// Does another setting take its value from this key, as `${key}`?
-fn is_in_placeholder(application: &SpringApplication, key: &str) -> bool {
+/// Returns the entries of all documents and all runs of the application.
+fn all_entries(application: &SpringApplication) -> impl Iterator<Item = &ProgramEntry> {
+    let launch_entries = application.runs.iter().flat_map(|run| &run.launch.entries);
+    application.documents.iter().flat_map(|document| &document.entries).chain(launch_entries)
+}
+
+/// Returns `true` if a setting of the application refers to `key` as `${key}` or `${key:default}`.
+fn is_used_in_placeholder(application: &SpringApplication, key: &str) -> bool {
     let key = bare(key);
-    let references = all_entries(application).flat_map(|entry| entry.value.as_str().split("${").skip(1));
-    references.filter_map(|rest| rest.split([':', '}']).next()).any(|name| bare(name) == key)
+    let placeholders = all_entries(application).flat_map(|entry| entry.value.as_str().split("${").skip(1));
+    placeholders.filter_map(|rest| rest.split([':', '}']).next()).any(|name| bare(name) == key)
 }

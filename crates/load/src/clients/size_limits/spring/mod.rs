@@ -1,11 +1,12 @@
-//! Spring applications as they run: which of the limits in their files are in effect.
+//! Works out which of the size limits in a Spring application's files take effect when the application runs.
 //!
 //! Source: "Externalized Configuration" and "Profiles" in the manual of Spring Boot 3.4.
 
 mod application;
+mod documents;
 mod keys;
 mod launch;
 
-pub(super) use application::{SpringApplication, SpringRun, read};
+pub(super) use application::{SpringApplication, SpringRun, read_applications};
 pub(super) use keys::{KeyUse, SpringKeyReaders};
 pub(super) use launch::profiles_of_container;
