@@ -1,4 +1,4 @@
-//! What each process is: a Kafka node with its effective settings and release, a client or a tool.
+//! Works out what each process is: a Kafka node with its effective settings and release, a client or a tool.
 
 pub(crate) mod container;
 

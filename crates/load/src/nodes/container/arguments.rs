@@ -1,39 +1,39 @@
-//! Settings that reach a program as arguments inside a variable: `CMD_ARGS=--kafka.brokerConnect=…` and `JVM_OPTS=-Dkafka.brokerConnect=…`.
+//! Settings that reach a program as arguments inside a variable, such as `CMD_ARGS=--kafka.brokerConnect=…` or
+//! `JVM_OPTS=-Dkafka.brokerConnect=…`.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::ContainerEnvironment;
 
-/// The variables with arguments for the program itself (Kafdrop's start script), and those with options for Java.
-const ARGUMENTS: &str = "CMD_ARGS";
-const OF_JAVA: [&str; 4] = ["JVM_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
+/// The variable that Kafdrop's start script passes to the program as arguments.
+const ARGUMENTS_VARIABLE: &str = "CMD_ARGS";
 
-/// Does the program get arguments that the files do not show?
+const JVM_OPTION_VARIABLES: [&str; 4] = ["JVM_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
+
+/// Returns `true` if `CMD_ARGS` is set, but its whole value is unknown.
 pub(super) fn are_unknown(environment: &ContainerEnvironment<'_>) -> bool {
-    environment.get(ARGUMENTS).is_some_and(|value| value.known().is_none() && value.slice().is_all_hole())
+    environment
+        .get(ARGUMENTS_VARIABLE)
+        .is_some_and(|value| value.known().is_none() && value.slice().is_all_hole())
 }
 
-/// These settings, in the order in which they override each other.
+/// Returns the settings in `CMD_ARGS` and in the JVM options. Later settings override earlier ones.
 pub(super) fn settings(environment: &ContainerEnvironment<'_>) -> Vec<Setting> {
-    let mut out = Vec::new();
+    let mut settings = Vec::new();
     for variable in environment.iter() {
-        let start = match variable.name.as_str() {
-            ARGUMENTS => "--",
-            name if OF_JAVA.contains(&name) => "-D",
+        let prefix = match variable.name.as_str() {
+            ARGUMENTS_VARIABLE => "--",
+            name if JVM_OPTION_VARIABLES.contains(&name) => "-D",
             _ => continue,
         };
-        let Some(value) = &variable.value else { continue };
-        for word in value.slice().split(b' ') {
-            let Some((key, value)) = word.split_once(b'=') else { continue };
-            let Some(own) = key.as_str().trim().strip_prefix(start) else { continue };
-            out.push(
-                Setting::new(
-                    Text::decoded(key.as_str().trim(), key.span()),
-                    value.trim().to_text(),
-                    SettingOrigin::Override,
-                )
-                .for_key(own.to_lowercase()),
-            );
+        let Some(arguments) = &variable.value else { continue };
+
+        for argument in arguments.slice().split(b' ') {
+            let Some((option, value)) = argument.split_once(b'=') else { continue };
+            let Some(key) = option.as_str().trim().strip_prefix(prefix) else { continue };
+            let name = Text::decoded(option.as_str().trim(), option.span());
+            let setting = Setting::new(name, value.trim().to_text(), SettingOrigin::Override);
+            settings.push(setting.for_key(key.to_lowercase()));
         }
     }
-    out
+    settings
 }

@@ -1,7 +1,8 @@
-//! Services that are configured with the brokers' addresses.
+//! Finds the containers that are Kafka clients, by the bootstrap addresses in their variables.
 
-use super::neighbour::{received, through_property_file};
-use super::view::ContainerView;
+use super::neighbour::{parse_as_property_value, value_as_received};
+use super::run::ContainerPurpose;
+use super::view::InspectedContainer;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::by_kind;
 use crate::shared::programs::spring_binding;
@@ -11,42 +12,66 @@ use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::neighbour::{KnownProgram, clients};
 use kraftlint_model::ClientKind;
 
-/// A service that is configured with the brokers' addresses.
-pub(super) fn client(
-    deployment: &Deployment,
-    at: ProcessRef,
-    process: &Process,
-    environment: &ContainerEnvironment<'_>,
+/// A client that [`drop_unlikely_clients`] may still remove.
+pub(super) struct ClientCandidate {
+    pub(super) client: Client,
+    /// The env file with the bootstrap addresses, if nothing else shows that the container uses Kafka.
+    only_evidence: Option<FileId>,
+}
+
+/// Returns the client in a container. Returns `None` if the container is idle, or has no variable with bootstrap addresses.
+pub(super) fn read(
+    inspected: InspectedContainer<'_>,
     name: &str,
     neighbour: Option<&Neighbour>,
-) -> Option<Client> {
+) -> Option<ClientCandidate> {
+    let InspectedContainer { deployment, process_ref, container, environment, run } = inspected;
+    if run.purpose == ContainerPurpose::Idle {
+        return None;
+    }
+
     let program = neighbour.map(|neighbour| neighbour.program);
-    // A program that writes its own file prefers that to its variables.
-    let is_replaced = |v: &Variable| {
-        let writer = neighbour.filter(|n| !n.program.writes_file_with.is_empty());
-        writer
-            .and_then(|n| n.get(&n.program.key(v.name.as_str())?))
-            .is_some_and(|s| s.origin == SettingOrigin::File)
-    };
-    let all = || environment.iter().filter(|v| names_servers(v.name.as_str()));
-    // If it has an address of its own, those in a shared env file are probably for other services.
-    let is_for_others = |v: &Variable| v.from_file && all().any(|own| !own.from_file) && deployment.shares(v);
-    let named = all()
-        .filter(|v| !is_for_others(v) && !is_replaced(v))
-        .filter_map(|v| Some((v.name.clone(), v.value.clone()?)))
+    let addresses = environment
+        .iter()
+        .filter(|variable| names_servers(variable.name.as_str()))
+        .filter(|variable| {
+            !is_for_other_services(inspected, variable) && !is_overridden_by_file(neighbour, variable)
+        })
+        .filter_map(|variable| Some((variable.name.clone(), variable.value.clone()?)))
         .filter(|(_, value)| !value.as_str().trim().is_empty())
-        .map(|(name, value)| (name, if program.is_none() { without_json(value) } else { value }));
-    let mut bootstrap = spring_binding::lists(named);
+        .map(|(name, value)| (name, if program.is_none() { flatten_json_array(value) } else { value }));
+    let mut bootstrap = spring_binding::lists(addresses);
     if bootstrap.is_empty() {
         return None;
     }
     bootstrap.shrink_to_fit();
-    let client = Client::of_process(name.to_owned(), at, (deployment, process), bootstrap);
-    Some(Client { parts: parts(environment, program), ..client })
+
+    let client = Client::of_process(name.to_owned(), process_ref, (deployment, container.process), bootstrap);
+    let client = Client { parts: client_settings(environment, program), ..client };
+    let only_evidence =
+        if run.purpose == ContainerPurpose::Client { None } else { env_file_as_only_evidence(inspected) };
+    Some(ClientCandidate { client, only_evidence })
 }
 
-/// `["a:9092", "b:9092"]` as a list with commas.
-fn without_json(value: Text) -> Text {
+/// Returns `true` if `variable` comes from a shared env file, although the service itself also sets bootstrap addresses.
+fn is_for_other_services(inspected: InspectedContainer<'_>, variable: &Variable) -> bool {
+    variable.from_file
+        && inspected.environment.iter().any(|other| names_servers(other.name.as_str()) && !other.from_file)
+        && inspected.deployment.shares(variable)
+}
+
+/// Returns `true` if the program can write its own configuration file, and that file sets the same key as `variable`.
+fn is_overridden_by_file(neighbour: Option<&Neighbour>, variable: &Variable) -> bool {
+    let Some(neighbour) = neighbour else { return false };
+    if neighbour.program.writes_file_with.is_empty() {
+        return false;
+    }
+    let Some(key) = neighbour.program.key(variable.name.as_str()) else { return false };
+    neighbour.get(&key).is_some_and(|setting| setting.origin == SettingOrigin::File)
+}
+
+/// Converts `["a:9092", "b:9092"]` to `a:9092,b:9092`. Returns any other value unchanged.
+fn flatten_json_array(value: Text) -> Text {
     if !value.as_str().starts_with("[\"") || value.known().is_none() {
         return value;
     }
@@ -58,42 +83,46 @@ fn without_json(value: Text) -> Text {
     list
 }
 
-/// The env file that alone gives a service the brokers' addresses, if nothing in the service itself has to do with Kafka. Several
-/// services often share such a file, and most of them only need a part of it.
-pub(super) fn only_env_file(
-    container: &ContainerView<'_>,
-    environment: &ContainerEnvironment<'_>,
-) -> Option<FileId> {
-    let mut file = None;
+/// Returns the env file that gives a service its bootstrap addresses, if the service's own variables, image and command have nothing
+/// to do with Kafka. Several services often share such a file, and most of them only need a part of it.
+fn env_file_as_only_evidence(inspected: InspectedContainer<'_>) -> Option<FileId> {
+    let InspectedContainer { container, environment, .. } = inspected;
+    let mut env_file = None;
     for variable in environment.iter() {
         let name = variable.name.as_str();
-        let names = names_servers(name);
-        if !variable.from_file && (names || says_kafka(name)) {
+        let is_bootstrap = names_servers(name);
+        if !variable.from_file && (is_bootstrap || says_kafka(name)) {
             return None;
         }
-        if variable.from_file && names {
-            file = file.or(Some(variable.name.span().file));
+        if variable.from_file && is_bootstrap {
+            env_file = env_file.or(Some(variable.name.span().file));
         }
     }
-    let in_image = container
-        .reference()
+
+    let image_suggests_kafka = container
+        .image_reference()
         .is_some_and(|image| says_kafka(image.as_str()) || !image::identify(image, &[]).is_unknown());
-    let in_command = script::parse_argv(&container.words).operands().any(|word| says_kafka(word.as_str()));
-    if in_image || in_command { None } else { file }
+    let command_mentions_kafka =
+        script::parse_argv(&container.words).operands().any(|word| says_kafka(word.as_str()));
+    if image_suggests_kafka || command_mentions_kafka { None } else { env_file }
 }
 
-/// The settings of the clients in a program.
-fn parts(
+/// Returns the client settings among the variables, grouped by the kind of client.
+fn client_settings(
     environment: &ContainerEnvironment<'_>,
     program: Option<&KnownProgram>,
 ) -> Vec<(ClientKind, KafkaSettings)> {
-    let of_client = environment.iter().filter_map(|variable| {
-        let value = variable.value.as_ref()?;
-        let found = clients::of_variable(variable.name.as_str(), value.as_str())?;
+    let mut settings = Vec::new();
+    for variable in environment.iter() {
+        let Some(value) = &variable.value else { continue };
+        let Some(client_setting) = clients::of_variable(variable.name.as_str(), value.as_str()) else {
+            continue;
+        };
+
         let value = match program {
-            Some(program) => received(program, value),
-            // Every image for Connect writes such variables to a file.
-            None if variable.name.as_str().starts_with("CONNECT_") => through_property_file(value),
+            Some(program) => value_as_received(program, value),
+            // Every image for Connect writes such variables to a property file.
+            None if variable.name.as_str().starts_with("CONNECT_") => parse_as_property_value(value),
             None => value.clone(),
         };
         let setting = Setting {
@@ -103,37 +132,59 @@ fn parts(
             origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
             overrides: variable.overrides.clone(),
         };
-        Some((found, setting))
-    });
-    by_kind(of_client.collect())
+        settings.push((client_setting, setting));
+    }
+    by_kind(settings)
 }
 
-/// Removes the clients whose only sign is an address in an env file that they share. An image of the user's own may still need it, unless
-/// another service certainly does. Each client comes with its [`only_env_file`], and `nodes` are those of the deployment.
-pub(super) fn drop_guesses(
-    clients: &mut Vec<(Client, Option<FileId>)>,
+/// Removes the candidates whose only link to Kafka is an address in a shared env file. `nodes` are the nodes of `deployment`.
+///
+/// If that would remove all candidates, those with an image that the user builds stay: one of them probably needs the address.
+pub(super) fn drop_unlikely_clients(
+    candidates: &mut Vec<ClientCandidate>,
     deployment: &Deployment,
     nodes: &[Node],
 ) {
-    if clients.iter().all(|(_, file)| file.is_none()) {
+    if candidates.iter().all(|candidate| candidate.only_evidence.is_none()) {
         return;
     }
-    let process = |at: Option<ProcessRef>| deployment.processes.get(at?.process);
-    let nodes: HashSet<&str> =
-        nodes.iter().filter_map(|node| Some(process(node.process)?.name.as_str())).collect();
-    let waits = |own: &Process| {
-        let links = own.instance.links.iter().map(|(name, _)| name);
-        own.depends_on.iter().map(|d| &d.service).chain(links).any(|name| nodes.contains(name.as_str()))
+    let node_processes = nodes.iter().filter_map(|node| find_process(deployment, node.process));
+    let node_services: HashSet<&str> = node_processes.map(|process| process.name.as_str()).collect();
+
+    let is_unlikely = |candidate: &ClientCandidate| {
+        candidate.only_evidence.is_some_and(|file| is_shared_env_file(deployment, file))
+            && !find_process(deployment, candidate.client.process)
+                .is_some_and(|process| depends_on_any(process, &node_services))
     };
-    let is_shared = |file: FileId| {
-        let gets = |one: &&Process| one.environment.iter().any(|v| v.from_file && v.name.span().file == file);
-        // Compose itself reads `.env`, for all services.
-        deployment.env_files.contains(&file) || deployment.processes.iter().filter(gets).nth(1).is_some()
-    };
-    let is_guess = |(client, file): &(Client, Option<FileId>)| {
-        file.is_some_and(is_shared) && !process(client.process).is_some_and(waits)
-    };
-    let are_all_guesses = clients.iter().all(is_guess);
-    let is_built = |client: &Client| process(client.process).is_some_and(|own| own.build.is_some());
-    clients.retain(|one| !is_guess(one) || are_all_guesses && is_built(&one.0));
+    let are_all_unlikely = candidates.iter().all(is_unlikely);
+    candidates.retain(|candidate| {
+        if !is_unlikely(candidate) {
+            return true;
+        }
+        are_all_unlikely
+            && find_process(deployment, candidate.client.process)
+                .is_some_and(|process| process.build.is_some())
+    });
+}
+
+fn find_process(deployment: &Deployment, process_ref: Option<ProcessRef>) -> Option<&Process> {
+    deployment.processes.get(process_ref?.process)
+}
+
+/// Returns `true` if `process` lists one of the `services` in `depends_on` or `links`.
+fn depends_on_any(process: &Process, services: &HashSet<&str>) -> bool {
+    let dependencies = process.depends_on.iter().map(|dependency| &dependency.service);
+    let links = process.instance.links.iter().map(|(name, _)| name);
+    dependencies.chain(links).any(|name| services.contains(name.as_str()))
+}
+
+fn is_shared_env_file(deployment: &Deployment, file: FileId) -> bool {
+    // Compose itself reads `.env`, for all services.
+    if deployment.env_files.contains(&file) {
+        return true;
+    }
+    let is_from_file = |variable: &Variable| variable.from_file && variable.name.span().file == file;
+    let mut users =
+        deployment.processes.iter().filter(|process| process.environment.iter().any(is_from_file));
+    users.nth(1).is_some()
 }

@@ -1,33 +1,46 @@
-//! A folder of the host, or a volume, as the config folder of an image that ignores its variables if it finds a `server.properties`.
+//! Handles a host folder or a volume that is mounted as the config folder of an image which ignores its variables if it finds a
+//! `server.properties` there.
 //!
-//! Such a folder is empty at the first start, so the variables probably count.
+//! Such a folder is usually empty at the first start, so the variables probably take effect.
 
+use super::config_file::MountedFile;
+use super::view::InspectedContainer;
 use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::{ConfigFile, ImageFacts};
 
-/// A node does not start without these variables. If one is missing, the folder is meant to have a file.
-const REQUIRED: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_LISTENERS"];
+/// The suffixes of the variables without which a node does not start. If one is missing, the folder is meant to have a file.
+const REQUIRED_SUFFIXES: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_LISTENERS"];
 
-/// Whether the mount may have no file at `path`, so that the variables of the container define the node.
+/// Returns `true` if the `mounted` file may not exist, so that the container's variables define the node. `file` is what could be
+/// read of it.
 pub(super) fn may_lack_file(
-    deployment: &Deployment,
-    process: &Process,
+    inspected: InspectedContainer<'_>,
     image: &ImageFacts,
-    (mount, path): (&Mount, &str),
+    mounted: &MountedFile,
     file: &ConfigFile,
 ) -> bool {
+    let MountedFile { mount, path } = mounted;
     // Nobody mounts an empty folder read-only, and a pod gets such a folder from a ConfigMap.
-    let is_open_folder = mount.path() != path && !mount.read_only && !deployment.is_kubernetes();
-    let has_variable = |end: &&str| process.environment.iter().any(|one| one.name.as_str().ends_with(end));
-    let is_whole_node = REQUIRED.iter().all(has_variable);
-    let has_choice = image.file_replaces_variables && !image.is_file_only();
-    has_choice && is_whole_node && is_open_folder && file.incomplete.is_some() && folder_of(mount).is_some()
+    let may_be_empty_folder =
+        mount.path() != path && !mount.read_only && !inspected.deployment.is_kubernetes();
+
+    let variables = &inspected.container.process.environment;
+    let has_required_variables = REQUIRED_SUFFIXES
+        .iter()
+        .all(|suffix| variables.iter().any(|variable| variable.name.as_str().ends_with(suffix)));
+    let uses_file_or_variables = image.file_replaces_variables && !image.is_file_only();
+
+    uses_file_or_variables
+        && has_required_variables
+        && may_be_empty_folder
+        && file.incomplete.is_some()
+        && describe_folder(mount).is_some()
 }
 
-/// Records that a file in the folder may replace the settings of the node.
+/// Records the assumption that the mounted folder has no file, which would replace the settings of `node`.
 pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount) {
-    let (Some(process), Some(folder)) = (node.process, folder_of(mount)) else { return };
+    let (Some(process), Some(folder)) = (node.process, describe_folder(mount)) else { return };
     let place = mount.target.span();
     node.incomplete = Some(InputGap::new(
         place,
@@ -45,7 +58,8 @@ pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &M
     });
 }
 
-fn folder_of(mount: &Mount) -> Option<String> {
+/// Returns what messages call the source of `mount`, or `None` if it is neither a bind mount nor a named volume.
+fn describe_folder(mount: &Mount) -> Option<String> {
     match &mount.source {
         MountSource::Bind(written, _) => Some(written.known().unwrap_or("its config folder").to_owned()),
         MountSource::Volume(name) => {

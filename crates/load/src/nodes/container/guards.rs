@@ -1,30 +1,30 @@
-//! The tests with which the command of a container decides whether to run the start script of its image.
+//! Checks the file tests, such as `[ -f /certs/kafka.jks ]`, by which a container's command decides whether to run the image's entrypoint.
 
 use super::view::ContainerView;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_reading::text::Holes as _;
 
-/// An image brings its own folders below these.
+/// The folders below which an image may have folders of its own.
 const SYSTEM_FOLDERS: [&str; 8] = ["/bitnami", "/etc", "/home", "/opt", "/run", "/tmp", "/usr", "/var"];
 
-/// Docker and the image put files right into these.
+/// The folders into which Docker or the image puts files directly.
 const FILLED_FOLDERS: [&str; 2] = ["/etc", "/run/secrets"];
 
-/// Whether the entrypoint only runs after a test of a file or folder that nothing seems to provide.
+/// Returns `true` if `script` runs the entrypoint conditionally, and tests for a file or folder that nothing seems to provide.
 pub(super) fn depends_on_unseen_file(container: &ContainerView<'_>, script: &Script) -> bool {
     let is_guarded = |command: &Command| command.is_conditional && command.texts().any(mentions_entrypoint);
     if !script.commands.iter().any(is_guarded) {
         return false;
     }
 
-    let may_fail =
+    let may_exit_with_error =
         script.commands.iter().any(|command| command.program() == "exit" && !command.has_word("0"));
     for test in script.commands.iter().filter(|command| script::is_test_command(command)) {
         for (option, path) in test.texts().zip(test.texts().skip(1)) {
             let is_unseen = match option {
                 "-d" => !may_have_folder(container, path),
-                "-e" | "-f" | "-r" | "-s" | "-x" => !may_have_file(container, path, may_fail),
+                "-e" | "-f" | "-r" | "-s" | "-x" => !may_have_file(container, path, may_exit_with_error),
                 _ => false,
             };
             if is_unseen && !path.has_hole() {
@@ -41,8 +41,7 @@ fn may_have_folder(container: &ContainerView<'_>, folder: &str) -> bool {
         || container.mounts().any(|mount| path::is_below(mount.target.as_str(), folder))
 }
 
-/// `may_fail`: the script has an `exit` with an error.
-fn may_have_file(container: &ContainerView<'_>, file: &str, may_fail: bool) -> bool {
+fn may_have_file(container: &ContainerView<'_>, file: &str, may_exit_with_error: bool) -> bool {
     let Some(mount) = container.mount_at(file) else {
         return FILLED_FOLDERS.contains(&path::parent(file))
             || file.contains("/bin/")
@@ -54,6 +53,6 @@ fn may_have_file(container: &ContainerView<'_>, file: &str, may_fail: bool) -> b
 
     // In place of a missing file, Docker mounts a folder.
     let is_folder = container.mounts().any(|mount| mount.target.as_str() == file && mount.beside().is_some());
-    // Whoever stops with an error expects the file, as with certificates that a script generates.
-    may_fail && !is_folder
+    // A script that exits with an error expects the file to exist, such as a certificate that is generated before the start.
+    may_exit_with_error && !is_folder
 }

@@ -1,5 +1,4 @@
-//! Invisible characters in the variables of a container. They are removed, as in property files, so that the
-//! rest of the node is checked as it was meant.
+//! Removes invisible characters from the variables of a container, so that the rest of the node is checked as it was meant.
 
 use std::borrow::Cow;
 
@@ -9,54 +8,56 @@ use kraftlint_model::InvisibleCharacter;
 use kraftlint_reading::invisible;
 use kraftlint_reading::text::PropertyPart;
 
-/// `environment` without them, and where they were.
-pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<InvisibleCharacter>) {
-    let mut meant = Cow::Borrowed(environment);
-    let mut found = Vec::new();
-    for (at, variable) in environment.iter().enumerate() {
-        let value = variable.value.as_ref().map_or("", Text::as_str);
-        if variable.name.as_str().is_ascii() && value.is_ascii() {
+/// Returns `environment` without invisible characters in the variables for a Kafka image, and the characters that were removed.
+pub(super) fn remove(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<InvisibleCharacter>) {
+    let mut cleaned = Cow::Borrowed(environment);
+    let mut removed = Vec::new();
+    for (index, variable) in environment.iter().enumerate() {
+        let name = variable.name.as_str();
+        if name.is_ascii() && variable.value.as_ref().map_or("", Text::as_str).is_ascii() {
             continue;
         }
-        let name = invisible::meant(variable.name.as_str());
-        let name = name.map_or_else(|| variable.name.as_str().to_owned(), |(meant, _)| meant);
-        if !is_for_image(&name) {
+        let visible_name = invisible::meant(name).map_or_else(|| name.to_owned(), |(visible, _)| visible);
+        if !is_for_image(&visible_name) {
             continue;
         }
-        let before = found.len();
-        let mut see = |part, span, character| {
-            found.push(InvisibleCharacter { span, character, variable: name.clone(), part });
-        };
-        let clean = (
-            without(&variable.name, PropertyPart::Key, &mut see),
-            variable.value.as_ref().map(|value| without(value, PropertyPart::Value, &mut see)),
-        );
-        if found.len() > before
-            && let Some(variable) = meant.to_mut().get_mut(at)
+
+        let count_before = removed.len();
+        let clean_name = clean(&variable.name, PropertyPart::Key, &visible_name, &mut removed);
+        let clean_value = variable
+            .value
+            .as_ref()
+            .map(|value| clean(value, PropertyPart::Value, &visible_name, &mut removed));
+        if removed.len() > count_before
+            && let Some(variable) = cleaned.to_mut().get_mut(index)
         {
-            (variable.name, variable.value) = clean;
+            variable.name = clean_name;
+            variable.value = clean_value;
         }
     }
-    (meant, found)
+    (cleaned, removed)
 }
 
-/// `text` without its invisible characters, each of which is passed to `see`.
-fn without(text: &Text, part: PropertyPart, see: &mut dyn FnMut(PropertyPart, Span, char)) -> Text {
-    let mut out = Text::at(text.place());
-    let mut from = 0;
-    for (at, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
-        let end = at + character.len_utf8();
-        let span = text.slice().range(at..end).span();
-        out.push(text.slice().range(from..at));
+/// Returns `text`, the name or the value of `variable`, without its invisible characters, and adds those to `removed`.
+///
+/// In a value, each character gives way to its [`invisible::replacement`].
+fn clean(text: &Text, part: PropertyPart, variable: &str, removed: &mut Vec<InvisibleCharacter>) -> Text {
+    let mut cleaned = Text::at(text.place());
+    let mut copied_until = 0;
+    for (start, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
+        let end = start + character.len_utf8();
+        let span = text.slice().range(start..end).span();
+        cleaned.push(text.slice().range(copied_until..start));
         if part == PropertyPart::Value {
-            out.push_decoded(invisible::replacement(character), span);
+            cleaned.push_decoded(invisible::replacement(character), span);
         }
-        see(part, span, character);
-        from = end;
+        removed.push(InvisibleCharacter { span, character, variable: variable.to_owned(), part });
+        copied_until = end;
     }
-    if from == 0 {
+
+    if copied_until == 0 {
         return text.clone();
     }
-    out.push(text.slice().range(from..text.as_str().len()));
-    out
+    cleaned.push(text.slice().range(copied_until..text.as_str().len()));
+    cleaned
 }

@@ -3,137 +3,132 @@
 mod arguments;
 mod claims;
 mod client;
+mod config_file;
 mod config_folder;
+mod entrypoint;
+mod environment;
 mod files;
 mod guards;
 mod invisible;
+mod names;
 mod neighbour;
+mod neighbour_files;
 mod node;
+mod node_image;
 mod own_cluster_ids;
 mod own_start;
 mod preparation;
 mod process;
 mod program;
 mod run;
+mod script_variables;
+mod shared_ids;
+mod start_file;
+mod start_input;
 mod tools;
+mod unread;
 mod vendor_scripts;
 mod view;
 
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use kraftlint_model::compose::stage::Stages;
 use kraftlint_model::{DeploymentRef, Instance, ProcessPhase, PropertyFile};
 use kraftlint_reading::compose::ComposeProblem;
+use names::{ContainerNamer, NamingPaths};
 use process::ContainerReader;
 pub(crate) use process::ContainerResults;
 
-/// Adds what the containers run, in the deployments from number `first` on.
-pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> ContainerResults {
+/// Adds what the containers run to the model, skipping the deployments before index `first_deployment`.
+pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first_deployment: usize) -> ContainerResults {
     let mut deployments = std::mem::take(&mut model.deployments);
     let first_node = model.nodes.next();
-    let mut taken: HashMap<String, usize> = HashMap::default();
-    // Most projects have one of each, or more.
-    model.nodes.reserve(deployments.len() - first);
-    model.clients.reserve(deployments.len() - first);
-    taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
-    let mut stage = ContainerReader {
-        reader,
-        model,
-        found: ContainerResults::default(),
-        clients: Vec::new(),
-        claims: Vec::new(),
-    };
-    for at in deployments.refs().skip(first) {
-        let Some(deployment) = deployments.get_mut(at) else { continue };
-        let first_own = stage.model.nodes.next();
-        let places = Places::of(stage.reader, stage.model, at, deployment);
-        let is_complete = !deployment.problems.iter().any(hides_something);
-        stage.claims = claims::weigh(stage.reader, deployment);
-        // The first pod of the last workload that has numbered ones, with the name of that workload.
-        let mut last: Option<(Arc<Instance>, String)> = None;
-        for index in 0..deployment.processes.len() {
-            let Some(process) = deployment.processes.get(index) else { continue };
-            let (instance, own) =
-                (Arc::clone(&process.instance), ProcessRef { deployment: at, process: index });
-            if process.is_operated {
-                continue;
-            }
-            let is_main = process.phase == ProcessPhase::Main;
-            if is_main
-                && let Some((_, name)) = last.as_ref().filter(|(first, _)| first.is_sibling_of(&instance))
-            {
-                stage.read_further(deployment, own, name, is_complete);
-                continue;
-            }
-            let place = places.own.get(&process.file).unwrap_or(&places.first);
-            let plain = path::join(path::parent(place), process.name.as_str());
-            let count = taken.entry(plain.clone()).or_insert(0);
-            *count += 1;
-            // A second service with this name in the folder comes from another file, so the name must say which one.
-            let name = if *count == 1 { plain } else { format!("{place}:{}", process.name) };
-            if is_main && instance.ordinal.is_some() {
-                last = Some((instance, name.clone()));
-            }
-            stage.read(deployment, own, name, is_complete);
+
+    // Most deployments have at least one node and one client.
+    model.nodes.reserve(deployments.len() - first_deployment);
+    model.clients.reserve(deployments.len() - first_deployment);
+    let process_count =
+        deployments.iter().skip(first_deployment).map(|deployment| deployment.processes.len()).sum();
+    let mut namer = ContainerNamer::with_capacity(process_count);
+
+    let mut containers = ContainerReader::new(reader, model);
+    for deployment_ref in deployments.refs().skip(first_deployment) {
+        if let Some(deployment) = deployments.get_mut(deployment_ref) {
+            read_deployment(&mut containers, &mut namer, deployment_ref, deployment);
         }
-        client::drop_guesses(&mut stage.clients, deployment, stage.model.nodes.since(first_own));
-        stage.model.clients.extend(stage.clients.drain(..).map(|(client, _)| client));
     }
-    let found = stage.found;
+    let results = containers.results;
     model.deployments = deployments;
-    own_start::forget_shared_ids(reader, &mut model.nodes);
-    model.documents.extend(inline_files(model.nodes.since(first_node)));
-    found
+
+    shared_ids::forget_shared_identities(reader, &mut model.nodes);
+    model.documents.extend(inline_property_files(model.nodes.since(first_node)));
+    results
 }
 
-/// The files after which the containers of a deployment are named.
-struct Places {
-    first: String,
-    /// The files that keep their names if a command puts them on top of others.
-    own: HashMap<FileId, String>,
+/// The first pod of a workload with numbered pods, such as a StatefulSet.
+struct FirstPod {
+    instance: Arc<Instance>,
+    workload_name: String,
 }
 
-impl Places {
-    fn of(reader: &Reader<'_>, model: &mut Model, at: DeploymentRef, deployment: &Deployment) -> Places {
-        let Stages { all, starts, plain_folders, .. } = &mut model.compose.stages;
-        let mut in_stage = |file: Option<&FileId>| {
-            let plain = place(reader, deployment, file.map_or("", |file| reader.sources.name(*file)));
-            let Some(stage) = all.get(&at) else { return plain };
-            let folder = path::child(path::parent(&plain), &stage.name).trim_end_matches('/').to_owned();
-            plain_folders.insert(folder.clone(), path::parent(&plain).to_owned());
-            path::child(&folder, path::file_name(&plain))
-        };
-        let independent = starts.get(&at).into_iter().flat_map(|starts| &starts.independent);
-        Places {
-            first: in_stage(deployment.files.first()),
-            own: independent.map(|file| (*file, in_stage(Some(file)))).collect(),
+fn read_deployment(
+    containers: &mut ContainerReader<'_, '_>,
+    namer: &mut ContainerNamer,
+    deployment_ref: DeploymentRef,
+    deployment: &mut Deployment,
+) {
+    let first_node = containers.model.nodes.next();
+    let paths = NamingPaths::new(containers.reader, containers.model, deployment_ref, deployment);
+    containers.is_deployment_complete = !deployment.problems.iter().any(may_hide_part_of_service);
+    containers.claims = claims::decide(containers.reader, deployment);
+
+    let mut first_pod: Option<FirstPod> = None;
+    for index in 0..deployment.processes.len() {
+        let Some(process) = deployment.processes.get(index) else { continue };
+        if process.is_operated {
+            continue;
         }
+
+        let process_ref = ProcessRef { deployment: deployment_ref, process: index };
+        let is_main = process.phase == ProcessPhase::Main;
+        if is_main
+            && let Some(first) = &first_pod
+            && first.instance.is_sibling_of(&process.instance)
+        {
+            containers.read_further_pod(deployment, process_ref, &first.workload_name);
+            continue;
+        }
+
+        let name = namer.assign_name(&paths, process);
+        if is_main && process.instance.ordinal.is_some() {
+            first_pod =
+                Some(FirstPod { instance: Arc::clone(&process.instance), workload_name: name.clone() });
+        }
+        containers.read_container(deployment, process_ref, name);
     }
+
+    client::drop_unlikely_clients(
+        &mut containers.clients,
+        deployment,
+        containers.model.nodes.since(first_node),
+    );
+    containers.model.clients.extend(containers.clients.drain(..).map(|candidate| candidate.client));
 }
 
-/// A file of a deployment, below the root. Several hosts may start the same files, so it counts as being in the folder of its host.
-fn place(reader: &Reader<'_>, deployment: &Deployment, file: &str) -> String {
-    let at_home = deployment
-        .home
-        .as_deref()
-        .or(deployment.maker())
-        .map(|home| path::child(home, path::file_name(file)));
-    reader.names.below_root(at_home.as_deref().unwrap_or(file)).to_owned()
-}
-
-/// The property files inside other files, each of them once: several nodes may mount the same.
-fn inline_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
-    let mut seen = HashSet::default();
+/// Returns the nodes' property files that are embedded in other files, such as ConfigMaps. A file that several nodes mount is
+/// returned once.
+fn inline_property_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
+    let mut first_keys = HashSet::default();
     nodes.iter().filter_map(move |node| {
         let properties = node.inline_file.as_ref()?;
-        let first = properties.properties.first()?.key.span();
-        seen.insert(first).then(|| PropertyFile::of_node(first.file, Arc::clone(properties), node.at))
+        let first_key = properties.properties.first()?.key.span();
+        let is_new = first_keys.insert(first_key);
+        is_new.then(|| PropertyFile::of_node(first_key.file, Arc::clone(properties), node.at))
     })
 }
 
-/// A problem because of which a service may have more than what was read.
-fn hides_something(problem: &ComposeProblem) -> bool {
+/// Returns `true` if, because of `problem`, a service may lack more than just variables.
+fn may_hide_part_of_service(problem: &ComposeProblem) -> bool {
     match problem {
         ComposeProblem::MissingReference { what, .. } => *what != "env_file",
         ComposeProblem::Syntax { .. }

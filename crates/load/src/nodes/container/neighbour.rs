@@ -1,9 +1,8 @@
-//! The program beside the brokers that a container runs, with its variables, options and configuration files.
+//! Builds the `Neighbour` for a container that runs a known program which connects to the brokers, such as Kafka Connect or Kafdrop.
 
-use super::arguments;
-use super::files::text_at;
-use super::run::{ContainerPurpose as Purpose, ContainerRun};
-use super::view::ContainerView;
+use super::run::ContainerPurpose;
+use super::view::{ContainerView, InspectedContainer};
+use super::{arguments, neighbour_files};
 use crate::shared::prelude::*;
 use crate::shared::programs::program::{is_for_login, options};
 use crate::shared::programs::settings_files;
@@ -13,36 +12,78 @@ use kraftlint_knowledge::image::scripts::replaces_scripts;
 use kraftlint_knowledge::neighbour::login::is_on;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, ValueRewrite, burrow};
 use kraftlint_model::JaasFile;
-use kraftlint_reading::{properties, yaml};
+use kraftlint_reading::properties;
 
-/// The program in `container`, if it is a known one and its own start script may run.
-pub(super) fn neighbour(
+/// The number in [`Neighbour::release`] that stands for the newest release.
+const NEWEST_RELEASE: u32 = u32::MAX;
+
+/// Returns the known program in a container, unless the container's command runs something else.
+pub(super) fn read(
     reader: &mut Reader<'_>,
-    container: &ContainerView<'_>,
-    run: &ContainerRun,
-    environment: &ContainerEnvironment<'_>,
-    at: ProcessRef,
+    inspected: InspectedContainer<'_>,
     name: &str,
-    folder: &str,
 ) -> Option<Neighbour> {
-    if matches!(run.program, Purpose::Idle | Purpose::Client | Purpose::Server) {
+    let InspectedContainer { deployment, process_ref, container, environment, run } = inspected;
+    if matches!(run.purpose, ContainerPurpose::Idle | ContainerPurpose::Client | ContainerPurpose::Server) {
         return None;
     }
-    let process = container.process;
-    let image = container.reference().map_or("", Text::as_str);
-    let of_image = neighbour::of_image(image);
-    let names = environment.iter().map(|v| v.name.as_str());
-    let program = of_image.or_else(|| neighbour::of_variables(names))?;
-    let mut settings = KafkaSettings::default();
-    let syntax_error = syntax_error(reader, container, program);
-    let has_other_files = files(reader, container, program, &mut settings) || syntax_error.is_some();
+    let image = container.image_reference().map_or("", Text::as_str);
+    let program_of_image = neighbour::of_image(image);
+    let variable_names = environment.iter().map(|variable| variable.name.as_str());
+    let program = program_of_image.or_else(|| neighbour::of_variables(variable_names))?;
 
-    // A variable overrides a file, unless the program can write the file itself.
-    let writes = |v: &Variable| {
-        program.writes_file_with == v.name.as_str()
-            && v.value.as_ref().is_some_and(|v| v.known().is_some_and(is_on))
-    };
-    let is_written = environment.iter().any(writes);
+    let syntax_error = neighbour_files::find_syntax_error(reader, container, program);
+    let mut settings = KafkaSettings::default();
+    let has_read_mounts = neighbour_files::add_mounted_settings(reader, container, program, &mut settings);
+    add_variables(program, environment, &mut settings);
+    add_options(program, inspected, &mut settings);
+    add_packed_settings(program, &mut settings);
+    let has_all_files = has_read_mounts
+        && syntax_error.is_none()
+        && neighbour_files::add_kafdrop_settings(reader, container, &mut settings)
+        && !environment.iter().any(|variable| variable.name.as_str() == "SPRING_APPLICATION_JSON");
+    burrow::follow_profiles(&mut settings);
+
+    let has_all_variables = program_of_image.is_some()
+        && container.variables_gap(run).is_none()
+        && !arguments::are_unknown(environment);
+    Some(Neighbour {
+        program,
+        name: name.to_owned(),
+        process: Some(process_ref),
+        folder: deployment.folder.clone(),
+        anchor: container.process.name.span(),
+        release: release_in_tag(image),
+        is_complete: has_all_variables && has_all_files,
+        is_started_by_image: has_all_variables && runs_start_script(program, container, run.purpose),
+        has_other_files: !has_all_files,
+        has_other_login: may_authenticate_otherwise(program, environment, &settings),
+        login_file: jaas_path(program, environment, &settings)
+            .and_then(|path| container.read_file(reader, path)),
+        build_steps: container
+            .built
+            .iter()
+            .flat_map(|built| &built.runs)
+            .map(|step| step.text.clone())
+            .collect(),
+        settings,
+        syntax_error,
+        profile: None,
+        code: Default::default(),
+    })
+}
+
+/// Adds the settings that come from variables. They override the files, unless the program is told to write its own file.
+fn add_variables(
+    program: &KnownProgram,
+    environment: &ContainerEnvironment<'_>,
+    settings: &mut KafkaSettings,
+) {
+    let writes_own_file = environment.iter().any(|variable| {
+        program.writes_file_with == variable.name.as_str()
+            && variable.value.as_ref().and_then(Text::known).is_some_and(is_on)
+    });
+
     for variable in environment.iter() {
         let Some(value) = &variable.value else { continue };
         if program.file_variables.contains(&variable.name.as_str()) {
@@ -50,94 +91,75 @@ pub(super) fn neighbour(
         }
 
         let Some(key) = program.key(variable.name.as_str()) else { continue };
-        if is_written && settings.get(&key).is_some_and(|s| s.origin == SettingOrigin::File) {
+        if writes_own_file && settings.get(&key).is_some_and(|setting| setting.origin == SettingOrigin::File)
+        {
             continue;
         }
         let origin = if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
-        settings.set(Setting::new(variable.name.clone(), received(program, value), origin).for_key(key));
+        settings
+            .set(Setting::new(variable.name.clone(), value_as_received(program, value), origin).for_key(key));
     }
+}
 
+/// Adds the settings that come from command-line options, including the options in variables such as `CMD_ARGS`.
+fn add_options(program: &KnownProgram, inspected: InspectedContainer<'_>, settings: &mut KafkaSettings) {
     if program.takes_options {
-        settings.extend(arguments::settings(environment));
-        options(&container.words, &mut settings);
+        settings.extend(arguments::settings(inspected.environment));
+        options(&inspected.container.words, settings);
     }
-    let inside = |packed: &Setting| {
+}
+
+/// Adds the settings inside values that are whole property files, such as Kafdrop's `kafka.properties`.
+fn add_packed_settings(program: &KnownProgram, settings: &mut KafkaSettings) {
+    let mut unpacked = Vec::new();
+    for packed in settings.iter().filter(|setting| program.is_packed(setting.key())) {
         let is_base64 = program.changes.contains(&ValueRewrite::Base64("kafka.properties"));
-        neighbour::packed::settings(packed, is_base64)
-    };
-    let packed: Vec<Setting> =
-        settings.iter().filter(|s| program.is_packed(s.key())).flat_map(inside).collect();
-    settings.extend(packed);
-    let has_other_files = has_other_files
-        || !kafdrops_file(reader, container, &mut settings)
-        || environment.iter().any(|v| v.name.as_str() == "SPRING_APPLICATION_JSON");
-    burrow::follow_profiles(&mut settings);
+        unpacked.extend(neighbour::packed::settings(packed, is_base64));
+    }
+    settings.extend(unpacked);
+}
 
-    // Spring also reads variables with dots in their names.
-    let is_dotted = |v: &Variable| v.name.as_str().contains('.') && is_for_login(v.name.as_str());
-    let has_other_login = environment.iter().any(|v| is_dotted(v) && program.key(v.name.as_str()).is_none())
-        || settings.iter().any(|s| program.is_packed(s.key()) && s.value.slice().is_all_hole());
-    let login_file = login_file(program, environment, &settings).map(str::to_owned);
-    let login_file = login_file.and_then(|path| text_at(reader, container, &path));
+/// Returns `true` if the container runs the start script of the vendor's image, and no mount replaces that script.
+fn runs_start_script(
+    program: &KnownProgram,
+    container: &ContainerView<'_>,
+    purpose: ContainerPurpose,
+) -> bool {
+    // A Dockerfile that is not available may set another entrypoint.
+    let has_unread_dockerfile = container.process.build.is_some() && container.built.is_none();
+    if has_unread_dockerfile || container.mounts().any(|mount| replaces_scripts(mount.target.as_str())) {
+        return false;
+    }
 
-    // A Dockerfile that is here shows whether it has its own entrypoint.
-    let is_vendors = of_image.is_some() && (process.build.is_none() || container.built.is_some());
-    let is_pristine = !container.mounts().any(|m| replaces_scripts(m.target.as_str()));
-    let has_all_variables = of_image.is_some()
-        && container.unseen_variables(run).is_none()
-        && !arguments::are_unknown(environment);
     // A program without configuration files gets its options after the image's own entrypoint.
     let has_only_options = program.takes_options
         && program.formats.is_empty()
         && container.words.first().is_some_and(|word| word.as_str().starts_with('-'));
-    Some(Neighbour {
-        program,
-        name: name.to_owned(),
-        process: Some(at),
-        folder: folder.to_owned(),
-        anchor: process.name.span(),
-        release: release(image),
-        settings,
-        is_complete: has_all_variables && !has_other_files,
-        is_started_by_image: has_all_variables
-            && is_vendors
-            && is_pristine
-            && (run.program == Purpose::Standard || has_only_options),
-        has_other_files,
-        has_other_login,
-        login_file,
-        build_steps: container
-            .built
-            .iter()
-            .flat_map(|built| &built.runs)
-            .map(|run| run.text.clone())
-            .collect(),
-        syntax_error,
-        profile: None,
-        code: Default::default(),
-    })
+    purpose == ContainerPurpose::Entrypoint || has_only_options
 }
 
-/// Adds the settings in the file that Kafdrop is told to read. Returns false if that file is not here.
-fn kafdrops_file(
-    reader: &mut Reader<'_>,
-    container: &ContainerView<'_>,
-    settings: &mut KafkaSettings,
+/// Returns `true` if something other than the known `settings` may decide how the program authenticates.
+fn may_authenticate_otherwise(
+    program: &KnownProgram,
+    environment: &ContainerEnvironment<'_>,
+    settings: &KafkaSettings,
 ) -> bool {
-    let Some(file) = settings.get("kafka.properties.file").cloned() else { return true };
-    let Some(value) = text_at(reader, container, file.value.as_str()) else { return false };
-    let packed = Setting { mapped: Some("kafka.properties".into()), value, ..file };
-    settings.extend(neighbour::packed::settings(&packed, false));
-    true
+    // Spring also reads variables with dots in their names.
+    let mut names = environment.iter().map(|variable| variable.name.as_str());
+    names.any(|name| name.contains('.') && is_for_login(name) && program.key(name).is_none())
+        || settings
+            .iter()
+            .any(|setting| program.is_packed(setting.key()) && setting.value.slice().is_all_hole())
 }
 
-/// The image of a Java program writes its variables to a property file.
-pub(super) fn received(program: &KnownProgram, value: &Text) -> Text {
-    if program.parser == PropertiesParser::Java { through_property_file(value) } else { value.clone() }
+/// Returns the value of a variable as `program` receives it. The image of a Java program writes its variables to a property file.
+pub(super) fn value_as_received(program: &KnownProgram, value: &Text) -> Text {
+    if program.parser == PropertiesParser::Java { parse_as_property_value(value) } else { value.clone() }
 }
 
-/// There, a backslash continues a line or escapes a quote.
-pub(super) fn through_property_file(value: &Text) -> Text {
+/// Returns `value` as it is read back from a property file, if it has a backslash that continues a line or escapes a quote.
+/// Returns any other value unchanged.
+pub(super) fn parse_as_property_value(value: &Text) -> Text {
     if !contains_any(value.as_str(), &["\\\n", "\\\""]) {
         return value.clone();
     }
@@ -145,104 +167,37 @@ pub(super) fn through_property_file(value: &Text) -> Text {
     lines.into_iter().next().map_or_else(|| value.clone(), |line| line.value)
 }
 
-/// The path of the JAAS file that a setting or an option for Java names.
-fn login_file<'e>(
+/// Returns the path of the JAAS file that a setting or a JVM option names.
+fn jaas_path<'e>(
     program: &KnownProgram,
     environment: &'e ContainerEnvironment<'_>,
     settings: &'e KafkaSettings,
 ) -> Option<&'e str> {
-    let set = settings.iter().find(|s| s.key().ends_with(".jaas.path")).and_then(|s| s.value.known());
-    let is_read = |name: &str| match program.java_options {
+    let setting = settings.iter().find(|setting| setting.key().ends_with(".jaas.path"));
+    if let Some(path) = setting.and_then(|setting| setting.value.known()) {
+        return Some(path);
+    }
+
+    let has_jvm_options = |name: &str| match program.java_options {
+        // The program's variable is unknown, so any name such as `JAVA_OPTS` may be it.
         "" => name.contains("OPT"),
-        read => name == read || name == "JAVA_TOOL_OPTIONS",
+        expected => name == expected || name == "JAVA_TOOL_OPTIONS",
     };
-    let mut options = environment.iter().filter(|v| is_read(v.name.as_str()));
-    set.or_else(|| options.find_map(|v| JaasFile::named_in(v.value.as_ref()?.as_str())))
+    let mut variables = environment.iter().filter(|variable| has_jvm_options(variable.name.as_str()));
+    variables.find_map(|variable| JaasFile::named_in(variable.value.as_ref()?.as_str()))
 }
 
-/// The numbers in the tag. Without a tag, or with `latest`, it is the newest release.
-fn release(image: &str) -> Vec<u32> {
+/// Returns the version numbers in the tag of `image`. No tag, or `latest`, stands for the newest release.
+fn release_in_tag(image: &str) -> Vec<u32> {
     let reference = ImageReference::parse(image);
-    // Its tag begins with the release of the connector.
+    // The tag of an image such as `kafka-connect-datagen` begins with the release of the connector.
     if reference.name.ends_with("-datagen") {
         return Vec::new();
     }
+
     let numbers = reference.numbers();
     // Karapace has moved to aiven-open, so the last image under its old name is not the newest.
     let has_moved = (reference.space, reference.name) == ("aiven", "karapace");
     let is_newest = matches!(reference.tag, None | Some("latest")) && !has_moved && !image.contains('@');
-    if numbers.is_empty() && is_newest { vec![u32::MAX] } else { numbers }
-}
-
-/// Reads the program's configuration files. Returns true if there may be others.
-fn files(
-    reader: &mut Reader<'_>,
-    container: &ContainerView<'_>,
-    program: &KnownProgram,
-    settings: &mut KafkaSettings,
-) -> bool {
-    let has_format = |path: &str| program.formats.iter().any(|format| path.ends_with(format));
-    let mut has_others = false;
-    for mount in container.mounts() {
-        let target = mount.target.as_str().trim_end_matches('/');
-        let below = |file: &&str| path::is_below(file, target) && *file != target;
-        let inside: Vec<&str> = program.files.iter().copied().filter(below).collect();
-        let (is_file, is_folder) = (has_format(target), !inside.is_empty());
-        if !is_file && !is_folder {
-            continue;
-        }
-        let source = match &mount.source {
-            MountSource::Bind(_, Some(source)) => source,
-            MountSource::Content(text) if !settings_files::is_yaml(target) || text.known().is_some() => {
-                settings.extend(settings_files::in_content(target, text));
-                continue;
-            }
-            _ => {
-                has_others = true;
-                continue;
-            }
-        };
-        let sources: Vec<String> = match is_file {
-            true => vec![source.clone()],
-            false => {
-                let paths = inside.iter().filter_map(|f| {
-                    Some(path::join(source, f.strip_prefix(target)?.trim_start_matches('/')))
-                });
-                paths.flat_map(|path| matching(reader, path)).collect()
-            }
-        };
-        let read = sources.iter().filter_map(|source| settings_files::read(reader, source));
-        let read = read.map(|found| settings.extend(found)).count();
-        has_others |= read == 0;
-    }
-    has_others
-}
-
-/// The first mistake in a YAML file that is mounted where the program looks for it. Some programs fill in placeholders first.
-fn syntax_error(
-    reader: &mut Reader<'_>,
-    container: &ContainerView<'_>,
-    program: &KnownProgram,
-) -> Option<(Span, String)> {
-    let is_read = |target: &str| program.files.contains(&target) && by_name::is_yaml(target);
-    let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
-    let tree = reader.open(source).ok().map(|file| reader.yaml(file))?;
-    if let Some(invalid) = reader.sources.file(tree.file()).content().first_invalid() {
-        return Some((Span::new(tree.file(), invalid), "this is not UTF-8 text".to_owned()));
-    }
-    let is_template = reader.says(tree.file(), &["{{", "{%", "${"]);
-    tree.problems().iter().find_map(|problem| match problem {
-        yaml::YamlProblem::Syntax { message, .. } if !is_template => {
-            Some((tree.place(problem), message.clone()))
-        }
-        _ => None,
-    })
-}
-
-/// The files that a path stands for: `pipeline/*.conf` may be several.
-fn matching(reader: &Reader<'_>, path: String) -> Vec<String> {
-    let Some((folder, end)) = path.split_once("/*") else { return vec![path] };
-    let mut found = reader.files.listed(&|name| name.ends_with(end));
-    found.retain(|file| path::parent(file) == folder);
-    found
+    if numbers.is_empty() && is_newest { vec![NEWEST_RELEASE] } else { numbers }
 }

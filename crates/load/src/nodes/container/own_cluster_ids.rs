@@ -1,5 +1,5 @@
-//! Cluster ids that each pod of a StatefulSet draws for itself, or derives from its name. Their values are
-//! unknown, but they differ.
+//! Finds the cluster ids that each pod of a StatefulSet generates at random, or derives from its name. Their values are unknown, but
+//! they differ between the pods.
 
 use super::view::ContainerView;
 use crate::shared::prelude::*;
@@ -7,100 +7,121 @@ use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 use kraftlint_model::{Pod, VolumeSource};
 
-const HASHES: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
+const HASH_PROGRAMS: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
 
-/// They only change the form of what they read.
-const FORMATTERS: [&str; 9] = ["awk", "base64", "cut", "fold", "head", "od", "sed", "tr", "xxd"];
+/// The programs that are assumed to only reformat their input, so that different inputs give different outputs.
+const TEXT_FILTERS: [&str; 9] = ["awk", "base64", "cut", "fold", "head", "od", "sed", "tr", "xxd"];
 
-/// Marks such ids of a node as random, and adds those with which its init containers format.
-pub(super) fn mark(container: &ContainerView<'_>, own: &Script, pod: &Pod, node: &mut Node) {
-    let Some(name) = container.process.instance.numbered_name() else { return };
-    let is_unknown = |id: &NodeClusterId| matches!(id.value, IdValue::Unknown);
-    let is_alone = pod.count.as_ref().and_then(Text::number::<u32>).is_none_or(|count| count < 2);
-    if is_alone || (container.earlier.commands.is_empty() && !node.cluster_ids.iter().any(is_unknown)) {
+/// The words that show that a command reads random data.
+const RANDOM_SOURCES: [&str; 4] = ["random-uuid", "/dev/urandom", "/dev/random", "/random/uuid"];
+
+/// Marks the cluster ids of `node` that differ in each pod as random, and adds those with which its init containers format the disk.
+pub(super) fn mark_as_random(
+    container: &ContainerView<'_>,
+    start_script: &Script,
+    pod: &Pod,
+    node: &mut Node,
+) {
+    let Some(pod_name) = container.process.instance.numbered_name() else { return };
+    let has_several_pods = pod.count.as_ref().and_then(Text::number::<u32>).is_some_and(|count| count >= 2);
+    if !has_several_pods {
+        return;
+    }
+    let init_script = &container.init_script;
+    if init_script.commands.is_empty()
+        && !node.cluster_ids.iter().any(|id| matches!(id.value, IdValue::Unknown))
+    {
         return;
     }
 
-    let start =
-        Start { pod, name, commands: container.earlier.commands.iter().chain(&own.commands).collect() };
-    let differs = |id: &NodeClusterId| match id.value {
-        IdValue::Known(_) => false,
-        IdValue::Random => true,
-        IdValue::Unknown => start.differs(id.span),
-    };
-
-    let formats = container.earlier.formats();
-    node.cluster_ids.extend(formats.iter().filter_map(command_kinds::cluster_id).filter(differs));
-    for id in node.cluster_ids.iter_mut().filter(|id| differs(id)) {
+    let commands = init_script.commands.iter().chain(&start_script.commands).collect();
+    let start = PodStart { pod, pod_name, commands };
+    let init_formats = init_script.formats();
+    let init_ids = init_formats.iter().filter_map(command_kinds::cluster_id);
+    node.cluster_ids.extend(init_ids.filter(|id| start.id_differs_per_pod(id)));
+    for id in node.cluster_ids.iter_mut().filter(|id| start.id_differs_per_pod(id)) {
         id.value = IdValue::Random;
     }
 }
 
 /// What one pod does when it starts.
-struct Start<'p> {
+struct PodStart<'p> {
     pod: &'p Pod,
-    name: String,
+    pod_name: String,
+    /// The commands of the init containers, followed by those of the main container.
     commands: Vec<&'p Command>,
 }
 
-impl Start<'_> {
-    /// Does the unknown value at `place` differ from that of the other pods?
-    fn differs(&self, place: Span) -> bool {
-        if self.pod.own_values.contains(&place) {
+impl PodStart<'_> {
+    fn id_differs_per_pod(&self, id: &NodeClusterId) -> bool {
+        match id.value {
+            IdValue::Known(_) => false,
+            IdValue::Random => true,
+            IdValue::Unknown => self.value_differs_per_pod(id.span),
+        }
+    }
+
+    /// Returns `true` if the unknown value at `span` is different in each pod, as with `$(hostname | md5sum | head -c 22)`.
+    fn value_differs_per_pod(&self, span: Span) -> bool {
+        if self.pod.own_values.contains(&span) {
             return true;
         }
-        let is_inside = |command: &&Command| {
-            command.is_substituted() && command.words.first().is_some_and(|word| place.contains(word.span))
+        let is_inside_value = |command: &&Command| {
+            command.is_substituted() && command.words.first().is_some_and(|word| span.contains(word.span))
         };
-        let pipeline = Vec::from_iter(self.commands.iter().copied().filter(is_inside));
-        let keeps_difference = |rest: &[&Command]| rest.iter().all(|one| FORMATTERS.contains(&one.program()));
+        let pipeline = Vec::from_iter(self.commands.iter().copied().filter(is_inside_value));
 
         match pipeline.as_slice() {
-            [source, hash, rest @ ..] if HASHES.contains(&hash.program()) => {
-                (draws(source) || self.prints_name(source)) && keeps_difference(rest)
+            [source, hash, rest @ ..] if HASH_PROGRAMS.contains(&hash.program()) => {
+                (prints_random_value(source) || self.prints_pod_identity(source)) && are_text_filters(rest)
             }
-            [source, rest @ ..] => (draws(source) || self.reads_drawn_file(source)) && keeps_difference(rest),
+            [source, rest @ ..] => {
+                (prints_random_value(source) || self.prints_random_file(source)) && are_text_filters(rest)
+            }
             [] => false,
         }
     }
 
-    fn prints_name(&self, command: &Command) -> bool {
+    /// Returns `true` if `command` prints the pod's name or address.
+    fn prints_pod_identity(&self, command: &Command) -> bool {
         match command.program() {
             "hostname" => command.texts().skip(1).all(|option| matches!(option, "-s" | "-f" | "-i")),
-            "echo" | "printf" => command.has_word_with(&self.name),
+            "echo" | "printf" => command.has_word_with(&self.pod_name),
             _ => false,
         }
     }
 
-    /// `cat FILE`, if no other pod has that file and only a drawn value is written to it.
-    fn reads_drawn_file(&self, command: &Command) -> bool {
+    /// Returns `true` for `cat FILE`, if no other pod shares the file and only random values are written to it.
+    fn prints_random_file(&self, command: &Command) -> bool {
         let ["cat", file] = *Vec::from_iter(command.texts()) else { return false };
-        let is_own = self.pod.volume_at(file).is_none_or(|volume| match &volume.backing {
+        let is_private = self.pod.volume_at(file).is_none_or(|volume| match &volume.backing {
             VolumeSource::Pod => true,
-            VolumeSource::Claim(claim) => claim.ends_with(&self.name),
+            VolumeSource::Claim(claim) => claim.ends_with(&self.pod_name),
             VolumeSource::Machine(_) | VolumeSource::Other => false,
         });
 
-        let may_write = |other: &&Command| {
-            other.writes.iter().any(|written| written.as_str() == file)
-                || (other.has_word(file) && !matches!(other.program(), "cat" | "[" | "[[" | "test"))
-        };
-        let mut writers = self.commands.iter().copied().filter(may_write).peekable();
-        is_own && writers.peek().is_some() && writers.all(draws)
+        let mut writers = self.commands.iter().copied().filter(|other| may_write(other, file)).peekable();
+        is_private && writers.peek().is_some() && writers.all(prints_random_value)
     }
 }
 
-/// Does it print something else each time?
-fn draws(command: &Command) -> bool {
+fn are_text_filters(commands: &[&Command]) -> bool {
+    commands.iter().all(|command| TEXT_FILTERS.contains(&command.program()))
+}
+
+fn may_write(command: &Command, file: &str) -> bool {
+    command.writes.iter().any(|written| written.as_str() == file)
+        || (command.has_word(file) && !matches!(command.program(), "cat" | "[" | "[[" | "test"))
+}
+
+fn prints_random_value(command: &Command) -> bool {
     match command.program() {
-        // With other options, it hashes a name.
+        // With other options, such as `--md5`, `uuidgen` hashes a name.
         "uuidgen" => {
             command.texts().skip(1).all(|option| matches!(option, "-r" | "-t" | "--random" | "--time"))
         }
         "openssl" => command.has_word("rand"),
         "echo" | "printf" => command.words.iter().any(|word| word.random_uuid),
-        _ => ["random-uuid", "/dev/urandom", "/dev/random", "/random/uuid"]
-            .iter()
-            .any(|it| command.mentions(it)),
+        _ => RANDOM_SOURCES.iter().any(|source| command.mentions(source)),
     }
 }

@@ -1,26 +1,31 @@
-//! Turns a container into a node, a client, or neither.
+//! Adds one container to the model, as a node, a client, a known program or none of these.
 //!
 //! What the container runs decides: a tool is not a node, whatever its image; a start command with a file reads
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
-use super::run::ContainerPurpose;
-use super::view::VariableClaim;
-use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
+use super::client::{self, ClientCandidate};
+use super::run::ContainerRun;
+use super::view::{ContainerView, InspectedContainer, VariableClaim};
+use super::{environment, invisible, neighbour, node, preparation, program, tools, unread};
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
-use kraftlint_model::deployments::start_commands::StartCommands;
-use kraftlint_model::{ProcessPhase, Topic, UnreadDeployment, UnreadKind};
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::script::FormatCall;
+use kraftlint_model::deployments::start_commands::{StartCommands, WholeStart};
+use kraftlint_model::{InvisibleCharacter, Topic};
 
-/// What containers leave for later phases.
+/// What later phases need to know about the containers.
 #[derive(Default)]
 pub(crate) struct ContainerResults {
-    /// Those that are neither a node nor a known client, with their names.
+    /// The containers that are neither a node nor a client with bootstrap addresses, with their names.
+    // RENAME unidentified
     pub(crate) unknown: Vec<(ProcessRef, String)>,
-    /// Those whose command starts no server.
+    /// The containers whose command starts no server.
     pub(crate) without_server: HashSet<ProcessRef>,
-    /// The format commands of those that do not run a server themselves.
+    /// The `kafka-storage format` commands of the containers that are not nodes.
     pub(crate) formats: Vec<LocatedScript>,
-    /// The nodes whose disk an init container formats, each with the places of what that container is given and writes.
+    /// The nodes whose disk an init container formats, each with the spans in which that container may have settings.
+    // RENAME formatted_by_init_containers
     pub(crate) formatted: Vec<(NodeRef, Vec<Span>)>,
 }
 
@@ -28,162 +33,241 @@ pub(crate) struct ContainerResults {
 pub(super) struct ContainerReader<'s, 'r> {
     pub(super) reader: &'s mut Reader<'r>,
     pub(super) model: &'s mut Model,
-    pub(super) found: ContainerResults,
-    /// The clients of the current deployment, each with the env file that is its only sign.
-    pub(super) clients: Vec<(Client, Option<FileId>)>,
-    /// Those of its processes.
+    pub(super) results: ContainerResults,
+    /// The clients of the current deployment, which are not in the model yet.
+    pub(super) clients: Vec<ClientCandidate>,
+    /// The claim of each process of the current deployment. A process without an entry is undecided.
     pub(super) claims: Vec<VariableClaim>,
+    /// Whether the files of the current deployment were read completely, apart from variables.
+    pub(super) is_deployment_complete: bool,
 }
 
-impl ContainerReader<'_, '_> {
-    /// Reads a pod after the first of its workload. It only adds a node: all else is the same in each pod.
-    pub(super) fn read_further(
+/// What a process that is not a node takes from its Dockerfile. A node stores these itself.
+#[derive(Default)]
+struct ImageParts {
+    variables: Vec<Variable>,
+    built: Option<Box<BuiltImage>>,
+}
+
+impl<'s, 'r> ContainerReader<'s, 'r> {
+    pub(super) fn new(reader: &'s mut Reader<'r>, model: &'s mut Model) -> Self {
+        ContainerReader {
+            reader,
+            model,
+            results: ContainerResults::default(),
+            clients: Vec::new(),
+            claims: Vec::new(),
+            is_deployment_complete: true,
+        }
+    }
+
+    /// Adds what the container `process_ref` runs to the model, and stores what was learnt about it in its process.
+    pub(super) fn read_container(
         &mut self,
         deployment: &mut Deployment,
-        at: ProcessRef,
-        name: &str,
-        is_complete: bool,
+        process_ref: ProcessRef,
+        name: String,
     ) {
-        let Some(process) = deployment.processes.get(at.process) else { return };
-        let (variables, invisible) = invisible::take_out(&process.environment);
-        let (mut container, preparations) = preparation::prepared(self.reader, process);
-        container.claim = self.claims.get(at.process).copied().unwrap_or_default();
-        let run = program::run(self.reader, &container);
-        let environment = container.environment(&variables, &run);
-        let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
-        if let Some(mut node) = node.filter(|node| !node::is_blank(deployment, process, node)) {
-            node::note_what_is_shown(&mut node, &container, &run, is_complete);
+        let Some(process) = deployment.processes.get(process_ref.process) else { return };
+        if process.workload().is_template {
+            return;
+        }
+        let (variables, invisible) = invisible::remove(&process.environment);
+        let (container, preparations) = self.prepare(process, process_ref);
+        let mut run = program::read(self.reader, &container);
+        let environment = environment::for_entrypoint(&container, &variables, &run);
+        let inspected = InspectedContainer {
+            deployment,
+            process_ref,
+            container: &container,
+            environment: &environment,
+            run: &run,
+        };
+
+        let node = node::read(self.reader, inspected, &name);
+        if unread::is_unreadable_pod(inspected, node.as_ref()) {
+            unread::report_container(self.reader, process);
+            return;
+        }
+        unread::report_gaps(self.reader, inspected, node.as_ref());
+        if node.as_ref().is_some_and(|node| is_stray_template(self.reader, process, node)) {
+            if let Some(process) = deployment.processes.get_mut(process_ref.process) {
+                process.is_stray_template = true;
+            }
+            return;
+        }
+
+        let commands = std::mem::take(&mut run.cluster_commands);
+        let topics: Vec<Topic> = commands
+            .topics
+            .iter()
+            .filter_map(|topic| Topic::of(topic, &deployment.folder, Some(process_ref)))
+            .collect();
+        let is_job = run.ends_with_topics_tool && !topics.is_empty();
+        self.model.tools.extend(tools::read(
+            self.reader,
+            &container,
+            process_ref,
+            node.as_ref(),
+            &topics,
+            commands.calls,
+        ));
+        self.model.topics.extend(topics);
+
+        let variables_gap = container.variables_gap(&run).cloned();
+        let image_parts = if let Some(node) = node {
+            self.add_node(node, container, &run, invisible);
+            ImageParts::default()
+        } else {
+            let inspected = InspectedContainer {
+                deployment,
+                process_ref,
+                container: &container,
+                environment: &environment,
+                run: &run,
+            };
+            self.add_formats(deployment, commands.formats);
+            let neighbour = self.add_client(inspected, name);
+            let image_parts = self.take_image_parts(container, neighbour.as_ref());
+            self.model.neighbours.extend(neighbour);
+            image_parts
+        };
+
+        let Some(process) = deployment.processes.get_mut(process_ref.process) else { return };
+        process.environment.splice(0..0, image_parts.variables);
+        process.built = image_parts.built;
+        process.is_job = is_job;
+        process.scram_users = commands.scram_users;
+        process.outgoing.requests = commands.requests;
+        process.environment_incomplete = variables_gap;
+        process.set_started(StartCommands { preparations, ..run.started });
+    }
+
+    /// Reads a pod after the first of its workload. This only adds a node, because everything else is the same in each pod.
+    pub(super) fn read_further_pod(
+        &mut self,
+        deployment: &mut Deployment,
+        process_ref: ProcessRef,
+        name: &str,
+    ) {
+        let Some(process) = deployment.processes.get(process_ref.process) else { return };
+        let (variables, invisible) = invisible::remove(&process.environment);
+        let (container, preparations) = self.prepare(process, process_ref);
+        let run = program::read(self.reader, &container);
+        let environment = environment::for_entrypoint(&container, &variables, &run);
+        let inspected = InspectedContainer {
+            deployment,
+            process_ref,
+            container: &container,
+            environment: &environment,
+            run: &run,
+        };
+
+        if let Some(mut node) = node::read(self.reader, inspected, name)
+            && !unread::shows_too_little(deployment, process, &node)
+        {
+            node::record_completeness(&mut node, &container, &run, self.is_deployment_complete);
             node.invisible = invisible;
             self.model.add(node);
         }
-        if let Some(process) = deployment.processes.get_mut(at.process) {
+        if let Some(process) = deployment.processes.get_mut(process_ref.process) {
             process.set_started(StartCommands { preparations, ..run.started });
         }
     }
 
-    /// Adds what process `at` runs. `is_complete`: all files of its deployment could be parsed, so it lacks nothing.
-    pub(super) fn read(
+    /// Returns the container of `process` with its claim, and the commands of its init containers.
+    fn prepare<'p>(
         &mut self,
-        deployment: &mut Deployment,
-        at: ProcessRef,
-        name: String,
-        is_complete: bool,
+        process: &'p Process,
+        process_ref: ProcessRef,
+    ) -> (ContainerView<'p>, Vec<WholeStart>)
+    where
+        'r: 'p,
+    {
+        let (mut container, preparations) = preparation::run_init_containers(self.reader, process);
+        container.claim = self.claims.get(process_ref.process).copied().unwrap_or_default();
+        (container, preparations)
+    }
+
+    fn add_node(
+        &mut self,
+        mut node: Node,
+        container: ContainerView<'_>,
+        run: &ContainerRun,
+        invisible: Vec<InvisibleCharacter>,
     ) {
-        let ContainerReader { reader, model, found, clients, claims } = self;
-        let Some(process) = deployment.processes.get(at.process).filter(|one| !one.workload().is_template)
-        else {
-            return;
-        };
-        let (variables, invisible) = invisible::take_out(&process.environment);
-        let (mut container, preparations) = preparation::prepared(reader, process);
-        container.claim = claims.get(at.process).copied().unwrap_or_default();
-        let mut run = program::run(reader, &container);
-        let environment = container.environment(&variables, &run);
-        let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
-        // An image of the user's own that is called `kafka` may have all settings inside.
-        let is_called_kafka = || {
-            let name = process
-                .image
-                .as_ref()
-                .and_then(|image| path::file_name(image.as_str()).split([':', '@']).next());
-            let has_kafka = name == Some("kafka") || (deployment.is_kubernetes() && process.build.is_some());
-            has_kafka
-                && run.program >= ContainerPurpose::Unknown
-                && process.phase == ProcessPhase::Main
-                && !process.has_command()
-        };
-        if deployment.is_kubernetes()
-            && node.as_ref().map_or_else(is_called_kafka, |node| node::is_blank(deployment, process, node))
-        {
-            return reader
-                .log
-                .unread
-                .push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
-        }
-        if node.is_none()
-            && is_called_kafka()
-            && container.image(reader.options_of_process(container.process).images).facts.is_unknown()
-        {
-            reader.log.unread.push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
-        }
-        let is_started_unseen = node.is_none() && own_start::is_started_unseen(reader, &container, &run);
-        if is_started_unseen && !is_called_kafka() {
-            reader.log.unread.push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
-        }
-        if node.is_some() || is_started_unseen {
-            reader.log.left_out.extend(script::left_out_script(&run.build));
-            reader.log.left_out.extend(script::left_out_script(&run.started.script.commands));
-        }
-        if node.as_ref().is_some_and(|node| node::is_template(reader, process, node)) {
-            return deployment
-                .processes
-                .get_mut(at.process)
-                .into_iter()
-                .for_each(|one| one.is_stray_template = true);
-        }
+        node::record_completeness(&mut node, &container, run, self.is_deployment_complete);
+        node.invisible = invisible;
+        node.built = container.built.map(Box::new);
 
-        let unseen = container.unseen_variables(&run).cloned();
-        let (script, folder) = (std::mem::take(&mut run.script), &deployment.folder);
-        let topics: Vec<Topic> =
-            script.topics.iter().filter_map(|topic| Topic::of(topic, folder, Some(at))).collect();
-        let is_job = run.ends_with_tool && !topics.is_empty();
-        model.tools.extend(tools::of(reader, &container, at, node.as_ref(), &topics, script.calls));
-        model.topics.extend(topics);
-
-        let (mut of_image, mut built) = (Vec::new(), None);
-        if let Some(mut node) = node {
-            node::note_what_is_shown(&mut node, &container, &run, is_complete);
-            (node.invisible, node.built) = (invisible, container.built.map(Box::new));
-            let added = model.add(node);
-            if !container.for_formatting.is_empty() {
-                found.formatted.push((added, container.for_formatting));
-            }
-        } else {
-            if run.program < ContainerPurpose::Unknown {
-                found.without_server.insert(at);
-            }
-            if !script.formats.is_empty() {
-                let mut script = ClusterCommands { formats: script.formats, ..ClusterCommands::default() };
-                // No node waits for a container that a command runs by itself.
-                if deployment.platform.starts_one_by_one() {
-                    script.formats.iter_mut().for_each(|format| format.is_final = false);
-                }
-                found.formats.push(LocatedScript { folder: folder.clone(), script });
-            }
-            let mut neighbour =
-                neighbour::neighbour(reader, &container, &run, &environment, at, &name, folder);
-            let client = if run.program == ContainerPurpose::Idle {
-                None
-            } else {
-                client::client(deployment, at, process, &environment, &name, neighbour.as_ref())
-            };
-            match client {
-                Some(client) if run.program == ContainerPurpose::Client => clients.push((client, None)),
-                Some(client) => clients.push((client, client::only_env_file(&container, &environment))),
-                None => found.unknown.push((at, name)),
-            }
-            if !is_complete && let Some(neighbour) = &mut neighbour {
-                neighbour.is_complete = false;
-                neighbour.is_started_by_image = false;
-                neighbour.has_other_files = true;
-            }
-            let is_known = || {
-                neighbour.is_some()
-                    || container.image(reader.options_of_process(container.process).images).facts.is_kafka()
-            };
-            of_image.extend(container.of_image(&process.environment));
-            if container.built.is_some() && is_known() {
-                built = container.built.map(Box::new);
-            }
-            model.neighbours.extend(neighbour);
-        }
-        if let Some(process) = deployment.processes.get_mut(at.process) {
-            // A node has the variables of its image in its settings.
-            process.environment.splice(0..0, of_image);
-            (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
-            process.outgoing.requests = script.requests;
-            process.environment_incomplete = unseen;
-            process.set_started(StartCommands { preparations, ..run.started });
+        let node_ref = self.model.add(node);
+        if !container.formatter_spans.is_empty() {
+            self.results.formatted.push((node_ref, container.formatter_spans));
         }
     }
+
+    /// Keeps the format commands of a container that is not a node, so that a later phase can match them with nodes.
+    fn add_formats(&mut self, deployment: &Deployment, mut formats: Vec<FormatCall>) {
+        if formats.is_empty() {
+            return;
+        }
+        // No node waits for a container that is started on its own, as with `docker run`.
+        if deployment.platform.starts_one_by_one() {
+            for format in &mut formats {
+                format.is_final = false;
+            }
+        }
+        let script = ClusterCommands { formats, ..ClusterCommands::default() };
+        self.results.formats.push(LocatedScript { folder: deployment.folder.clone(), script });
+    }
+
+    /// Records a container that is not a node as a client, or else as unidentified. Returns the known program that it runs, if any.
+    fn add_client(&mut self, inspected: InspectedContainer<'_>, name: String) -> Option<Neighbour> {
+        if !inspected.run.purpose.may_start_server() {
+            self.results.without_server.insert(inspected.process_ref);
+        }
+
+        let mut neighbour = neighbour::read(self.reader, inspected, &name);
+        match client::read(inspected, &name, neighbour.as_ref()) {
+            Some(candidate) => self.clients.push(candidate),
+            None => self.results.unknown.push((inspected.process_ref, name)),
+        }
+
+        if !self.is_deployment_complete
+            && let Some(neighbour) = &mut neighbour
+        {
+            neighbour.is_complete = false;
+            neighbour.is_started_by_image = false;
+            neighbour.has_other_files = true;
+        }
+        neighbour
+    }
+
+    /// Returns the variables of the container's Dockerfile. The built image is only kept for a known program or a Kafka image.
+    fn take_image_parts(&self, container: ContainerView<'_>, neighbour: Option<&Neighbour>) -> ImageParts {
+        let process = container.process;
+        let variables = container.image_variables(&process.environment).collect();
+        let keeps_image = container.built.is_some()
+            && (neighbour.is_some()
+                || container
+                    .recognise_image(self.reader.options_of_process(process).images)
+                    .facts
+                    .is_kafka());
+        ImageParts { variables, built: if keeps_image { container.built.map(Box::new) } else { None } }
+    }
+}
+
+/// Returns `true` if a service is only a template for other services, such as `x-kafka: &kafka`: it has no node id, a name that
+/// suggests a template, and a YAML anchor.
+fn is_stray_template(reader: &Reader<'_>, process: &Process, node: &Node) -> bool {
+    let mut name_parts = process.name.as_str().split(['-', '_']);
+    node.id_setting().is_none()
+        && name_parts.any(|part| matches!(part, "x" | "base" | "common" | "defaults" | "template"))
+        && is_followed_by_anchor(reader, &process.name)
+}
+
+fn is_followed_by_anchor(reader: &Reader<'_>, key: &Text) -> bool {
+    let after_key =
+        reader.sources.file(key.file()).bytes().get(key.span().end as usize..).unwrap_or_default();
+    after_key.iter().find(|byte| !b": \r\n".contains(byte)) == Some(&b'&')
 }

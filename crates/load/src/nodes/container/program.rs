@@ -1,8 +1,8 @@
-//! What a container runs, according to its entrypoint and command, and to those of their scripts that are
-//! available.
+//! Works out what a container runs, from its entrypoint and command, and from the available scripts that they call.
 
 use super::guards::depends_on_unseen_file;
 use super::run::{ContainerPurpose, ContainerRun, is_assignment};
+use super::start_input;
 use super::view::{ContainerView, VariableClaim};
 use crate::shared::image::script_walk::ScriptWalk;
 use crate::shared::prelude::*;
@@ -10,76 +10,106 @@ use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
 use kraftlint_reading::text::Holes as _;
 
+/// The prefixes of the scripts that belong to a vendor's image or to the shell, and not to the user.
+const BUILT_IN_SCRIPTS: [&str; 4] =
+    ["/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/", "/etc/profile"];
+
 /// Reads the container's entrypoint and command.
-pub(super) fn run(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> ContainerRun {
+pub(super) fn read(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> ContainerRun {
     let words = &container.words;
     if words.is_empty() && container.built.is_none() {
-        return ContainerRun { program: ContainerPurpose::Standard, ..ContainerRun::default() };
+        return ContainerRun { purpose: ContainerPurpose::Entrypoint, ..ContainerRun::default() };
     }
-    let start = container.start();
+    let start = start_input::for_container(container);
     let mut walk = ScriptWalk::new(reader, &start);
-    let (started, build) = (walk.started(), walk.build);
-    let seen = &started.script;
+    let started = walk.started();
+    let build_commands = walk.build;
+    let script = &started.script;
 
-    // If the entrypoint is set to be empty and there is no command, the image's CMD runs: unknown, and treated
-    // as the image's own.
-    let mut program = if words.is_empty() { ContainerPurpose::Standard } else { of_script(container, seen) };
-    let more_variables = seen.commands.iter().rev().find_map(sourced);
-    let more_variables = more_variables.map(|file| {
-        InputGap::new(
-            file.span(),
-            GapCause::StartScript,
-            "its start command sources a file, which may set more variables",
-        )
-    });
-    let computed = script::computed_exports(seen).next();
-    let more_variables = more_variables.or(computed
-        .map(|name| InputGap::new(name.span(), GapCause::StartScript, "this may export any variable")));
-    let entrypoint = if program != ContainerPurpose::Server && uses_entrypoint(seen) {
+    // Without an entrypoint or a command, the base image's CMD runs, which is treated as the image's own entrypoint.
+    let mut purpose =
+        if words.is_empty() { ContainerPurpose::Entrypoint } else { purpose_of_script(container, script) };
+    let entrypoint_index = if purpose != ContainerPurpose::Server && uses_entrypoint(script) {
         words.iter().position(|word| container.names_entrypoint(word.as_str()))
     } else {
         None
     };
-    if entrypoint.is_some() {
-        program = ContainerPurpose::Standard;
+    if entrypoint_index.is_some() {
+        purpose = ContainerPurpose::Entrypoint;
     }
-    let mut run = ContainerRun {
-        program,
-        script: ClusterCommands::of(seen),
-        is_harmless: program == ContainerPurpose::Standard
-            && only_leads_to_entrypoint(seen)
-            && !depends_on_unseen_file(container, seen),
-        adds_files: !build.is_empty()
-            || seen
-                .commands
-                .iter()
-                .take_while(|command| !command.texts().any(mentions_entrypoint) || command.delegates)
-                .any(|command| adds_files(command, program)),
-        ends_with_tool: program == ContainerPurpose::Client && ends_with_tool(seen),
-        more_variables,
-        touched: if program == ContainerPurpose::Server { touched(seen) } else { Vec::new() },
-        ..ContainerRun::default()
-    };
-    run.script.exports.extend(for_entrypoint(seen));
-    let file = words.iter().position(|w| w.as_str().ends_with(".properties"));
-    if let Some(first) = entrypoint.into_iter().chain(file).min() {
-        let rest = words.get(first + 1..).unwrap_or_default();
-        let pairs =
-            rest.windows(2).filter(|pair| matches!(pair, [option, _] if option.as_str() == "--override"));
-        let split = pairs.filter_map(|pair| pair.last()?.slice().split_once(b'='));
-        run.overrides = split.map(|(key, value)| (key.to_text(), value.to_text())).collect();
+
+    let mut cluster_commands = ClusterCommands::of(script);
+    cluster_commands.exports.extend(assignments_before_entrypoint(script));
+    ContainerRun {
+        purpose,
+        cluster_commands,
+        only_leads_to_entrypoint: purpose == ContainerPurpose::Entrypoint
+            && only_leads_to_entrypoint(script)
+            && !depends_on_unseen_file(container, script),
+        may_add_files: !build_commands.is_empty() || may_add_files_before_entrypoint(script, purpose),
+        ends_with_topics_tool: purpose == ContainerPurpose::Client && ends_with_topics_tool(script),
+        assignments: entrypoint_index.map(|index| assignments_after(words, index)).unwrap_or_default(),
+        changed_names: if purpose == ContainerPurpose::Server { changed_names(script) } else { Vec::new() },
+        variables_gap: variables_gap(script),
+        overrides: overrides(words, entrypoint_index),
+        started,
+        build_commands,
     }
-    if let Some(first) = entrypoint {
-        let rest = words.get(first + 1..).unwrap_or_default();
-        run.assigned = rest.iter().filter(|w| is_assignment(w.as_str())).cloned().collect();
-    }
-    ContainerRun { started, build, ..run }
 }
 
-fn adds_files(command: &Command, program: ContainerPurpose) -> bool {
+/// Returns the `NAME=value` words after the word at `index`.
+fn assignments_after(words: &[Text], index: usize) -> Vec<Text> {
+    words.iter().skip(index + 1).filter(|word| is_assignment(word.as_str())).cloned().collect()
+}
+
+/// Returns each `--override key=value` after the entrypoint or the property file, whichever comes first in `words`.
+fn overrides(words: &[Text], entrypoint_index: Option<usize>) -> Vec<(Text, Text)> {
+    let file_index = words.iter().position(|word| word.as_str().ends_with(".properties"));
+    let Some(index) = entrypoint_index.into_iter().chain(file_index).min() else { return Vec::new() };
+
+    let mut overrides = Vec::new();
+    for pair in words.get(index + 1..).unwrap_or_default().windows(2) {
+        if let [option, argument] = pair
+            && option.as_str() == "--override"
+            && let Some((key, value)) = argument.slice().split_once(b'=')
+        {
+            overrides.push((key.to_text(), value.to_text()));
+        }
+    }
+    overrides
+}
+
+/// Returns a gap if `script` may export unknown variables, because it sources a file or computes the name of a variable.
+fn variables_gap(script: &Script) -> Option<InputGap> {
+    if let Some(file) = script.commands.iter().rev().find_map(sourced_user_file) {
+        let why = "its start command sources a file, which may set more variables";
+        return Some(InputGap::new(file.span(), GapCause::StartScript, why));
+    }
+    let name = script::computed_exports(script).next()?;
+    Some(InputGap::new(name.span(), GapCause::StartScript, "this may export any variable"))
+}
+
+/// Returns the file in `source FILE`, unless it belongs to the image's scripts or to the shell.
+fn sourced_user_file(command: &Command) -> Option<&Text> {
+    if !matches!(command.words.first()?.text.as_str(), "." | "source") {
+        return None;
+    }
+    script::called_script(command).filter(|file| !starts_with_any(file.as_str(), &BUILT_IN_SCRIPTS))
+}
+
+fn may_add_files_before_entrypoint(script: &Script, purpose: ContainerPurpose) -> bool {
+    let runs_entrypoint = |command: &Command| command.texts().any(mentions_entrypoint) && !command.delegates;
+    script
+        .commands
+        .iter()
+        .take_while(|command| !runs_entrypoint(command))
+        .any(|command| may_add_files(command, purpose))
+}
+
+fn may_add_files(command: &Command, purpose: ContainerPurpose) -> bool {
     // A command that starts Kafka itself often prepares the property file first.
     let is_server_file =
-        |file: &Text| program == ContainerPurpose::Server && file.as_str().ends_with(".properties");
+        |file: &Text| purpose == ContainerPurpose::Server && file.as_str().ends_with(".properties");
     match command.program() {
         "keytool" | "update-ca-certificates" => true,
         "rm" => false,
@@ -87,45 +117,45 @@ fn adds_files(command: &Command, program: ContainerPurpose) -> bool {
     }
 }
 
-/// The variables in `A=b /etc/kafka/docker/run` and `env A=b /etc/kafka/docker/run`.
-fn for_entrypoint(script: &Script) -> Vec<(Text, Text)> {
-    let mut out = Vec::new();
+/// Returns the variables in `A=b /etc/kafka/docker/run` and `env A=b /etc/kafka/docker/run`.
+fn assignments_before_entrypoint(script: &Script) -> Vec<(Text, Text)> {
+    let mut assignments = Vec::new();
     for command in &script.commands {
-        let words = || command.words.iter().map(|word| &word.text);
-        let Some(at) = words().position(|word| mentions_entrypoint(word.as_str())) else { continue };
-        out.extend(command.assignments.iter().cloned());
-        let pairs = words()
-            .take(at)
-            .filter(|word| is_assignment(word.as_str()))
-            .filter_map(|word| word.slice().split_once(b'='));
-        out.extend(pairs.map(|(name, value)| (name.to_text(), value.to_text())));
+        let Some(index) = command.words.iter().position(|word| mentions_entrypoint(word.text.as_str()))
+        else {
+            continue;
+        };
+        assignments.extend(command.assignments.iter().cloned());
+        for word in command.words.iter().take(index) {
+            if is_assignment(word.text.as_str())
+                && let Some((name, value)) = word.text.slice().split_once(b'=')
+            {
+                assignments.push((name.to_text(), value.to_text()));
+            }
+        }
     }
-    out
+    assignments
 }
 
-fn touched(script: &Script) -> Vec<Text> {
-    let changes = |command: &&Command| {
-        command.words.first().is_some_and(|w| matches!(w.text.as_str(), "unset" | "env" | "sed"))
-    };
-    let named =
-        script.commands.iter().filter(changes).flat_map(|command| &command.words).map(|word| &word.text);
-    // `KAFKA_OPTS= kafka-storage.sh format …` changes the variable for that tool alone.
-    let is_other_tool =
-        |command: &&Command| script::is_kafka_tool(command.program()) && !script::starts_server(command);
-    let assigning = script.commands.iter().filter(|command| !is_other_tool(command));
-    let assigned = assigning.flat_map(|command| &command.assignments).map(|(name, _)| name);
-    named.chain(assigned).cloned().collect()
+/// Returns all words of the `unset`, `env` and `sed` commands in `script`, followed by the names of the variables that it assigns.
+fn changed_names(script: &Script) -> Vec<Text> {
+    let mut names = Vec::new();
+    for command in &script.commands {
+        if command.words.first().is_some_and(|word| matches!(word.text.as_str(), "unset" | "env" | "sed")) {
+            names.extend(command.words.iter().map(|word| word.text.clone()));
+        }
+    }
+    for command in &script.commands {
+        // `KAFKA_OPTS= kafka-storage.sh format …` changes the variable for that tool alone.
+        let is_other_tool = script::is_kafka_tool(command.program()) && !script::starts_server(command);
+        if !is_other_tool {
+            names.extend(command.assignments.iter().map(|(name, _)| name.clone()));
+        }
+    }
+    names
 }
 
-/// The file in `source FILE`, unless it belongs to the image's scripts or to the shell.
-fn sourced(command: &Command) -> Option<&Text> {
-    const KNOWN: [&str; 4] =
-        ["/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/", "/etc/profile"];
-    let is_it = matches!(command.words.first()?.text.as_str(), "." | "source");
-    script::called_script(command).filter(|file| is_it && !starts_with_any(file.as_str(), &KNOWN))
-}
-
-fn ends_with_tool(script: &Script) -> bool {
+fn ends_with_topics_tool(script: &Script) -> bool {
     let commands = script.commands.iter().filter(|command| !command.delegates);
     let mut programs =
         commands.filter_map(|command| Some(path::file_name(command.words.first()?.text.as_str())));
@@ -133,41 +163,44 @@ fn ends_with_tool(script: &Script) -> bool {
     last.is_some_and(|program| program.starts_with("kafka-topics"))
 }
 
-fn of_script(container: &ContainerView<'_>, script: &Script) -> ContainerPurpose {
-    let mut program = ContainerPurpose::Idle;
+fn purpose_of_script(container: &ContainerView<'_>, script: &Script) -> ContainerPurpose {
+    let mut purpose = ContainerPurpose::Idle;
     for command in script.commands.iter().filter(|command| !script.functions.contains(command.program())) {
-        match of_command(container, command) {
-            // After a tool that queries a cluster, only a broker that has waited for it starts a server.
+        match purpose_of_command(container, command) {
+            // An unknown program after a tool, as in `cub kafka-ready … && ./app`, is only taken for a server if the container has
+            // server variables of its own.
             ContainerPurpose::Unknown
-                if program == ContainerPurpose::Client && container.claim != VariableClaim::Own => {}
-            does => program = program.max(does),
+                if purpose == ContainerPurpose::Client && container.claim != VariableClaim::Own => {}
+            command_purpose => purpose = purpose.max(command_purpose),
         }
     }
-    program
+    purpose
 }
 
-fn of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurpose {
+fn purpose_of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurpose {
     // Commands that run elsewhere do not concern this container.
     if command.delegates || !command.hosts.is_empty() {
         return ContainerPurpose::Idle;
     }
-    let Some(first) = command.words.first() else { return ContainerPurpose::Idle };
-    if command.words.iter().any(|w| container.names_entrypoint(w.text.as_str())) {
-        return ContainerPurpose::Standard;
+    let Some(first_word) = command.words.first() else { return ContainerPurpose::Idle };
+    if command.words.iter().any(|word| container.names_entrypoint(word.text.as_str())) {
+        return ContainerPurpose::Entrypoint;
     }
     if script::starts_server(command) {
         return ContainerPurpose::Server;
     }
-    let file = path::file_name(first.text.as_str());
-    let name = by_name::without_sh(file);
+
+    let program_path = first_word.text.as_str();
+    let file_name = path::file_name(program_path);
+    let name = by_name::without_sh(file_name);
     match name {
         // A shell without a script waits for a user.
         _ if script::is_shell(name) && script::called_script(command).is_none() => ContainerPurpose::Idle,
-        // The parts of Confluent's entrypoint that do not start anything.
-        _ if first.text.as_str().starts_with("/etc/confluent/docker/") => ContainerPurpose::Idle,
-        _ if first.text.as_str().has_hole() => ContainerPurpose::Unknown,
+        // The remaining parts of Confluent's entrypoint do not start anything.
+        _ if program_path.starts_with("/etc/confluent/docker/") => ContainerPurpose::Idle,
+        _ if program_path.has_hole() => ContainerPurpose::Unknown,
         "kafka-storage" => ContainerPurpose::Idle,
-        // Its file has the address that it connects to, which is usually that of another cluster.
+        // MirrorMaker takes its addresses from its own file, and they are usually those of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => ContainerPurpose::Idle,
         "cub" if !command.has_word("kafka-ready") => ContainerPurpose::Idle,
         "kafka-rest-start"
@@ -177,7 +210,7 @@ fn of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurp
         | "zookeeper-server-stop" => ContainerPurpose::Unknown,
         "cub" | "kafkacat" | "kcat" | "trogdor" => ContainerPurpose::Client,
         _ if script::is_kafka_tool(name) => ContainerPurpose::Client,
-        _ if script::is_utility(file) => ContainerPurpose::Idle,
+        _ if script::is_utility(file_name) => ContainerPurpose::Idle,
         _ => ContainerPurpose::Unknown,
     }
 }

@@ -1,8 +1,7 @@
-//! The tools that a container runs against a broker, with the settings in their files.
+//! Collects the tools that a container runs against a broker, such as `kafka-topics` and `kcat`, with their client settings.
 
 use std::sync::Arc;
 
-use super::files::text_at;
 use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
@@ -10,64 +9,92 @@ use crate::shared::search::addresses::is_local;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 
-/// `calls`: those in the command of the container. `node`, `topics`: what it runs and creates.
-pub(super) fn of(
+/// The settings in the files that tools use, by their path in the container. `None` stands for a file that could not be read.
+type SettingsCache = HashMap<String, Option<Arc<KafkaSettings>>>;
+
+/// Returns the tools in the container's command and health check.
+///
+/// `calls` are the tool calls in the command, `node` is the node that the container runs, and `topics` are the topics that it creates.
+pub(super) fn read(
     reader: &mut Reader<'_>,
     container: &ContainerView<'_>,
-    at: ProcessRef,
+    process_ref: ProcessRef,
     node: Option<&Node>,
     topics: &[Topic],
     mut calls: Vec<BrokerToolCall>,
 ) -> Vec<ToolInvocation> {
     let process = container.process;
-    let mut checks = Vec::new();
+    let mut own_node_checks = Vec::new();
     if let Some(node) = node {
-        // A node that runs other tools mostly looks whether it has started, or what the other nodes do.
+        // Only the calls that create topics are kept. A node's other calls mostly poll whether it or its peers have started.
         calls.retain(|call| topics.iter().any(|topic| topic.span == call.span));
-        let test = process.health_test.as_ref().filter(|test| {
-            node.entry.is_some() && test.words.iter().any(|word| word.as_str().contains("config"))
-        });
-        checks.extend(
-            test.and_then(|_| process.health_script())
-                .into_iter()
-                .flat_map(Script::calls)
-                .filter(|call| call.file.is_some()),
-        );
-    } else if process
-        .health_test
-        .iter()
-        .flat_map(|test| &test.words)
-        .any(|word| word.as_str().contains("kafka"))
-        && let Some(test) = process.health_script()
-    {
-        // An unknown image may have a broker of its own.
-        let is_for_others = |call: &BrokerToolCall| !is_local(&call.servers);
-        calls.extend(test.calls().into_iter().filter(is_for_others));
-    }
-    let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
-    let all = calls.into_iter().map(|call| (call, false)).chain(checks.into_iter().map(|call| (call, true)));
-    let tools = all.map(|(mut call, is_check)| {
-        call.goes_on &= !is_check;
-        // kcat also finds a file with settings by itself.
-        call.is_plain &= call.file_option != "-F" || process.mounts.is_empty() && process.build.is_none();
-        let settings = call.file.as_ref().and_then(|file| {
-            let read = |path: &String| {
-                let text = match call.is_written {
-                    true => tool_settings::written(reader, &container.words, &call),
-                    false => text_at(reader, container, path),
-                };
-                tool_settings::read(reader, &text?)
-            };
-            known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
-        });
-        let settings = settings.or_else(|| tool_settings::of_options(&call));
-        ToolInvocation {
-            runner: ToolRunner::Container(at),
-            name: None,
-            call,
-            settings,
-            asks_own_node: is_check,
+        if node.entry.is_some()
+            && let Some(check) = health_script_mentioning(process, "config")
+        {
+            own_node_checks.extend(check.calls().into_iter().filter(|call| call.file.is_some()));
         }
+    } else if let Some(check) = health_script_mentioning(process, "kafka") {
+        // A call to `localhost` is skipped, because an unknown image may have a broker of its own.
+        calls.extend(check.calls().into_iter().filter(|call| !is_local(&call.servers)));
+    }
+
+    let mut cache = SettingsCache::default();
+    let mut invocations = Vec::with_capacity(calls.len() + own_node_checks.len());
+    for call in calls {
+        invocations.push(to_invocation(reader, container, process_ref, call, &mut cache));
+    }
+    for mut call in own_node_checks {
+        call.goes_on = false;
+        let invocation = to_invocation(reader, container, process_ref, call, &mut cache);
+        invocations.push(ToolInvocation { asks_own_node: true, ..invocation });
+    }
+    invocations
+}
+
+/// Returns the script of the health check, if one of its words contains `text`.
+fn health_script_mentioning<'p>(process: &'p Process, text: &str) -> Option<&'p Script> {
+    let test = process.health_test.as_ref()?;
+    if test.words.iter().any(|word| word.as_str().contains(text)) { process.health_script() } else { None }
+}
+
+fn to_invocation(
+    reader: &mut Reader<'_>,
+    container: &ContainerView<'_>,
+    process_ref: ProcessRef,
+    mut call: BrokerToolCall,
+    cache: &mut SettingsCache,
+) -> ToolInvocation {
+    // Even without `-F`, kcat looks for a settings file, which a mount or a build may provide.
+    let may_have_extra_files = !container.process.mounts.is_empty() || container.process.build.is_some();
+    if call.file_option == "-F" && may_have_extra_files {
+        call.is_plain = false;
+    }
+
+    let file_settings = call.file.as_ref().and_then(|file| {
+        let entry = cache.entry(file.as_str().to_owned());
+        entry.or_insert_with_key(|path| read_settings_file(reader, container, &call, path)).clone()
     });
-    tools.collect()
+    let settings = file_settings.or_else(|| tool_settings::of_options(&call));
+    ToolInvocation {
+        runner: ToolRunner::Container(process_ref),
+        name: None,
+        call,
+        settings,
+        asks_own_node: false,
+    }
+}
+
+/// Reads the settings file of `call`, which is at `path` in the container unless the command writes it first.
+fn read_settings_file(
+    reader: &mut Reader<'_>,
+    container: &ContainerView<'_>,
+    call: &BrokerToolCall,
+    path: &str,
+) -> Option<Arc<KafkaSettings>> {
+    let text = if call.is_written {
+        tool_settings::written(reader, &container.words, call)?
+    } else {
+        container.read_file(reader, path)?
+    };
+    tool_settings::read(reader, &text)
 }

@@ -1,87 +1,107 @@
-//! What the user's build, mounts and commands do to the start scripts of a vendor's image.
+//! Checks whether the user's build, mounts or commands change the start scripts of a vendor's image.
 
 use super::run::ContainerRun;
-use super::view::ContainerView;
+use super::view::{ContainerView, InspectedContainer};
 use crate::shared::prelude::*;
+use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{
     has_start_scripts, is_read_at_start, keeps_start, never_runs, only_leads_to_entrypoint,
     prepares_for_kraft, replaces_scripts,
 };
-use kraftlint_knowledge::image::{ContainerEnvironment, Family};
 
-/// True if the image starts as the vendor's does: no command of its build and no mount changes what that start reads.
+/// The texts that mark the patches without which Confluent's images before 7.4 do not run in KRaft mode.
+const REQUIRED_KRAFT_PATCHES: [&str; 3] = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready", "kafka-storage format"];
+
+/// Returns `true` if the image starts like the vendor's: no build command and no mount changes what the start scripts read.
 pub(super) fn are_pristine(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
-    is_vendors(container, run) && run.build.iter().all(keeps_start)
+    are_pristine_apart_from_build(container, run) && run.build_commands.iter().all(keeps_start)
 }
 
-/// The same, whatever the commands of the build do.
-fn is_vendors(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
+/// Like [`are_pristine`], but does not check what each build command does.
+fn are_pristine_apart_from_build(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
     let is_official =
-        container.reference().is_some_and(|image| ImageReference::parse(image.as_str()).is_official());
-    let is_shown = match &container.built {
-        Some(built) => !built.runs.iter().any(|run| has_start_scripts(&run.folder)),
-        None => container.process.build.is_none(),
+        container.image_reference().is_some_and(|image| ImageReference::parse(image.as_str()).is_official());
+    // After `WORKDIR /etc/kafka/docker`, a `RUN` may edit the scripts by their relative names.
+    let may_have_hidden_edits = match &container.built {
+        Some(built) => built.runs.iter().any(|step| has_start_scripts(&step.folder)),
+        None => container.process.build.is_some(),
     };
-    // Bash reads this file before each script.
-    let is_it = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
-    let is_prepared =
-        container.process.environment.iter().any(is_it) || container.of_image(&[]).any(|v| is_it(&v));
+    // Bash reads the file in `BASH_ENV` before each script.
+    let is_bash_env = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
+    let has_bash_env = container.process.environment.iter().any(is_bash_env)
+        || container.image_variables(&[]).any(|variable| is_bash_env(&variable));
+
     is_official
-        && is_shown
-        && !is_prepared
-        && !container.mounts().any(|mount| may_run_unseen(container, run, mount.target.as_str()))
+        && !may_have_hidden_edits
+        && !has_bash_env
+        && !container.mounts().any(|mount| may_run_unread_script(container, run, mount.target.as_str()))
 }
 
-/// May the start run something from a mount at `target` that the walk has not followed?
-fn may_run_unseen(container: &ContainerView<'_>, run: &ContainerRun, target: &str) -> bool {
-    let is_followed = || run.started.called.iter().any(|call| call.path == target);
-    let is_unused =
-        || (container.words.is_empty() || run.is_harmless) && never_runs(container.image(&[]).facts, target);
-    let is_added_tool =
-        || container.built.is_some() && container.words.is_empty() && !is_read_at_start(target);
-    let is_settings = || container.image(&[]).facts.default_file == Some(target);
-    replaces_scripts(target) && !is_settings() && !is_followed() && !is_unused() && !is_added_tool()
+/// Returns `true` if the start may run a script from the mount at `target` that kraftlint has not followed.
+fn may_run_unread_script(container: &ContainerView<'_>, run: &ContainerRun, target: &str) -> bool {
+    if !replaces_scripts(target) {
+        return false;
+    }
+    let image = container.image_facts();
+    let is_settings_file = image.default_file == Some(target);
+    if is_settings_file || run.started.called.iter().any(|call| call.path == target) {
+        return false;
+    }
+
+    let has_no_command = container.words.is_empty();
+    let is_unused = (has_no_command || run.only_leads_to_entrypoint) && never_runs(image, target);
+    let is_added_tool = container.built.is_some() && has_no_command && !is_read_at_start(target);
+    !is_unused && !is_added_tool
 }
 
-/// Where the user replaces or edits one of the scripts that turn variables into settings.
-pub(super) fn replaced(container: &ContainerView<'_>, run: &ContainerRun) -> Option<Span> {
-    let makes_settings =
-        |file: &Text| has_start_scripts(file.as_str()) && !file.as_str().ends_with("/ensure");
-    let is_followed = |command: &Command| {
-        prepares_for_kraft(command) || command.appends && command.has_word_with("export CLUSTER_ID=")
-    };
-    let commands = run.build.iter().chain(&run.started.script.commands);
-    let edits = commands.filter(|command| !is_followed(command)).filter_map(script::written_by);
-    let mounted = container.mounts().map(|mount| &mount.target).find(|target| makes_settings(target));
-    mounted.map(Text::span).or_else(|| edits.flatten().find(makes_settings).map(|file| file.span()))
+/// Returns the place where the user replaces or edits one of the scripts that convert variables to settings.
+pub(super) fn find_change(container: &ContainerView<'_>, run: &ContainerRun) -> Option<Span> {
+    if let Some(mount) = container.mounts().find(|mount| generates_settings(&mount.target)) {
+        return Some(mount.target.span());
+    }
+    let commands = run.build_commands.iter().chain(&run.started.script.commands);
+    let mut written_files =
+        commands.filter(|command| !is_known_patch(command)).filter_map(script::written_by).flatten();
+    written_files.find(generates_settings).map(|file| file.span())
 }
 
-/// Is it Confluent's image before 7.4, with all changes that make it run without ZooKeeper, and no others?
-pub(super) fn are_patched_for_kraft(
-    container: &ContainerView<'_>,
-    run: &ContainerRun,
-    node: &Node,
-    environment: &ContainerEnvironment<'_>,
-) -> bool {
+/// Returns `true` for the image's start scripts, apart from Confluent's `ensure`, which only runs checks and formats the storage.
+fn generates_settings(file: &Text) -> bool {
+    has_start_scripts(file.as_str()) && !file.as_str().ends_with("/ensure")
+}
+
+fn is_known_patch(command: &Command) -> bool {
+    prepares_for_kraft(command) || (command.appends && command.has_word_with("export CLUSTER_ID="))
+}
+
+/// Returns `true` for Confluent's image before 7.4 with all patches that make it run without ZooKeeper, and no other changes.
+pub(super) fn are_patched_for_kraft(inspected: InspectedContainer<'_>, node: &Node) -> bool {
+    let InspectedContainer { container, environment, run, .. } = inspected;
+    // Confluent 7.4 has Kafka 3.4.
     if node.image.family() != Family::Confluent
         || node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0
     {
         return false;
     }
-    let start = &run.started.script.commands;
-    let has_patch = |part: &str| {
-        let mut certain = run.build.iter().chain(start).filter(|command| !command.is_conditional);
-        certain.any(|command| prepares_for_kraft(command) && command.has_word_with(part))
-    };
-    let is_whole = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready", "kafka-storage format"].into_iter().all(has_patch)
+
+    let has_all_patches = REQUIRED_KRAFT_PATCHES.into_iter().all(|text| has_kraft_patch(run, text))
         && (environment.get("KAFKA_ADVERTISED_LISTENERS").is_some()
-            || has_patch("KAFKA_ADVERTISED_LISTENERS"));
-    if !is_whole || !is_vendors(container, run) {
+            || has_kraft_patch(run, "KAFKA_ADVERTISED_LISTENERS"));
+    if !has_all_patches || !are_pristine_apart_from_build(container, run) {
         return false;
     }
 
-    let commands = start.iter().filter(|command| !prepares_for_kraft(command)).cloned().collect();
-    run.build.iter().all(|command| prepares_for_kraft(command) || keeps_start(command))
-        && (container.is_undisturbed() || only_leads_to_entrypoint(&Script { commands, ..Script::default() }))
+    let commands =
+        run.started.script.commands.iter().filter(|command| !prepares_for_kraft(command)).cloned().collect();
+    let start_without_patches = Script { commands, ..Script::default() };
+    run.build_commands.iter().all(|command| prepares_for_kraft(command) || keeps_start(command))
+        && (container.runs_only_entrypoint() || only_leads_to_entrypoint(&start_without_patches))
+}
+
+/// Returns `true` if the build or the start always applies a patch for KRaft mode that contains `text`.
+fn has_kraft_patch(run: &ContainerRun, text: &str) -> bool {
+    let mut commands = run.build_commands.iter().chain(&run.started.script.commands);
+    commands
+        .any(|command| !command.is_conditional && prepares_for_kraft(command) && command.has_word_with(text))
 }
