@@ -1,96 +1,111 @@
-//! Notices that a change edits what saved nodes are made from, and leaves their files as they were.
+//! Finds the saved files that are out of date, because a change edits a file from which their nodes are deployed but leaves the saved
+//! files as they were.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use super::{SavedNodeFolders, home_of_saved};
+use super::{SavedNodeFolders, home_of_saved_file};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use kraftlint_model::snapshots::nodes::{FOLDER, FileDigests};
 
-/// A file of a general format counts if it has one of these.
-const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
+/// The words that show that a file in a general format, such as YAML, may deploy Kafka.
+const KAFKA_KEYWORDS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
 
 impl SavedNodeFolders {
-    /// Runs before the gaps are closed.
+    /// Records the digests of each home's files, and compares them with those of the earlier revision.
+    ///
+    /// This must run before [`Self::close_gaps`], which removes unread deployments from the model.
+    // RENAME find_outdated_files
     pub(crate) fn notice_edits(&self, reader: &Reader<'_>, model: &mut Model) {
-        if self.0.is_empty() || !reader.options.is_compared {
+        if self.homes.is_empty() || !reader.options.is_compared {
             return;
         }
-        let mut digests = self.digests_of_sources(reader, model);
+        let mut digests_by_home = self.digest_source_files(reader, model);
         let finished = &mut model.finished;
 
-        for (folder, home) in &self.0 {
-            let mut now = digests.remove(folder).unwrap_or_default();
-            for file in home.files.iter().map(|file| reader.sources.file(*file)) {
-                now.saved.insert(below(folder, file.name()).to_owned(), digest(lines(file.bytes())));
+        for (folder, home) in &self.homes {
+            let mut current = digests_by_home.remove(folder).unwrap_or_default();
+            for file in home.saved_files.iter().map(|file| reader.sources.file(*file)) {
+                current.saved.insert(
+                    path_in_home(folder, file.name()).to_owned(),
+                    digest(non_empty_lines(file.bytes())),
+                );
             }
 
             let key = reader.names.below_root(&path::child(folder, FOLDER)).to_owned();
-            let then = reader.options.earlier.and_then(|earlier| earlier.model.finished.digests.get(&key));
-            if let Some(source) = then.and_then(|then| edited_alone(then, &now)) {
-                finished.outdated.extend(home.files.iter().map(|file| (*file, source.clone())));
+            if let Some(earlier) = reader.options.earlier
+                && let Some(previous) = earlier.model.finished.digests.get(&key)
+                && let Some(source) = source_changed_without_saved_files(previous, &current)
+            {
+                finished.outdated.extend(home.saved_files.iter().map(|file| (*file, source.clone())));
             }
-            finished.digests.insert(key, now);
+            finished.digests.insert(key, current);
         }
     }
 
-    fn digests_of_sources(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, FileDigests> {
-        let name_of = |file| reader.sources.name(reader.sources.template_of(file));
-        let of_nodes = model.nodes.iter().flat_map(|node| &node.files).copied();
-        let certain: HashSet<&str> =
-            model.unread.iter().map(|one| one.span.file).chain(of_nodes).map(name_of).collect();
-        let on_hosts = model.clients.iter().filter(|client| client.process.is_none());
-        let of_clients: HashSet<&str> = on_hosts.map(|client| name_of(client.anchor.file)).collect();
+    /// Returns, by the path of each home, the digests of the files from which its nodes may be deployed. Comment lines are ignored.
+    fn digest_source_files(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, FileDigests> {
+        let source_path = |file| reader.sources.name(reader.sources.template_of(file));
+        let unread_files = model.unread.iter().map(|deployment| deployment.span.file);
+        let node_files = model.nodes.iter().flat_map(|node| &node.files).copied();
+        let known_sources: HashSet<&str> = unread_files.chain(node_files).map(source_path).collect();
+        let host_clients = model.clients.iter().filter(|client| client.process.is_none());
+        let client_files: HashSet<&str> =
+            host_clients.map(|client| source_path(client.anchor.file)).collect();
 
         let mut digests: HashMap<&String, FileDigests> = HashMap::default();
-        for file in reader.files.listed(&|_| true).iter().filter(|file| home_of_saved(file).is_none()) {
-            let Some((home, _)) = self.above(path::parent(file)) else { continue };
-            let name = below(home, file);
-            let is_only_client = of_clients.contains(file.as_str()) && !reader.is_script(file);
-            let is_source = certain.contains(file.as_str())
-                || !is_only_client && may_deploy(reader, file, &name.to_lowercase());
+        for file in reader.files.listed(&|_| true).iter().filter(|file| home_of_saved_file(file).is_none()) {
+            let Some((home, _)) = self.nearest_home(path::parent(file)) else { continue };
+            let relative_path = path_in_home(home, file);
+            let is_only_for_client = client_files.contains(file.as_str()) && !reader.is_script(file);
+            let is_source = known_sources.contains(file.as_str())
+                || (!is_only_for_client && may_deploy_nodes(reader, file, &relative_path.to_lowercase()));
 
-            // What git ignores is in no revision.
+            // A file that git ignores is not part of any revision.
             if is_source && !reader.files.is_ignored(file) {
                 let bytes = reader.files.read(file).unwrap_or_default();
-                let code = lines(&bytes).filter(|line| !line.trim_ascii_start().starts_with(b"#"));
-                digests.entry(home).or_default().sources.insert(name.to_owned(), digest(code));
+                let code = non_empty_lines(&bytes).filter(|line| !line.trim_ascii_start().starts_with(b"#"));
+                digests.entry(home).or_default().sources.insert(relative_path.to_owned(), digest(code));
             }
         }
         digests
     }
 }
 
-/// `name` is the path of the file in its home, in lower case.
-fn may_deploy(reader: &Reader<'_>, file: &str, name: &str) -> bool {
-    let has_variables = name.ends_with(".env") || path::file_name(name).starts_with(".env");
-    if by_name::is_for_provisioning(file) || by_name::is_template(name) || has_variables {
+/// Returns `true` if `file` may take part in deploying a node. `relative_path` is its path in its home, in lower case.
+fn may_deploy_nodes(reader: &Reader<'_>, file: &str, relative_path: &str) -> bool {
+    let is_env_file = relative_path.ends_with(".env") || path::file_name(relative_path).starts_with(".env");
+    if by_name::is_for_provisioning(file) || by_name::is_template(relative_path) || is_env_file {
         return true;
     }
-    if !by_name::has_general_format(name) || name.starts_with('.') || name.contains("kraftlint") {
+    if !by_name::has_general_format(relative_path)
+        || relative_path.starts_with('.')
+        || relative_path.contains("kraftlint")
+    {
         return false;
     }
-    by_name::is_among_deployers(name)
-        || reader.content(file).is_ok_and(|text| has_any(&text.bytes().to_ascii_lowercase(), &TEXT_SIGNS))
+    by_name::is_among_deployers(relative_path)
+        || reader.content(file).is_ok_and(|text| has_any(&text.bytes().to_ascii_lowercase(), &KAFKA_KEYWORDS))
 }
 
-/// A source that was edited, added or deleted, unless the saved files have changed, too.
-fn edited_alone<'d>(then: &'d FileDigests, now: &'d FileDigests) -> Option<&'d String> {
-    if then.saved != now.saved {
+/// Returns a source file that was edited, added or deleted, unless the saved files have changed too.
+fn source_changed_without_saved_files<'d>(
+    previous: &'d FileDigests,
+    current: &'d FileDigests,
+) -> Option<&'d String> {
+    if previous.saved != current.saved {
         return None;
     }
-    now.sources
-        .keys()
-        .chain(then.sources.keys())
-        .find(|name| then.sources.get(*name) != now.sources.get(*name))
+    let mut sources = current.sources.keys().chain(previous.sources.keys());
+    sources.find(|source| previous.sources.get(*source) != current.sources.get(*source))
 }
 
-fn below<'f>(home: &str, file: &'f str) -> &'f str {
+fn path_in_home<'f>(home: &str, file: &'f str) -> &'f str {
     file.strip_prefix(home).unwrap_or(file).trim_start_matches('/')
 }
 
-/// Empty lines and the kind of line ends do not count.
-fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+/// Returns the lines that are not blank, without trailing white space, so that the kind of line ending makes no difference.
+fn non_empty_lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     bytes.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_end).filter(|line| !line.is_empty())
 }
 

@@ -1,62 +1,79 @@
-//! Drops what was not read, if saved nodes stand in for it.
+//! Drops the reports about unread input for which the files saved from running nodes make up.
 
-use super::{Covers, SavedNodeFolders};
+use super::{Coverage, SavedNodeFolders};
 use crate::shared::prelude::*;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::compose::ComposeProblem;
 
 impl SavedNodeFolders {
-    /// Runs when all gaps are known.
+    /// Removes the gaps that saved nodes close from the model. This must run after all gaps are known.
     pub(crate) fn close_gaps(&self, reader: &Reader<'_>, model: &mut Model) {
-        if self.0.is_empty() {
+        if self.homes.is_empty() {
             return;
         }
-        let covers = |place: Span| {
-            let file = reader.sources.name(reader.sources.origin(place).file);
-            self.above(path::parent(file)).map_or(Covers::Nothing, |(_, home)| home.covers)
-        };
 
-        let folders = folders_of_finished(reader, model);
-        let is_closed = |one: &UnreadDeployment| match one.form {
-            UnreadKind::Chart(_) if folders.contains(path::parent(reader.sources.name(one.span.file))) => {
-                true
-            }
-            _ => needs(&one.form).is_some_and(|needed| covers(one.span) >= needed),
-        };
-        model.unread.retain(|one| !is_closed(one));
-        // Saved nodes that only complete their containers say nothing about a further one.
-        model.selection.overlooked.retain(|one| {
-            covers(one.place) < if one.process.is_some() { Covers::Deployments } else { Covers::Settings }
+        let completed_folders = folders_with_completed_containers(reader, model);
+        model.unread.retain(|unread| !self.makes_up_for(reader, unread, &completed_folders));
+        model.selection.overlooked.retain(|overlooked| {
+            // Saved nodes that only complete their own containers say nothing about a further container.
+            let required =
+                if overlooked.process.is_some() { Coverage::Deployments } else { Coverage::Settings };
+            self.coverage_at(reader, overlooked.place) < required
         });
-        model.left_out.retain(|gap| covers(gap.span) < Covers::Deployments);
+        model.left_out.retain(|gap| self.coverage_at(reader, gap.span) < Coverage::Deployments);
 
-        let saved_files = model.finished.files.clone();
+        let saved_files = &model.finished.files;
         model.problems.retain(|problem| {
             let ComposeProblem::NotSeen(gap) = problem else { return true };
+            // Saved nodes close no gap in the saved files themselves, and none that concerns a client.
             saved_files.contains(&gap.span.file)
                 || reader.log.unseen_clients.contains(&gap.span)
-                || covers(gap.span) == Covers::Nothing
+                || self.coverage_at(reader, gap.span) == Coverage::Nothing
         });
 
         let charts = model.bitnami_releases.iter().map(|release| release.place);
-        model.finished.charts = charts.filter(|place| covers(*place) > Covers::Nothing).collect();
+        model.finished.charts =
+            charts.filter(|span| self.coverage_at(reader, *span) > Coverage::Nothing).collect();
+    }
+
+    /// Returns the coverage of the saved nodes that apply to the file with `span`.
+    fn coverage_at(&self, reader: &Reader<'_>, span: Span) -> Coverage {
+        let file = reader.sources.name(reader.sources.origin(span).file);
+        self.nearest_home(path::parent(file)).map_or(Coverage::Nothing, |(_, home)| home.coverage)
+    }
+
+    fn makes_up_for(
+        &self,
+        reader: &Reader<'_>,
+        unread: &UnreadDeployment,
+        completed_folders: &HashSet<&str>,
+    ) -> bool {
+        // A chart in a folder above a completed container is the one that generates that container.
+        if matches!(unread.form, UnreadKind::Chart(_))
+            && completed_folders.contains(path::parent(reader.sources.name(unread.span.file)))
+        {
+            return true;
+        }
+        required_coverage(&unread.form)
+            .is_some_and(|required| self.coverage_at(reader, unread.span) >= required)
     }
 }
 
-/// The folders above the files that define a finished node. A chart there is what makes that node.
-fn folders_of_finished<'r>(reader: &'r Reader<'_>, model: &Model) -> HashSet<&'r str> {
+/// Returns all folders above the files that define a container whose node a saved file has completed.
+fn folders_with_completed_containers<'r>(reader: &'r Reader<'_>, model: &Model) -> HashSet<&'r str> {
     let nodes = model.nodes.iter().filter(|node| node.is_finished && node.process.is_some());
     let files = nodes.map(|node| reader.sources.name(reader.sources.origin(node.anchor).file));
     files.flat_map(path::folders_above).collect()
 }
 
-/// `None` if no saved node closes this gap.
-fn needs(form: &UnreadKind) -> Option<Covers> {
-    match form {
-        UnreadKind::Overlay | UnreadKind::EnvFile | UnreadKind::Template | UnreadKind::Settings => {
-            Some(Covers::Settings)
-        }
-        UnreadKind::NotRendered { what: "overlay", .. } => Some(Covers::Settings),
+/// Returns the coverage that closes a gap of this `kind`, or `None` if saved nodes never close it.
+fn required_coverage(kind: &UnreadKind) -> Option<Coverage> {
+    match kind {
+        UnreadKind::Overlay
+        | UnreadKind::EnvFile
+        | UnreadKind::Template
+        | UnreadKind::Settings
+        | UnreadKind::NotRendered { what: "overlay", .. } => Some(Coverage::Settings),
         UnreadKind::Chart(_)
         | UnreadKind::Release
         | UnreadKind::Values
@@ -64,7 +81,7 @@ fn needs(form: &UnreadKind) -> Option<Covers> {
         | UnreadKind::Resource(_)
         | UnreadKind::Pod
         | UnreadKind::ManyPods(_)
-        | UnreadKind::Inventory => Some(Covers::Deployments),
+        | UnreadKind::Inventory => Some(Coverage::Deployments),
         UnreadKind::BrokenManifest(..) | UnreadKind::ManySources(_) | UnreadKind::LargeSource(_) => None,
     }
 }

@@ -1,4 +1,4 @@
-//! Which node of the model a saved node is: by the name of its folder, else by its address, else by its id.
+//! Matches each saved node with a node of the model: by the name of its folder, else by its host name, its id or its listeners.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -10,99 +10,139 @@ use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_model::Platform;
 
-/// For each of the `saved` nodes, the one of `nodes` that it is. No node is given twice.
-pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[SavedNode]) -> Vec<Option<NodeRef>> {
-    let index = Index::new(model, &in_saved_stages(model, nodes, saved));
-    let (mut matches, mut taken) = (vec![None; saved.len()], HashSet::default());
+/// Returns, for each of the `saved_nodes`, its counterpart among `nodes`. No node is returned twice.
+pub(super) fn match_nodes(
+    model: &Model,
+    nodes: &[NodeRef],
+    saved_nodes: &[SavedNode],
+) -> Vec<Option<NodeRef>> {
+    let index = NodeIndex::new(model, &nodes_of_saved_stages(model, nodes, saved_nodes));
+    let mut matches = vec![None; saved_nodes.len()];
+    let mut taken = HashSet::default();
 
-    for way in [Index::by_name, Index::by_address, Index::by_id, Index::by_listener] {
-        let mut claims = Groups::default();
-        for (number, one) in
-            saved.iter().enumerate().filter(|(number, _)| matches.get(*number) == Some(&None))
-        {
-            if let Some(node) = way(&index, one).filter(|node| !taken.contains(node)) {
-                claims.add(node, number);
+    // Several nodes may share a machine, so the listeners come after the ids.
+    for lookup in [NodeIndex::by_name, NodeIndex::by_host_name, NodeIndex::by_id, NodeIndex::by_listener] {
+        let mut claimants = Groups::default();
+        for (position, (saved, matched)) in saved_nodes.iter().zip(&matches).enumerate() {
+            if matched.is_none()
+                && let Some(node) = lookup(&index, saved)
+                && !taken.contains(&node)
+            {
+                claimants.add(node, position);
             }
         }
-        for (node, numbers) in claims {
-            if let [only] = numbers.as_slice()
-                && let Some(slot) = matches.get_mut(*only)
+
+        // A node that several saved nodes claim is left for the next lookup.
+        for (node, positions) in claimants {
+            if let [position] = positions.as_slice()
+                && let Some(matched) = matches.get_mut(*position)
             {
-                *slot = Some(node);
+                *matched = Some(node);
                 taken.insert(node);
             }
         }
     }
 
-    let mut pools = open_pools(model, nodes, &taken);
-    for (one, slot) in saved.iter().zip(&mut matches).filter(|(_, slot)| slot.is_none()) {
-        *slot = pools.get_mut(pool(&one.name)).and_then(Vec::pop);
+    // An operator may choose the numbers of its pods, but all pods of a pool are alike.
+    let mut pools = unmatched_operator_nodes(model, nodes, &taken);
+    for (saved, matched) in saved_nodes.iter().zip(&mut matches) {
+        if matched.is_none() {
+            *matched = pools.get_mut(pool_name(&saved.name)).and_then(Vec::pop);
+        }
     }
     matches
 }
 
-/// Stages have nodes of the same names. Only those count that a saved folder is named after, or else the one that is most like the saved nodes.
-fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[SavedNode]) -> Vec<NodeRef> {
-    let all = || nodes.iter().filter_map(|at| model.node(*at));
-    let mut values: HashSet<(&str, &str)> = HashSet::default();
-    for one in saved {
-        values.extend(
-            one.server
-                .iter()
-                .flat_map(|server| server.settings.iter())
-                .map(|own| (own.key(), own.value.as_str())),
-        );
-        values.extend(
-            one.metas.iter().filter_map(|meta| Some(("cluster.id", meta.cluster_id.as_ref()?.as_str()))),
-        );
+/// Returns the `nodes` that are in no stage, or in a stage from which the nodes were saved. Different stages have nodes of the same names.
+///
+/// These are the stages after which a saved folder is named, or else the stage that is most like the saved nodes.
+fn nodes_of_saved_stages(model: &Model, nodes: &[NodeRef], saved_nodes: &[SavedNode]) -> Vec<NodeRef> {
+    let scores = score_stages(model, nodes, saved_nodes);
+    let names_saved_folder =
+        |stage: &&str| saved_nodes.iter().any(|saved| saved.name.split('/').any(|part| part == *stage));
+    let mut stages = Vec::from_iter(scores.keys().copied().filter(names_saved_folder));
+    if stages.is_empty() {
+        // `max_by_key` returns the last maximum, so `rev` makes the first name win a tie.
+        stages.extend(scores.iter().rev().max_by_key(|(_, score)| **score).map(|(stage, _)| *stage));
     }
 
-    let mut scores: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
-    for (node, stage) in all().filter_map(|node| Some((node, model.stage_of(node.process)?))) {
-        let ids = node.cluster_ids.iter().filter_map(|id| {
-            if let IdValue::Known(id) = &id.value { Some(("cluster.id", id.as_str())) } else { None }
-        });
-        let own = node.settings.iter().map(|own| (own.key(), own.value.as_str())).chain(ids);
-        scores.entry(&stage.name).or_insert((0, stage.is_live())).0 +=
-            own.filter(|own| values.contains(own)).count();
-    }
-
-    let mut chosen = Vec::from_iter(
-        scores
-            .keys()
-            .copied()
-            .filter(|stage| saved.iter().any(|one| one.name.split('/').any(|part| part == *stage))),
-    );
-    if chosen.is_empty() {
-        chosen.extend(scores.iter().rev().max_by_key(|(_, score)| **score).map(|(stage, _)| *stage));
-    }
-    let counts =
-        |node: &&Node| model.stage_of(node.process).is_none_or(|stage| chosen.contains(&stage.name.as_str()));
-    all().filter(counts).map(|node| node.at).collect()
+    let is_in_stages =
+        |node: &&Node| model.stage_of(node.process).is_none_or(|stage| stages.contains(&stage.name.as_str()));
+    nodes
+        .iter()
+        .filter_map(|node_ref| model.node(*node_ref))
+        .filter(is_in_stages)
+        .map(|node| node.at)
+        .collect()
 }
 
-/// The nodes of operators that are not `taken`, by their pools. An operator may choose the numbers of the pods, but all are alike.
-fn open_pools<'m>(
+/// How similar a stage is to the saved nodes. The derived order compares the fields from first to last.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct StageScore {
+    /// The number of settings and cluster ids in the stage's nodes that a saved node also has.
+    shared_values: usize,
+    is_live: bool,
+}
+
+/// Returns the score of each stage of the `nodes`, by its name.
+fn score_stages<'m>(
+    model: &'m Model,
+    nodes: &[NodeRef],
+    saved_nodes: &[SavedNode],
+) -> BTreeMap<&'m str, StageScore> {
+    let mut saved_values: HashSet<(&str, &str)> = HashSet::default();
+    for saved in saved_nodes {
+        saved_values.extend(saved.server.iter().flat_map(keys_and_values));
+        let cluster_ids = saved.meta_files.iter().filter_map(|meta| meta.cluster_id.as_ref());
+        saved_values.extend(cluster_ids.map(|id| ("cluster.id", id.as_str())));
+    }
+
+    let mut scores = BTreeMap::new();
+    for node in nodes.iter().filter_map(|node_ref| model.node(*node_ref)) {
+        let Some(stage) = model.stage_of(node.process) else { continue };
+        let cluster_ids = node.cluster_ids.iter().filter_map(|id| match &id.value {
+            IdValue::Known(id) => Some(("cluster.id", id.as_str())),
+            _ => None,
+        });
+        let score = scores
+            .entry(stage.name.as_str())
+            .or_insert(StageScore { shared_values: 0, is_live: stage.is_live() });
+        score.shared_values +=
+            keys_and_values(node).chain(cluster_ids).filter(|pair| saved_values.contains(pair)).count();
+    }
+    scores
+}
+
+fn keys_and_values(node: &Node) -> impl Iterator<Item = (&str, &str)> {
+    node.settings.iter().map(|setting| (setting.key(), setting.value.as_str()))
+}
+
+/// Groups the nodes of operators that are not `taken` by their pool. Each list is reversed, so that `pop` returns its first node.
+fn unmatched_operator_nodes<'m>(
     model: &'m Model,
     nodes: &[NodeRef],
     taken: &HashSet<NodeRef>,
 ) -> HashMap<&'m str, Vec<NodeRef>> {
     let mut pools: HashMap<_, Vec<_>> = HashMap::default();
-    let open = nodes.iter().rev().filter(|at| !taken.contains(at)).filter_map(|at| model.node(*at));
-    for node in open.filter(|node| node.member.is_some()) {
-        pools.entry(pool(&node.name)).or_default().push(node.at);
+    for node_ref in nodes.iter().rev().filter(|node_ref| !taken.contains(node_ref)) {
+        if let Some(node) = model.node(*node_ref)
+            && node.member.is_some()
+        {
+            pools.entry(pool_name(&node.name)).or_default().push(node.at);
+        }
     }
     pools
 }
 
-/// The name of a pod without its number.
-fn pool(pod: &str) -> &str {
+/// Returns the name of a pod without its folder and number: `events-broker` for `prod/events-broker-0`.
+fn pool_name(pod: &str) -> &str {
     let name = path::file_name(pod);
     name.rsplit_once('-').map_or(name, |(pool, _)| pool)
 }
 
-/// Is it one running node? A template, a Dockerfile or a workload with several copies stands for any number.
-pub(super) fn is_one_node(model: &Model, node: &Node) -> bool {
+/// Returns `true` if `node` stands for exactly one running node. A template, a Dockerfile or a workload with several replicas stands
+/// for any number.
+pub(super) fn is_single_running_node(model: &Model, node: &Node) -> bool {
     if node.member.is_some() {
         return true;
     }
@@ -113,46 +153,50 @@ pub(super) fn is_one_node(model: &Model, node: &Node) -> bool {
     let is_whole_set =
         model.pod(node).is_some_and(|pod| pod.fixed.is_some()) && model.ordinal(node).is_none();
     let is_image = matches!(model.platform(node.process), Platform::Dockerfile);
-    model.copies(node) == Some(1) && !is_whole_set && !is_image && !has_made_up_name(node)
+    model.copies(node) == Some(1) && !is_whole_set && !is_image && !has_placeholder_release_name(node)
 }
 
-/// Its chart is installed under a name that the files do not show, so its pods and Services are called something else.
-fn has_made_up_name(node: &Node) -> bool {
+/// Returns `true` if the node's chart was rendered with Helm's default `release-name`, so that its real pods and Services have other names.
+fn has_placeholder_release_name(node: &Node) -> bool {
     path::file_name(&node.name).starts_with("release-name-")
 }
 
-/// The known hosts among its voters or bootstrap servers, apart from `localhost`.
+/// Returns the known hosts among the node's voters or bootstrap controllers, in lower case and without loopback addresses.
 pub(super) fn quorum_hosts(node: &Node) -> Vec<Cow<'_, str>> {
-    if has_made_up_name(node) {
+    if has_placeholder_release_name(node) {
         return Vec::new();
     }
     let hosts: Vec<&str> = match (node.voters(), node.quorum_list()) {
         (Some((_, voters)), _) => voters.iter().filter_map(|voter| voter.host()).collect(),
         (None, Some(list)) => voter::bootstrap_servers(list.slice())
             .iter()
-            .filter_map(|one| one.address?.host.known())
+            .filter_map(|server| server.address?.host.known())
             .collect(),
         (None, None) => Vec::new(),
     };
     hosts.into_iter().filter(|host| !address::stays_on_machine(host)).map(address::lower).collect()
 }
 
+/// The nodes that a saved node may match. Each lookup returns `None` unless exactly one node fits.
 #[derive(Default)]
-struct Index<'m> {
+struct NodeIndex<'m> {
     names: HashMap<String, Vec<&'m Node>>,
-    addresses: HashMap<Cow<'m, str>, Vec<&'m Node>>,
+    listener_hosts: HashMap<Cow<'m, str>, Vec<&'m Node>>,
     ids: HashMap<i32, Vec<&'m Node>>,
 }
 
-impl<'m> Index<'m> {
-    fn new(model: &'m Model, nodes: &[NodeRef]) -> Index<'m> {
-        let mut index = Index::default();
-        for node in nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_one_node(model, node)) {
-            for name in names(model, node) {
+impl<'m> NodeIndex<'m> {
+    fn new(model: &'m Model, nodes: &[NodeRef]) -> NodeIndex<'m> {
+        let mut index = NodeIndex::default();
+        for node in nodes.iter().filter_map(|node_ref| model.node(*node_ref)) {
+            if !is_single_running_node(model, node) {
+                continue;
+            }
+            for name in possible_names(model, node) {
                 index.names.entry(name).or_default().push(node);
             }
             for host in distinct(same_node::hosts(node)) {
-                index.addresses.entry(host).or_default().push(node);
+                index.listener_hosts.entry(host).or_default().push(node);
             }
             if let Some(id) = node.id() {
                 index.ids.entry(id).or_default().push(node);
@@ -161,68 +205,77 @@ impl<'m> Index<'m> {
         index
     }
 
+    /// Finds the node that is named like the saved folder, or like its last part.
     fn by_name(&self, saved: &SavedNode) -> Option<NodeRef> {
-        self.called(&saved.name, saved).or_else(|| self.called(path::file_name(&saved.name), saved))
+        self.find_named(&saved.name, saved).or_else(|| self.find_named(path::file_name(&saved.name), saved))
     }
 
-    fn by_address(&self, saved: &SavedNode) -> Option<NodeRef> {
+    /// Finds the node that is named like a host in the saved node's listeners or voter entry, with or without the domain.
+    fn by_host_name(&self, saved: &SavedNode) -> Option<NodeRef> {
         let server = saved.server.as_ref()?;
-        let as_voter = server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
-        let mut hosts = same_node::hosts(server).chain(as_voter.map(address::lower));
+        let voter_host =
+            server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
+        let mut hosts = same_node::hosts(server).chain(voter_host.map(address::lower));
         hosts.find_map(|host| {
-            self.called(&host, saved).or_else(|| self.called(host.split('.').next()?, saved))
+            self.find_named(&host, saved).or_else(|| self.find_named(host.split('.').next()?, saved))
         })
     }
 
-    /// Several nodes may share a machine, so this comes after the ids.
+    /// Finds the node with the same id. Every cluster has a node 1, so a node with a known quorum list must also share a controller
+    /// with the saved node, or have the same list.
+    fn by_id(&self, saved: &SavedNode) -> Option<NodeRef> {
+        find_unique(self.ids.get(&saved.id()?)?, |node| {
+            match (&saved.server, node.quorum_list().and_then(Text::known)) {
+                (Some(server), Some(list)) => {
+                    share_controller(node, server) || server.quorum_list().and_then(Text::known) == Some(list)
+                }
+                _ => may_be_in_same_cluster(node, saved),
+            }
+        })
+    }
+
+    /// Finds the node that has a listener on the same host.
     fn by_listener(&self, saved: &SavedNode) -> Option<NodeRef> {
         let mut hosts = same_node::hosts(saved.server.as_ref()?);
-        hosts.find_map(|host| only(self.addresses.get(host.as_ref())?, |node| may_be(node, saved)))
+        hosts.find_map(|host| {
+            find_unique(self.listener_hosts.get(host.as_ref())?, |node| may_be_in_same_cluster(node, saved))
+        })
     }
 
-    /// Each cluster has a node 1, so a node that only looks for controllers on its own machine needs the same list.
-    fn by_id(&self, saved: &SavedNode) -> Option<NodeRef> {
-        let fits = |node: &Node| {
-            let Some((server, list)) = saved.server.as_ref().zip(node.quorum_list().and_then(Text::known))
-            else {
-                return may_be(node, saved);
-            };
-            share_controller(node, server) || server.quorum_list().and_then(Text::known) == Some(list)
-        };
-        only(self.ids.get(&saved.id()?)?, fits)
-    }
-
-    fn called(&self, name: &str, saved: &SavedNode) -> Option<NodeRef> {
-        only(self.names.get(name)?, |node| may_be(node, saved))
+    fn find_named(&self, name: &str, saved: &SavedNode) -> Option<NodeRef> {
+        find_unique(self.names.get(name)?, |node| may_be_in_same_cluster(node, saved))
     }
 }
 
-fn only(nodes: &[&Node], fits: impl Fn(&Node) -> bool) -> Option<NodeRef> {
-    let mut fitting = nodes.iter().filter(|node| fits(node));
-    let first = fitting.next()?;
-    fitting.next().is_none().then_some(first.at)
+/// Returns the node for which `predicate` holds, or `None` if there are several or none.
+fn find_unique(nodes: &[&Node], predicate: impl Fn(&Node) -> bool) -> Option<NodeRef> {
+    let mut matching = nodes.iter().filter(|node| predicate(node));
+    let first = matching.next()?;
+    if matching.next().is_some() { None } else { Some(first.at) }
 }
 
-/// Nodes that look for different controllers are in different clusters, whatever their names.
-fn may_be(node: &Node, saved: &SavedNode) -> bool {
+/// Returns `false` if the two nodes name different controllers. They are then in different clusters, whatever their names.
+fn may_be_in_same_cluster(node: &Node, saved: &SavedNode) -> bool {
     let Some(server) = &saved.server else { return true };
     quorum_hosts(node).is_empty() || quorum_hosts(server).is_empty() || share_controller(node, server)
 }
 
 fn share_controller(node: &Node, other: &Node) -> bool {
-    let theirs: HashSet<_> = quorum_hosts(other).into_iter().collect();
-    quorum_hosts(node).iter().any(|host| theirs.contains(host))
+    let other_hosts: HashSet<_> = quorum_hosts(other).into_iter().collect();
+    quorum_hosts(node).iter().any(|host| other_hosts.contains(host))
 }
 
-/// Each part and each end of its name, and what its container, pod or host is called. In lower case.
-fn names(model: &Model, node: &Node) -> Vec<String> {
-    let ends = node.name.match_indices('/').filter_map(|(at, _)| node.name.get(at + 1..));
-    let mut names = Vec::from_iter(node.name.split('/').chain(ends).chain([node.name.as_str()]));
+/// Returns the names that a user may call `node`, in lower case: each part and each suffix of a name such as `prod/host1/kafka`, and
+/// the names of its container, pod or host.
+fn possible_names(model: &Model, node: &Node) -> Vec<String> {
+    let suffixes = node.name.match_indices('/').filter_map(|(slash, _)| node.name.get(slash + 1..));
+    let mut names = Vec::from_iter(node.name.split('/').chain(suffixes).chain([node.name.as_str()]));
 
     let endpoints = model.process_of(node).into_iter().flat_map(Process::endpoints);
     names.extend(endpoints.filter_map(|endpoint| endpoint.host.known()));
     if let Some(host) = &node.host {
-        names.extend([&host.name].into_iter().chain(&host.address).map(String::as_str));
+        names.push(&host.name);
+        names.extend(host.address.as_deref());
     }
     distinct(names.into_iter().map(str::to_lowercase))
 }

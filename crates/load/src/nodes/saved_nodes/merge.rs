@@ -1,120 +1,134 @@
-//! Completes a node of the model with its saved `server.properties`.
+//! Completes a node of the model with the `server.properties` that was saved from the running node.
 //!
-//! The saved file may be older than the other files, and must not hide an edit in them. So what they say for certain stays. A
-//! difference in a key of the founding checks is reported, and the saved values are then judged in a view of their own.
+//! The saved file may be older than the source files, and must not hide an edit in them. So the values that are certain in the source
+//! files stay. A difference in one of the [`FOUNDING_KEYS`] is reported, and the saved values are then checked separately, in
+//! [`SnapshotView::Saved`].
 
 use crate::shared::prelude::*;
 use kraftlint_model::snapshots::nodes::{FOUNDING_KEYS, SnapshotDifference, SnapshotView};
 
-pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: SnapshotView) {
-    let Some(node) = model.nodes.get_mut(at) else { return };
-    let mut differences = Vec::new();
-    match node.member {
-        Some(_) => fill_resource(node, &saved),
-        None if view == SnapshotView::Saved => overwrite(node, &saved),
-        None => differences = fill_node(node, &saved),
+/// Merges the settings of `saved` into the node `node_ref`, and marks that node as finished.
+pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, view: SnapshotView) {
+    let Some(node) = model.nodes.get_mut(node_ref) else { return };
+    if node.member.is_some() {
+        fill_operator_node(node, &saved);
+    } else if view == SnapshotView::Saved {
+        overwrite_settings(node, &saved);
+    } else {
+        model
+            .finished
+            .differences
+            .extend(FOUNDING_KEYS.iter().filter_map(|key| find_difference(node, &saved, key)));
+        fill_unknown_settings(node, &saved);
     }
     node.files.extend(saved.files);
     node.is_finished = true;
-    model.finished.differences.extend(differences);
 }
 
-/// What an operator adds is right, and not the user's to change. So only the values of the resource are filled in.
-fn fill_resource(node: &mut Node, saved: &Node) {
-    let kept =
-        node.settings.iter().filter(|own| own.origin == SettingOrigin::Image || !is_left_unset(own, saved));
+/// Fills in the unknown values that come from an operator's resource. The user cannot change what the operator adds, so that stays.
+fn fill_operator_node(node: &mut Node, saved: &Node) {
+    let kept = node
+        .settings
+        .iter()
+        .filter(|setting| setting.origin == SettingOrigin::Image || !turned_out_unset(setting, saved));
     node.settings = kept.cloned().collect();
 
-    for setting in saved.settings.iter() {
-        let is_open = match node.settings.get(setting.key()) {
-            Some(own) => own.origin != SettingOrigin::Image && own.value.known().is_none(),
-            None => node.incomplete.is_some() && setting.key() == "message.max.bytes",
+    for saved_setting in saved.settings.iter() {
+        let is_unknown = match node.settings.get(saved_setting.key()) {
+            Some(setting) => setting.origin != SettingOrigin::Image && setting.value.known().is_none(),
+            // Of the keys that an incomplete resource does not show, only the message size limit is taken over.
+            None => node.incomplete.is_some() && saved_setting.key() == "message.max.bytes",
         };
-        if is_open {
-            node.settings.set(setting.clone());
+        if is_unknown {
+            node.settings.set(saved_setting.clone());
         }
     }
     node.forget_answers();
 }
 
-fn fill_node(node: &mut Node, saved: &Node) -> Vec<SnapshotDifference> {
-    let differences = Vec::from_iter(FOUNDING_KEYS.iter().filter_map(|key| difference(node, saved, key)));
-
-    let kept = node.settings.iter().filter(|own| stays(node, own, saved));
+/// Replaces the uncertain settings of `node` with the saved ones. An incomplete node also gets the saved keys that it lacks.
+fn fill_unknown_settings(node: &mut Node, saved: &Node) {
+    let kept = node.settings.iter().filter(|setting| keeps_setting(node, setting, saved));
     let mut settings: KafkaSettings = kept.cloned().collect();
-    for setting in saved.settings.iter() {
-        let key = setting.key();
-        let is_open = !node.is_complete() || node.settings.get(key).is_some();
-        if is_open && settings.get(key).is_none() {
+    for saved_setting in saved.settings.iter() {
+        let key = saved_setting.key();
+        let may_have_key = !node.is_complete() || node.settings.get(key).is_some();
+        if may_have_key && settings.get(key).is_none() {
+            settings.set(saved_setting.clone());
+        }
+    }
+    set_complete_settings(node, settings);
+}
+
+/// Replaces all settings of `node` with the saved ones. Only the `--override` arguments stay, because they are not in the file.
+fn overwrite_settings(node: &mut Node, saved: &Node) {
+    let mut settings: KafkaSettings = saved.settings.iter().cloned().collect();
+    for setting in node.settings.iter() {
+        if setting.origin == SettingOrigin::Override && is_certain(node, setting) {
             settings.set(setting.clone());
         }
     }
-
-    finish(node, settings);
-    differences
-}
-
-/// Only the options of the start command stay, because they are not in the file.
-fn overwrite(node: &mut Node, saved: &Node) {
-    let mut settings: KafkaSettings = saved.settings.iter().cloned().collect();
-    for option in
-        node.settings.iter().filter(|own| own.origin == SettingOrigin::Override && is_certain(node, own))
-    {
-        settings.set(option.clone());
-    }
     node.anchor = saved.anchor;
-    finish(node, settings);
+    set_complete_settings(node, settings);
 }
 
-fn finish(node: &mut Node, settings: KafkaSettings) {
+/// Gives `node` its final `settings`, and clears everything that marks them as incomplete or guessed.
+fn set_complete_settings(node: &mut Node, settings: KafkaSettings) {
     node.replace_settings(settings);
-    (node.incomplete, node.never_added, node.is_written_by_script) = (None, &[], false);
-    (node.unknown_image, node.image_known) = (None, true);
+    node.incomplete = None;
+    node.never_added = &[];
+    node.is_written_by_script = false;
+    node.unknown_image = None;
+    node.image_known = true;
 }
 
-fn stays(node: &Node, own: &Setting, saved: &Node) -> bool {
-    match saved.settings.get(own.key()) {
-        Some(other) => is_certain(node, own) || is_same(own, other),
-        // Whatever makes the file may have dropped it. An unknown image may not even take the variable for a setting.
-        None => {
-            let is_passed =
-                own.origin == SettingOrigin::Override || (node.is_complete() && !is_left_unset(own, saved));
-            is_passed || (is_certain(node, own) && FOUNDING_KEYS.contains(&own.key()))
-        }
+/// Returns `true` if a `setting` from the source files stays, whatever the saved file has for its key.
+fn keeps_setting(node: &Node, setting: &Setting, saved: &Node) -> bool {
+    if let Some(saved_setting) = saved.settings.get(setting.key()) {
+        return is_certain(node, setting) || has_same_value(setting, saved_setting);
     }
+
+    // The saved file lacks the key. If the node is incomplete, an unknown script or image may have dropped the setting.
+    let reaches_kafka = setting.origin == SettingOrigin::Override
+        || (node.is_complete() && !turned_out_unset(setting, saved));
+    reaches_kafka || (is_certain(node, setting) && FOUNDING_KEYS.contains(&setting.key()))
 }
 
-/// An unknown value of a founding key may have been empty, or not for this node.
-fn is_left_unset(own: &Setting, saved: &Node) -> bool {
-    own.value.known().is_none()
-        && FOUNDING_KEYS.contains(&own.key())
-        && saved.settings.get(own.key()).is_none()
+/// Returns `true` for a founding key with an unknown value that the saved file lacks. The value was probably empty, or not meant for
+/// this node.
+fn turned_out_unset(setting: &Setting, saved: &Node) -> bool {
+    setting.value.known().is_none()
+        && FOUNDING_KEYS.contains(&setting.key())
+        && saved.settings.get(setting.key()).is_none()
 }
 
-/// Has the user written this value for the node? A file may be the draft that a script edits.
-fn is_certain(node: &Node, own: &Setting) -> bool {
-    let is_final = match own.origin {
+/// Returns `true` if the user has written a known value for the node. The file of an incomplete node may be a draft that a script edits.
+fn is_certain(node: &Node, setting: &Setting) -> bool {
+    let is_final = match setting.origin {
         SettingOrigin::Image => false,
         SettingOrigin::File => node.incomplete.is_none(),
         SettingOrigin::Environment | SettingOrigin::EnvFile | SettingOrigin::Override => true,
     };
-    is_final && own.value.known().is_some()
+    is_final && setting.value.known().is_some()
 }
 
-fn is_same(own: &Setting, other: &Setting) -> bool {
-    own.value.as_str().trim() == other.value.as_str().trim()
+fn has_same_value(setting: &Setting, other: &Setting) -> bool {
+    setting.value.as_str().trim() == other.value.as_str().trim()
 }
 
-fn difference(node: &Node, saved: &Node, key: &'static str) -> Option<SnapshotDifference> {
-    let other = saved.settings.get(key);
-    let written = match node.settings.get(key) {
-        // An option of the start command is not in the file.
-        Some(own) if own.origin == SettingOrigin::Override || !is_certain(node, own) => return None,
-        Some(own) if other.is_some_and(|other| is_same(own, other)) => return None,
-        Some(own) => own.value.span(),
-        None if other.is_some() && node.is_complete() => node.anchor,
+/// Returns the difference if the source files and the saved file certainly disagree about `key`.
+fn find_difference(node: &Node, saved: &Node, key: &'static str) -> Option<SnapshotDifference> {
+    let saved_setting = saved.settings.get(key);
+    let source_span = match node.settings.get(key) {
+        // An `--override` argument is not in the saved file.
+        Some(setting) if setting.origin == SettingOrigin::Override || !is_certain(node, setting) => {
+            return None;
+        }
+        Some(setting) if saved_setting.is_some_and(|other| has_same_value(setting, other)) => return None,
+        Some(setting) => setting.value.span(),
+        None if saved_setting.is_some() && node.is_complete() => node.anchor,
         None => return None,
     };
-    let saved = other.map_or(saved.anchor, |other| other.value.span());
-    Some(SnapshotDifference { node: node.at, key, written, saved })
+    let saved_span = saved_setting.map_or(saved.anchor, |setting| setting.value.span());
+    Some(SnapshotDifference { node: node.at, key, written: source_span, saved: saved_span })
 }

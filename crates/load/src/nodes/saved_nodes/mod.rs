@@ -5,8 +5,8 @@
 //! 1. `saved` reads the saved nodes, and `matching` looks for each of them in the model.
 //! 2. A saved node with a match fills in the settings of that node (`merge`).
 //! 3. The other saved nodes are added to the model, and replace the nodes that were only partly known (`replace`).
-//! 4. The gaps that the saved files close are dropped (`gaps`).
-//! 5. If two revisions are compared, `edits` finds the saved files that are out of date.
+//! 4. If two revisions are compared, `edits` finds the saved files that are out of date.
+//! 5. The gaps that the saved files close are dropped (`gaps`).
 //!
 //! `Node::is_finished` tells whether a saved file has filled in the settings of a node.
 
@@ -25,96 +25,109 @@ use crate::shared::properties::standalone;
 use kraftlint_model::snapshots::nodes::{FOLDER, SnapshotView};
 use saved::SavedNode;
 
-/// The folders with saved nodes, by their homes.
+/// All `kraftlint-nodes` folders.
 #[derive(Default)]
-pub(crate) struct SavedNodeFolders(BTreeMap<String, Home>);
-
-#[derive(Default)]
-struct Home {
-    /// Its saved files.
-    files: Vec<FileId>,
-    covers: Covers,
+pub(crate) struct SavedNodeFolders {
+    /// The homes, by their paths.
+    homes: BTreeMap<String, Home>,
 }
 
-/// What the saved nodes of a home stand in for.
+/// A folder that contains a `kraftlint-nodes` folder.
+#[derive(Default)]
+struct Home {
+    saved_files: Vec<FileId>,
+    coverage: Coverage,
+}
+
+/// The kind of unread input that the saved nodes of a home make up for. Each variant includes those before it.
 #[derive(Default, Clone, Copy, PartialEq, PartialOrd)]
-enum Covers {
+enum Coverage {
     #[default]
     Nothing,
-    /// The model had all of them, so only their settings were missing.
+    /// All saved nodes were already in the model, so only their settings were missing.
     Settings,
-    /// Some were new, so a deployment was not read.
+    /// Some saved nodes were not in the model, so a deployment was not read.
     Deployments,
 }
 
 impl SavedNodeFolders {
     /// Takes the saved files out of `found`, so that no other phase makes a node of them.
+    // RENAME take_from
     pub(crate) fn take(
         reader: &mut Reader<'_>,
         found: &mut FoundFiles,
         view: SnapshotView,
     ) -> SavedNodeFolders {
-        let mut homes = SavedNodeFolders::default();
+        let mut folders = SavedNodeFolders::default();
         found.files.retain(|(candidate, file)| {
             if candidate.role != Role::Properties {
                 return true;
             }
-            let Some(home) = home_of_saved(&candidate.path) else { return true };
+            let Some(home) = home_of_saved_file(&candidate.path) else { return true };
 
             // Saved files show what ran in the past, while a plan is about what the other files will deploy.
             if reader.options.is_for_plan || view == SnapshotView::Source {
                 reader.log.note(&candidate.path, false, "saved from a running node");
             } else {
-                homes.0.entry(home.to_owned()).or_default().files.push(*file);
+                folders.homes.entry(home.to_owned()).or_default().saved_files.push(*file);
             }
             false
         });
-        homes
+        folders
     }
 
-    /// Gives the saved files to their nodes. It removes nodes, so nothing may have indexed them yet.
+    /// Merges the saved nodes into the model. This may remove and renumber nodes, so it must run before anything indexes them.
     pub(crate) fn apply(&mut self, reader: &mut Reader<'_>, model: &mut Model, view: SnapshotView) {
-        if self.0.is_empty() {
+        if self.homes.is_empty() {
             return;
         }
 
-        let mut residents: HashMap<String, Vec<NodeRef>> = HashMap::default();
-        for node in model.nodes.iter().filter(|node| !model.may_be_unused(node)) {
-            if let Some((home, _)) = self.above(&node.folder) {
-                residents.entry(home.clone()).or_default().push(node.at);
-            }
-        }
-
-        let (mut replaced, mut new) = (HashSet::default(), Vec::new());
-        for (folder, home) in &mut self.0 {
-            let mut others = residents.remove(folder).unwrap_or_default();
-            let strays = home.complete_nodes(reader, model, folder, &mut others, view);
-            if strays.is_empty() {
+        let mut nodes_by_home = self.group_nodes_by_home(model);
+        let mut replaced_nodes = HashSet::default();
+        let mut new_nodes = Vec::new();
+        for (folder, home) in &mut self.homes {
+            let mut unmatched = nodes_by_home.remove(folder).unwrap_or_default();
+            let new_in_home = home.complete_nodes(reader, model, folder, &mut unmatched, view);
+            if new_in_home.is_empty() {
                 continue;
             }
-            home.covers = Covers::Deployments;
-            let gone = replace::stood_in_for(model, &others, &strays);
-            replaced.extend(gone.iter().map(|node| node.at));
-            new.extend(
-                strays.into_iter().map(|node| (folder, replace::closed_container(model, &gone, &node), node)),
-            );
+
+            home.coverage = Coverage::Deployments;
+            let replaced = replace::find_replaced(model, &unmatched, &new_in_home);
+            replaced_nodes.extend(replaced.iter().map(|node| node.at));
+            for node in new_in_home {
+                let unpublished_by = replace::container_without_controller_port(model, &replaced, &node);
+                new_nodes.push((folder, Node { is_finished: true, unpublished_by, ..node }));
+            }
         }
 
-        replace::remove(model, &replaced);
-        for (folder, container, node) in new {
-            let at = model.add(Node { is_finished: true, unpublished_by: container, ..node });
-            model.finished.successors.insert(folder.clone(), at);
+        replace::remove_nodes(model, &replaced_nodes);
+        for (folder, node) in new_nodes {
+            let node_ref = model.add(node);
+            model.finished.successors.insert(folder.clone(), node_ref);
         }
     }
 
-    /// The nearest home that has this folder.
-    fn above(&self, folder: &str) -> Option<(&String, &Home)> {
-        path::upwards(folder).find_map(|above| self.0.get_key_value(above))
+    /// Groups the nodes by the path of their nearest home, leaving out the nodes that may be unused.
+    fn group_nodes_by_home(&self, model: &Model) -> HashMap<String, Vec<NodeRef>> {
+        let mut groups: HashMap<String, Vec<NodeRef>> = HashMap::default();
+        for node in model.nodes.iter().filter(|node| !model.may_be_unused(node)) {
+            if let Some((home_path, _)) = self.nearest_home(&node.folder) {
+                groups.entry(home_path.clone()).or_default().push(node.at);
+            }
+        }
+        groups
+    }
+
+    /// Returns the nearest home that is `folder` or above it, with its path.
+    fn nearest_home(&self, folder: &str) -> Option<(&String, &Home)> {
+        path::upwards(folder).find_map(|ancestor| self.homes.get_key_value(ancestor))
     }
 }
 
 impl Home {
-    /// Completes those of the `nodes` that were saved, and leaves the others in the list. Returns the saved nodes that are new.
+    /// Completes the `nodes` that have a saved `server.properties`, and removes them from that list. Returns the saved nodes that
+    /// match none of them. `folder` is the path of this home.
     fn complete_nodes(
         &mut self,
         reader: &mut Reader<'_>,
@@ -123,37 +136,40 @@ impl Home {
         nodes: &mut Vec<NodeRef>,
         view: SnapshotView,
     ) -> Vec<Node> {
-        let saved = saved::read(reader, &path::child(folder, FOLDER), &self.files);
-        model.finished.files.extend(&self.files);
-        let matches = matching::find(model, nodes, &saved);
+        let saved_nodes = saved::read(reader, &path::child(folder, FOLDER), &self.saved_files);
+        model.finished.files.extend(&self.saved_files);
+        let matches = matching::match_nodes(model, nodes, &saved_nodes);
 
-        let mut strays = Vec::new();
-        for (SavedNode { server, metas, .. }, at) in saved.into_iter().zip(matches) {
-            let node = match (at, server) {
-                (Some(at), Some(server)) => {
-                    self.covers = Covers::Settings;
-                    merge::complete(model, at, server, view);
-                    model.nodes.get_mut(at)
+        let mut new_nodes = Vec::new();
+        for (SavedNode { server, meta_files, .. }, matched) in saved_nodes.into_iter().zip(matches) {
+            let node = match (matched, server) {
+                (Some(node_ref), Some(server)) => {
+                    self.coverage = Coverage::Settings;
+                    merge::complete_node(model, node_ref, server, view);
+                    model.nodes.get_mut(node_ref)
                 }
-                (Some(at), None) => model.nodes.get_mut(at),
+                (Some(node_ref), None) => model.nodes.get_mut(node_ref),
                 (None, Some(server)) => {
-                    strays.push(server);
-                    strays.last_mut()
+                    new_nodes.push(server);
+                    new_nodes.last_mut()
                 }
                 (None, None) => None,
             };
             match node {
-                Some(node) => metas.into_iter().for_each(|meta| standalone::add_meta(node, meta)),
-                None => metas.iter().for_each(|meta| saved::leave_out(reader, meta.file, saved::NO_NODE)),
+                Some(node) => meta_files.into_iter().for_each(|meta| standalone::add_meta(node, meta)),
+                None => meta_files
+                    .iter()
+                    .for_each(|meta| saved::report_unused(reader, meta.file, saved::NO_MATCHING_NODE)),
             }
         }
 
-        nodes.retain(|at| model.node(*at).is_none_or(|node| !node.is_finished));
-        strays
+        nodes.retain(|node_ref| model.node(*node_ref).is_none_or(|node| !node.is_finished));
+        new_nodes
     }
 }
 
-fn home_of_saved(file: &str) -> Option<&str> {
+/// Returns the home of a saved file: `mq` for `mq/kraftlint-nodes/kafka1/server.properties`. Returns `None` for any other file.
+fn home_of_saved_file(file: &str) -> Option<&str> {
     if !file.contains(FOLDER) {
         return None;
     }

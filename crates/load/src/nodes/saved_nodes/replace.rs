@@ -1,65 +1,83 @@
-//! The nodes of the model that new, saved nodes take the place of. Beside them, they would look like duplicates or a second cluster.
+//! Finds and removes the nodes of the model that unmatched saved nodes replace, such as the template from which they were deployed.
+//! Next to the saved nodes, they would look like duplicates or like a second cluster.
 
-use super::matching::{is_one_node, quorum_hosts};
+use super::matching::{is_single_running_node, quorum_hosts};
 use crate::shared::prelude::*;
 use kraftlint_model::HostPortTarget;
 use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
 
-/// Those of the `nodes` that may be what the `new` ones are made of.
-pub(super) fn stood_in_for<'m>(model: &'m Model, nodes: &[NodeRef], new: &[Node]) -> Vec<&'m Node> {
-    let controllers: HashSet<_> = new.iter().flat_map(quorum_hosts).collect();
-    let ids: HashSet<i32> = new.iter().filter_map(Node::id).collect();
-    // The resources of operators refer to their nodes, so these and all before them keep their places.
-    let last_fixed = model.nodes.iter().rfind(|node| node.member.is_some()).map(|node| node.at);
+/// Returns the `candidates` from which the `saved_nodes` may have been deployed.
+pub(super) fn find_replaced<'m>(
+    model: &'m Model,
+    candidates: &[NodeRef],
+    saved_nodes: &[Node],
+) -> Vec<&'m Node> {
+    let saved_controllers: HashSet<_> = saved_nodes.iter().flat_map(quorum_hosts).collect();
+    let saved_ids: HashSet<i32> = saved_nodes.iter().filter_map(Node::id).collect();
+    // The resources of operators refer to their nodes by index, so neither these nodes nor any before them can be removed.
+    let last_operator_node = model.nodes.iter().rfind(|node| node.member.is_some()).map(|node| node.at);
+    let removable =
+        candidates.iter().filter(|node_ref| last_operator_node.is_none_or(|last| **node_ref > last));
 
-    let is_replaced = |node: &&Node| {
-        let own = quorum_hosts(node);
-        if own.iter().any(|host| controllers.contains(host)) {
-            return is_partly_known(model, node) || node.id().is_some_and(|id| ids.contains(&id));
+    let mut replaced = Vec::new();
+    for node in removable.filter_map(|node_ref| model.node(*node_ref)) {
+        let controllers = quorum_hosts(node);
+        let is_replaced = if controllers.iter().any(|host| saved_controllers.contains(host)) {
+            is_partly_known(model, node) || node.id().is_some_and(|id| saved_ids.contains(&id))
+        } else {
+            controllers.is_empty() && (is_partly_known(model, node) || is_unstarted_single_node(node))
+        };
+        if is_replaced {
+            replaced.push(node);
         }
-        own.is_empty() && (is_partly_known(model, node) || is_draft(node))
-    };
-    let movable = nodes.iter().filter(|at| Some(**at) > last_fixed);
-    movable.filter_map(|at| model.node(*at)).filter(is_replaced).collect()
+    }
+    replaced
 }
 
 fn is_partly_known(model: &Model, node: &Node) -> bool {
-    let mut founding = FOUNDING_KEYS.iter().filter_map(|key| node.settings.get(key));
+    let mut founding_settings = FOUNDING_KEYS.iter().filter_map(|key| node.settings.get(key));
     node.incomplete.is_some()
         || !node.image_known
         || node.id().is_none()
-        || !is_one_node(model, node)
-        || founding.any(|setting| setting.value.known().is_none())
+        || !is_single_running_node(model, node)
+        || founding_settings.any(|setting| setting.value.known().is_none())
 }
 
-/// A file for a single node on `localhost` that nothing is known to start, such as the one in the image of a machine.
-fn is_draft(node: &Node) -> bool {
-    let is_loose = node.process.is_none() && node.host.is_none() && node.starts.is_empty();
-    is_loose && node.quorum_addresses().is_some_and(|all| all.len() == 1)
+/// Returns `true` for a property file with a single controller that nothing is known to start, such as the default file in a machine image.
+fn is_unstarted_single_node(node: &Node) -> bool {
+    let is_unstarted = node.process.is_none() && node.host.is_none() && node.starts.is_empty();
+    is_unstarted && node.quorum_addresses().is_some_and(|addresses| addresses.len() == 1)
 }
 
-/// One container may stand for the nodes of several hosts. Returns its place if it does not publish the port of this controller.
-pub(super) fn closed_container(model: &Model, replaced: &[&Node], new: &Node) -> Option<Span> {
+/// Returns the anchor of the only `replaced` container, if it does not publish the controller port of the `saved` node although the
+/// quorum spans several hosts. One container definition may be started on each of those hosts.
+pub(super) fn container_without_controller_port(
+    model: &Model,
+    replaced: &[&Node],
+    saved: &Node,
+) -> Option<Span> {
     let [container] = replaced else { return None };
-    let port = new.controller_listeners()?.first()?.port()?;
-    let is_on_each_host = is_one_node(model, container) && new.quorum_spans_hosts();
-    (is_on_each_host && matches!(model.through(container, port), HostPortTarget::No))
-        .then_some(container.anchor)
+    let port = saved.controller_listeners()?.first()?.port()?;
+    let runs_on_each_host = is_single_running_node(model, container) && saved.quorum_spans_hosts();
+    if runs_on_each_host && matches!(model.through(container, port), HostPortTarget::No) {
+        return Some(container.anchor);
+    }
+    None
 }
 
-/// Removes nodes from the model, and renumbers those after them.
-pub(super) fn remove(model: &mut Model, replaced: &HashSet<NodeRef>) {
-    let mut moved = HashMap::default();
+/// Removes the `replaced` nodes from the model, and renumbers the nodes after them.
+pub(super) fn remove_nodes(model: &mut Model, replaced: &HashSet<NodeRef>) {
+    let mut new_refs = HashMap::default();
     for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.at)) {
-        moved.insert(node.at, model.add(node));
+        new_refs.insert(node.at, model.add(node));
     }
 
-    model.documents.retain(|document| document.node.is_none_or(|at| moved.contains_key(&at)));
+    model.documents.retain(|document| document.node.is_none_or(|old_ref| new_refs.contains_key(&old_ref)));
     for document in &mut model.documents {
-        document.node = document.node.and_then(|at| moved.get(&at).copied());
+        document.node = document.node.and_then(|old_ref| new_refs.get(&old_ref).copied());
     }
 
     for difference in &mut model.finished.differences {
-        difference.node = moved.get(&difference.node).copied().unwrap_or(difference.node);
+        difference.node = new_refs.get(&difference.node).copied().unwrap_or(difference.node);
     }
 }

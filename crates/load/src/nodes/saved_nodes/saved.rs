@@ -1,4 +1,4 @@
-//! Reads one `kraftlint-nodes` folder.
+//! Reads one `kraftlint-nodes` folder, which has a subfolder with the files of each running node.
 
 use std::collections::BTreeMap;
 
@@ -9,78 +9,90 @@ use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_model::MetaProperties;
 use kraftlint_reading::compose::ComposeProblem;
 
-pub(super) const NO_NODE: &str =
+/// The message for a `meta.properties` that belongs to no node.
+pub(super) const NO_MATCHING_NODE: &str =
     "no node has the name of this folder, or this node.id; save its server.properties, too";
-const SECOND_SERVER: &str =
+
+/// The message for a second file with server settings in the same folder.
+const SECOND_SERVER_FILE: &str =
     "this folder already has the settings of a node; keep only the file that it starts with";
 
-/// The files of one node.
+/// The files that were saved from one running node.
 pub(super) struct SavedNode {
-    /// Its folder, below `kraftlint-nodes`.
+    /// The path of the node's folder below `kraftlint-nodes`, in lower case.
     pub(super) name: String,
+    /// The node that the saved `server.properties` defines.
     pub(super) server: Option<Node>,
-    pub(super) metas: Vec<MetaProperties>,
+    pub(super) meta_files: Vec<MetaProperties>,
 }
 
 impl SavedNode {
+    /// Creates a saved node without files for `folder`, which is below the `kraftlint-nodes` folder `root`.
+    fn empty(root: &str, folder: &str) -> SavedNode {
+        let name = folder.strip_prefix(root).unwrap_or(folder).trim_start_matches('/');
+        SavedNode { name: name.to_lowercase(), server: None, meta_files: Vec::new() }
+    }
+
+    /// Returns the node id in the `server.properties` or, without that file, in the first `meta.properties`.
     pub(super) fn id(&self) -> Option<i32> {
         match &self.server {
             Some(server) => server.id(),
-            None => self.metas.first()?.node_id.as_ref()?.number(),
+            None => self.meta_files.first()?.node_id.as_ref()?.number(),
         }
     }
 }
 
-/// The nodes in `top`, which has these `files`.
-pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<SavedNode> {
+/// Reads the `files` in the `kraftlint-nodes` folder `root`, and groups them by node.
+pub(super) fn read(reader: &mut Reader<'_>, root: &str, files: &[FileId]) -> Vec<SavedNode> {
+    // If a folder has several files with server settings, the first is used, so `server.properties` goes first.
     let mut files = files.to_vec();
     files.order_by_key(|file| path::file_name(reader.sources.name(*file)) != "server.properties");
 
-    let (mut by_folder, mut metas) = (BTreeMap::new(), Vec::new());
+    let mut nodes_by_folder = BTreeMap::new();
+    let mut meta_files = Vec::new();
     for file in files {
-        let name = reader.sources.name(file).to_owned();
-        let (folder, parsed) = (path::parent(&name), reader.parse(file));
-        match owner::of(&name, &parsed) {
-            Some(PropertyFileOwner::Directory) => metas.push(standalone::meta(file, folder, &parsed)),
-            _ if !owner::is_server(&parsed) => reader.log.note(&name, false, "no settings of a Kafka server"),
-            _ if by_folder.contains_key(folder) => leave_out(reader, file, SECOND_SERVER),
-            _ => {
-                reader.log.note(&name, true, "server properties, saved from a running node");
-                let server = Some(server(reader, file, folder, &parsed));
-                by_folder.insert(folder.to_owned(), SavedNode { server, ..without_files(top, folder) });
-            }
+        let file_path = reader.sources.name(file).to_owned();
+        let folder = path::parent(&file_path);
+        let parsed = reader.parse(file);
+        if matches!(owner::of(&file_path, &parsed), Some(PropertyFileOwner::Directory)) {
+            meta_files.push(standalone::meta(file, folder, &parsed));
+        } else if !owner::is_server(&parsed) {
+            reader.log.note(&file_path, false, "no settings of a Kafka server");
+        } else if nodes_by_folder.contains_key(folder) {
+            report_unused(reader, file, SECOND_SERVER_FILE);
+        } else {
+            reader.log.note(&file_path, true, "server properties, saved from a running node");
+            let server = Some(read_server(reader, file, folder, &parsed));
+            nodes_by_folder.insert(folder.to_owned(), SavedNode { server, ..SavedNode::empty(root, folder) });
         }
     }
 
-    for meta in metas {
+    for meta in meta_files {
         reader.log.note(reader.sources.name(meta.file), true, "meta.properties, saved from a running node");
-        // A node with several disks has a folder for each.
-        let with_server = path::upwards(&meta.folder).find(|folder| by_folder.contains_key(*folder));
-        let folder = with_server.unwrap_or(&meta.folder).to_owned();
-        by_folder.entry(folder).or_insert_with_key(|folder| without_files(top, folder)).metas.push(meta);
+        // A node with several disks has a subfolder for each.
+        let node_folder = path::upwards(&meta.folder).find(|folder| nodes_by_folder.contains_key(*folder));
+        let folder = node_folder.unwrap_or(&meta.folder).to_owned();
+        let node = nodes_by_folder.entry(folder).or_insert_with_key(|folder| SavedNode::empty(root, folder));
+        node.meta_files.push(meta);
     }
-    by_folder.into_values().collect()
+    nodes_by_folder.into_values().collect()
 }
 
 /// Reports a saved file that is not used.
-pub(super) fn leave_out(reader: &mut Reader<'_>, file: FileId, why: &str) {
-    reader.log.note(reader.sources.name(file), false, why);
-    reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
-        Span { file, start: 0, end: 0 },
-        GapCause::Elsewhere,
-        why,
-    )));
+pub(super) fn report_unused(reader: &mut Reader<'_>, file: FileId, reason: &str) {
+    reader.log.note(reader.sources.name(file), false, reason);
+    let gap = InputGap::new(Span { file, start: 0, end: 0 }, GapCause::Elsewhere, reason);
+    reader.log.problems.push(ComposeProblem::NotSeen(gap));
 }
 
-fn without_files(top: &str, folder: &str) -> SavedNode {
-    let name = folder.strip_prefix(top).unwrap_or(folder).trim_start_matches('/');
-    SavedNode { name: name.to_lowercase(), server: None, metas: Vec::new() }
-}
-
-/// Its secrets are unknown, so the user may mask them in any way.
-fn server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) -> Node {
-    let name = reader.names.of_file(reader.sources.name(file));
-    let name = Some(path::parent(&name)).filter(|folder| !folder.is_empty()).unwrap_or(&name);
+/// Builds the node for a saved `server.properties`, named after its folder. Secrets are treated as unknown, so the user may mask them
+/// in any way.
+fn read_server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) -> Node {
+    let file_name = reader.names.of_file(reader.sources.name(file));
+    let name = match path::parent(&file_name) {
+        "" => &file_name,
+        folder_name => folder_name,
+    };
     let node = standalone::node(file, name, folder, parsed, reader.options_in(file).versions(), true);
 
     let settings = parsed.properties.iter().map(|line| {
