@@ -1,40 +1,43 @@
-//! The release that an install script names, for the nodes whose cluster id it gives. The script may be in any folder.
+//! Takes the Kafka release of a node from the install script that formats its storage or sets its cluster id, in whichever folder that is.
 
-use super::scripts::{self, comes_after_migration};
-use super::settings;
+use super::{scripts, settings};
 use crate::shared::prelude::*;
 use kraftlint_model::{Clusters, ReleaseEvidence};
 
-/// Gives that release to the nodes on hosts for which nothing nearer names one.
+/// Gives the release that their install scripts name to the nodes on hosts, unless something else already names their release.
 pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, clusters: &Clusters) {
     for cluster in clusters {
-        let of_cluster = named_in(sources, model, cluster.ids.iter().map(|id| id.span.file));
-        for at in &cluster.nodes {
-            let Some(node) = model.node(*at) else { continue };
+        let cluster_evidence = evidence_in_scripts(sources, model, cluster.ids.iter().map(|id| id.span.file));
+        for node_ref in &cluster.nodes {
+            let Some(node) = model.node(*node_ref) else { continue };
             if node.process.is_some() || node.is_release_told() {
                 continue;
             }
 
-            let own = named_in(sources, model, node.formats.iter().map(|format| format.tool.file));
-            let found =
-                own.or_else(|| of_cluster.clone()).filter(|found| !comes_after_migration(node, found));
-            if let Some((node, found)) = model.nodes.get_mut(*at).zip(found) {
-                // The keys only stood in for a release that nothing named.
-                node.evidence.clear();
-                node.conclude(found);
-                settings::choose(node);
+            let node_evidence =
+                evidence_in_scripts(sources, model, node.formats.iter().map(|format| format.tool.file));
+            let Some(evidence) = node_evidence.or_else(|| cluster_evidence.clone()) else { continue };
+            if scripts::is_upgrade_after_migration(node, &evidence) {
+                continue;
             }
+
+            let Some(node) = model.nodes.get_mut(*node_ref) else { continue };
+            // A named release replaces what was inferred from the keys.
+            node.evidence.clear();
+            node.conclude(evidence);
+            settings::narrow_by_new_keys(node);
         }
     }
 }
 
-/// The releases that these scripts name. They format storage, so one before 3.0 is not what they install.
-fn named_in(
+/// Returns the releases that the scripts among `files` name. These scripts set up KRaft storage, so a release before 3.0 is ignored.
+fn evidence_in_scripts(
     sources: &Sources,
     model: &Model,
     files: impl Iterator<Item = FileId>,
 ) -> Option<ReleaseEvidence> {
-    let named =
-        distinct(files).into_iter().filter_map(|file| scripts::named_by(sources, model.scripts.get(file)?));
-    named.reduce(scripts::either).filter(|found| !found.named.early)
+    let evidence = distinct(files)
+        .into_iter()
+        .filter_map(|file| scripts::evidence_in_script(sources, model.scripts.get(file)?));
+    evidence.reduce(scripts::combine).filter(|evidence| !evidence.named.early)
 }

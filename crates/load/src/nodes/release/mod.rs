@@ -8,6 +8,7 @@
 //! version of another program.
 
 mod before_kraft;
+mod cluster;
 mod downloads;
 mod installers;
 mod scripts;
@@ -16,190 +17,172 @@ mod tools;
 mod unpacked;
 
 use crate::shared::prelude::*;
+pub(crate) use cluster::share;
 pub(crate) use downloads::downloads;
 pub(crate) use installers::share_from_installers;
 use kraftlint_knowledge::kafka::mention::{self, ReleaseMention};
 use kraftlint_knowledge::kafka::version::{NamedReleases, with_kraft};
-use kraftlint_model::{Clusters, ReleaseEvidence, ReleaseEvidenceKind, Table};
+use kraftlint_model::{ReleaseEvidence, ReleaseEvidenceKind};
 use scripts::ScriptReleases;
 use unpacked::UnpackedReleases;
 
-/// Determines the Kafka release of each node.
+/// Determines the Kafka release of each node, and of the client files that tools in containers read.
+// RENAME determine_releases
 pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
-    tools::weigh(reader, model);
+    tools::assign_client_releases(reader, model);
     let scripts = ScriptReleases::read(&reader.sources, model);
     let unpacked = UnpackedReleases::find(reader.files);
+
     let deployments = &model.deployments;
     for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
-        // These are custom version numbers: KRaft was added in 2.8, which no one runs.
+        // For a KRaft node, a tag such as `my/kafka:1.2.0` is the version of the user's image, and not of Kafka.
         if node.image.early && node.image.facts.is_unknown() && is_kraft(node) {
-            (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
+            node.versions = VersionSet::all();
+            node.image.early = false;
+            node.image.tagged = false;
         }
 
-        let mut evidence = outright(reader, node, process);
-        if let Some(evidence) = &evidence {
-            before_kraft::drop_ignored_keys(node, evidence);
-        } else if process.is_none() {
-            evidence = of_text(reader, node)
-                .or_else(|| unpacked.around(&node.folder))
-                .or_else(|| of_scripts(node, &scripts))
-                .or_else(|| of_dockerfile(reader, node));
-        }
-        if let Some(evidence) = evidence {
-            node.conclude(evidence);
-            if node.is_early() && is_kraft(node) {
-                // The settings are not for this image (KL605), so they are checked against the releases that
-                // they are for.
-                node.versions = with_kraft();
-            } else if node.process.is_none()
-                && node.evidence.iter().all(|e| e.witness == ReleaseEvidenceKind::Path)
-            {
-                settings::choose(node);
-            }
-            continue;
-        }
-
-        if node.versions != VersionSet::all()
-            && let Some(image) = reference(node, process)
+        if let Some(evidence) = direct_evidence(reader, node, process) {
+            before_kraft::drop_ignored_keys(node, &evidence);
+            apply_named_release(node, evidence);
+        } else if process.is_none()
+            && let Some(evidence) = evidence_near_host_node(reader, node, &scripts, &unpacked)
         {
-            node.conclude(of_image(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
+            apply_named_release(node, evidence);
+        } else {
+            infer_release(node, process);
         }
-        settings::narrow(node);
     }
 }
 
-/// The first piece of evidence that names a node's Kafka release directly.
-fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
+/// Gives `node` the release that `evidence` names.
+fn apply_named_release(node: &mut Node, evidence: ReleaseEvidence) {
+    node.conclude(evidence);
+    if node.is_early() && is_kraft(node) {
+        // The named release is too old for these settings (KL605), so they are checked against the releases with KRaft mode.
+        node.versions = with_kraft();
+    } else if node.process.is_none()
+        && node.evidence.iter().all(|evidence| evidence.witness == ReleaseEvidenceKind::Path)
+    {
+        settings::narrow_by_new_keys(node);
+    }
+}
+
+/// Narrows down the releases of a node for which nothing names one, by its kind of image and by its settings.
+fn infer_release(node: &mut Node, process: Option<&Process>) {
+    if node.versions != VersionSet::all()
+        && let Some(image) = image_reference(node, process)
+    {
+        node.conclude(image_evidence(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
+    }
+    settings::narrow_by_settings(node);
+}
+
+/// Returns the strongest evidence that names the release in an option, or in the node's own image, commands or paths.
+fn direct_evidence(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
     if let Some(versions) = reader.options_of(node).kafka_version {
-        let (words, named) = ("--kafka-version".to_owned(), NamedReleases::of(versions));
-        return Some(ReleaseEvidence { witness: ReleaseEvidenceKind::Option, words, span: None, named });
+        return Some(ReleaseEvidence {
+            witness: ReleaseEvidenceKind::Option,
+            words: "--kafka-version".to_owned(),
+            span: None,
+            named: NamedReleases::of(versions),
+        });
     }
     if node.image.tagged
-        && let Some(image) = reference(node, process)
+        && let Some(image) = image_reference(node, process)
     {
-        let witness =
+        let kind =
             if node.built.is_some() { ReleaseEvidenceKind::Dockerfile } else { ReleaseEvidenceKind::Tag };
         let named = NamedReleases { versions: node.versions, early: node.image.early };
-        return Some(of_image(witness, image, named));
+        return Some(image_evidence(kind, image, named));
     }
-    let built = node.built.iter().flat_map(|b| &b.releases);
-    let words = process
+
+    let mut build_texts = node.built.iter().flat_map(|built| &built.releases);
+    build_texts
+        .find_map(|text| evidence_in_text(ReleaseEvidenceKind::Dockerfile, text.slice()))
+        .or_else(|| evidence_in_runtime_paths(node, process))
+        .or_else(|| {
+            node.files.iter().find_map(|file| evidence_in_file_path(reader.sources.name(*file), *file))
+        })
+}
+
+/// Returns the release in the container's command, in a mount target, or in the path of the program that starts the node.
+fn evidence_in_runtime_paths(node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
+    let command_words = process
         .iter()
         .filter(|process| process.has_command())
         .flat_map(|process| process.actions().operands());
-    let targets = process.iter().flat_map(|s| &s.mounts).map(|m| &m.target);
+    let mount_targets = process.iter().flat_map(|process| &process.mounts).map(|mount| &mount.target);
     let programs = node.starts.iter().map(|start| &start.program);
-    built
-        .map(|text| (ReleaseEvidenceKind::Dockerfile, text))
-        .chain(words.chain(targets).chain(programs).map(|text| (ReleaseEvidenceKind::Path, text)))
-        .find_map(|(witness, text)| scripts::in_text(witness, text.slice()).next())
-        .or_else(|| node.files.iter().find_map(|file| of_path(reader.sources.name(*file), *file)))
+    command_words
+        .chain(mount_targets)
+        .chain(programs)
+        .find_map(|text| evidence_in_text(ReleaseEvidenceKind::Path, text.slice()))
 }
 
-/// The release that a pasted text names.
-fn of_text(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
-    reader.options.caveats.files.get(reader.sources.name(node.anchor.file))?.release.clone()
-}
-
-/// The release that the scripts near a node name.
-fn of_scripts(node: &Node, scripts: &ScriptReleases) -> Option<ReleaseEvidence> {
-    scripts.near(&node.folder).filter(|found| !scripts::comes_after_migration(node, found))
-}
-
-/// The release in the Dockerfile that copies a node's start script. The settings are then mounted.
-fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
-    let script = reader.sources.name(node.starts.first()?.span.file);
-    let mut folders = path::folders_above(script).take(2);
-    let file = folders.find_map(|folder| {
-        reader.sources.find(&by_name::find_in(reader.files, folder, &by_name::DOCKERFILES)?)
-    })?;
-    if !reader.says(file, &[path::file_name(script)]) {
-        return None;
-    }
-    scripts::in_text(ReleaseEvidenceKind::Dockerfile, reader.code(file).slice()).next()
-}
-
-/// The image that a container runs or that its own image is based on.
-fn reference<'t>(node: &'t Node, process: Option<&'t Process>) -> Option<&'t Text> {
-    node.built.as_ref().map(|b| &b.base).or_else(|| process?.image.as_ref())
-}
-
-fn is_kraft(node: &Node) -> bool {
-    node.roles().is_some_and(|roles| roles.broker || roles.controller)
-}
-
-/// `kafka_2.13-4.1.0/config/server.properties`.
-fn of_path(name: &str, file: FileId) -> Option<ReleaseEvidence> {
-    let ReleaseMention { range, named } = mention::releases(name).pop()?;
-    let words = name.get(range).unwrap_or("").to_owned();
+/// Returns the last release in the path of a file, as in `kafka_2.13-4.1.0/config/server.properties`.
+fn evidence_in_file_path(file_path: &str, file: FileId) -> Option<ReleaseEvidence> {
+    let ReleaseMention { range, named } = mention::releases(file_path).pop()?;
     Some(ReleaseEvidence {
         witness: ReleaseEvidenceKind::Path,
-        words,
+        words: file_path.get(range).unwrap_or("").to_owned(),
         span: Some(Span { file, start: 0, end: 0 }),
         named,
     })
 }
 
-/// Adds evidence from the commands that format a cluster's nodes, and from its other nodes: all nodes run the
-/// same release, or two releases during an upgrade.
-pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
-    for cluster in clusters {
-        let mut of_cluster = HashMap::default();
-        for n in &cluster.nodes {
-            let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
-            // Only KRaft mode needs formatting, so the old key is a leftover.
-            if node.is_early() && !(node.formats.is_empty() && cluster.formats.is_empty()) {
-                (node.versions, node.evidence) = (VersionSet::all(), Vec::new());
-            }
+/// Returns the release that the surroundings of a node without a container name: a pasted text, an unpacked Kafka, a script or a
+/// Dockerfile.
+fn evidence_near_host_node(
+    reader: &Reader<'_>,
+    node: &Node,
+    scripts: &ScriptReleases,
+    unpacked: &UnpackedReleases,
+) -> Option<ReleaseEvidence> {
+    evidence_in_pasted_text(reader, node)
+        .or_else(|| unpacked.for_config_folder(&node.folder))
+        .or_else(|| {
+            scripts
+                .nearest(&node.folder)
+                .filter(|evidence| !scripts::is_upgrade_after_migration(node, evidence))
+        })
+        .or_else(|| evidence_in_dockerfile(reader, node))
+}
 
-            let versions = node.versions;
-            let shared = of_cluster.entry(versions).or_insert_with(|| of_formats(&cluster.formats, versions));
-            for evidence in of_formats(&node.formats, versions).into_iter().chain(shared.iter().cloned()) {
-                let left = node.versions.and(evidence.named.versions);
-                if !left.is_empty() && left != node.versions {
-                    node.conclude(ReleaseEvidence { named: NamedReleases::of(left), ..evidence });
-                }
-            }
-        }
-        let told: Vec<&Node> =
-            cluster.nodes.iter().filter_map(|n| nodes.get(*n)).filter(|n| n.is_release_told()).collect();
-        let all = |nodes: &[&Node]| nodes.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions));
-        let common = if told.is_empty() {
-            let members = cluster.nodes.iter().filter_map(|n| nodes.get(*n));
-            let narrowest = members.min_by_key(|n| n.versions.iter().count());
-            narrowest.map(|n| (n.versions, n))
-        } else {
-            told.first().map(|first| (all(&told), *first))
-        };
-        let Some((versions, from)) = common else { continue };
-        let evidence = ReleaseEvidence {
-            witness: ReleaseEvidenceKind::Cluster,
-            words: from.name.clone(),
-            span: from.evidence.last().and_then(|e| e.span),
-            named: NamedReleases { versions, early: from.is_early() },
-        };
-        for n in &cluster.nodes {
-            let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
-            let left = node.versions.and(versions);
-            if left.is_empty() || left == node.versions {
-                continue;
-            }
-            node.conclude(ReleaseEvidence {
-                named: NamedReleases { versions: left, ..evidence.named },
-                ..evidence.clone()
-            });
-        }
+fn evidence_in_pasted_text(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
+    reader.options.caveats.files.get(reader.sources.name(node.anchor.file))?.release.clone()
+}
+
+/// Returns the release in the Dockerfile next to the node's start script, or one folder up, if that Dockerfile mentions the script.
+fn evidence_in_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
+    let script = reader.sources.name(node.starts.first()?.span.file);
+    let mut folders = path::folders_above(script).take(2);
+    let dockerfile = folders.find_map(|folder| {
+        reader.sources.find(&by_name::find_in(reader.files, folder, &by_name::DOCKERFILES)?)
+    })?;
+    if !reader.says(dockerfile, &[path::file_name(script)]) {
+        return None;
     }
+    evidence_in_text(ReleaseEvidenceKind::Dockerfile, reader.code(dockerfile).slice())
 }
 
-/// What the commands say about these releases. Of those that say the same, the first is enough.
-fn of_formats(formats: &[script::FormatCall], versions: VersionSet) -> Vec<ReleaseEvidence> {
-    let mut seen = HashSet::default();
-    let all = formats.iter().filter_map(|format| settings::of_format(format, versions));
-    all.filter(|evidence| seen.insert(evidence.named.versions)).collect()
+/// Returns the first release that `text` names.
+fn evidence_in_text(kind: ReleaseEvidenceKind, text: Slice<'_>) -> Option<ReleaseEvidence> {
+    let ReleaseMention { range, named } = mention::releases(text.as_str()).into_iter().next()?;
+    let words = text.range(range);
+    Some(ReleaseEvidence { witness: kind, words: words.as_str().to_owned(), span: Some(words.span()), named })
 }
 
-fn of_image(witness: ReleaseEvidenceKind, image: &Text, named: NamedReleases) -> ReleaseEvidence {
-    ReleaseEvidence { witness, words: image.as_str().to_owned(), span: Some(image.span()), named }
+fn image_evidence(kind: ReleaseEvidenceKind, image: &Text, named: NamedReleases) -> ReleaseEvidence {
+    ReleaseEvidence { witness: kind, words: image.as_str().to_owned(), span: Some(image.span()), named }
+}
+
+/// Returns the base image of the node's Dockerfile, or else the image that its container runs.
+fn image_reference<'t>(node: &'t Node, process: Option<&'t Process>) -> Option<&'t Text> {
+    node.built.as_ref().map(|built| &built.base).or_else(|| process?.image.as_ref())
+}
+
+fn is_kraft(node: &Node) -> bool {
+    node.roles().is_some_and(|roles| roles.broker || roles.controller)
 }
