@@ -1,4 +1,4 @@
-//! Finds the routines that a command runs: scripts, and the targets of task runners.
+//! Finds the routines that a command calls: scripts, and the targets of task runners such as make.
 
 use super::catalog::RoutineCatalog;
 use super::step::{CallKind, RoutineCall};
@@ -6,11 +6,11 @@ use crate::shared::compose::compose_calls::CalledRoutine;
 use crate::shared::prelude::*;
 use by_name::CommandRunner;
 
-/// With these options, a task runner reads another file, or only prints the commands.
-const NOT_FOLLOWED: [&str; 6] = ["--dry-run", "--prefix", "--workspace", "-f", "-n", "-w"];
+/// The options with which a task runner reads another file, or only prints the commands. Such calls are not followed.
+const UNFOLLOWED_OPTIONS: [&str; 6] = ["--dry-run", "--prefix", "--workspace", "-f", "-n", "-w"];
 
-/// For a script, or for a target of `$(MAKE)`, that a command in `file` runs in one of these `folders`.
-pub(super) fn of_callee(
+/// Looks up the script or `$(MAKE)` target that a `command` in `file` calls. `folders` are the possible working directories.
+pub(super) fn resolve_callee(
     sources: &Sources,
     catalog: &RoutineCatalog,
     file: FileId,
@@ -20,25 +20,27 @@ pub(super) fn of_callee(
 ) -> Option<RoutineCall> {
     match callee {
         CalledRoutine::Script(path) => {
-            let routine = catalog.find(sources.find(path)?, "")?;
-            let written = script::called_script(command)?.as_str();
-            let folder = folders.into_iter().find(|folder| path::join(folder, written) == *path);
-            Some(RoutineCall { routine, kind: CallKind::Command(arguments_of_script(command)), folder })
+            let routine = catalog.find_script(sources.find(path)?)?;
+            let written_path = script::called_script(command)?.as_str();
+            let folder = folders.into_iter().find(|folder| path::join(folder, written_path) == *path);
+            Some(RoutineCall { routine, kind: CallKind::Command(script_arguments(command)), folder })
         }
-        // `of_task_runner` also follows make into other folders.
+        // A literal `make` is left to `task_runner_calls`, which also follows `-C` into other folders.
         CalledRoutine::Target(_) if command.program() == "make" => None,
         CalledRoutine::Target(name) => {
             let folders = Vec::from_iter(path::folders_above(sources.name(file)).map(str::to_owned));
-            catalog.task(CommandRunner::Make, &folders, name).map(RoutineCall::without_arguments)
+            catalog.find_task(CommandRunner::Make, &folders, name).map(RoutineCall::without_arguments)
         }
     }
 }
 
-/// The targets, recipes or scripts that a task runner is given. `folders` returns those in which the command may run.
-pub(super) fn of_task_runner(
+/// Returns a call for each target, recipe or script in a command such as `make stop deploy` or `npm run deploy`.
+///
+/// `working_folders` returns the possible working directories, and is only called for a task runner.
+pub(super) fn task_runner_calls(
     catalog: &RoutineCatalog,
     command: &Command,
-    folders: impl Fn() -> Vec<String>,
+    working_folders: impl Fn() -> Vec<String>,
 ) -> Vec<RoutineCall> {
     let runner = match command.program() {
         "make" => CommandRunner::Make,
@@ -47,29 +49,39 @@ pub(super) fn of_task_runner(
         "npm" | "pnpm" | "yarn" => CommandRunner::Npm,
         _ => return Vec::new(),
     };
-    if NOT_FOLLOWED.iter().any(|option| command.has_word(option)) {
+    if UNFOLLOWED_OPTIONS.iter().any(|option| command.has_word(option)) {
         return Vec::new();
     }
-    let mut folders = folders();
+
+    let mut folders = working_folders();
     if let Some(folder) = command.value("-C") {
         folders = folders.iter().map(|start| path::join(start, folder.as_str())).collect();
     }
-    let routines = command.texts().skip(1).filter_map(|name| catalog.task(runner, &folders, name));
+
+    let routines = command.texts().skip(1).filter_map(|name| catalog.find_task(runner, &folders, name));
     routines.map(RoutineCall::without_arguments).collect()
 }
 
-/// The arguments with which a command runs a script, if the shell would read each of them as one known word.
-fn arguments_of_script(command: &Command) -> Option<Vec<Text>> {
+/// Returns the arguments that a command passes to a script, or `None` unless all of them are literal words.
+fn script_arguments(command: &Command) -> Option<Vec<Text>> {
     // A sourced file sees the arguments of its caller.
     if matches!(command.program(), "." | "source") {
         return None;
     }
     let script = script::called_script(command)?;
-    let words =
-        command.words.iter().map(|word| &word.text).skip_while(|word| word.as_str() != script.as_str());
-    let is_plain = |word: &Text| {
-        !word.as_str().is_empty()
-            && word.as_str().chars().all(|c| c.is_ascii_alphanumeric() || "-_./:=,@".contains(c))
-    };
-    words.skip(1).map(|word| is_plain(word).then(|| word.clone())).collect()
+    let from_script = command.words.iter().skip_while(|word| word.text.as_str() != script.as_str());
+
+    let mut arguments = Vec::new();
+    for word in from_script.skip(1) {
+        if !is_literal_word(word.text.as_str()) {
+            return None;
+        }
+        arguments.push(word.text.clone());
+    }
+    Some(arguments)
+}
+
+/// Returns `true` if the shell would read `text` as a single word without any quotes.
+fn is_literal_word(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:=,@".contains(c))
 }

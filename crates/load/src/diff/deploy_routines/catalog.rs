@@ -1,9 +1,10 @@
-//! The routines that may deploy a node, and the names by which others call them.
+//! Collects the routines that may deploy a node, and looks them up by the names that other routines call them by.
 
 use std::rc::Rc;
 
-use super::step::{CallKind, RoutineCall};
-use super::{jenkinsfile, job_order, task_files};
+use super::job_order::{self, JobCall};
+use super::step::{CallKind, RoutineCall, RoutineRef};
+use super::{jenkinsfile, task_files};
 use crate::platform::launch::surroundings;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -11,24 +12,31 @@ use crate::shared::shell::resolved::inherited::EnclosingFile;
 use crate::shared::shell::routines::{Routine, RoutinePurpose};
 use by_name::CommandRunner;
 
-/// A Jenkinsfile, a justfile or a `package.json` is only opened if it has one of these words.
-const SIGNS: [&str; 8] = [".sh", "compose", "docker", "just ", "kafka", "make ", "podman", "systemctl"];
+/// A Jenkinsfile, a justfile or a `package.json` is only parsed if it contains one of these texts.
+const DEPLOY_KEYWORDS: [&str; 8] =
+    [".sh", "compose", "docker", "just ", "kafka", "make ", "podman", "systemctl"];
 
 pub(super) struct CatalogEntry {
     pub(super) routine: Routine,
-    pub(super) around: Rc<EnclosingFile>,
+    pub(super) enclosing_file: Rc<EnclosingFile>,
 }
 
-/// Tests are left out: their clusters are thrown away.
+/// A call that make or a pipeline makes without a command, such as that of a prerequisite.
+pub(super) struct ImplicitCall {
+    /// Where the call is listed among the caller's commands. The span of the whole caller means that it runs before all of them.
+    pub(super) place: Span,
+    pub(super) call: RoutineCall,
+}
+
+/// The routines that may deploy a node. Tests are left out, because their clusters are thrown away.
 #[derive(Default)]
 pub(super) struct RoutineCatalog {
     entries: Vec<CatalogEntry>,
-    /// By file and name.
-    positions: HashMap<(FileId, String), usize>,
-    /// The files of task runners in each folder.
+    by_file_and_name: HashMap<(FileId, String), RoutineRef>,
+    /// The files of each task runner, by folder.
     task_files: HashMap<(String, CommandRunner), Vec<FileId>>,
-    /// By the name of the file, without `.service`.
-    units: HashMap<String, Vec<usize>>,
+    /// The systemd units, by their file name without `.service`.
+    units: HashMap<String, Vec<RoutineRef>>,
 }
 
 impl RoutineCatalog {
@@ -38,105 +46,129 @@ impl RoutineCatalog {
         candidates: &[(Candidate, FileId)],
     ) -> RoutineCatalog {
         let mut catalog = RoutineCatalog::default();
-        let with_calls: HashSet<FileId> = reader.calls.iter().map(|one| one.routine.file).collect();
-        let of_deployments = model.files_of_deployments();
-        for (candidate, file) in candidates {
-            let has_commands = by_name::has_commands(&candidate.path);
-            let is_pipeline =
-                || !of_deployments.contains(file) && reader.mentions(*file, &["script:", "steps:"]);
-            let is_wanted = match candidate.role {
-                Role::Script => !reader.in_containers.contains(file),
-                Role::Yaml => has_commands || is_pipeline(),
-                _ => false,
-            };
-            if !is_wanted && !with_calls.contains(file) {
-                continue;
-            }
-            // A pipeline of Azure has a list of jobs, and is therefore read like a playbook. That misses its conditions and hosted runners.
-            let reads_tasks = has_commands && !reader.mentions(*file, &["condition:", "vmImage"]);
-            let routines = reader.routines(candidate.role, *file);
-            let routines = routines.iter().filter(|routine| reads_tasks || !routine.is_task()).cloned();
-            catalog.add(&reader.sources, routines.collect(), surroundings(reader, candidate.role, *file));
-        }
+        catalog.add_candidates(reader, model, candidates);
 
-        let has_own_reader = |name: &str| {
-            matches!(
-                by_name::runner_of(name),
-                Some(CommandRunner::Jenkins | CommandRunner::Just | CommandRunner::Npm)
-            )
-        };
-        for name in reader.files.listed(&has_own_reader) {
-            let routines = read_own_format(reader, &name);
-            catalog.add(&reader.sources, routines, EnclosingFile::Plain);
+        for name in reader.files.listed(&is_unread_task_file) {
+            let routines = read_task_file(reader, &name);
+            catalog.add_file(&reader.sources, routines, EnclosingFile::Plain);
         }
         catalog
     }
 
-    fn add(&mut self, sources: &Sources, routines: Vec<Routine>, around: EnclosingFile) {
-        let Some(file) = routines.first().map(|routine| routine.file) else { return };
-        let (name, around) = (sources.name(file), Rc::new(around));
-        if let Some(runner) = by_name::runner_of(name) {
-            self.task_files.entry((path::parent(name).to_owned(), runner)).or_default().push(file);
-        }
-        for routine in routines.into_iter().filter(|routine| routine.purpose != RoutinePurpose::Test) {
-            if let Some(unit) = path::file_name(name).strip_suffix(".service") {
-                self.units.entry(unit.to_owned()).or_default().push(self.entries.len());
+    /// Adds the routines of the scripts and pipelines among the `candidates`, and of the files in which an earlier phase has found calls.
+    fn add_candidates(&mut self, reader: &mut Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) {
+        let files_with_calls: HashSet<FileId> = reader.calls.iter().map(|calls| calls.routine.file).collect();
+        let deployment_files = model.files_of_deployments();
+
+        for (candidate, file) in candidates {
+            let is_command_file = by_name::has_commands(&candidate.path);
+            let is_pipeline =
+                || !deployment_files.contains(file) && reader.mentions(*file, &["script:", "steps:"]);
+            let may_deploy = match candidate.role {
+                Role::Script => !reader.in_containers.contains(file),
+                Role::Yaml => is_command_file || is_pipeline(),
+                _ => false,
+            };
+            if !may_deploy && !files_with_calls.contains(file) {
+                continue;
             }
-            self.positions.insert((file, routine.name.clone()), self.entries.len());
-            self.entries.push(CatalogEntry { routine, around: Rc::clone(&around) });
+
+            // An Azure pipeline has a list of jobs, so it is parsed like the tasks of a playbook. That would miss its conditions and
+            // hosted runners, so its tasks are dropped if it has either.
+            let keeps_tasks = is_command_file && !reader.mentions(*file, &["condition:", "vmImage"]);
+            let routines = reader.routines(candidate.role, *file);
+            let routines = routines.iter().filter(|routine| keeps_tasks || !routine.is_task()).cloned();
+            self.add_file(&reader.sources, routines.collect(), surroundings(reader, candidate.role, *file));
         }
     }
 
-    pub(super) fn routines(&self) -> impl Iterator<Item = &Routine> {
-        self.entries.iter().map(|entry| &entry.routine)
+    /// Adds the `routines` of one file.
+    fn add_file(&mut self, sources: &Sources, routines: Vec<Routine>, enclosing_file: EnclosingFile) {
+        let Some(file) = routines.first().map(|routine| routine.file) else { return };
+        let file_path = sources.name(file);
+        if let Some(runner) = by_name::runner_of(file_path) {
+            self.task_files.entry((path::parent(file_path).to_owned(), runner)).or_default().push(file);
+        }
+
+        let enclosing_file = Rc::new(enclosing_file);
+        for routine in routines.into_iter().filter(|routine| routine.purpose != RoutinePurpose::Test) {
+            let routine_ref = RoutineRef(self.entries.len());
+            if let Some(unit) = path::file_name(file_path).strip_suffix(".service") {
+                self.units.entry(unit.to_owned()).or_default().push(routine_ref);
+            }
+            self.by_file_and_name.insert((file, routine.name.clone()), routine_ref);
+            self.entries.push(CatalogEntry { routine, enclosing_file: Rc::clone(&enclosing_file) });
+        }
     }
 
-    pub(super) fn get(&self, position: usize) -> Option<&CatalogEntry> {
-        self.entries.get(position)
+    pub(super) fn routines(&self) -> impl Iterator<Item = (RoutineRef, &Routine)> {
+        self.entries.iter().enumerate().map(|(index, entry)| (RoutineRef(index), &entry.routine))
     }
 
-    /// `name` is empty for a whole script.
-    pub(super) fn find(&self, file: FileId, name: &str) -> Option<usize> {
-        self.positions.get(&(file, name.to_owned())).copied()
+    pub(super) fn entry(&self, routine: RoutineRef) -> Option<&CatalogEntry> {
+        self.entries.get(routine.0)
     }
 
-    /// The target, recipe or task with this name, in the first of the `folders` that has one.
-    pub(super) fn task(&self, runner: CommandRunner, folders: &[String], name: &str) -> Option<usize> {
+    pub(super) fn routine(&self, routine: RoutineRef) -> Option<&Routine> {
+        Some(&self.entry(routine)?.routine)
+    }
+
+    fn find(&self, file: FileId, name: &str) -> Option<RoutineRef> {
+        self.by_file_and_name.get(&(file, name.to_owned())).copied()
+    }
+
+    /// Returns the routine that consists of a whole file, and therefore has no name.
+    pub(super) fn find_script(&self, file: FileId) -> Option<RoutineRef> {
+        self.find(file, "")
+    }
+
+    /// Returns the target, recipe or task with this name, from the first of the `folders` that has one.
+    pub(super) fn find_task(
+        &self,
+        runner: CommandRunner,
+        folders: &[String],
+        name: &str,
+    ) -> Option<RoutineRef> {
         let files = folders.iter().filter_map(|folder| self.task_files.get(&(folder.clone(), runner)));
         files.flatten().find_map(|file| self.find(*file, name))
     }
 
-    /// The unit with this name, unless several files have it.
-    pub(super) fn unit(&self, name: &str) -> Option<usize> {
+    /// Returns the systemd unit with this name, unless several files have that name.
+    pub(super) fn find_unit(&self, name: &str) -> Option<RoutineRef> {
         match self.units.get(name)?.as_slice() {
             [only] => Some(*only),
             _ => None,
         }
     }
 
-    /// The routines that make or a pipeline runs for this one without a command, each with the place before which it runs.
-    pub(super) fn implicit_calls(&self, reader: &Reader<'_>, routine: &Routine) -> Vec<(Span, RoutineCall)> {
-        let file = reader.sources.name(routine.file);
-        let runner = by_name::runner_of(file);
-        let folders = Vec::from_iter(path::folders_above(file).map(str::to_owned));
+    /// Returns the calls that make or a pipeline makes for a routine, in the order in which they run.
+    pub(super) fn implicit_calls(&self, reader: &Reader<'_>, routine: &Routine) -> Vec<ImplicitCall> {
+        let file_path = reader.sources.name(routine.file);
+        let runner = by_name::runner_of(file_path).unwrap_or(CommandRunner::Make);
+        let folders = Vec::from_iter(path::folders_above(file_path).map(str::to_owned));
 
         let mut calls = Vec::new();
         for name in &routine.needs {
-            let needed = self.task(runner.unwrap_or(CommandRunner::Make), &folders, name);
-            calls.extend(needed.map(|at| (routine.place, RoutineCall::new(at, CallKind::Prerequisite))));
+            if let Some(prerequisite) = self.find_task(runner, &folders, name) {
+                let call = RoutineCall::new(prerequisite, CallKind::Prerequisite);
+                calls.push(ImplicitCall { place: routine.place, call });
+            }
         }
-        if by_name::is_yaml(file) {
+
+        if by_name::is_yaml(file_path) {
             let tree = reader.yaml(routine.file);
-            for (place, name, kind) in job_order::calls_of(&tree, routine) {
-                calls.extend(self.find(routine.file, name).map(|at| (place, RoutineCall::new(at, kind))));
+            for JobCall { place, name, kind } in job_order::job_calls(&tree, routine) {
+                if let Some(callee) = self.find(routine.file, name) {
+                    calls.push(ImplicitCall { place, call: RoutineCall::new(callee, kind) });
+                }
             }
         }
         calls
     }
 
-    /// The jobs that a pipeline runs before the one at this position.
-    pub(super) fn earlier_jobs(&self, reader: &Reader<'_>, position: usize) -> Vec<usize> {
-        let Some(CatalogEntry { routine, .. }) = self.get(position) else { return Vec::new() };
+    /// Returns the jobs that a pipeline runs before `job`.
+    pub(super) fn earlier_jobs(&self, reader: &Reader<'_>, job: RoutineRef) -> Vec<RoutineRef> {
+        let Some(routine) = self.routine(job) else { return Vec::new() };
         if !by_name::is_yaml(reader.sources.name(routine.file)) {
             return Vec::new();
         }
@@ -148,16 +180,25 @@ impl RoutineCatalog {
     }
 }
 
-/// The routines of a file that no other phase reads.
-fn read_own_format(reader: &mut Reader<'_>, name: &str) -> Vec<Routine> {
-    let has_sign = reader.content(name).is_ok_and(|content| has_any(content.bytes(), &SIGNS));
-    if !has_sign || by_name::is_sample(path::file_name(name)) || reader.files.is_ignored(name) {
+/// Returns `true` for a Jenkinsfile, a justfile or a `package.json`, whose routines no earlier phase reads.
+fn is_unread_task_file(name: &str) -> bool {
+    matches!(
+        by_name::runner_of(name),
+        Some(CommandRunner::Jenkins | CommandRunner::Just | CommandRunner::Npm)
+    )
+}
+
+/// Returns the routines of a Jenkinsfile, a justfile or a `package.json`.
+fn read_task_file(reader: &mut Reader<'_>, name: &str) -> Vec<Routine> {
+    let has_keyword = reader.content(name).is_ok_and(|content| has_any(content.bytes(), &DEPLOY_KEYWORDS));
+    if !has_keyword || by_name::is_sample(path::file_name(name)) || reader.files.is_ignored(name) {
         return Vec::new();
     }
+
     let Ok(file) = reader.open(name) else { return Vec::new() };
     match by_name::runner_of(name) {
         Some(CommandRunner::Jenkins) => vec![jenkinsfile::read(&reader.sources, file)],
-        Some(CommandRunner::Just) => task_files::recipes(&reader.sources, file),
+        Some(CommandRunner::Just) => task_files::just_recipes(&reader.sources, file),
         _ => task_files::npm_scripts(&reader.sources, &reader.yaml(file)),
     }
 }

@@ -1,4 +1,4 @@
-//! What all parts of the search for deploys share.
+//! The context that is passed through the search for the routines that deploy a node.
 
 use super::branches::CallsInBlocks;
 use super::catalog::RoutineCatalog;
@@ -7,12 +7,14 @@ use crate::shared::prelude::*;
 use crate::shared::shell::resolved::variables::VariableResolver;
 use kraftlint_reading::budget::Budget;
 
+/// The model, the indexes and the budget that all parts of the search share.
 pub(super) struct DeployContext<'c> {
     pub(super) reader: &'c Reader<'c>,
     pub(super) model: &'c Model,
     pub(super) catalog: &'c RoutineCatalog,
     pub(super) nodes: NodeIndex<'c>,
-    pub(super) in_blocks: CallsInBlocks<'c>,
-    pub(super) loader: VariableResolver<'c>,
+    pub(super) calls_in_blocks: CallsInBlocks<'c>,
+    pub(super) variable_resolver: VariableResolver<'c>,
+    /// Limits the work of the whole search. If it runs out, the search has no result.
     pub(super) budget: &'c Budget,
 }

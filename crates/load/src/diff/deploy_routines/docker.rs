@@ -1,271 +1,197 @@
-//! What the commands of Docker, Podman and Compose do to containers and volumes.
+//! Works out what a `docker` or `podman` command does to the containers and volumes of the nodes.
 
 use super::context::DeployContext;
-use super::host_path::HostPath;
-use super::step::{ComposeTarget, LocatedEffect, StartEffect, StepEffect, UnusedVolumes, place_of};
-use super::variables::{name_and_default, partly_known};
-use crate::shared::compose::compose_calls::ComposeCall;
+use super::docker_arguments::DockerArguments;
+use super::nodes::AffectedNodes;
+use super::step::{LocatedEffect, StepEffect, UnusedVolumes, span_to_report};
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;
-use kraftlint_model::scripts::deploy_routines::ProjectArgument;
-use kraftlint_reading::source::is_makefile;
-use kraftlint_reading::text::{HOLE, Holes as _};
+use kraftlint_reading::text::Holes as _;
 use script::{CommandInput, ShellWord};
 
-/// The options of the verbs in this file whose value is the next word.
-const WITH_VALUE: [&str; 5] = ["--filter", "--rmi", "--time", "--timeout", "-t"];
-
-/// With these options, `up` waits for a test and then stops the containers.
-const FOR_TESTS: [&str; 2] = ["--abort-on-container-exit", "--exit-code-from"];
-
-/// The words after a verb.
-#[derive(Clone, Copy)]
-struct Arguments<'c>(&'c [ShellWord]);
-
-impl<'c> Arguments<'c> {
-    fn operands(self) -> Vec<&'c ShellWord> {
-        let (mut words, mut operands) = (self.0.iter(), Vec::new());
-        while let Some(word) = words.next() {
-            match word.text.as_str() {
-                option if WITH_VALUE.contains(&option) => _ = words.next(),
-                option if option.starts_with('-') => {}
-                _ => operands.push(word),
-            }
-        }
-        operands
-    }
-
-    /// The operands that have no unknown part.
-    fn names(self) -> Vec<&'c str> {
-        self.operands().into_iter().filter_map(|word| word.text.known()).collect()
-    }
-
-    /// The word that turns on an option: `--all`, `--all=true`, `-a` or `-af`.
-    fn switch(self, long: &str, short: char) -> Option<&'c ShellWord> {
-        self.0.iter().find(|word| match word.text.as_str().strip_prefix("--") {
-            Some(name) => name.strip_suffix("=true").unwrap_or(name) == long,
-            None => word.text.as_str().starts_with('-') && word.text.as_str().contains(short),
-        })
-    }
-
-    /// The values of `--filter`. They are also those of `-f`, unless that stands for `--force`.
-    fn filters(self) -> Vec<&'c str> {
-        let values = self.0.iter().map(|word| word.text.as_str());
-        let values = values.map(|word| word.strip_prefix("--filter=").unwrap_or(word));
-        values.filter(|word| !word.starts_with('-')).collect()
-    }
-
-    /// The volumes that a prune or a listing with these arguments selects. `None` if a filter may leave out those of a node.
-    fn selected_volumes(self) -> Option<UnusedVolumes> {
-        let mut selected = UnusedVolumes::default();
-        for filter in self.filters().into_iter().filter(|filter| *filter != "dangling=true") {
-            match filter.strip_prefix("name=") {
-                Some(part) => selected.parts_of_name.push(part.to_owned()),
-                None => {
-                    selected.project =
-                        Some(filter.strip_prefix("label=com.docker.compose.project=")?.to_owned())
-                }
-            }
-        }
-        Some(selected)
-    }
-}
-
-pub(super) fn target_of(cx: &DeployContext<'_>, call: &ComposeCall) -> ComposeTarget {
-    let arguments = Arguments(&call.arguments);
-    let has_unknown_service = matches!(call.verb.as_str(), "down" | "kill" | "rm" | "stop")
-        && arguments.names().is_empty()
-        && !arguments.operands().iter().all(|word| may_be_empty(&cx.reader.sources, word));
-    let overlays = call.command.files.get(1..).unwrap_or_default();
-    ComposeTarget {
-        project_name: call.project_name.clone(),
-        guessed_nodes: if has_unknown_service {
-            cx.nodes.all.clone()
-        } else {
-            cx.nodes.with_other_name(call)
-        },
-        is_for_development: by_name::is_for_development(&overlays.join(" ")),
-    }
-}
-
-/// Is it the `"$@"` of a script that does not count its arguments? In a makefile, `$@` is the target.
-fn may_be_empty(sources: &Sources, word: &ShellWord) -> bool {
-    let file = sources.file(word.span.file);
-    contains_any(&sources.text(word.span), &["$@", "$*", "${@}"])
-        && !is_makefile(file.name())
-        && memchr::memmem::find(file.bytes(), b"$#").is_none()
-}
-
-pub(super) fn of_compose(
-    cx: &DeployContext<'_>,
-    call: &ComposeCall,
-    words: &[ShellWord],
-) -> Vec<LocatedEffect> {
-    let verb = ShellWord { text: call.verb.clone(), span: call.handover.place, random_uuid: false };
-    let (arguments, place) = (Arguments(&call.arguments), place_of(&cx.reader.sources, &verb));
-    let nodes = cx.nodes.of_project(call, &if call.is_start() { Vec::new() } else { arguments.names() });
-    if nodes.is_empty() {
-        return Vec::new();
-    }
-
-    let mut found = Vec::new();
-    match call.verb.as_str() {
-        "deploy" | "restart" | "start" | "up" => {
-            let directory = cx
-                .nodes
-                .folder_of(call)
-                .map(|folder| HostPath::of_start(&cx.reader.sources, &call.folder, folder));
-            let project = project_of(&cx.reader.sources, call, words);
-            found.push((
-                StepEffect::Start(StartEffect { nodes, is_compose: true, project, directory }),
-                place,
-            ));
-            if call.arguments.iter().any(|word| starts_with_any(word.text.as_str(), &FOR_TESTS)) {
-                found.push((StepEffect::TearDownLater, place));
-            }
-        }
-        "down" => {
-            found.push((StepEffect::Remove(nodes.clone()), place));
-            if let Some(option) = arguments.switch("volumes", 'v') {
-                found.push((StepEffect::RemoveProjectVolumes(nodes), place_of(&cx.reader.sources, option)));
-            }
-        }
-        "kill" | "stop" => found.push((StepEffect::Stop(nodes), place)),
-        // The `-v` of `rm` only removes anonymous volumes.
-        "rm" if arguments.switch("stop", 's').is_some() => found.push((StepEffect::Remove(nodes), place)),
-        "rm" => found.push((StepEffect::RemoveStopped(nodes), place)),
-        _ => {}
-    }
-    found
-}
-
-/// The project name of an `up`, whose arguments begin with these `words`. `None` if other files may choose other disks.
-fn project_of(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) -> Option<ProjectArgument> {
-    if call.verb.as_str() != "up"
-        || call.values("--env-file").next().is_some()
-        || call.command.files.len() > 1
-    {
-        return None;
-    }
-    let Some(wanted) = &call.project_name else { return Some(ProjectArgument::Default) };
-    let values =
-        words.iter().map(|word| word.text.slice().split_once(b'=').map_or(word.text.slice(), |pair| pair.1));
-    let written =
-        values.chain(call.handover.project_name().map(Text::slice)).find(|value| value.as_str() == wanted)?;
-
-    let parts = partly_known(sources, written);
-    let (mut name, mut variables) = (parts.text, Vec::new());
-    for reference in &parts.references {
-        let (variable, default) = name_and_default(reference)?;
-        name = name.replacen(HOLE, default.unwrap_or(reference), 1);
-        variables.push(format!("{variable}{}", if default.is_some() { ":-" } else { "" }));
-    }
-    Some(ProjectArgument::Named { name, variables })
-}
-
-/// For `docker` or `podman` itself. The output of the `earlier` commands may be its unknown operand.
-pub(super) fn of_engine(
+/// Returns the effects of a `docker` or `podman` command, and none for any other command.
+///
+/// The `earlier_commands` may supply its operands, as in `docker rm $(docker ps -aq)`.
+pub(super) fn engine_effects(
     cx: &DeployContext<'_>,
     command: &Command,
-    earlier: &[&Command],
+    earlier_commands: &[&Command],
 ) -> Vec<LocatedEffect> {
-    let Some((verb, place, arguments)) = verb_of(command) else { return Vec::new() };
+    let Some(EngineCall { verb, verb_span, arguments }) = EngineCall::parse(command) else {
+        return Vec::new();
+    };
     let operands = arguments.operands();
-    let is_given_list = operands.iter().all(|word| word.text.slice().is_all_hole());
-    let (listing, pattern) = listing_and_pattern(earlier);
-    let listing =
-        listing.filter(|listing| is_given_list && (operands.is_empty() || listing.is_substituted()));
-    let listing = listing.and_then(verb_of);
+    let listing = Listing::supplying(&operands, earlier_commands);
     let file = command.span.file;
-    let containers = || match &listing {
-        Some((verb, _, options)) if verb == "ps" && pattern.is_none() && options.filters().is_empty() => {
+    let named_nodes = || {
+        if listing.as_ref().is_some_and(Listing::has_all_containers) {
             cx.nodes.all.clone()
+        } else {
+            cx.nodes.in_containers(file, &arguments.known_operands())
         }
-        _ => cx.nodes.in_containers(file, &arguments.names()),
-    };
-    let prune = |has_all: bool| {
-        let selected = arguments.selected_volumes()?;
-        Some(StepEffect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines: !has_all, ..selected }))
     };
 
-    let mut effects = Vec::new();
-    match verb.as_str() {
-        "restart" | "start" => effects.push(StepEffect::start(containers())),
-        "kill" | "stop" => effects.push(StepEffect::Stop(containers())),
-        "rm" if arguments.switch("force", 'f').is_some() => effects.push(StepEffect::Remove(containers())),
-        "rm" => effects.push(StepEffect::RemoveStopped(containers())),
-        "prune" | "system prune" => {
-            if arguments.filters().is_empty() {
-                effects.push(StepEffect::RemoveStopped(cx.nodes.all.clone()));
+    let effects = match verb.as_str() {
+        "restart" | "start" => vec![StepEffect::start(named_nodes())],
+        "kill" | "stop" => vec![StepEffect::Stop(named_nodes())],
+        "rm" if arguments.find_flag("force", 'f').is_some() => vec![StepEffect::Remove(named_nodes())],
+        "rm" => vec![StepEffect::RemoveStopped(named_nodes())],
+        "prune" | "system prune" => system_prune_effects(cx, command, arguments),
+        "stack down" | "stack rm" => vec![StepEffect::Remove(nodes_in_stacks(cx, file, arguments))],
+        "volume prune" => Vec::from_iter(volume_prune_effect(arguments)),
+        "volume remove" | "volume rm" => match listing {
+            Some(listing) if listing.call.verb == "volume ls" => {
+                Vec::from_iter(listing.into_volume_removal())
             }
-            // The `--all` of this command is about images.
-            effects.extend(prune(false).filter(|_| command.has_word("--volumes")));
-        }
-        "stack down" | "stack rm" => {
-            let names = arguments.names();
-            let is_in_stack =
-                |node: &Node| cx.model.likeliest_project_name(node).is_some_and(|own| names.contains(&own));
-            effects.push(StepEffect::Remove(cx.nodes.near(file, is_in_stack)));
-        }
-        "volume prune" => effects.extend(prune(arguments.switch("all", 'a').is_some())),
-        "volume remove" | "volume rm" => match &listing {
-            Some((verb, _, options)) if verb == "volume ls" => {
-                effects.extend(options.selected_volumes().map(|mut selected| {
-                    selected.parts_of_name.extend(pattern.clone());
-                    StepEffect::RemoveUnusedVolumes(selected)
-                }));
-            }
-            _ => {
-                let removal = |word: &&ShellWord| {
-                    (StepEffect::RemoveVolume(word.text.to_string()), place_of(&cx.reader.sources, word))
-                };
-                return operands.iter().map(removal).collect();
-            }
+            _ => return named_volume_removals(&cx.reader.sources, &operands),
         },
-        _ => {}
-    }
-    effects.into_iter().map(|effect| (effect, place)).collect()
+        _ => Vec::new(),
+    };
+    effects.into_iter().map(|effect| (effect, verb_span)).collect()
 }
 
-/// The last of these commands. If it is a pipe that ends with `grep PATTERN`, `awk '{print $2}'` or both, its start and the pattern.
-fn listing_and_pattern<'c>(mut commands: &[&'c Command]) -> (Option<&'c Command>, Option<String>) {
-    let is_piped = |command: &Command| matches!(command.input, Some(CommandInput::Pipe));
-    if let [before @ .., last] = commands
-        && is_piped(last)
-        && Vec::from_iter(last.texts()).concat().replace(' ', "") == "awk{print$2}"
+/// Returns the effects of `docker system prune` or `docker container prune`.
+fn system_prune_effects(
+    cx: &DeployContext<'_>,
+    command: &Command,
+    arguments: DockerArguments<'_>,
+) -> Vec<StepEffect> {
+    let mut effects = Vec::new();
+    if arguments.filters().is_empty() {
+        effects.push(StepEffect::RemoveStopped(cx.nodes.all.clone()));
+    }
+    if command.has_word("--volumes")
+        && let Some(selected) = arguments.selected_volumes()
     {
-        commands = before;
+        // The `--all` of this command is about images, so it does not extend the prune to named volumes.
+        effects.push(StepEffect::RemoveUnusedVolumes(UnusedVolumes {
+            is_kept_by_new_engines: true,
+            ..selected
+        }));
     }
-    let [.., listing, filter] = commands else { return (commands.last().copied(), None) };
-    match Vec::from_iter(filter.texts()).as_slice() {
-        ["grep", pattern] | ["grep", "-E" | "-e", pattern] if is_piped(filter) => {
-            (Some(listing), Some((*pattern).to_owned()))
-        }
-        ["grep", "-i" | "-iE" | "-Ei", pattern] if is_piped(filter) => {
-            (Some(listing), Some(pattern.to_lowercase()))
-        }
-        _ => (Some(filter), None),
-    }
+    effects
 }
 
-/// The verb of a call of Docker or Podman, such as `stop` or `volume rm`, with its place and its arguments.
-fn verb_of(command: &Command) -> Option<(String, Span, Arguments<'_>)> {
-    let bare = BareCommand::of(command);
-    let words = match bare.name() {
-        "xargs" => {
+fn volume_prune_effect(arguments: DockerArguments<'_>) -> Option<StepEffect> {
+    let is_kept_by_new_engines = arguments.find_flag("all", 'a').is_none();
+    let selected = arguments.selected_volumes()?;
+    Some(StepEffect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines, ..selected }))
+}
+
+fn named_volume_removals(sources: &Sources, names: &[&ShellWord]) -> Vec<LocatedEffect> {
+    names
+        .iter()
+        .map(|name| (StepEffect::RemoveVolume(name.text.to_string()), span_to_report(sources, name)))
+        .collect()
+}
+
+/// Returns the nodes of the Swarm stacks that a command in `file` names in its `arguments`.
+fn nodes_in_stacks(cx: &DeployContext<'_>, file: FileId, arguments: DockerArguments<'_>) -> AffectedNodes {
+    let stacks = arguments.known_operands();
+    cx.nodes.near_file(file, |node| {
+        cx.model.likeliest_project_name(node).is_some_and(|name| stacks.contains(&name))
+    })
+}
+
+/// A call of Docker or Podman, split at its verb.
+struct EngineCall<'c> {
+    /// The subcommand, such as `stop` or `volume rm`. `container rm` is shortened to `rm`.
+    verb: String,
+    verb_span: Span,
+    arguments: DockerArguments<'c>,
+}
+
+impl<'c> EngineCall<'c> {
+    /// Parses a command that runs Docker or Podman, directly or through `xargs`.
+    fn parse(command: &'c Command) -> Option<EngineCall<'c>> {
+        let bare = BareCommand::of(command);
+        let words = if bare.name() == "xargs" {
             let program =
                 bare.arguments.iter().position(|word| matches!(word.text.as_str(), "docker" | "podman"))?;
             bare.arguments.get(program + 1..)?
+        } else if bare.runs_containers() {
+            bare.arguments
+        } else {
+            return None;
+        };
+
+        let (first, rest) = words.split_first()?;
+        if first.text.as_str().has_hole() {
+            return None;
         }
-        _ if bare.runs_containers() => bare.arguments,
-        _ => return None,
-    };
-    let (first, rest) = words.split_first().filter(|(first, _)| !first.text.as_str().has_hole())?;
-    match (first.text.as_str(), rest) {
-        ("container", [verb, rest @ ..]) => Some((verb.text.to_string(), verb.span, Arguments(rest))),
-        (object @ ("stack" | "system" | "volume"), [verb, rest @ ..]) => {
-            Some((format!("{object} {}", verb.text), first.span.cover(verb.span), Arguments(rest)))
-        }
-        (verb, _) => Some((verb.to_owned(), first.span, Arguments(rest))),
+        let (verb, verb_span, arguments) = match (first.text.as_str(), rest) {
+            ("container", [verb, rest @ ..]) => (verb.text.to_string(), verb.span, rest),
+            (object @ ("stack" | "system" | "volume"), [verb, rest @ ..]) => {
+                (format!("{object} {}", verb.text), first.span.cover(verb.span), rest)
+            }
+            (verb, _) => (verb.to_owned(), first.span, rest),
+        };
+        Some(EngineCall { verb, verb_span, arguments: DockerArguments(arguments) })
     }
+}
+
+/// A call such as `docker ps -q` or `docker volume ls -q`, whose output becomes the operands of another command.
+struct Listing<'c> {
+    call: EngineCall<'c>,
+    /// The pattern of a `grep` that filters the output.
+    grep_pattern: Option<String>,
+}
+
+impl<'c> Listing<'c> {
+    /// Returns the listing at the end of `earlier_commands` that supplies the `operands` of a command, through `$(…)` or `xargs`.
+    fn supplying(operands: &[&ShellWord], earlier_commands: &[&'c Command]) -> Option<Listing<'c>> {
+        if !operands.iter().all(|word| word.text.slice().is_all_hole()) {
+            return None;
+        }
+
+        let (last, before) = without_trailing_awk(earlier_commands).split_last()?;
+        let (command, grep_pattern) = match (before.last(), piped_grep_pattern(last)) {
+            (Some(filtered), Some(pattern)) => (*filtered, Some(pattern)),
+            _ => (*last, None),
+        };
+        // Behind `xargs`, the command has no operands at all.
+        if !operands.is_empty() && !command.is_substituted() {
+            return None;
+        }
+        Some(Listing { call: EngineCall::parse(command)?, grep_pattern })
+    }
+
+    /// Returns `true` for a `docker ps` without any filter.
+    fn has_all_containers(&self) -> bool {
+        self.call.verb == "ps" && self.grep_pattern.is_none() && self.call.arguments.filters().is_empty()
+    }
+
+    /// Returns the effect of passing this list of volumes to `docker volume rm`, which only removes the unused ones.
+    fn into_volume_removal(self) -> Option<StepEffect> {
+        let mut selected = self.call.arguments.selected_volumes()?;
+        selected.name_patterns.extend(self.grep_pattern);
+        Some(StepEffect::RemoveUnusedVolumes(selected))
+    }
+}
+
+/// Drops a final `| awk '{print $2}'`, which only picks the names from the output of `docker volume ls`.
+fn without_trailing_awk<'s, 'c>(commands: &'s [&'c Command]) -> &'s [&'c Command] {
+    if let [before @ .., last] = commands
+        && reads_from_pipe(last)
+        && Vec::from_iter(last.texts()).concat().replace(' ', "") == "awk{print$2}"
+    {
+        return before;
+    }
+    commands
+}
+
+/// Returns the pattern of `| grep PATTERN`, in lower case for `grep -i`.
+fn piped_grep_pattern(command: &Command) -> Option<String> {
+    if !reads_from_pipe(command) {
+        return None;
+    }
+    match Vec::from_iter(command.texts()).as_slice() {
+        ["grep", pattern] | ["grep", "-E" | "-e", pattern] => Some((*pattern).to_owned()),
+        ["grep", "-i" | "-iE" | "-Ei", pattern] => Some(pattern.to_lowercase()),
+        _ => None,
+    }
+}
+
+fn reads_from_pipe(command: &Command) -> bool {
+    matches!(command.input, Some(CommandInput::Pipe))
 }

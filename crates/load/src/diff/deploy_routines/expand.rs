@@ -1,6 +1,6 @@
 //! Parses a routine again so that its commands are listed in the order in which they run.
 //!
-//! The usual parse lists the body of a function where it is defined. Here it is listed at each call, with the arguments filled in.
+//! The default parse lists the body of a function where it is defined. Here it is listed at each call, with the arguments filled in.
 
 use std::rc::Rc;
 
@@ -10,103 +10,131 @@ use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutineStep};
 use kraftlint_model::scripts::commands::CommandOrigin;
 
-/// What parsing costs for each byte, in steps of the budget.
-const STEPS_PER_BYTE: usize = 2;
+/// The budget that parsing one byte costs.
+const COST_PER_BYTE: usize = 2;
 
-/// `arguments` are those of a script, if they are known.
-pub(super) fn expanded(cx: &DeployContext<'_>, routine: &Routine, arguments: Option<&[Text]>) -> Routine {
+/// Returns a copy of `routine` with its commands in execution order. `arguments` are those of a script, if they are known.
+pub(super) fn expand_routine(
+    cx: &DeployContext<'_>,
+    routine: &Routine,
+    arguments: Option<&[Text]>,
+) -> Routine {
     let mut routine = routine.clone();
     for shell in &mut routine.shells {
         for step in &mut shell.steps {
             let text = match shell.origin {
-                CommandOrigin::Script => script_text(cx, routine.file, step.script(), arguments),
-                _ => step.lines().filter(|_| may_have_other_order(step.script())),
+                CommandOrigin::Script => script_to_expand(cx.reader, routine.file, step.script(), arguments),
+                _ => step.lines().filter(|_| may_run_in_other_order(step.script())),
             };
-            let Some(text) = text.filter(|_| !sets_project_for_function(step.script())) else { continue };
-            if cx.budget.spend(text.as_str().len() * STEPS_PER_BYTE) {
-                *step = unrolled(&text);
+            if let Some(text) = text
+                && !sets_docker_variable_for_function(step.script())
+                && cx.budget.spend(text.as_str().len() * COST_PER_BYTE)
+            {
+                *step = parse_unrolled(&text);
             }
         }
     }
     routine
 }
 
-fn unrolled(text: &Text) -> Rc<RoutineStep> {
+fn parse_unrolled(text: &Text) -> Rc<RoutineStep> {
     RoutineStep::of(script::ShellOptions::default().unrolled(text.slice()).without_messages())
 }
 
-/// Does it have a function, a branch or a loop? The usual parse also moves some commands that create a topic to the end.
-fn may_have_other_order(script: &Script) -> bool {
+/// Returns `true` if the commands may run in another order than the default parse lists them.
+///
+/// That is so for functions, branches and loops. The default parse also moves some commands that create a topic to the end.
+fn may_run_in_other_order(script: &Script) -> bool {
     script.commands.iter().any(|command| command.is_conditional || command.has_word("--create"))
 }
 
-/// `COMPOSE_PROJECT_NAME=other stop`, where `stop` is a function. The commands in its body would not show the variable.
-fn sets_project_for_function(script: &Script) -> bool {
+/// Returns `true` if the script has a call such as `COMPOSE_PROJECT_NAME=other stop`, where `stop` is a function.
+///
+/// Expanding such a call would lose the variable.
+fn sets_docker_variable_for_function(script: &Script) -> bool {
     let mut calls = script.commands.iter().filter(|command| script.functions.contains(command.program()));
     calls.any(|call| {
         call.assignments.iter().any(|(name, _)| starts_with_any(name.as_str(), &["COMPOSE_", "DOCKER_"]))
     })
 }
 
-/// The text of a script with its arguments, and with the libraries that it sources. `None` if its usual parse shows as much.
-fn script_text(
-    cx: &DeployContext<'_>,
+/// Returns the text of a script with its arguments set and its libraries inlined, or `None` if parsing that would add nothing.
+fn script_to_expand(
+    reader: &Reader<'_>,
     file: FileId,
     parsed: &Script,
     arguments: Option<&[Text]>,
 ) -> Option<Text> {
-    let libraries = libraries(cx.reader, file, parsed);
+    let libraries = sourced_libraries(reader, file, parsed);
     let has_arguments = arguments.is_some_and(|arguments| !arguments.is_empty());
-    if libraries.is_empty() && !has_arguments && !may_have_other_order(parsed) {
+    if libraries.is_empty() && !has_arguments && !may_run_in_other_order(parsed) {
         return None;
     }
 
-    let own = text_of(cx.reader, file);
-    let (mut text, start) = (Text::at(own.place()), Span::new(file, 0..0));
+    let original = file_text(reader, file);
+    let mut text = Text::at(original.place());
     if let Some(arguments) = arguments {
-        text.push_decoded("set --", start);
-        for argument in arguments {
-            text.push_decoded(" ", start);
-            text.push(argument.slice());
-        }
-        text.push_decoded("\n", start);
+        push_set_command(&mut text, arguments, Span::new(file, 0..0));
     }
 
-    let (mut done, mark) = (0, own.place().range().start);
-    for (command, library) in libraries {
-        text.push(own.slice().range(done..command.range().start.saturating_sub(mark)));
-        text.push_decoded("{\n", command);
-        text.push(text_of(cx.reader, library).slice());
-        text.push_decoded("\n}", command);
-        done = command.range().end.saturating_sub(mark);
+    // The text starts after a byte order mark, if the file has one.
+    let text_start = original.place().range().start;
+    let mut copied_until = 0;
+    for SourcedLibrary { command_span, file: library } in libraries {
+        text.push(
+            original.slice().range(copied_until..command_span.range().start.saturating_sub(text_start)),
+        );
+        text.push_decoded("{\n", command_span);
+        text.push(file_text(reader, library).slice());
+        text.push_decoded("\n}", command_span);
+        copied_until = command_span.range().end.saturating_sub(text_start);
     }
-    text.push(own.slice().range(done..own.as_str().len()));
+    text.push(original.slice().range(copied_until..original.as_str().len()));
     Some(text)
 }
 
-fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
+/// Appends the line `set -- ARGUMENTS`. Its generated parts are attributed to `place`.
+fn push_set_command(text: &mut Text, arguments: &[Text], place: Span) {
+    text.push_decoded("set --", place);
+    for argument in arguments {
+        text.push_decoded(" ", place);
+        text.push(argument.slice());
+    }
+    text.push_decoded("\n", place);
+}
+
+fn file_text(reader: &Reader<'_>, file: FileId) -> Text {
     script::text_of(file, reader.sources.file(file).as_str())
 }
 
-/// Each file with functions that the script always sources, with the place of that command.
-fn libraries(reader: &Reader<'_>, file: FileId, script: &Script) -> Vec<(Span, FileId)> {
-    let (sources, mut found) = (&reader.sources, Vec::new());
+/// A shell file with functions that a script loads with `source` or `.`.
+struct SourcedLibrary {
+    command_span: Span,
+    file: FileId,
+}
+
+/// Returns the libraries that the script in `file` always loads into its own shell, each at its first `source`.
+fn sourced_libraries(reader: &Reader<'_>, file: FileId, script: &Script) -> Vec<SourcedLibrary> {
+    let sources = &reader.sources;
+    let mut libraries: Vec<SourcedLibrary> = Vec::new();
     for command in &script.commands {
-        let is_in_own_shell = !command.is_conditional && script::subshells_of(command).is_empty();
-        if !matches!(command.program(), "." | "source") || !is_in_own_shell {
+        let always_runs_in_main_shell = !command.is_conditional && script::subshells_of(command).is_empty();
+        if !matches!(command.program(), "." | "source") || !always_runs_in_main_shell {
             continue;
         }
-        let Some(written) = script::called_script(command) else { continue };
+
+        let Some(written_path) = script::called_script(command) else { continue };
         let mut folders = path::folders_above(sources.name(file));
-        let library = folders.find_map(|folder| sources.find(&path_in(folder, written.as_str())));
-        let has_functions = |library: &FileId| {
-            by_name::is_shell(sources.file(*library)) && !reader.script(*library).functions.is_empty()
+        let Some(sourced) = folders.find_map(|folder| sources.find(&path_in(folder, written_path.as_str())))
+        else {
+            continue;
         };
-        if let Some(library) = library.filter(has_functions)
-            && found.iter().all(|(_, known)| *known != library)
-        {
-            found.push((command.span, library));
+
+        let has_functions =
+            by_name::is_shell(sources.file(sourced)) && !reader.script(sourced).functions.is_empty();
+        if has_functions && libraries.iter().all(|library| library.file != sourced) {
+            libraries.push(SourcedLibrary { command_span: command.span, file: sourced });
         }
     }
-    found
+    libraries
 }

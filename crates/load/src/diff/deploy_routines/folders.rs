@@ -1,8 +1,8 @@
-//! Whether the folder that an `rm -r` names is a data directory, in a container or on the host.
+//! Decides whether the folder that an `rm -r` removes, in a container or on the host, contains a node's data directory.
 
 use super::host_path::HostPath;
 use super::nodes::AffectedNodes;
-use super::variables::with_first_variable;
+use super::variables::restore_leading_variable;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm::removes_folder;
 use kraftlint_model::storage::disks::{DataDir, Disk};
@@ -10,104 +10,129 @@ use kraftlint_model::storage::partly_known::with_variable_names;
 
 /// The container in which a command runs.
 pub(super) struct CommandContainer {
-    /// The nodes whose mounts it has.
+    /// The nodes whose mounts the container has.
     pub(super) nodes: AffectedNodes,
-    /// The `-v` options of `docker run`.
+    /// The values of the `-v` options of `docker run`.
     pub(super) volumes: Vec<Text>,
-    pub(super) started_in: HostPath,
+    /// The working directory on the host, from which relative paths in `volumes` start.
+    pub(super) host_directory: HostPath,
 }
 
-/// A path or a pattern that a command deletes recursively.
+/// A path or a glob pattern that a command deletes recursively.
 pub(super) enum RemovedFolder {
-    /// In the container of these nodes.
-    InContainer(String, AffectedNodes),
-    /// In the volume with this name, with `/` for its top.
-    InVolume(String, String),
-    /// On the host, as one of these paths.
+    /// A path in the containers of `nodes`.
+    InContainer { path: String, nodes: AffectedNodes },
+    /// A path in a named volume, where `/` is the root of the volume.
+    InVolume { volume: String, path: String },
+    /// A path on the host, which may be any of these.
     OnHost(Vec<HostPath>),
 }
 
 impl RemovedFolder {
-    pub(super) fn in_container(sources: &Sources, path: &str, container: &CommandContainer) -> RemovedFolder {
+    /// Locates `path` in a container, following the `-v` options of `docker run` to a volume or to the host.
+    pub(super) fn from_container_path(
+        sources: &Sources,
+        path: &str,
+        container: &CommandContainer,
+    ) -> RemovedFolder {
         for volume in &container.volumes {
             let mut parts = volume.slice().split(b':');
             let (Some(source), Some(target)) = (parts.next(), parts.next()) else { continue };
             let target = path::normalise(target.as_str());
-            let Some(inside) = path.strip_prefix(&target).filter(|_| path::is_below(path, &target)) else {
+            let Some(below_target) = path.strip_prefix(&target) else { continue };
+            if !path::is_below(path, &target) {
                 continue;
-            };
-            if !source.as_str().contains('/') && !source.is_all_hole() {
-                return RemovedFolder::InVolume(source.as_str().to_owned(), format!("/{inside}"));
             }
-            let mut whole = source.to_text();
-            whole.push_decoded(inside, source.span());
-            return RemovedFolder::OnHost(container.started_in.resolve(sources, whole.slice()));
+
+            let is_named_volume = !source.as_str().contains('/') && !source.is_all_hole();
+            if is_named_volume {
+                return RemovedFolder::InVolume {
+                    volume: source.as_str().to_owned(),
+                    path: format!("/{below_target}"),
+                };
+            }
+            let mut host_path = source.to_text();
+            host_path.push_decoded(below_target, source.span());
+            return RemovedFolder::OnHost(container.host_directory.resolve(sources, host_path.slice()));
         }
-        RemovedFolder::InContainer(path.to_owned(), container.nodes.clone())
+        RemovedFolder::InContainer { path: path.to_owned(), nodes: container.nodes.clone() }
     }
 
-    /// Does removing it delete `dir` of this node, which a command then starts in the directory `start`?
-    pub(super) fn has(
+    /// Returns `true` if removing this folder deletes the data directory `dir` of `node`.
+    ///
+    /// `start_directory` is the working directory of the command that starts the node afterwards.
+    pub(super) fn contains_data_dir(
         &self,
         sources: &Sources,
         node: &Node,
         dir: &DataDir<'_>,
-        start: Option<&HostPath>,
+        start_directory: Option<&HostPath>,
     ) -> bool {
         match self {
-            RemovedFolder::InContainer(path, nodes) => {
+            RemovedFolder::InContainer { path, nodes } => {
                 nodes.contains(&node.at) && removes_folder(path, dir.path)
             }
-            RemovedFolder::InVolume(name, path) => {
-                let in_volume = |path: &str| path::normalise(&format!("volume/{path}"));
-                matches!(&dir.disk, Disk::Volume(own) if own == name)
-                    && removes_folder(&in_volume(path), &in_volume(&dir.inside))
+            RemovedFolder::InVolume { volume, path } => {
+                // A common parent folder makes `/data` and `data` comparable, and gives the root of the volume a name.
+                let below_parent = |path: &str| path::normalise(&format!("volume/{path}"));
+                matches!(&dir.disk, Disk::Volume(name) if name == volume)
+                    && removes_folder(&below_parent(path), &below_parent(&dir.inside))
             }
             RemovedFolder::OnHost(paths) => paths.iter().any(|removed| {
-                has_path_on_host(sources, removed, dir)
-                    || start.is_some_and(|start| has_mount_in_checkout(sources, removed, node, dir, start))
+                removes_absolute_dir(sources, removed, dir)
+                    || start_directory
+                        .is_some_and(|start| removes_relative_mount(sources, removed, node, dir, start))
             }),
         }
     }
 }
 
-/// For a directory whose path is absolute, or begins with a variable.
-fn has_path_on_host(sources: &Sources, removed: &HostPath, dir: &DataDir<'_>) -> bool {
+/// Returns `true` if `removed` contains a data directory whose path on the host is absolute, or begins with a variable.
+fn removes_absolute_dir(sources: &Sources, removed: &HostPath, dir: &DataDir<'_>) -> bool {
     let Some(removed) = removed.absolute() else { return false };
-    let located = match &dir.disk {
+    let dir_on_host = match &dir.disk {
         Disk::Volume(name) => path::join(&format!("/var/lib/docker/volumes/{name}/_data"), &dir.inside),
         Disk::Machine => with_variable_names(&dir.inside, &dir.references).replacen("${HOME}", "~", 1),
         _ => return false,
     };
-    // Compose knows the values in `.env` and the defaults. A script has the same variable, but kraftlint sees no value there.
-    let by_variable = match dir.mount.map(|mount| &mount.source) {
-        Some(MountSource::Bind(source, _)) => with_first_variable(sources, source.slice()),
-        _ => None,
-    };
-    removes_folder(&removed, &located)
-        || by_variable.is_some_and(|source| removes_folder(&removed, &path::join(&source, dir.below_mount())))
+    if removes_folder(&removed, &dir_on_host) {
+        return true;
+    }
+
+    // In a mount, `${DATA}` has been replaced by its value from `.env` or its default. In a script's `rm -r "$DATA"`, it has not.
+    let Some(MountSource::Bind(source, _)) = dir.mount.map(|mount| &mount.source) else { return false };
+    let Some(source) = restore_leading_variable(sources, source.slice()) else { return false };
+    removes_folder(&removed, &path::join(&source, dir.below_mount()))
 }
 
-/// For a mount such as `./data`.
-fn has_mount_in_checkout(
+/// Returns `true` if `removed` contains a data directory that is mounted from the repository, as with `./data:/var/lib/kafka`.
+fn removes_relative_mount(
     sources: &Sources,
     removed: &HostPath,
     node: &Node,
     dir: &DataDir<'_>,
-    start: &HostPath,
+    start_directory: &HostPath,
 ) -> bool {
-    let Some(MountSource::Bind(written, found)) = dir.mount.map(|mount| &mount.source) else { return false };
-    let mut mounted =
-        Vec::from_iter(start.resolve(sources, written.slice()).into_iter().flat_map(|one| one.candidates));
-    // An included file has its own folder.
-    if let Some(found) = found.as_ref().filter(|_| written.known().is_some()) {
-        mounted.fill(found.clone());
+    let Some(MountSource::Bind(written_source, resolved_source)) = dir.mount.map(|mount| &mount.source)
+    else {
+        return false;
+    };
+    let host_paths = start_directory.resolve(sources, written_source.slice());
+    let mut mount_sources = Vec::from_iter(host_paths.into_iter().flat_map(|path| path.repository_paths));
+    // In an included Compose file, the source is relative to that file, which the resolved source takes into account.
+    if let Some(resolved_source) = resolved_source
+        && written_source.known().is_some()
+    {
+        mount_sources.fill(resolved_source.clone());
     }
 
-    let has_data = |path: &str| {
-        mounted.iter().any(|source| removes_folder(path, &path::join(source, dir.below_mount())))
+    let removes_data = |path: &str| {
+        mount_sources.iter().any(|source| removes_folder(path, &path::join(source, dir.below_mount())))
     };
     // No deploy deletes the files that it then starts, so such a command must run elsewhere.
-    let spares_project = |path: &str| !removes_folder(path, sources.name(node.anchor.file));
-    removed.in_repository(start).iter().any(|path| has_data(path) && spares_project(path))
+    let removes_project = |path: &str| removes_folder(path, sources.name(node.anchor.file));
+    removed
+        .locate_in_repository(start_directory)
+        .iter()
+        .any(|path| removes_data(path) && !removes_project(path))
 }

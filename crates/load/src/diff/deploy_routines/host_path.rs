@@ -1,130 +1,162 @@
-//! Where a path on the host leads, although its start or the working directory may be unknown.
+//! Resolves paths on a host, even if the working directory or the start of the path is unknown, as in `$DATA/kafka`.
 
-use super::variables::{name_and_default, partly_known};
+use super::variables::{VariableWithDefault, partly_known};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
 use crate::shared::shell::resolved::{ShellDirectory, is_on_host, path_on_host};
 use kraftlint_model::storage::partly_known::with_variable_names;
 use kraftlint_reading::text::HOLE;
 
-/// The unknown start of a path is taken for the checkout if it is written with one of these words.
-const FOR_CHECKOUT: [&str; 7] =
+/// The unknown start of a path is taken for the checkout if its source text contains one of these words.
+const CHECKOUT_WORDS: [&str; 7] =
     ["CI_PROJECT_DIR", "CURDIR", "PWD", "WORKSPACE", "pwd", "show-toplevel", "workspace"];
 
 /// A variable with one of these names is taken for the folder of its script, as in `$(dirname "$SCRIPT_DIR")`.
-const FOR_SCRIPT_FOLDER: [&str; 6] = ["dir", "here", "script_dir", "script_path", "scriptdir", "scripts_dir"];
+const SCRIPT_FOLDER_VARIABLES: [&str; 6] =
+    ["dir", "here", "script_dir", "script_path", "scriptdir", "scripts_dir"];
 
-/// A path or a pattern. Its unknown variables are written as `${NAME}`.
+/// A path or a glob pattern on a host. Its unknown variables are written as `${NAME}`.
 #[derive(Clone, Default)]
 pub(super) struct HostPath {
-    /// The variable or the command that gives its first folder. Empty if it has no such start.
-    start: String,
-    /// The rest. Without a `start`, a relative way begins in the folder in which the shell began.
-    way: String,
-    /// The paths of the repository that it may be.
-    pub(super) candidates: Vec<String>,
+    /// The variable or command substitution with which the path begins, or the empty string if there is none.
+    base: String,
+    /// The path below `base`. Without a base, a relative path starts in the shell's initial working directory.
+    tail: String,
+    /// The paths in the repository that this path may refer to.
+    pub(super) repository_paths: Vec<String>,
 }
 
 impl HostPath {
-    /// The working directory of a command. `candidates` only count if the script has not left the folders that it names.
-    pub(super) fn of_directory(
+    /// Returns the working directory of a command.
+    ///
+    /// `repository_paths` are dropped if the script has changed to an unknown or an absolute folder.
+    pub(super) fn working_directory(
         sources: &Sources,
         folder: &ShellDirectory,
-        candidates: Vec<String>,
+        repository_paths: Vec<String>,
     ) -> HostPath {
         if folder.is_guessed && !is_on_host(&folder.way) {
-            let unknown = || HostPath { start: HOLE.to_string(), ..HostPath::default() };
-            let start = folder.unknown_start.map_or_else(unknown, |hole| HostPath::of_hole(sources, hole));
-            return start.join(&folder.way);
+            let base = match folder.unknown_start {
+                Some(hole) => HostPath::from_hole(sources, hole),
+                None => HostPath { base: HOLE.to_string(), ..HostPath::default() },
+            };
+            return base.join(&folder.way);
         }
-        let candidates = if is_on_host(&folder.path) { Vec::new() } else { candidates };
-        HostPath { start: String::new(), way: folder.path.clone(), candidates }
+
+        let repository_paths = if is_on_host(&folder.path) { Vec::new() } else { repository_paths };
+        HostPath { base: String::new(), tail: folder.path.clone(), repository_paths }
     }
 
-    /// The working directory of a command that starts the project in the folder `in_repository`.
-    pub(super) fn of_start(sources: &Sources, folder: &ShellDirectory, in_repository: &str) -> HostPath {
-        let candidates = vec![in_repository.to_owned()];
-        HostPath { candidates, ..HostPath::of_directory(sources, folder, Vec::new()) }
+    /// Returns the working directory of a command that starts a node, which is known to correspond to `repository_folder`.
+    pub(super) fn start_directory(
+        sources: &Sources,
+        folder: &ShellDirectory,
+        repository_folder: &str,
+    ) -> HostPath {
+        let repository_paths = vec![repository_folder.to_owned()];
+        HostPath { repository_paths, ..HostPath::working_directory(sources, folder, Vec::new()) }
     }
 
-    fn of_hole(sources: &Sources, hole: Span) -> HostPath {
+    /// Returns the folder that a variable or a command substitution stands for.
+    fn from_hole(sources: &Sources, hole: Span) -> HostPath {
         let reference = partly_known(sources, Text::hole(hole).slice()).references.concat();
-        let start = match name_and_default(&reference) {
-            Some(("HOME", _)) => return HostPath { way: "~".to_owned(), ..HostPath::default() },
-            Some((name, _)) => format!("${{{name}}}"),
+        let base = match VariableWithDefault::parse(&reference).map(|variable| variable.name) {
+            Some("HOME") => return HostPath { tail: "~".to_owned(), ..HostPath::default() },
+            Some(name) => format!("${{{name}}}"),
             None => reference,
         };
-        let candidates = folders_in_checkout(&sources.text(hole), sources.name(hole.file));
-        HostPath { start, way: String::new(), candidates }
+        let repository_paths = possible_repository_folders(&sources.text(hole), sources.name(hole.file));
+        HostPath { base, tail: String::new(), repository_paths }
     }
 
-    /// Where `written` leads from this folder. `${NAME:-default}` at its start gives two paths.
-    pub(super) fn resolve(&self, sources: &Sources, written: Slice<'_>) -> Vec<HostPath> {
-        let parts = partly_known(sources, written);
-        let (Some(rest), Some((first, others))) =
+    /// Resolves `written_path` from this folder. A path that begins with `${NAME:-default}` has a second result for the default.
+    pub(super) fn resolve(&self, sources: &Sources, written_path: Slice<'_>) -> Vec<HostPath> {
+        let parts = partly_known(sources, written_path);
+        let (Some(rest), Some((leading_reference, later_references))) =
             (parts.text.strip_prefix(HOLE), parts.references.split_first())
         else {
             return vec![self.join(&with_variable_names(&parts.text, &parts.references))];
         };
 
-        let rest = with_variable_names(rest, others);
-        let start = HostPath::of_hole(sources, written.range(0..HOLE.len_utf8()).span());
-        let by_name = if !rest.is_empty() && !rest.starts_with('/') {
-            // `${DATA}.old` is next to that folder.
-            HostPath { way: start.whole() + &rest, ..HostPath::default() }
-        } else if first == "${PWD}" {
+        let rest = with_variable_names(rest, later_references);
+        let base = HostPath::from_hole(sources, written_path.range(0..HOLE.len_utf8()).span());
+        let with_variable = if !rest.is_empty() && !rest.starts_with('/') {
+            // `${DATA}.old` is next to the folder `${DATA}`, and not below it.
+            HostPath { tail: base.full_path() + &rest, ..HostPath::default() }
+        } else if leading_reference == "${PWD}" {
             self.join(rest.trim_start_matches('/'))
         } else {
-            start.join(rest.trim_start_matches('/'))
+            base.join(rest.trim_start_matches('/'))
         };
-        let default = name_and_default(first).and_then(|(_, default)| default).filter(|one| !one.is_empty());
-        [by_name].into_iter().chain(default.map(|default| self.join(&format!("{default}{rest}")))).collect()
-    }
 
-    fn join(&self, way: &str) -> HostPath {
-        if is_on_host(way) {
-            return HostPath { way: path::normalise(way), ..HostPath::default() };
+        let mut paths = vec![with_variable];
+        if let Some(default) =
+            VariableWithDefault::parse(leading_reference).and_then(|variable| variable.default)
+            && !default.is_empty()
+        {
+            paths.push(self.join(&format!("{default}{rest}")));
         }
-        let candidates = self.candidates.iter().map(|folder| path::join(folder, way)).collect();
-        HostPath { start: self.start.clone(), way: path_on_host(&self.way, way), candidates }
+        paths
     }
 
-    fn whole(&self) -> String {
-        if self.way.is_empty() { self.start.clone() } else { path::child(&self.start, &self.way) }
+    fn join(&self, path: &str) -> HostPath {
+        if is_on_host(path) {
+            return HostPath { tail: path::normalise(path), ..HostPath::default() };
+        }
+        let repository_paths = self.repository_paths.iter().map(|folder| path::join(folder, path)).collect();
+        HostPath { base: self.base.clone(), tail: path_on_host(&self.tail, path), repository_paths }
     }
 
-    /// The whole path, if it does not depend on where the shell began.
+    fn full_path(&self) -> String {
+        if self.tail.is_empty() { self.base.clone() } else { path::child(&self.base, &self.tail) }
+    }
+
+    /// Returns the full path, unless it depends on the shell's initial working directory.
     pub(super) fn absolute(&self) -> Option<String> {
-        Some(self.whole()).filter(|whole| is_on_host(whole) || whole.starts_with(['$', '`', HOLE]))
+        let path = self.full_path();
+        if is_on_host(&path) || path.starts_with(['$', '`', HOLE]) { Some(path) } else { None }
     }
 
-    /// The paths of the repository that it may be, given the directory of a [start](HostPath::of_start).
-    pub(super) fn in_repository(&self, start: &HostPath) -> Vec<String> {
-        let rest = self.way.strip_prefix(&path::child(&start.way, "")).filter(|_| self.start == start.start);
-        let below_start = rest.zip(start.candidates.first()).map(|(rest, folder)| path::join(folder, rest));
-        let has_only_start = self.candidates.is_empty() && start.absolute().is_some();
-        match below_start {
-            Some(path) if has_only_start || self.candidates.contains(&path) => vec![path],
-            _ => self.candidates.clone(),
+    /// Returns the paths in the repository that this path may refer to, narrowed down by a [start directory](HostPath::start_directory).
+    ///
+    /// If a node starts in `/opt/app`, which corresponds to the folder `deploy`, then `/opt/app/data` is `deploy/data`.
+    pub(super) fn locate_in_repository(&self, start_directory: &HostPath) -> Vec<String> {
+        if self.base == start_directory.base
+            && let Some(below_start) = self.tail.strip_prefix(&path::child(&start_directory.tail, ""))
+            && let Some(start_folder) = start_directory.repository_paths.first()
+        {
+            let path = path::join(start_folder, below_start);
+            let is_only_candidate = self.repository_paths.is_empty() && start_directory.absolute().is_some();
+            if is_only_candidate || self.repository_paths.contains(&path) {
+                return vec![path];
+            }
         }
+        self.repository_paths.clone()
     }
 }
 
-/// The folders of the repository that an unknown text in `script`, such as `$(dirname "$0")`, may stand for.
-fn folders_in_checkout(written: &str, script: &str) -> Vec<String> {
-    let names_other_folder =
-        written.split('/').skip(1).any(|name| !starts_with_any(name, &["*", "..", "dev", "null"]));
-    if names_other_folder {
+/// Returns the folders of the repository that an `expression` such as `$(dirname "$0")` may stand for in the script at `script_path`.
+fn possible_repository_folders(expression: &str, script_path: &str) -> Vec<String> {
+    // The slashes in `${0%/*}`, `/..` and `>/dev/null` do not lead into a subfolder.
+    let names_subfolder =
+        expression.split('/').skip(1).any(|name| !starts_with_any(name, &["*", "..", "dev", "null"]));
+    if names_subfolder {
         return Vec::new();
     }
-    let levels_up: usize = ["%/*", "..", "dirname"].iter().map(|sign| written.matches(sign).count()).sum();
-    if contains_any(written, &["$0", "${0", "BASH_SOURCE"]) {
-        return vec![path::join(script, &"../".repeat(levels_up))];
+
+    let levels_up: usize =
+        ["%/*", "..", "dirname"].iter().map(|marker| expression.matches(marker).count()).sum();
+    if contains_any(expression, &["$0", "${0", "BASH_SOURCE"]) {
+        return vec![path::join(script_path, &"../".repeat(levels_up))];
     }
-    let lower = written.to_ascii_lowercase();
-    let is_above_script =
-        levels_up > 0 && lower.split(|sign| !is_in_name(sign)).any(|name| FOR_SCRIPT_FOLDER.contains(&name));
+
+    let lower_case = expression.to_ascii_lowercase();
+    let mut names = lower_case.split(|c| !is_in_name(c));
+    let is_above_script = levels_up > 0 && names.any(|name| SCRIPT_FOLDER_VARIABLES.contains(&name));
     // `$(cd "$WEB" && pwd)` may be any folder.
-    let is_checkout = is_above_script || contains_any(written, &FOR_CHECKOUT) && !written.contains("cd ");
-    path::folders_above(script).filter(|_| is_checkout).map(str::to_owned).collect()
+    let is_checkout = contains_any(expression, &CHECKOUT_WORDS) && !expression.contains("cd ");
+    if !is_above_script && !is_checkout {
+        return Vec::new();
+    }
+    path::folders_above(script_path).map(str::to_owned).collect()
 }

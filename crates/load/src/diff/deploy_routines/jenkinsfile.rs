@@ -1,6 +1,6 @@
 //! Reads the `sh` steps of a Jenkinsfile as one routine, in the order of its text.
 //!
-//! This is no parser for Groovy. It only tells strings, comments and blocks apart, and treats each block that it does not know as a
+//! This is not a parser for Groovy. It only tells strings, comments and blocks apart, and treats each block that it does not know as a
 //! condition.
 
 use std::rc::Rc;
@@ -8,137 +8,163 @@ use std::rc::Rc;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
 use kraftlint_model::scripts::commands::CommandOrigin;
+use kraftlint_reading::text::HOLE;
 use kraftlint_reading::words::is_listed;
 
 /// The blocks whose steps run in a normal build.
-const UNCONDITIONAL: &str = "\
+const UNCONDITIONAL_BLOCKS: &str = "\
     always ansiColor catchError cleanup container dir environment finally lock node parallel pipeline post retry \
     script sshagent stage stages steps success timeout timestamps try withCredentials withDockerRegistry \
     withRegistry wrap";
 
-/// Limits that keep the cost of a step constant.
-const MOST_BLOCKS: usize = 32;
-const MOST_VARIABLES: usize = 64;
-const LONGEST_VALUE: usize = 256;
+/// The delimiters of Groovy strings, the longest first.
+const QUOTES: [&str; 4] = ["'''", "\"\"\"", "'", "\""];
 
-/// What applies to the steps in a block.
+// These limits keep the cost of a step constant.
+
+/// The most blocks or conditions around a step. Reading stops at a block that is nested this deeply.
+const MAX_NESTING: usize = 32;
+/// The most variables that a step inherits.
+const MAX_VARIABLES: usize = 64;
+/// The longest statement, value or lookahead that is examined.
+const MAX_TEXT_LENGTH: usize = 256;
+
+/// A block in braces, with the settings that apply to the steps in it.
 #[derive(Clone, Default)]
 struct Block {
-    /// Its first word, such as `stage`.
+    /// The first word of the block, such as `stage`.
     keyword: String,
-    /// The offset of its `{`.
+    /// The offset of the block's `{`.
     start: usize,
+    /// The working directory, as set by the `dir` blocks around the steps.
     folder: String,
     conditions: Vec<Rc<str>>,
-    /// The variables with a literal value, each as a command `export NAME='value'`.
+    /// The variables, each as a command `export NAME='value'`.
     exports: Vec<Rc<str>>,
+    /// Whether the block is in a stage that is named like a test.
     is_test: bool,
 }
 
+/// The state of the scan through a Jenkinsfile.
 struct Scanner<'t> {
     text: Slice<'t>,
     /// The blocks around the current one, the innermost last.
-    outer: Vec<Block>,
+    outer_blocks: Vec<Block>,
     block: Block,
     /// The code since the start of the current statement, without its strings.
     statement: String,
     /// The last string in the current statement.
-    argument: &'t str,
+    last_string: &'t str,
     /// How many parentheses of the current statement are open.
-    parentheses: usize,
+    open_parentheses: usize,
     shells: Vec<ShellSession>,
     has_deploy_stage: bool,
 }
 
+/// Returns the routine of a Jenkinsfile, with a shell session for each `sh` step.
 pub(super) fn read(sources: &Sources, file: FileId) -> Routine {
     let text = script::text_of(file, sources.file(file).as_str());
     let mut scanner = Scanner {
         text: text.slice(),
-        outer: Vec::new(),
+        outer_blocks: Vec::new(),
         block: Block::default(),
         statement: String::new(),
-        argument: "",
-        parentheses: 0,
+        last_string: "",
+        open_parentheses: 0,
         shells: Vec::new(),
         has_deploy_stage: false,
     };
-    let mut at = 0;
-    while at < text.as_str().len() && scanner.outer.len() < MOST_BLOCKS {
-        at += scanner.token(at);
+
+    let mut offset = 0;
+    while offset < text.as_str().len() && scanner.outer_blocks.len() < MAX_NESTING {
+        offset += scanner.read_token(offset);
     }
-    let usual = if scanner.has_deploy_stage { RoutinePurpose::Deploy } else { RoutinePurpose::Unknown };
-    Routine { shells: scanner.shells, ..Routine::new(sources, file, "", usual) }
+
+    let default_purpose =
+        if scanner.has_deploy_stage { RoutinePurpose::Deploy } else { RoutinePurpose::Unknown };
+    Routine { shells: scanner.shells, ..Routine::new(sources, file, "", default_purpose) }
 }
 
 impl<'t> Scanner<'t> {
-    /// Reads the comment, string or character at the offset `at`, and returns its length.
-    fn token(&mut self, at: usize) -> usize {
-        let rest = self.text.as_str().get(at..).unwrap_or_default();
+    /// Reads the comment, string or character at `offset`, and returns its length.
+    fn read_token(&mut self, offset: usize) -> usize {
+        let rest = self.text.as_str().get(offset..).unwrap_or_default();
         if rest.starts_with("//") || rest.starts_with("#!") {
             return rest.find('\n').unwrap_or(rest.len());
         }
         if rest.starts_with("/*") {
-            return rest.find("*/").map_or(rest.len(), |end| end + 2);
+            return rest.find("*/").map_or(rest.len(), |end| end + "*/".len());
         }
-        if let Some(quote) = ["'''", "\"\"\"", "'", "\""].into_iter().find(|quote| rest.starts_with(quote)) {
-            let start = at + quote.len();
+        if let Some(quote) = QUOTES.into_iter().find(|quote| rest.starts_with(quote)) {
+            let start = offset + quote.len();
             let length = string_length(rest.get(quote.len()..).unwrap_or_default(), quote);
-            self.string(self.text.range(start..start + length));
+            self.read_string(self.text.range(start..start + length));
             return length + 2 * quote.len();
         }
 
-        let sign = rest.chars().next().unwrap_or(' ');
-        match sign {
-            '{' => self.open_block(at),
-            '}' => self.close_block(at),
-            '\n' | ';' if self.parentheses == 0 && !self.is_continued(rest) => self.end_statement(),
-            '(' => self.parentheses += 1,
-            ')' => self.parentheses = self.parentheses.saturating_sub(1),
+        let character = rest.chars().next().unwrap_or(' ');
+        match character {
+            '{' => self.open_block(offset),
+            '}' => self.close_block(offset),
+            '\n' | ';' if self.open_parentheses == 0 && !self.statement_continues(rest) => {
+                self.end_statement()
+            }
+            '(' => self.open_parentheses += 1,
+            ')' => self.open_parentheses = self.open_parentheses.saturating_sub(1),
             _ => {}
         }
-        if !matches!(sign, '{' | '}' | ';') && self.statement.len() < LONGEST_VALUE {
-            self.statement.push(if sign.is_whitespace() || "()".contains(sign) { ' ' } else { sign });
+        if !matches!(character, '{' | '}' | ';') {
+            let separates_words = character.is_whitespace() || matches!(character, '(' | ')');
+            self.push_to_statement(if separates_words { ' ' } else { character });
         }
-        sign.len_utf8()
+        character.len_utf8()
     }
 
-    /// Does the statement go on in the `rest` of the text, behind a comma or with a brace on a line of its own?
-    fn is_continued(&self, rest: &str) -> bool {
-        let next = rest.chars().take(LONGEST_VALUE).find(|sign| !sign.is_whitespace());
-        next == Some('{') || self.statement.trim_end().ends_with(',')
+    /// Returns `true` if the statement continues in the `rest` of the text, after a comma or with a brace on a line of its own.
+    fn statement_continues(&self, rest: &str) -> bool {
+        let next_character = rest.chars().take(MAX_TEXT_LENGTH).find(|c| !c.is_whitespace());
+        next_character == Some('{') || self.statement.trim_end().ends_with(',')
     }
 
     fn end_statement(&mut self) {
-        (self.statement, self.argument, self.parentheses) = (String::new(), "", 0);
+        self.statement = String::new();
+        self.last_string = "";
+        self.open_parentheses = 0;
     }
 
-    fn string(&mut self, content: Slice<'t>) {
-        self.argument = content.as_str();
+    /// Handles a string literal, which may be the script of an `sh` step or the value of a variable.
+    fn read_string(&mut self, content: Slice<'t>) {
+        self.last_string = content.as_str();
         let statement = self.statement.clone();
-        let words = Vec::from_iter(statement.split_whitespace());
-        match words.as_slice() {
-            ["sh"] | ["sh", .., "script:"] => self.add_step(content),
+        match Vec::from_iter(statement.split_whitespace()).as_slice() {
+            ["sh"] | ["sh", .., "script:"] => self.add_shell_step(content),
             [name, "="] | ["def", name, "="] => {
-                self.set_variable(name.trim_start_matches("env."), content.as_str())
+                self.set_variable(name.trim_start_matches("env."), content.as_str());
             }
             _ => {}
         }
         // The string counts as a word, so that `sh 'a' + 'b'` is not two steps.
-        if self.statement.len() < LONGEST_VALUE {
-            self.statement.push('\'');
+        self.push_to_statement('\'');
+    }
+
+    fn push_to_statement(&mut self, character: char) {
+        if self.statement.len() < MAX_TEXT_LENGTH {
+            self.statement.push(character);
         }
     }
 
+    /// Exports a variable to the later steps of the block. A value that is not a literal becomes `$_`, which is unknown.
     fn set_variable(&mut self, name: &str, value: &str) {
-        let is_literal = !value.contains(['$', '\'', '\\']) && value.len() <= LONGEST_VALUE;
+        if self.block.exports.len() >= MAX_VARIABLES {
+            return;
+        }
+        let is_literal = !value.contains(['$', '\'', '\\']) && value.len() <= MAX_TEXT_LENGTH;
         let export =
             if is_literal { format!("export {name}='{value}'\n") } else { format!("export {name}=$_\n") };
-        if self.block.exports.len() < MOST_VARIABLES {
-            self.block.exports.push(export.into());
-        }
+        self.block.exports.push(export.into());
     }
 
-    fn add_step(&mut self, content: Slice<'_>) {
+    fn add_shell_step(&mut self, content: Slice<'_>) {
         let mut text = Text::at(content.span());
         for export in &self.block.exports {
             text.push_decoded(export, content.range(0..0).span());
@@ -154,44 +180,51 @@ impl<'t> Scanner<'t> {
         });
     }
 
-    fn open_block(&mut self, at: usize) {
-        let keyword = self.statement.split_whitespace().next().unwrap_or_default();
-        let keyword = keyword.rsplit('.').next().unwrap_or_default().to_owned();
-        let mut block = Block { keyword, start: at, ..self.block.clone() };
+    /// Enters the block whose `{` is at `offset`.
+    fn open_block(&mut self, offset: usize) {
+        // The keyword of `docker.withRegistry(…) {` is `withRegistry`.
+        let first_word = self.statement.split_whitespace().next().unwrap_or_default();
+        let keyword = first_word.rsplit('.').next().unwrap_or_default().to_owned();
+
+        let mut block = Block { keyword, start: offset, ..self.block.clone() };
         match block.keyword.as_str() {
             "dir" => {
-                let written = self.argument.replace("${WORKSPACE}", ".").replace("${env.WORKSPACE}", ".");
-                block.folder = path::join(
-                    &block.folder,
-                    &written.replace('$', &kraftlint_reading::text::HOLE.to_string()),
-                );
+                let folder = self.last_string.replace("${WORKSPACE}", ".").replace("${env.WORKSPACE}", ".");
+                block.folder = path::join(&block.folder, &folder.replace('$', &HOLE.to_string()));
             }
             "stage" => {
-                block.is_test |= RoutinePurpose::of(self.argument) == Some(RoutinePurpose::Test);
-                self.has_deploy_stage |= RoutinePurpose::of(self.argument) == Some(RoutinePurpose::Deploy);
+                let purpose = RoutinePurpose::of(self.last_string);
+                block.is_test |= purpose == Some(RoutinePurpose::Test);
+                self.has_deploy_stage |= purpose == Some(RoutinePurpose::Deploy);
             }
-            "withEnv" if !contains_any(self.header(at), &["COMPOSE_", "DOCKER_"]) => {}
-            known if is_listed(known, UNCONDITIONAL) => {}
-            _ => block.conditions.push(at.to_string().into()),
+            // `withEnv(['COMPOSE_PROJECT_NAME=ci'])` may select other containers, so such a block counts as a condition.
+            "withEnv" if !contains_any(self.text_before(offset), &["COMPOSE_", "DOCKER_"]) => {}
+            keyword if is_listed(keyword, UNCONDITIONAL_BLOCKS) => {}
+            // The offset makes the condition of each unknown block unique.
+            _ => block.conditions.push(offset.to_string().into()),
         }
-        self.outer.push(std::mem::replace(&mut self.block, block));
+
+        self.outer_blocks.push(std::mem::replace(&mut self.block, block));
         self.end_statement();
     }
 
-    /// The text before the `{` at this offset.
-    fn header(&self, at: usize) -> &'t str {
-        self.text.range(at.saturating_sub(LONGEST_VALUE)..at).as_str()
+    /// Returns up to [`MAX_TEXT_LENGTH`] bytes before `offset`.
+    fn text_before(&self, offset: usize) -> &'t str {
+        self.text.range(offset.saturating_sub(MAX_TEXT_LENGTH)..offset).as_str()
     }
 
-    fn close_block(&mut self, at: usize) {
-        let Some(outer) = self.outer.pop() else { return };
+    /// Leaves the block whose `}` is at `offset`.
+    fn close_block(&mut self, offset: usize) {
+        let Some(outer) = self.outer_blocks.pop() else { return };
         let closed = std::mem::replace(&mut self.block, outer);
-        // These two apply to the rest of the block around them. Stages with the same `when` run together.
+
+        // `environment` and `when` apply to the rest of the block around them.
         match closed.keyword.as_str() {
             "environment" => self.block.exports = closed.exports,
-            "when" if self.block.conditions.len() < MOST_BLOCKS => {
+            "when" if self.block.conditions.len() < MAX_NESTING => {
+                // The text is the condition, so that stages with the same `when` run together.
                 let condition: String =
-                    self.text.range(closed.start..at).as_str().split_whitespace().collect();
+                    self.text.range(closed.start..offset).as_str().split_whitespace().collect();
                 self.block.conditions.push(condition.into());
             }
             _ => {}
@@ -200,27 +233,32 @@ impl<'t> Scanner<'t> {
     }
 }
 
-/// The length of a string's content, which begins `text`. A string with a single quotation mark ends with its line at the latest.
+/// Returns the length of the string content at the start of `text`, up to the closing `quote`.
+///
+/// Only a string in triple quotes can continue past the end of its line.
 fn string_length(text: &str, quote: &str) -> usize {
-    let mut signs = text.char_indices();
-    while let Some((at, sign)) = signs.next() {
-        if text.get(at..).is_some_and(|rest| rest.starts_with(quote)) || sign == '\n' && quote.len() == 1 {
-            return at;
+    let is_single_line = quote.len() == 1;
+    let mut characters = text.char_indices();
+    while let Some((offset, character)) = characters.next() {
+        let is_closing_quote = text.get(offset..).is_some_and(|rest| rest.starts_with(quote));
+        if is_closing_quote || (is_single_line && character == '\n') {
+            return offset;
         }
-        if sign == '\\' {
-            signs.next();
+        if character == '\\' {
+            characters.next();
         }
     }
     text.len()
 }
 
-/// Adds a string as the shell gets it: Groovy removes the backslash before `$`, a quotation mark or another backslash.
+/// Appends a string as the shell gets it: Groovy removes the backslash before `$`, a quotation mark or another backslash.
 fn push_unescaped(text: &mut Text, content: Slice<'_>) {
-    let (mut signs, mut start) = (content.as_str().char_indices(), 0);
-    while let Some((at, sign)) = signs.next() {
-        if sign == '\\' && signs.next().is_some_and(|(_, next)| "$'\"\\".contains(next)) {
-            text.push(content.range(start..at));
-            start = at + 1;
+    let mut characters = content.as_str().char_indices();
+    let mut start = 0;
+    while let Some((offset, character)) = characters.next() {
+        if character == '\\' && characters.next().is_some_and(|(_, escaped)| "$'\"\\".contains(escaped)) {
+            text.push(content.range(start..offset));
+            start = offset + 1;
         }
     }
     text.push(content.range(start..content.as_str().len()));

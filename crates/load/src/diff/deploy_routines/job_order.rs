@@ -1,4 +1,4 @@
-//! What a pipeline or a Taskfile runs for a job besides the job's own commands.
+//! Reads how a job of a pipeline or a Taskfile runs: after which jobs, with which templates, and on which runner and environment.
 
 use super::step::CallKind;
 use crate::shared::prelude::*;
@@ -8,134 +8,178 @@ use crate::shared::yaml::yaml_parts::pairs;
 use kraftlint_reading::yaml::NodeId;
 
 /// The keys that choose the machine of a job.
-const FOR_RUNNER: [&str; 2] = ["runs-on", "tags"];
+const RUNNER_KEYS: [&str; 2] = ["runs-on", "tags"];
 
 /// The keys that decide whether a job runs.
-const CONDITIONS: [&str; 5] = ["except", "if", "only", "rules", "when"];
+const CONDITION_KEYS: [&str; 5] = ["except", "if", "only", "rules", "when"];
 
 /// The stages of GitLab if the pipeline lists none.
 const DEFAULT_STAGES: [&str; 3] = ["build", "test", "deploy"];
 
-struct Job<'t> {
-    tree: &'t YamlTree,
-    root: NodeId,
-    /// The mapping with all jobs.
-    list: NodeId,
-    node: NodeId,
+/// A job, task or template that runs as part of another job.
+pub(super) struct JobCall<'t> {
+    /// The item of `cmds` that makes the call, or the span of the whole job if the call precedes all of its commands.
+    pub(super) place: Span,
+    pub(super) name: &'t str,
+    pub(super) kind: CallKind,
 }
 
-/// The names of the routines that run for this one, each with the place before which it runs.
-pub(super) fn calls_of<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<(Span, &'t str, CallKind)> {
-    let Some(job) = Job::of(tree, routine) else { return Vec::new() };
+/// Returns what a job runs besides its own commands: a Taskfile's `deps` and `task:` items, and GitLab's templates.
+pub(super) fn job_calls<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<JobCall<'t>> {
+    let Some(job) = Job::find(tree, routine) else { return Vec::new() };
+
     let mut calls = Vec::new();
-    calls.extend(job.names_in("deps").into_iter().map(|name| (routine.place, name, CallKind::Prerequisite)));
-    calls.extend(job.templates().into_iter().map(|name| (routine.place, name, CallKind::Command(None))));
-    for item in job.get("cmds").map_or(&[][..], |commands| tree.items(commands)) {
-        let task = at(tree, *item, &["task"]).and_then(|name| tree.str(name));
-        calls.extend(task.map(|name| (tree.span(*item), name, CallKind::Command(None))));
+    for name in job.names_in("deps") {
+        calls.push(JobCall { place: routine.place, name, kind: CallKind::Prerequisite });
+    }
+    for name in job.templates() {
+        calls.push(JobCall { place: routine.place, name, kind: CallKind::Command(None) });
+    }
+    for &item in job.get("cmds").map(|commands| tree.items(commands)).unwrap_or_default() {
+        if let Some(name) = at(tree, item, &["task"]).and_then(|name| tree.str(name)) {
+            calls.push(JobCall { place: tree.span(item), name, kind: CallKind::Command(None) });
+        }
     }
     calls
 }
 
-/// The names of the jobs that run before this one, whenever it does, and on the same kind of runner. The earliest comes first.
+/// Returns the names of the jobs that always run before this job, on the same kind of runner. The earliest comes first.
 pub(super) fn earlier_jobs<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<&'t str> {
-    let Some(job) = Job::of(tree, routine) else { return Vec::new() };
-    let mut names = if job.get("needs").is_some() { job.all_needed() } else { job.in_earlier_stages() };
+    let Some(job) = Job::find(tree, routine) else { return Vec::new() };
+    let mut names =
+        if job.get("needs").is_some() { job.transitive_needs() } else { job.jobs_in_earlier_stages() };
     names.retain(|name| {
-        let Some(other) = job.other(name).filter(|_| *name != routine.name) else { return false };
-        let is_same = |key: &&str| other.written(key) == job.written(key);
-        FOR_RUNNER.iter().all(is_same)
-            && CONDITIONS.iter().all(|key| other.get(key).is_none() || is_same(key))
+        *name != routine.name && job.sibling(name).is_some_and(|earlier| earlier.runs_along_with(&job))
     });
     names
 }
 
-/// Do the containers of this job end with it, whatever its name says?
+/// Returns `true` if a job has a Docker engine of its own, so that its containers end with the job.
 pub(super) fn is_on_hosted_runner(tree: &YamlTree, routine: &Routine) -> bool {
-    Job::of(tree, routine).is_some_and(|job| has_own_docker(tree, job.node))
+    Job::find(tree, routine).is_some_and(|job| has_own_docker(tree, job.node))
 }
 
-/// The `environment` to which a job of GitHub or GitLab deploys.
+/// Returns the `environment` to which a job of GitHub or GitLab deploys.
 pub(super) fn environment<'t>(tree: &'t YamlTree, routine: &Routine) -> Option<&'t str> {
-    let value = Job::of(tree, routine)?.get("environment")?;
+    let value = Job::find(tree, routine)?.get("environment")?;
     tree.str(at(tree, value, &["name"]).unwrap_or(value))
 }
 
+/// A job of a pipeline, or a task of a Taskfile.
+struct Job<'t> {
+    tree: &'t YamlTree,
+    /// The root of the job's YAML document.
+    root: NodeId,
+    /// The mapping that contains all jobs.
+    all_jobs: NodeId,
+    node: NodeId,
+}
+
 impl<'t> Job<'t> {
-    fn of(tree: &'t YamlTree, routine: &Routine) -> Option<Job<'t>> {
-        let job = tree.documents().iter().find_map(|&root| {
-            let list = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
-            Some(Job { tree, root, list, node: at(tree, list, &[&routine.name])? })
-        });
-        job.filter(|_| !routine.is_shared())
+    /// Returns the job that `routine` was read from, or `None` for a shared part of a pipeline, such as `.template` or `default`.
+    fn find(tree: &'t YamlTree, routine: &Routine) -> Option<Job<'t>> {
+        if routine.is_shared() {
+            return None;
+        }
+        tree.documents().iter().find_map(|&root| {
+            // GitLab has its jobs at the top level.
+            let all_jobs = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
+            Some(Job { tree, root, all_jobs, node: at(tree, all_jobs, &[&routine.name])? })
+        })
     }
 
     fn get(&self, key: &str) -> Option<NodeId> {
         at(self.tree, self.node, &[key])
     }
 
-    fn other(&self, name: &str) -> Option<Job<'t>> {
-        Some(Job { node: at(self.tree, self.list, &[name])?, ..*self })
+    /// Returns the job with this name in the same pipeline.
+    fn sibling(&self, name: &str) -> Option<Job<'t>> {
+        Some(Job { node: at(self.tree, self.all_jobs, &[name])?, ..*self })
     }
 
-    /// The names in `needs: a`, `needs: [a, b]` or `needs: [{job: a}]`.
+    /// Returns `true` if this job has the same runner as `later`, and no condition that `later` lacks.
+    fn runs_along_with(&self, later: &Job<'_>) -> bool {
+        let has_same_value = |key: &&str| self.compact_source(key) == later.compact_source(key);
+        RUNNER_KEYS.iter().all(has_same_value)
+            && CONDITION_KEYS.iter().all(|key| self.get(key).is_none() || has_same_value(key))
+    }
+
+    /// Returns the names under `key`, as in `needs: a`, `needs: [a, b]` or `needs: [{job: a}]`.
     fn names_in(&self, key: &str) -> Vec<&'t str> {
-        let (tree, Some(value)) = (self.tree, self.get(key)) else { return Vec::new() };
-        let name = |item: &NodeId| {
+        let Some(value) = self.get(key) else { return Vec::new() };
+        let tree = self.tree;
+        let name_of_item = |item: &NodeId| {
             tree.str(at(tree, *item, &["job"]).or(at(tree, *item, &["task"])).unwrap_or(*item))
         };
-        tree.listed(&value).iter().filter_map(name).collect()
+        tree.listed(&value).iter().filter_map(name_of_item).collect()
     }
 
-    /// The jobs that it needs, directly or through others.
-    fn all_needed(&self) -> Vec<&'t str> {
-        let (mut names, mut seen) = (self.names_in("needs"), HashSet::default());
-        names.retain(|name| seen.insert(*name));
-        let mut next = 0;
-        while let Some(name) = names.get(next) {
-            let needs = self.other(name).map(|job| job.names_in("needs")).unwrap_or_default();
-            names.extend(needs.into_iter().filter(|name| seen.insert(*name)));
-            next += 1;
+    /// Returns the jobs that this job needs, directly or through others. The most distant comes first.
+    fn transitive_needs(&self) -> Vec<&'t str> {
+        let mut visited = HashSet::default();
+        let mut names = self.names_in("needs");
+        names.retain(|name| visited.insert(*name));
+
+        // `names` is also the queue of a breadth-first search.
+        let mut next_index = 0;
+        while let Some(name) = names.get(next_index) {
+            let needs = self.sibling(name).map(|job| job.names_in("needs")).unwrap_or_default();
+            names.extend(needs.into_iter().filter(|name| visited.insert(*name)));
+            next_index += 1;
         }
         names.reverse();
         names
     }
 
-    fn in_earlier_stages(&self) -> Vec<&'t str> {
-        let Some(own) = self.names_in("stage").pop() else { return Vec::new() };
+    /// Returns the jobs in the GitLab stages before this job's stage, sorted by stage and then by name.
+    fn jobs_in_earlier_stages(&self) -> Vec<&'t str> {
+        let Some(own_stage) = self.stage() else { return Vec::new() };
         let mut stages = Job { node: self.root, ..*self }.names_in("stages");
         if stages.is_empty() {
             stages = DEFAULT_STAGES.to_vec();
         }
-
-        let earlier: HashMap<&str, usize> =
-            stages.into_iter().take_while(|stage| *stage != own).zip(0..).collect();
+        let earlier_stage_indices: HashMap<&str, usize> =
+            stages.into_iter().take_while(|stage| *stage != own_stage).zip(0..).collect();
 
         let mut jobs = Vec::new();
-        for &(key, node) in pairs(self.tree, self.list) {
-            let name = self.tree.str(key).filter(|name| !name.starts_with('.'));
-            let stage = Job { node, ..*self }.names_in("stage").pop().and_then(|stage| earlier.get(stage));
-            jobs.extend(stage.copied().zip(name));
+        for &(key, node) in pairs(self.tree, self.all_jobs) {
+            let job = Job { node, ..*self };
+            // A name such as `.deploy` belongs to a template, which does not run by itself.
+            if let Some(name) = self.tree.str(key)
+                && !name.starts_with('.')
+                && let Some(&stage_index) = job.stage().and_then(|stage| earlier_stage_indices.get(stage))
+            {
+                jobs.push((stage_index, name));
+            }
         }
         distinct(jobs).into_iter().map(|(_, name)| name).collect()
     }
 
-    /// The parts of a GitLab pipeline from which this job inherits commands that run before its own.
+    fn stage(&self) -> Option<&'t str> {
+        self.names_in("stage").pop()
+    }
+
+    /// Returns the parts of a GitLab pipeline from which this job inherits commands that run before its own.
     fn templates(&self) -> Vec<&'t str> {
         let mut names = self.names_in("extends");
-        if self.get("before_script").is_none() && self.get("inherit").is_none() {
+        let inherits_defaults = self.get("before_script").is_none() && self.get("inherit").is_none();
+        if inherits_defaults {
             names.splice(0..0, ["default", "before_script"]);
         }
         names.retain(|name| {
-            let Some(template) = self.other(name) else { return false };
-            let is_replaced = |key: &&str| template.get(key).is_some() && self.get(key).is_some();
-            template.get("after_script").is_none() && !["before_script", "script"].iter().any(is_replaced)
+            self.sibling(name).is_some_and(|template| self.runs_whole_template_first(&template))
         });
         names
     }
 
-    /// The value of a key as the file has it, without white space.
-    fn written(&self, key: &str) -> Option<String> {
+    /// Returns `true` if `template` has no `after_script`, and this job overrides none of its scripts.
+    fn runs_whole_template_first(&self, template: &Job<'_>) -> bool {
+        let is_overridden = |key: &&str| template.get(key).is_some() && self.get(key).is_some();
+        template.get("after_script").is_none() && !["before_script", "script"].iter().any(is_overridden)
+    }
+
+    /// Returns the source text of the value of `key`, without white space.
+    fn compact_source(&self, key: &str) -> Option<String> {
         let value = self.tree.resolve(self.get(key)?)?;
         Some(self.tree.source().get(self.tree.span(value).range())?.split_whitespace().collect())
     }

@@ -3,7 +3,7 @@
 //! 1. `catalog` lists the routines of all scripts, units, task runners and pipelines.
 //! 2. `commands` reduces each routine to the steps that start, stop or delete something.
 //! 3. `sequence` inserts the steps of the routines that it calls.
-//! 4. `removals` decides which of these steps delete the data of a node that is then started.
+//! 4. `deploys` and `removals` decide which of these steps delete the data of a node that is then started.
 //!
 //! This phase only runs if two revisions are compared. It only records what it can follow; `node_inputs/unfollowed` asks for a
 //! review of all other edits.
@@ -12,13 +12,18 @@ mod branches;
 mod calls;
 mod catalog;
 mod commands;
+mod compose;
 mod context;
+mod deploys;
 mod docker;
+mod docker_arguments;
+mod effects;
 mod expand;
 mod folders;
 mod host_path;
 mod jenkinsfile;
 mod job_order;
+mod node_steps;
 mod nodes;
 mod removals;
 mod sequence;
@@ -37,62 +42,69 @@ use catalog::RoutineCatalog;
 use context::DeployContext;
 use kraftlint_model::scripts::deploy_routines::DeployRoutine;
 use kraftlint_reading::budget::{Budget, beyond};
+use node_steps::NodeSteps;
 use nodes::NodeIndex;
-use removals::NodeSteps;
 use sequence::StepSequences;
 
-/// Gives each node its deploys. `on_hosts` has, by its verb, the first files of the projects that a call of Compose runs on a host.
+/// Records in each node the routines that deploy it.
+///
+/// `projects_on_hosts` maps the span of a Compose command's verb to the first files of the projects that it runs on a host.
 pub(crate) fn add(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    on_hosts: &HashMap<Span, Vec<FileId>>,
+    projects_on_hosts: &HashMap<Span, Vec<FileId>>,
 ) {
-    let Some(any_file) = model.nodes.first().map(|node| node.anchor.file) else { return };
+    let Some(first_node_file) = model.nodes.first().map(|node| node.anchor.file) else { return };
     let catalog = RoutineCatalog::read(reader, model, candidates);
+    let mut deploys = services::deploys_that_delete_topics(&reader.sources, model);
 
-    let (budget, mut found) = (Budget::default(), services::deleting_topics(&reader.sources, model));
-    let search = budget.part(|| {
-        let loader = VariableResolver::new(reader.files, &reader.sources, &reader.full_of_nuls);
-        let nodes = NodeIndex::new(&reader.sources, model, on_hosts, &budget);
-        let in_blocks = CallsInBlocks::new(reader);
-        of_routines(&DeployContext {
+    let budget = Budget::default();
+    let search_result = budget.part(|| {
+        let variable_resolver = VariableResolver::new(reader.files, &reader.sources, &reader.full_of_nuls);
+        let nodes = NodeIndex::new(&reader.sources, model, projects_on_hosts, &budget);
+        let calls_in_blocks = CallsInBlocks::new(reader);
+        find_deploys(&DeployContext {
             reader,
             model,
             catalog: &catalog,
             nodes,
-            in_blocks,
-            loader,
+            calls_in_blocks,
+            variable_resolver,
             budget: &budget,
         })
     });
-    match search {
-        Ok((deploys, _)) => found.extend(deploys),
+    match search_result {
+        Ok((routine_deploys, _)) => deploys.extend(routine_deploys),
         Err(limit) => {
-            let what = "not all commands that deploy Kafka were analysed";
-            reader.log.left_out.push(beyond(limit, Span::new(any_file, 0..0), what));
+            let message = "not all commands that deploy Kafka were analysed";
+            reader.log.left_out.push(beyond(limit, Span::new(first_node_file, 0..0), message));
         }
     }
-    model.update_nodes(found, |node, deploy| node.handling.deploys.push(deploy));
+
+    model.update_nodes(deploys, |node, deploy| node.handling.deploys.push(deploy));
 }
 
-fn of_routines(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
-    let (mut sequences, mut found) = (StepSequences::new(cx), Vec::new());
-    for (at, routine) in cx.catalog.routines().enumerate() {
+/// Returns a deploy for each pair of a routine in the catalog and a node that it deploys.
+fn find_deploys(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
+    let mut sequences = StepSequences::new(cx);
+    let mut deploys = Vec::new();
+    for (routine_ref, routine) in cx.catalog.routines() {
         // Whoever runs a reset wants the data gone. Its commands still count for a deploy that calls it.
         if routine.purpose == RoutinePurpose::Reset {
             continue;
         }
-        let steps = sequences.of(at);
-        let deployed = distinct(steps.iter().flat_map(|step| step.deployed_nodes()).copied());
-        for node in deployed.into_iter().filter_map(|node| cx.model.node(node)) {
+
+        let steps = sequences.deploy_steps(routine_ref);
+        let deployed_nodes = distinct(steps.iter().flat_map(|step| step.deployed_nodes()).copied());
+        for node in deployed_nodes.into_iter().filter_map(|node| cx.model.node(node)) {
             if !cx.budget.spend(steps.len()) {
                 return Vec::new();
             }
-            found.extend(
-                NodeSteps { cx, node, steps: &steps }.deploy(routine).map(|deploy| (node.at, deploy)),
-            );
+            if let Some(deploy) = deploys::summarise_deploy(&NodeSteps { cx, node, steps: &steps }, routine) {
+                deploys.push((node.at, deploy));
+            }
         }
     }
-    found
+    deploys
 }

@@ -1,4 +1,4 @@
-//! Finds the nodes that a command means by a project, a container, a unit or an address.
+//! Finds the nodes that a command refers to by a Compose project, a container name, a systemd unit or an address.
 
 use std::rc::Rc;
 
@@ -10,21 +10,22 @@ use kraftlint_model::{EndpointKind, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::{ComposeStart, is_default_file};
 
-/// Sorted.
+/// The nodes that a command affects, sorted and without duplicates.
 pub(super) type AffectedNodes = Rc<[NodeRef]>;
 
+/// An index of all nodes by the names that commands use for them.
 pub(super) struct NodeIndex<'m> {
     sources: &'m Sources,
     model: &'m Model,
     budget: &'m Budget,
     projects: LaunchedProjects,
-    /// See [`super::add`].
-    on_hosts: &'m HashMap<Span, Vec<FileId>>,
-    /// By the first file of a Compose project. All stages of a project share that file.
+    /// The first files of the projects that each Compose command runs on a host, by the span of its verb.
+    projects_on_hosts: &'m HashMap<Span, Vec<FileId>>,
+    /// The nodes by the first file of a Compose project. All stages of a project share that file.
     by_project: HashMap<FileId, Vec<&'m Node>>,
-    /// By the name of a container or a pod.
+    /// The nodes by the name of their container or pod.
     by_container: HashMap<String, Vec<&'m Node>>,
-    /// By the file in which a command starts the node without Compose.
+    /// The nodes by the file in which a command starts them without Compose.
     by_start_file: HashMap<FileId, Vec<&'m Node>>,
     pub(super) all: AffectedNodes,
 }
@@ -33,7 +34,7 @@ impl<'m> NodeIndex<'m> {
     pub(super) fn new(
         sources: &'m Sources,
         model: &'m Model,
-        on_hosts: &'m HashMap<Span, Vec<FileId>>,
+        projects_on_hosts: &'m HashMap<Span, Vec<FileId>>,
         budget: &'m Budget,
     ) -> Self {
         let mut index = NodeIndex {
@@ -41,7 +42,7 @@ impl<'m> NodeIndex<'m> {
             model,
             budget,
             projects: LaunchedProjects::of(sources, model),
-            on_hosts,
+            projects_on_hosts,
             by_project: HashMap::default(),
             by_container: HashMap::default(),
             by_start_file: HashMap::default(),
@@ -63,84 +64,99 @@ impl<'m> NodeIndex<'m> {
             return;
         };
 
-        let (instance, mut names) = (&process.instance, Vec::new());
-        let own_names = instance.endpoints.iter().filter(|endpoint| endpoint.kind == EndpointKind::Container);
-        names.extend(own_names.map(|endpoint| endpoint.host.to_string()));
+        let instance = &process.instance;
+        let container_endpoints =
+            instance.endpoints.iter().filter(|endpoint| endpoint.kind == EndpointKind::Container);
+        let mut container_names =
+            Vec::from_iter(container_endpoints.map(|endpoint| endpoint.host.to_string()));
         match (&deployment.platform, deployment.files.first()) {
-            (Platform::Compose, Some(first)) => {
-                self.by_project.entry(*first).or_default().push(node);
+            (Platform::Compose, Some(first_file)) => {
+                self.by_project.entry(*first_file).or_default().push(node);
+                // Compose v2 names a container `shop-kafka-1`, and v1 names it `shop_kafka_1`.
                 if let Some(project) = self.model.likeliest_project_name(node) {
-                    names.extend(["-", "_"].map(|sign| [project, process.name.as_str(), "1"].join(sign)));
+                    container_names.extend(
+                        ["-", "_"].map(|separator| [project, process.name.as_str(), "1"].join(separator)),
+                    );
                 }
             }
             (Platform::DockerRun, _) => {
                 self.by_start_file.entry(node.anchor.file).or_default().push(node);
-                names.push(process.name.to_string());
+                container_names.push(process.name.to_string());
             }
-            _ => {
-                names.extend(instance.ordinal.map(|ordinal| format!("{}-{ordinal}", instance.workload.name)))
-            }
+            // The pods of a StatefulSet are named `kafka-0`, `kafka-1` and so on.
+            _ => container_names
+                .extend(instance.ordinal.map(|ordinal| format!("{}-{ordinal}", instance.workload.name))),
         }
-        for name in distinct(names) {
+
+        for name in distinct(container_names) {
             self.by_container.entry(name).or_default().push(node);
         }
     }
 
-    /// The nodes of the project that a call of Compose is for: those with one of these `services`, or all if it names none.
-    pub(super) fn of_project(&self, call: &ComposeCall, services: &[&str]) -> AffectedNodes {
+    /// Returns the nodes among the `services` of the project that a Compose command applies to, or all of its nodes if `services` is empty.
+    pub(super) fn in_project(&self, call: &ComposeCall, services: &[&str]) -> AffectedNodes {
         let is_named = |node: &&Node| {
             self.model.process_of(node).is_some_and(|process| services.contains(&process.name.as_str()))
         };
         sorted(self.in_all_stages(call).filter(|node| services.is_empty() || is_named(node)))
     }
 
+    /// Returns the nodes of all stages of the project that a Compose command applies to.
     fn in_all_stages(&self, call: &ComposeCall) -> impl Iterator<Item = &'m Node> {
-        // What is copied to a folder on a host says more than the name of that folder.
-        let files = match self.on_hosts.get(&call.handover.place) {
+        // For a command on a host, the files that were copied there are better evidence than the name of its folder.
+        let first_files = match self.projects_on_hosts.get(&call.handover.place) {
             Some(files) => files.clone(),
-            None => Vec::from_iter(self.projects.locate(call).map(|(first, _)| first)),
+            None => Vec::from_iter(self.projects.locate(call).map(|(first_file, _)| first_file)),
         };
-        files.into_iter().filter_map(|first| self.by_project.get(&first)).flatten().copied()
+        first_files.into_iter().filter_map(|file| self.by_project.get(&file)).flatten().copied()
     }
 
-    /// The nodes of the stages that have another project name than the stage whose files a call of Compose uses.
-    pub(super) fn with_other_name(&self, call: &ComposeCall) -> AffectedNodes {
-        let is_in_own_stage = |node: &&Node| {
-            let starts = node.process.and_then(|at| self.model.compose.stages.starts.get(&at.deployment));
-            let mut starts = starts.into_iter().flat_map(|starts| &starts.all);
-            starts.any(|start| self.budget.spend(1) && self.has_files_of(call, start))
-        };
-        let name = |node: &Node| self.model.likeliest_project_name(node);
-        let own_names = distinct(self.in_all_stages(call).filter(is_in_own_stage).map(name));
-        if own_names.is_empty() || call.project_name.is_some() {
+    /// Returns the nodes of the stages whose project name differs from that of the stage whose files a Compose command uses.
+    ///
+    /// Returns no nodes if the command names its project itself, or if no stage has its files.
+    pub(super) fn with_other_project_name(&self, call: &ComposeCall) -> AffectedNodes {
+        let project_name = |node: &Node| self.model.likeliest_project_name(node);
+        let nodes_in_called_stage =
+            self.in_all_stages(call).filter(|node| self.is_in_called_stage(call, node));
+        let called_names = distinct(nodes_in_called_stage.map(project_name));
+        if called_names.is_empty() || call.project_name.is_some() {
             return AffectedNodes::default();
         }
-        sorted(self.in_all_stages(call).filter(|node| !own_names.contains(&name(node))))
+        sorted(self.in_all_stages(call).filter(|node| !called_names.contains(&project_name(node))))
     }
 
-    fn has_files_of(&self, call: &ComposeCall, start: &ComposeStart) -> bool {
+    /// Returns `true` if the node's stage is started with the files that a Compose command uses.
+    fn is_in_called_stage(&self, call: &ComposeCall, node: &Node) -> bool {
+        let Some(process) = node.process else { return false };
+        let Some(starts) = self.model.compose.stages.starts.get(&process.deployment) else { return false };
+        starts.all.iter().any(|start| self.budget.spend(1) && self.uses_same_files(call, start))
+    }
+
+    /// Returns `true` if the `-f` options of a Compose command, or else the default file names, match the files of `start`.
+    fn uses_same_files(&self, call: &ComposeCall, start: &ComposeStart) -> bool {
         let mut files = start.files.iter().map(|file| self.sources.name(*file));
         match call.command.files.as_slice() {
             [] => files.all(|file| is_default_file(path::file_name(file))),
-            named => {
-                named.len() == start.files.len()
-                    && named.iter().zip(files).all(|(written, file)| script::may_be_same(written, file))
+            named_files => {
+                named_files.len() == start.files.len()
+                    && named_files.iter().zip(files).all(|(written, file)| script::may_be_same(written, file))
             }
         }
     }
 
-    /// The folder of the repository in which a call of Compose runs.
-    pub(super) fn folder_of<'c>(&self, call: &'c ComposeCall) -> Option<&'c str> {
-        Some(self.projects.locate(call)?.1)
+    /// Returns the folder of the repository in which a Compose command runs.
+    pub(super) fn working_folder<'c>(&self, call: &'c ComposeCall) -> Option<&'c str> {
+        let (_, folder) = self.projects.locate(call)?;
+        Some(folder)
     }
 
-    /// The nodes in the containers or pods with these names, for a command in `file`.
+    /// Returns the nodes in the containers or pods that a command in `file` refers to by these `names`.
     pub(super) fn in_containers(&self, file: FileId, names: &[&str]) -> AffectedNodes {
         let nodes = names.iter().filter_map(|name| self.by_container.get(*name)).flatten().copied();
         sorted(nodes.filter(|node| self.model.concerns(self.sources.name(file), node)))
     }
 
-    /// The nodes that this very `docker run` or `kafka-server-start` defines.
+    /// Returns the nodes that a `docker run` or `kafka-server-start` command defines.
     pub(super) fn started_by(&self, command: &Command) -> AffectedNodes {
         let is_started = |node: &&Node| match self.model.process_of(node) {
             Some(process) => {
@@ -152,44 +168,54 @@ impl<'m> NodeIndex<'m> {
         sorted(self.by_start_file.get(&command.span.file).into_iter().flatten().copied().filter(is_started))
     }
 
-    /// The nodes without a container that a unit starts, if its name is one for Kafka itself, such as `kafka` or `confluent-server`.
-    pub(super) fn of_unit(&self, file: FileId, unit: &str) -> AffectedNodes {
-        let is_for_kafka = names_server(unit.split('@').next().unwrap_or(unit)) || unit == "confluent-server";
-        if is_for_kafka { self.near(file, |node| node.process.is_none()) } else { AffectedNodes::default() }
+    /// Returns the nodes without a container near `file`, if `unit` is named like a Kafka server, such as `kafka` or `kafka@1`.
+    pub(super) fn started_by_unit(&self, file: FileId, unit: &str) -> AffectedNodes {
+        let without_instance = unit.split('@').next().unwrap_or(unit);
+        let is_for_kafka = names_server(without_instance) || unit == "confluent-server";
+        if is_for_kafka {
+            self.near_file(file, |node| node.process.is_none())
+        } else {
+            AffectedNodes::default()
+        }
     }
 
-    /// The nodes that a tool reaches with these bootstrap `servers`. `own` has the nodes of its container, if it runs in one.
+    /// Returns the nodes that a command in `file` reaches at the first of its bootstrap `servers`.
+    ///
+    /// If the command runs in a container, `localhost` means the `container_nodes`.
     pub(super) fn at_address(
         &self,
         file: FileId,
         servers: &Text,
-        own: Option<&AffectedNodes>,
+        container_nodes: Option<&AffectedNodes>,
     ) -> AffectedNodes {
-        let Some(first) = servers.slice().split(b',').next().and_then(address::host_port) else {
+        let Some(first_server) = servers.slice().split(b',').next().and_then(address::host_port) else {
             return AffectedNodes::default();
         };
-        let host = address::lower(first.host.as_str());
+
+        let host = address::lower(first_server.host.as_str());
         if !address::is_loopback(&host) {
-            let has_name =
-                |process: &Process| process.instance.endpoints.iter().any(|one| one.host.as_str() == host);
-            let claimed = self.model.claimed(&host);
-            return self.near(file, |node| {
-                claimed.binary_search(&node.at).is_ok() || self.model.process_of(node).is_some_and(has_name)
+            let has_host_name = |process: &Process| {
+                process.instance.endpoints.iter().any(|endpoint| endpoint.host.as_str() == host)
+            };
+            let claiming_nodes = self.model.claimed(&host);
+            return self.near_file(file, |node| {
+                claiming_nodes.binary_search(&node.at).is_ok()
+                    || self.model.process_of(node).is_some_and(has_host_name)
             });
         }
-        match (own, first.port()) {
+
+        match (container_nodes, first_server.port()) {
             (Some(nodes), _) => nodes.clone(),
-            (None, Some(port)) => {
-                self.near(file, |node| !self.model.is_pod(node) && self.model.is_machine_port(node, port))
-            }
+            (None, Some(port)) => self
+                .near_file(file, |node| !self.model.is_pod(node) && self.model.is_machine_port(node, port)),
             (None, None) => AffectedNodes::default(),
         }
     }
 
-    /// The `wanted` nodes among those that a command in `file` may be about.
-    pub(super) fn near(&self, file: FileId, wanted: impl Fn(&Node) -> bool) -> AffectedNodes {
+    /// Returns the nodes that belong to the same setup as `file` and satisfy `predicate`.
+    pub(super) fn near_file(&self, file: FileId, predicate: impl Fn(&Node) -> bool) -> AffectedNodes {
         let nodes = self.model.nodes_near(self.sources.name(file)).take_while(|_| self.budget.spend(1));
-        sorted(nodes.filter(|node| wanted(node)))
+        sorted(nodes.filter(|node| predicate(node)))
     }
 }
 

@@ -1,80 +1,93 @@
-//! The Compose services and Kubernetes jobs that delete a topic. Applying the files runs them.
+//! Finds the Compose services and Kubernetes jobs that delete a topic. They count as deploys, because applying the files runs them.
 
 use super::nodes::AffectedNodes;
-use super::step::StepEffect;
-use super::topics::{self, is_scratch_topic};
+use super::step::{LocatedEffect, StepEffect};
+use super::topics::{creation_effect, is_scratch_topic};
 use super::variables::partly_known;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::RoutinePurpose;
 use kraftlint_model::ResolvedHost;
 use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, RemovedData};
 
-/// Each such container, as a deploy of the node that it connects to.
-pub(super) fn deleting_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, DeployRoutine)> {
-    let mut found = Vec::new();
-    for (at, process) in model.processes() {
+/// Returns each container that deletes a topic, as a deploy of the node that it connects to.
+pub(super) fn deploys_that_delete_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, DeployRoutine)> {
+    let mut deploys = Vec::new();
+    for (process_ref, process) in model.processes() {
         let workload = process.workload();
         let is_test = RoutinePurpose::of(workload.name.as_str()) == Some(RoutinePurpose::Test);
+        // A service with a profile only starts on request.
         if is_test || workload.is_template || !workload.profiles.is_empty() {
             continue;
         }
 
-        let (effects, places): (Vec<_>, Vec<_>) =
-            topic_commands(sources, model, at, process).into_iter().unzip();
-        let mut by_node: HashMap<NodeRef, Vec<DataRemoval>> = HashMap::default();
-        let routine = || format!("{} {}", sources.name(process.file), process.name);
-        for (effect, place) in effects.iter().zip(places) {
-            let StepEffect::DeleteTopic(name, nodes) = effect else { continue };
-            for node in nodes.iter().filter(|_| !is_scratch_topic(name, effects.iter())) {
-                let removal = DataRemoval {
-                    place,
-                    routine: routine(),
-                    reset_call: None,
-                    is_guess: false,
-                    data: RemovedData::Topic(name.text.clone()),
-                    branch: None,
-                };
-                by_node.entry(*node).or_default().push(removal);
-            }
-        }
-        for (node, removals) in by_node {
-            found.push((
-                node,
-                DeployRoutine { routine: routine(), is_trial: false, starts: Vec::new(), removals },
-            ));
+        let effects = topic_effects(sources, model, process_ref, process);
+        for (node, removals) in removals_by_node(sources, process, &effects) {
+            let routine = routine_key(sources, process);
+            deploys.push((node, DeployRoutine { routine, is_trial: false, starts: Vec::new(), removals }));
         }
     }
-    found
+    deploys
 }
 
-/// The commands that create a topic, and those that always delete one.
-fn topic_commands(
+/// Returns the effects of the container's commands that create a topic, and of those that delete one outside any branch.
+fn topic_effects(
     sources: &Sources,
     model: &Model,
-    at: ProcessRef,
+    process_ref: ProcessRef,
     process: &Process,
-) -> Vec<(StepEffect, Span)> {
-    let mut found = Vec::new();
+) -> Vec<LocatedEffect> {
+    let mut effects = Vec::new();
     for command in &process.started().whole.script.commands {
-        if let Some(creation) = topics::creation(sources, command) {
-            found.push((creation, command.span));
-        } else if let Some(deleted) = script::delete_topic(command)
+        if let Some(creation) = creation_effect(sources, command) {
+            effects.push((creation, command.span));
+        } else if let Some(deletion) = script::delete_topic(command)
             && script::branches_of(command).is_empty()
         {
-            let nodes = reached_from(model, at, &deleted.bootstrap);
-            found.push((
-                StepEffect::DeleteTopic(partly_known(sources, deleted.name.slice()), nodes),
-                deleted.option.text.slice().span(),
-            ));
+            let nodes = nodes_at_first_server(model, process_ref, &deletion.bootstrap);
+            let topic = partly_known(sources, deletion.name.slice());
+            effects.push((StepEffect::DeleteTopic(topic, nodes), deletion.option.text.slice().span()));
         }
     }
-    found
+    effects
 }
 
-fn reached_from(model: &Model, from: ProcessRef, servers: &Text) -> AffectedNodes {
-    let first = servers.as_str().split(',').next().unwrap_or_default();
-    match model.resolve_from(Some(from), address::host_of(first)) {
-        ResolvedHost::Own => model.node_of(from).map(|node| node.at).into_iter().collect(),
+/// Groups the topic deletions among a container's `effects` by node. Topics that the container has created itself are left out.
+fn removals_by_node(
+    sources: &Sources,
+    process: &Process,
+    effects: &[LocatedEffect],
+) -> HashMap<NodeRef, Vec<DataRemoval>> {
+    let mut removals: HashMap<NodeRef, Vec<DataRemoval>> = HashMap::default();
+    for (effect, place) in effects {
+        let StepEffect::DeleteTopic(topic, nodes) = effect else { continue };
+        if nodes.is_empty() || is_scratch_topic(topic, effects.iter().map(|(effect, _)| effect)) {
+            continue;
+        }
+
+        for node in nodes.iter() {
+            removals.entry(*node).or_default().push(DataRemoval {
+                place: *place,
+                routine: routine_key(sources, process),
+                reset_call: None,
+                is_guess: false,
+                data: RemovedData::Topic(topic.text.clone()),
+                branch: None,
+            });
+        }
+    }
+    removals
+}
+
+/// Returns the key that identifies a container in both revisions.
+fn routine_key(sources: &Sources, process: &Process) -> String {
+    format!("{} {}", sources.name(process.file), process.name)
+}
+
+/// Returns the nodes that `client` reaches at the first of its bootstrap `servers`.
+fn nodes_at_first_server(model: &Model, client: ProcessRef, servers: &Text) -> AffectedNodes {
+    let first_server = servers.as_str().split(',').next().unwrap_or_default();
+    match model.resolve_from(Some(client), address::host_of(first_server)) {
+        ResolvedHost::Own => model.node_of(client).map(|node| node.at).into_iter().collect(),
         ResolvedHost::Node(node) => [node.at].into(),
         ResolvedHost::Outside(host) if host.contains('.') => model.claimed(&host).into(),
         _ => AffectedNodes::default(),

@@ -1,4 +1,4 @@
-//! A command that starts, stops or deletes something, reduced to its effect.
+//! The steps of a deploy: commands that start, stop or delete something, or call another routine, reduced to their effects.
 
 use std::rc::Rc;
 
@@ -9,45 +9,62 @@ use crate::shared::prelude::*;
 use kraftlint_model::scripts::deploy_routines::ProjectArgument;
 use kraftlint_model::storage::partly_known::PartlyKnown;
 
-/// An effect, and the word to point at.
-pub(super) type LocatedEffect = (StepEffect, Span);
-
+/// One effect of a command, with where and under which conditions the command runs.
 #[derive(Clone)]
 pub(super) struct DeployStep {
     pub(super) effect: Rc<StepEffect>,
-    /// The word to point at.
+    /// The span that a finding points at.
     pub(super) place: Span,
-    /// The position in the catalog of the routine in which it is written.
-    pub(super) routine: usize,
-    /// The hosts of `ssh` and of Docker's options, from the outside in. They may have holes.
-    pub(super) machine: Vec<String>,
-    /// Digests of the [branches](script::branches_of) and the conditions of pipelines around it, the innermost last.
+    /// The routine in which the command is written.
+    pub(super) routine: RoutineRef,
+    /// The hosts that `ssh` and Docker's options name, from the outside in; empty for a local command. They may have holes.
+    pub(super) hosts: Vec<String>,
+    /// Digests of the [shell branches](script::branches_of) and pipeline conditions around the command, the innermost last.
     pub(super) branches: Vec<u64>,
-    /// It may not run. Unlike `branches`, this includes that an earlier command may fail.
+    /// Whether the command may not run. Unlike `branches`, this includes the case that an earlier command fails.
     pub(super) is_conditional: bool,
-    /// What it deletes is no concern of a deploy: it is in a test stage, or only runs on request.
-    pub(super) is_excused: bool,
+    /// Whether a deletion by this step is expected, because the step is in a test stage or only runs on request.
+    pub(super) is_deletion_expected: bool,
     pub(super) target: ComposeTarget,
-    /// The outermost call of a routine with a name such as `reset` that leads to it.
+    /// The outermost call of a routine with a name such as `reset` that leads to this step.
     pub(super) reset_call: Option<Span>,
 }
 
-/// What a command says about the Compose project that it is for.
+impl DeployStep {
+    /// Returns the nodes that a routine with this step may deploy.
+    pub(super) fn deployed_nodes(&self) -> &[NodeRef] {
+        match &*self.effect {
+            StepEffect::Start(StartEffect { nodes, .. }) | StepEffect::DeleteTopic(_, nodes) => nodes,
+            _ => &[],
+        }
+    }
+
+    /// Returns `true` if this step runs whenever `other` does, because `other` is in all of its branches.
+    pub(super) fn runs_whenever(&self, other: &DeployStep) -> bool {
+        other.branches.starts_with(&self.branches)
+    }
+}
+
+/// What a command reveals about the Compose project that it applies to.
 #[derive(Clone, Default)]
 pub(super) struct ComposeTarget {
-    /// `-p` or `COMPOSE_PROJECT_NAME`, for Compose and for a call of another routine. It may have holes.
+    /// The value of `-p` or `COMPOSE_PROJECT_NAME`, for Compose and for a call of another routine. It may have holes.
     pub(super) project_name: Option<String>,
-    /// The nodes that it may leave alone, because it names an unknown service, or files that give the project another name.
-    pub(super) guessed_nodes: AffectedNodes,
-    /// Its overlays are for development, tests or CI.
+    /// The nodes that the command may not affect, because it names an unknown service, or files that give the project another name.
+    pub(super) uncertain_nodes: AffectedNodes,
+    /// Whether the command's overlays are for development, tests or CI.
     pub(super) is_for_development: bool,
 }
 
+/// An effect, and the span that a finding about it points at.
+pub(super) type LocatedEffect = (StepEffect, Span);
+
+/// What a step does.
 pub(super) enum StepEffect {
     Start(StartEffect),
     /// Stops the nodes, but keeps their containers.
     Stop(AffectedNodes),
-    /// Removes the containers of those of these nodes that have stopped.
+    /// Removes the containers of the nodes, but only if they have stopped.
     RemoveStopped(AffectedNodes),
     /// Stops and removes the containers of the nodes.
     Remove(AffectedNodes),
@@ -58,81 +75,15 @@ pub(super) enum StepEffect {
     RemoveUnusedVolumes(UnusedVolumes),
     RemoveFolder(RemovedFolder),
     CreateTopic(PartlyKnown),
+    /// Deletes the topic with this name, through a connection to these nodes.
     DeleteTopic(PartlyKnown, AffectedNodes),
     /// A sign that the cluster is thrown away in the end, such as a trap with `down`.
     TearDownLater,
     Call(RoutineCall),
 }
 
-pub(super) struct StartEffect {
-    pub(super) nodes: AffectedNodes,
-    pub(super) is_compose: bool,
-    pub(super) project: Option<ProjectArgument>,
-    /// Only known for a command that mounts relative paths.
-    pub(super) directory: Option<HostPath>,
-}
-
-#[derive(Default)]
-pub(super) struct UnusedVolumes {
-    /// A filter selects the volumes of this Compose project.
-    pub(super) project: Option<String>,
-    /// Filters select the volumes whose names contain these texts. `^` and `$` stand for the ends of a name, and `|` for "or".
-    pub(super) parts_of_name: Vec<String>,
-    /// See [`kraftlint_model::scripts::deploy_routines::RemovedData::UnusedVolume`].
-    pub(super) is_kept_by_new_engines: bool,
-}
-
-/// Another routine that runs at this point.
-#[derive(Clone)]
-pub(super) struct RoutineCall {
-    /// Its position in the catalog.
-    pub(super) routine: usize,
-    pub(super) kind: CallKind,
-    /// The folder of the repository in which it runs, if the path of its script shows that.
-    pub(super) folder: Option<String>,
-}
-
-#[derive(Clone)]
-pub(super) enum CallKind {
-    /// A command runs it. The arguments are those of a script, if all of them are known.
-    Command(Option<Vec<Text>>),
-    /// It runs once, however many targets need it.
-    Prerequisite,
-}
-
-impl RoutineCall {
-    pub(super) fn new(routine: usize, kind: CallKind) -> RoutineCall {
-        RoutineCall { routine, kind, folder: None }
-    }
-
-    pub(super) fn without_arguments(routine: usize) -> RoutineCall {
-        RoutineCall::new(routine, CallKind::Command(None))
-    }
-
-    pub(super) fn arguments(&self) -> Option<&[Text]> {
-        match &self.kind {
-            CallKind::Command(arguments) => arguments.as_deref(),
-            CallKind::Prerequisite => None,
-        }
-    }
-}
-
-impl DeployStep {
-    /// The nodes that a routine with this step may deploy.
-    pub(super) fn deployed_nodes(&self) -> &[NodeRef] {
-        match &*self.effect {
-            StepEffect::Start(StartEffect { nodes, .. }) | StepEffect::DeleteTopic(_, nodes) => nodes,
-            _ => &[],
-        }
-    }
-
-    /// Does this step run whenever the `other` one does?
-    pub(super) fn runs_with(&self, other: &DeployStep) -> bool {
-        other.branches.starts_with(&self.branches)
-    }
-}
-
 impl StepEffect {
+    /// Returns a start of `nodes` that involves no Compose project and no working directory.
     pub(super) fn start(nodes: AffectedNodes) -> StepEffect {
         StepEffect::Start(StartEffect { nodes, is_compose: false, project: None, directory: None })
     }
@@ -149,8 +100,67 @@ impl StepEffect {
     }
 }
 
-/// The place of a word. For `"$@"` in a function or a wrapper script, that is where the caller has written it.
-pub(super) fn place_of(sources: &Sources, word: &script::ShellWord) -> Span {
-    let is_passed_on = contains_any(&sources.text(word.span), &["$@", "${@", "$*"]);
-    if is_passed_on { word.text.slice().span() } else { word.span }
+/// A start or restart of nodes.
+pub(super) struct StartEffect {
+    pub(super) nodes: AffectedNodes,
+    pub(super) is_compose: bool,
+    /// The project name that `docker compose up` is given, or `None` if the command does not show it.
+    pub(super) project: Option<ProjectArgument>,
+    /// The working directory. It is only recorded for commands that may use relative paths, such as Compose and `docker run`.
+    pub(super) directory: Option<HostPath>,
+}
+
+/// The unused volumes that a command such as `docker volume prune` selects.
+#[derive(Default)]
+pub(super) struct UnusedVolumes {
+    /// The Compose project to which a filter limits the selection.
+    pub(super) project: Option<String>,
+    /// The patterns that a volume's name must all contain. `^` and `$` stand for the ends of the name, and `|` for "or".
+    pub(super) name_patterns: Vec<String>,
+    /// See [`kraftlint_model::scripts::deploy_routines::RemovedData::UnusedVolume`].
+    pub(super) is_kept_by_new_engines: bool,
+}
+
+/// The index of a routine in the catalog.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct RoutineRef(pub(super) usize);
+
+/// A call of another routine.
+#[derive(Clone)]
+pub(super) struct RoutineCall {
+    pub(super) routine: RoutineRef,
+    pub(super) kind: CallKind,
+    /// The folder of the repository in which the routine runs, if the path of its script shows that.
+    pub(super) folder: Option<String>,
+}
+
+#[derive(Clone)]
+pub(super) enum CallKind {
+    /// The routine runs at each call. This holds the arguments of a script, if all of them are known.
+    Command(Option<Vec<Text>>),
+    /// The routine runs once, however many targets need it.
+    Prerequisite,
+}
+
+impl RoutineCall {
+    pub(super) fn new(routine: RoutineRef, kind: CallKind) -> RoutineCall {
+        RoutineCall { routine, kind, folder: None }
+    }
+
+    pub(super) fn without_arguments(routine: RoutineRef) -> RoutineCall {
+        RoutineCall::new(routine, CallKind::Command(None))
+    }
+
+    pub(super) fn arguments(&self) -> Option<&[Text]> {
+        match &self.kind {
+            CallKind::Command(arguments) => arguments.as_deref(),
+            CallKind::Prerequisite => None,
+        }
+    }
+}
+
+/// Returns the span to report for a word. For `"$@"` in a function or a wrapper script, that is the caller's argument.
+pub(super) fn span_to_report(sources: &Sources, word: &script::ShellWord) -> Span {
+    let is_forwarded = contains_any(&sources.text(word.span), &["$@", "${@", "$*"]);
+    if is_forwarded { word.text.slice().span() } else { word.span }
 }

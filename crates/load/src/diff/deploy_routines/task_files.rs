@@ -6,70 +6,92 @@ use crate::shared::yaml::yaml_fields::at;
 use crate::shared::yaml::yaml_parts::pairs;
 use kraftlint_model::scripts::commands::CommandOrigin;
 
+/// Returns a routine for each entry under `scripts` in a `package.json`.
 pub(super) fn npm_scripts(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
     let scripts = tree.documents().first().and_then(|root| at(tree, *root, &["scripts"]));
     let mut routines = Vec::new();
-    for &(key, value) in scripts.map_or(&[][..], |scripts| pairs(tree, scripts)) {
+    for &(key, value) in scripts.map(|scripts| pairs(tree, scripts)).unwrap_or_default() {
         let (Some(name), Some(text)) = (tree.str(key), tree.text(value)) else { continue };
         routines.push(Routine {
             place: tree.span(key).cover(tree.span(value)),
             // npm runs `predeploy` before `deploy`.
             needs: vec![format!("pre{name}")],
-            shells: vec![shell(text)],
+            shells: vec![shell_session(text)],
             ..Routine::new(sources, tree.file(), name, RoutinePurpose::Unknown)
         });
     }
     routines
 }
 
-pub(super) fn recipes(sources: &Sources, file: FileId) -> Vec<Routine> {
+/// Returns a routine for each recipe of a justfile.
+pub(super) fn just_recipes(sources: &Sources, file: FileId) -> Vec<Routine> {
     let text = script::text_of(file, sources.file(file).as_str());
     let lines = Vec::from_iter(text.slice().split(b'\n').filter(|line| !line.trim().is_empty()));
 
     let mut routines = Vec::new();
+    // A recipe is a line without indentation, and the indented lines after it.
     for block in lines.chunk_by(|_, next| next.as_str().starts_with([' ', '\t'])) {
-        let Some((head, body)) = block.split_first() else { continue };
-        let Some((name, needs)) = recipe_head(head.as_str()) else { continue };
+        let Some((header, body)) = block.split_first() else { continue };
+        let Some(RecipeHeader { name, dependencies }) = RecipeHeader::parse(header.as_str()) else {
+            continue;
+        };
         routines.push(Routine {
-            place: body.iter().fold(head.span(), |place, line| place.cover(line.span())),
-            needs,
-            shells: shells_of_recipe(body),
+            place: body.iter().fold(header.span(), |place, line| place.cover(line.span())),
+            needs: dependencies,
+            shells: recipe_shells(body),
             ..Routine::new(sources, file, name, RoutinePurpose::Unknown)
         });
     }
     routines
 }
 
-/// The name and the dependencies in `deploy host: build stop`. Those behind `&&` run afterwards, and are left out.
-fn recipe_head(line: &str) -> Option<(&str, Vec<String>)> {
-    let (head, rest) = line.split_once(':').filter(|(_, rest)| !rest.starts_with('='))?;
-    let name = head
-        .trim_start_matches('@')
-        .split_whitespace()
-        .next()
-        .filter(|name| !name.starts_with(['#', '[']))?;
-    let needs = rest.split_whitespace().take_while(|word| !word.starts_with(['#', '&']));
-    Some((name, needs.map(|word| word.trim_matches(['(', ')']).to_owned()).collect()))
+/// The first line of a recipe, such as `deploy host: build stop`.
+struct RecipeHeader<'t> {
+    name: &'t str,
+    /// The recipes that run first. Those after `&&` run afterwards, and are left out.
+    dependencies: Vec<String>,
 }
 
-/// just starts a shell for each line, unless the recipe has a shebang.
-fn shells_of_recipe(body: &[Slice<'_>]) -> Vec<ShellSession> {
-    let is_script = body.first().is_some_and(|line| line.trim().as_str().starts_with("#!"));
+impl<'t> RecipeHeader<'t> {
+    /// Parses a line. Returns `None` for an assignment with `:=`, a comment, or an attribute such as `[group: 'x']`.
+    fn parse(line: &'t str) -> Option<Self> {
+        let (signature, rest) = line.split_once(':')?;
+        let name = signature.trim_start_matches('@').split_whitespace().next()?;
+        if rest.starts_with('=') || name.starts_with(['#', '[']) {
+            return None;
+        }
+
+        let words = rest.split_whitespace().take_while(|word| !word.starts_with(['#', '&']));
+        let dependencies = words.map(|word| word.trim_matches(['(', ')']).to_owned()).collect();
+        Some(RecipeHeader { name, dependencies })
+    }
+}
+
+/// Returns the shell sessions of a recipe. `just` starts a shell for each line, unless the recipe has a shebang.
+fn recipe_shells(body: &[Slice<'_>]) -> Vec<ShellSession> {
+    let has_shebang = body.first().is_some_and(|line| line.trim().as_str().starts_with("#!"));
     let mut shells = Vec::new();
-    for lines in body.chunk_by(|line, _| is_script || line.trim().as_str().ends_with('\\')) {
-        let Some(first) = lines.first().map(|line| line.trim()) else { continue };
-        let command = first.as_str().trim_start_matches(['@', '-']);
-        let mut text = first.range(first.as_str().len() - command.len()..first.as_str().len()).to_text();
-        for line in lines.iter().skip(1) {
+    for lines in body.chunk_by(|line, _| has_shebang || line.trim().as_str().ends_with('\\')) {
+        let Some((first_line, later_lines)) = lines.split_first() else { continue };
+
+        let mut text = without_line_prefix(first_line.trim()).to_text();
+        for line in later_lines {
             text.push_decoded("\n", line.range(0..0).span());
             text.push(line.trim());
         }
-        shells.push(shell(text));
+        shells.push(shell_session(text));
     }
     shells
 }
 
-fn shell(text: Text) -> ShellSession {
+/// Removes the `@` that hides a line of a recipe, and the `-` that ignores its failure.
+fn without_line_prefix(line: Slice<'_>) -> Slice<'_> {
+    let length = line.as_str().len();
+    let command = line.as_str().trim_start_matches(['@', '-']);
+    line.range(length - command.len()..length)
+}
+
+fn shell_session(text: Text) -> ShellSession {
     ShellSession {
         origin: CommandOrigin::Job,
         steps: vec![RoutineStep::of_text(text)],
