@@ -1,8 +1,7 @@
 //! Reads the saved output of Kafka's tools (`--state`), and attaches each state to its cluster.
 //!
-//! A node is matched to a broker by its advertised listeners, then by its id or its Strimzi pool. A dedicated controller may be
-//! missing even with `--strict`, because the tools cannot always ask it. A list that is cut exactly between two topics is only
-//! noticed if their settings were saved too.
+//! A state may be incomplete. A dedicated controller may be missing even with `--strict`, because the tools cannot always query it. A
+//! list that is cut off exactly between two topics is only noticed if the settings of the topics were saved too.
 
 mod limits;
 mod owner;
@@ -17,57 +16,84 @@ use kraftlint_model::snapshots::cluster_state::{SavedState, StateOwner};
 use kraftlint_reading::source::{FileId, Sources, StateFolder};
 use kraftlint_reading::state::{self, ClusterState};
 
-/// `earlier` is the revision that runs, if there are two. It has been given the same `folders`.
+/// Adds a state to the model for each of the `folders`.
+///
+/// `earlier` is the deployed revision, if two revisions are compared. It must have been loaded with the same `folders`.
 pub(crate) fn add(
     loaded: &mut LoadedModel,
     folders: &[StateFolder],
     root_name: &str,
     earlier: Option<RevisionModel<'_>>,
 ) {
-    for (number, folder) in folders.iter().enumerate() {
-        let files = folder.files.iter().map(|(name, content)| loaded.sources.share(name, content.clone()));
-        let files = Vec::from_iter(files);
-        let mut state = state::parse(&loaded.sources, &files);
+    for (state_index, folder) in folders.iter().enumerate() {
+        let mut state = read_state(loaded, folder);
 
-        loaded.notes.retain(|note| folder.files.binary_search_by(|(name, _)| name.cmp(&note.path)).is_err());
-        loaded.notes.extend(files.iter().map(|file| note(*file, &state, &loaded.sources)));
+        let current = RevisionModel { model: &loaded.model, clusters: &loaded.clusters };
+        let owner = earlier
+            .and_then(|earlier| owner_after_change(state_index, earlier, current))
+            .unwrap_or_else(|| owner::find_owner(&state, folder.cluster.as_deref(), root_name, current));
 
-        let now = RevisionModel { model: &loaded.model, clusters: &loaded.clusters };
-        let inherited = earlier.and_then(|earlier| heir(number, earlier, now));
-        let mut owner =
-            inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), root_name, now));
+        let revisions = earlier.iter().chain([&current]);
+        let nodes = revisions.flat_map(|revision| revision.model.nodes.iter());
+        secrets::hide_provided_values(&mut state, nodes, &mut loaded.sources);
 
-        let models = earlier.iter().chain([&now]).map(|side| side.model);
-        secrets::hide(&mut state, models.flat_map(|model| model.nodes.iter()), &mut loaded.sources);
-
-        let earlier_owner = earlier.and_then(|side| Some((side, &side.model.states.get(number)?.owner)));
-        if let (side, StateOwner::Cluster(at)) = earlier_owner.unwrap_or((now, &owner))
-            && let Some(cluster) = side.clusters.get(*at)
+        // The state describes the cluster as it runs, which is the earlier revision if there is one.
+        let earlier_owner =
+            earlier.and_then(|revision| Some((revision, &revision.model.states.get(state_index)?.owner)));
+        if let (deployed, StateOwner::Cluster(cluster_ref)) = earlier_owner.unwrap_or((current, &owner))
+            && let Some(cluster) = deployed.clusters.get(*cluster_ref)
         {
-            limits::add(&mut state, cluster.nodes.iter().filter_map(|at| side.model.node(*at)));
+            let deployed_nodes = cluster.nodes.iter().filter_map(|node| deployed.model.node(*node));
+            limits::add_inherited_limits(&mut state, deployed_nodes);
         }
 
-        let state = Arc::new(state);
-        if let StateOwner::Cluster(at) = owner
-            && let Some(cluster) = loaded.clusters.get_mut(at)
-            && cluster.state.replace(Arc::clone(&state)).is_some()
-        {
-            owner = StateOwner::Taken;
-        }
-        loaded.model.states.push(SavedState { folder: folder.path.clone(), state, owner });
+        attach_state(loaded, folder, state, owner);
     }
 }
 
-/// What the change makes of the cluster that had this state.
-fn heir(number: usize, earlier: RevisionModel<'_>, now: RevisionModel<'_>) -> Option<StateOwner> {
-    let StateOwner::Cluster(old) = earlier.model.states.get(number)?.owner else { return None };
-    let successors = compare(earlier, now).into_iter().filter(|change| change.before == Some(old));
+/// Parses the files of a state folder, and replaces the notes that earlier phases have made on them.
+fn read_state(loaded: &mut LoadedModel, folder: &StateFolder) -> ClusterState {
+    let files = folder.files.iter().map(|(name, content)| loaded.sources.share(name, content.clone()));
+    let files = Vec::from_iter(files);
+    let state = state::parse(&loaded.sources, &files);
+
+    loaded.notes.retain(|note| folder.files.binary_search_by(|(name, _)| name.cmp(&note.path)).is_err());
+    loaded.notes.extend(files.iter().map(|file| file_note(*file, &state, &loaded.sources)));
+    state
+}
+
+/// Returns the note that says whether a file of the state was used, and if not, why.
+fn file_note(file: FileId, state: &ClusterState, sources: &Sources) -> FileNote {
+    let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
+    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.what));
+    FileNote { path: sources.name(file).to_owned(), used: flaw.is_none(), what }
+}
+
+/// Returns the successor of the cluster that owned a state in the `earlier` revision, or `None` if no cluster owned it.
+///
+/// If the change splits that cluster, the largest part gets the state.
+fn owner_after_change(
+    state_index: usize,
+    earlier: RevisionModel<'_>,
+    current: RevisionModel<'_>,
+) -> Option<StateOwner> {
+    let StateOwner::Cluster(old_cluster) = earlier.model.states.get(state_index)?.owner else { return None };
+    let successors =
+        compare(earlier, current).into_iter().filter(|change| change.before == Some(old_cluster));
     let largest = successors.max_by_key(|change| change.nodes.len())?;
     Some(largest.after.map_or(StateOwner::Removed, StateOwner::Cluster))
 }
 
-fn note(file: FileId, state: &ClusterState, sources: &Sources) -> FileNote {
-    let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
-    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.what));
-    FileNote { path: sources.name(file).to_owned(), used: flaw.is_none(), what }
+/// Stores a state in the model and in the cluster that owns it. A second state for one cluster is marked [`StateOwner::Taken`].
+fn attach_state(loaded: &mut LoadedModel, folder: &StateFolder, state: ClusterState, mut owner: StateOwner) {
+    let state = Arc::new(state);
+    if let StateOwner::Cluster(cluster_ref) = owner
+        && let Some(cluster) = loaded.clusters.get_mut(cluster_ref)
+    {
+        let previous_state = cluster.state.replace(Arc::clone(&state));
+        if previous_state.is_some() {
+            owner = StateOwner::Taken;
+        }
+    }
+    loaded.model.states.push(SavedState { folder: folder.path.clone(), state, owner });
 }

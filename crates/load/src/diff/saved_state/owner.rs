@@ -1,90 +1,109 @@
-//! Finds the cluster that a state fits.
+//! Finds the cluster that a saved state belongs to, by comparing cluster ids, addresses and node ids.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
-use kraftlint_model::Cluster;
 use kraftlint_model::compose::stage::Stage;
 use kraftlint_model::diff::change::RevisionModel;
 use kraftlint_model::snapshots::cluster_state::{StateOwner, address_of};
+use kraftlint_model::{Cluster, ClusterRef};
 use kraftlint_reading::state::{ClusterState, StateValue};
 
-/// What tells one cluster from another. A set is empty if it is not known.
+/// Returns the cluster of `revision` that matches a state best.
+///
+/// `cluster_name` is the name that the user has given with the state, if any. `root_name` is the name of a cluster whose nodes share no
+/// folder below the root.
+pub(super) fn find_owner(
+    state: &ClusterState,
+    cluster_name: Option<&str>,
+    root_name: &str,
+    revision: RevisionModel<'_>,
+) -> StateOwner {
+    let model = revision.model;
+    let saved = ClusterIdentity::from_state(state);
+
+    let mut ranking = Vec::new();
+    for (cluster_ref, cluster) in candidate_clusters(cluster_name, root_name, revision) {
+        ranking.push((saved.score_against(&ClusterIdentity::from_files(cluster, model)), cluster_ref));
+    }
+    ranking.order_by_key(|(score, _)| Reverse(*score));
+
+    // Of the stages of one cluster, only the best match is kept.
+    let mut ranked_clusters = HashSet::default();
+    ranking.retain(|(_, cluster)| ranked_clusters.insert(model.compose.stages.first_cluster(*cluster)));
+
+    if cluster_name.is_some() {
+        return ranking.first().map_or(StateOwner::Nobody, |(_, cluster)| StateOwner::Cluster(*cluster));
+    }
+    choose_owner(&ranking)
+}
+
+/// Returns the clusters that may own a state, with production stages first so that they win a tie.
+fn candidate_clusters<'m>(
+    cluster_name: Option<&str>,
+    root_name: &str,
+    revision: RevisionModel<'m>,
+) -> Vec<(ClusterRef, &'m Cluster)> {
+    let model = revision.model;
+    let mut clusters =
+        Vec::from_iter(revision.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
+    if let Some(name) = cluster_name {
+        clusters.retain(|(_, cluster)| matches_name(cluster, name, root_name, model));
+    }
+
+    // Unused files that describe the same containers a second time would match just as well.
+    if clusters.iter().any(|(_, cluster)| !model.may_all_be_unused(cluster)) {
+        clusters.retain(|(_, cluster)| !model.may_all_be_unused(cluster));
+    }
+
+    clusters.order_by_key(|(_, cluster)| !model.stage_of_cluster(cluster).is_some_and(Stage::is_live));
+    clusters
+}
+
+/// Returns `true` if `name` refers to the cluster. A name without a stage matches every stage: `mq` matches `mq/prod`.
+fn matches_name(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> bool {
+    if cluster.name == name {
+        return true;
+    }
+    let Some(stage) = model.stage_of_cluster(cluster) else { return false };
+    if stage.name.is_empty() {
+        return false;
+    }
+
+    let is_name_with_number = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
+    let is_stage_of_root = cluster.name == stage.name && name == root_name;
+    is_name_with_number
+        || cluster.name == path::child(name, &stage.name)
+        || is_stage_of_root
+        || model.compose.stages.plain_name(&cluster.name).as_deref() == Some(name)
+}
+
+/// Picks the owner from a `ranking` that has the best match first.
+fn choose_owner(ranking: &[(MatchScore, ClusterRef)]) -> StateOwner {
+    match *ranking {
+        // A single cluster owns the state unless both its id and its addresses differ. One difference is a problem to report.
+        [(only, cluster)] if only.identity >= Agreement::Differs.points() => StateOwner::Cluster(cluster),
+        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Unclear,
+        [(best, cluster), ..] if best.is_plausible() => StateOwner::Cluster(cluster),
+        _ => StateOwner::Nobody,
+    }
+}
+
+/// The values that tell one cluster from another. A set is empty if its values are unknown.
 #[derive(Default)]
-struct Marks {
+struct ClusterIdentity {
     cluster_ids: BTreeSet<String>,
     listeners: BTreeSet<String>,
     voters: BTreeSet<String>,
     node_ids: BTreeSet<i32>,
 }
 
-/// How well a state fits a cluster. Each part is 1 if it agrees, -1 if it differs, and 0 if it is unknown.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Fit {
-    /// The sum for the cluster id and the addresses. Copies of a cluster often share one of the two.
-    identity: i8,
-    /// Most clusters count from 1, and `kafka-topics` does not show every node, so this only rules one out.
-    node_ids: i8,
-}
-
-pub(super) fn find(
-    state: &ClusterState,
-    name: Option<&str>,
-    root_name: &str,
-    files: RevisionModel<'_>,
-) -> StateOwner {
-    let saved = Marks::of_state(state);
-    let stages = &files.model.compose.stages;
-    let mut clusters =
-        Vec::from_iter(files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()));
-    clusters.retain(|(_, cluster)| name.is_none_or(|name| is_called(cluster, name, root_name, files.model)));
-    // Files that describe the containers a second time would fit just as well.
-    if clusters.iter().any(|(_, cluster)| !files.model.may_all_be_unused(cluster)) {
-        clusters.retain(|(_, cluster)| !files.model.may_all_be_unused(cluster));
-    }
-    clusters.order_by_key(|(_, cluster)| !files.model.stage_of_cluster(cluster).is_some_and(Stage::is_live));
-
-    let mut fits = Vec::from_iter(
-        clusters.into_iter().map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)),
-    );
-    fits.order_by_key(|(fit, _)| Reverse(*fit));
-    // The stage that fits best stands for the others.
-    let mut seen = HashSet::default();
-    fits.retain(|(_, at)| seen.insert(stages.first_cluster(*at)));
-    if name.is_some() {
-        return fits.first().map_or(StateOwner::Nobody, |(_, at)| StateOwner::Cluster(*at));
-    }
-
-    match *fits.as_slice() {
-        // With a single cluster, one difference is a fault to report.
-        [(only, at)] if only.identity >= -1 => StateOwner::Cluster(at),
-        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Unclear,
-        [(best, at), ..] if best.identity > 0 || (best.identity == 0 && best.node_ids == 0) => {
-            StateOwner::Cluster(at)
-        }
-        _ => StateOwner::Nobody,
-    }
-}
-
-/// A name without a stage means any of them.
-fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> bool {
-    let Some(stage) = model.stage_of_cluster(cluster).filter(|_| cluster.name != name) else {
-        return cluster.name == name;
-    };
-    let numbered = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
-    !stage.name.is_empty()
-        && (numbered
-            || cluster.name == path::child(name, &stage.name)
-            || cluster.name == stage.name && name == root_name
-            || model.compose.stages.plain_name(&cluster.name).as_deref() == Some(name))
-}
-
-impl Marks {
-    fn of_state(state: &ClusterState) -> Marks {
+impl ClusterIdentity {
+    fn from_state(state: &ClusterState) -> ClusterIdentity {
         let voters = state.quorum.iter().flat_map(|quorum| quorum.voters.values());
-        Marks {
+        ClusterIdentity {
             cluster_ids: state.cluster_id.iter().filter_map(|id| id.text.clone()).collect(),
             listeners: state.brokers.values().filter_map(|broker| address_of(broker.advertised()?)).collect(),
             voters: voters
@@ -96,48 +115,84 @@ impl Marks {
         }
     }
 
-    fn of_files(cluster: &Cluster, model: &Model) -> Marks {
-        let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
-        let mut marks = Marks::default();
+    fn from_files(cluster: &Cluster, model: &Model) -> ClusterIdentity {
+        let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|node| model.node(*node)));
+        let mut identity = ClusterIdentity::default();
 
         for id in nodes.iter().flat_map(|node| &node.cluster_ids).chain(&cluster.ids) {
             if let IdValue::Known(text) = &id.value {
-                marks.cluster_ids.extend(text.known().map(|id| id.trim().to_owned()));
+                identity.cluster_ids.extend(text.known().map(|id| id.trim().to_owned()));
             }
         }
         for node in &nodes {
-            marks.listeners.extend(node.address_in_files());
-            marks.voters.extend(controllers(node).map(str::to_lowercase));
+            identity.listeners.extend(node.address_in_files());
+            identity.voters.extend(controller_addresses(node).map(str::to_lowercase));
         }
-        if cluster.complete {
-            marks.node_ids = nodes.iter().map(|node| node.id()).collect::<Option<_>>().unwrap_or_default();
+        if cluster.complete && nodes.iter().all(|node| node.id().is_some()) {
+            identity.node_ids = nodes.iter().filter_map(|node| node.id()).collect();
         }
-        marks
+        identity
     }
 
-    fn fit(&self, files: &Marks) -> Fit {
-        let addresses = match agreement(&self.listeners, &files.listeners) {
-            0 => agreement(&self.voters, &files.voters),
-            of_listeners => of_listeners,
+    /// Scores this identity, which comes from a state, against that of a cluster in the files.
+    fn score_against(&self, in_files: &ClusterIdentity) -> MatchScore {
+        let cluster_ids = Agreement::between(&self.cluster_ids, &in_files.cluster_ids);
+        let addresses = match Agreement::between(&self.listeners, &in_files.listeners) {
+            Agreement::Unknown => Agreement::between(&self.voters, &in_files.voters),
+            listeners => listeners,
         };
-        let has_strangers = !files.node_ids.is_empty() && !self.node_ids.is_subset(&files.node_ids);
-        Fit {
-            identity: agreement(&self.cluster_ids, &files.cluster_ids) + addresses,
-            node_ids: -i8::from(has_strangers),
+        MatchScore {
+            identity: cluster_ids.points() + addresses.points(),
+            may_have_all_nodes: in_files.node_ids.is_empty() || self.node_ids.is_subset(&in_files.node_ids),
         }
     }
 }
 
-/// Each `host:port` at which a node looks for its quorum.
-fn controllers(node: &Node) -> impl Iterator<Item = &str> {
+/// Returns each `host:port` at which a node looks for its quorum.
+fn controller_addresses(node: &Node) -> impl Iterator<Item = &str> {
     let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
     let lists = keys.into_iter().filter_map(|key| node.settings.get(key)?.value.known());
     lists.flat_map(|list| list.split_terminator(',')).filter_map(|entry| entry.trim().rsplit('@').next())
 }
 
-fn agreement(one: &BTreeSet<String>, other: &BTreeSet<String>) -> i8 {
-    if one.is_empty() || other.is_empty() {
-        return 0;
+/// How well a state matches a cluster. A greater score is better, and the fields are compared in order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct MatchScore {
+    /// The sum of the [points](Agreement::points) for the cluster id and the addresses. Copies of a cluster often share one of the two.
+    identity: i8,
+    /// `false` if the state has a node id that the cluster lacks. Equal ids prove nothing, because most clusters count from 1.
+    may_have_all_nodes: bool,
+}
+
+impl MatchScore {
+    /// Returns `true` if the id and the addresses favour the cluster, or if they are neutral and no node id rules it out.
+    fn is_plausible(self) -> bool {
+        self.identity > 0 || (self.identity == 0 && self.may_have_all_nodes)
     }
-    if one.is_disjoint(other) { -1 } else { 1 }
+}
+
+/// Whether two sets of values have a value in common.
+#[derive(Clone, Copy)]
+enum Agreement {
+    Differs,
+    /// One of the sets is empty.
+    Unknown,
+    Agrees,
+}
+
+impl Agreement {
+    fn between(left: &BTreeSet<String>, right: &BTreeSet<String>) -> Agreement {
+        if left.is_empty() || right.is_empty() {
+            return Agreement::Unknown;
+        }
+        if left.is_disjoint(right) { Agreement::Differs } else { Agreement::Agrees }
+    }
+
+    fn points(self) -> i8 {
+        match self {
+            Agreement::Differs => -1,
+            Agreement::Unknown => 0,
+            Agreement::Agrees => 1,
+        }
+    }
 }

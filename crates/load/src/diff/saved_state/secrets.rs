@@ -1,63 +1,67 @@
-//! Kafka prints what a config provider has filled in for an ordinary key, and that may be a secret.
+//! Hides the values in a saved state that come from a config provider.
+//!
+//! Kafka's tools print the resolved value of `${file:…}` for any key that is not a password, although that value may be a secret.
 
 use crate::shared::prelude::*;
+use kraftlint_knowledge::kafka::catalog::strip_listener_prefix;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_reading::state::{BrokerState, ClusterState, StateValue};
 
-/// What the files say about the values of all nodes.
+/// The settings of all nodes, as the checked files have them.
 #[derive(Default)]
-struct Written<'m> {
+struct SettingsInFiles<'m> {
+    /// The keys whose values come from a config provider.
     provided_keys: HashSet<&'m str>,
     values: HashSet<&'m str>,
 }
 
-/// Masks those values in the outputs, and makes them unknown.
-pub(super) fn hide<'m>(
+/// Masks the values that may come from a config provider in all output. Those that the `nodes` take from a provider also become unknown.
+pub(super) fn hide_provided_values<'m>(
     state: &mut ClusterState,
     nodes: impl Iterator<Item = &'m Node>,
     sources: &mut Sources,
 ) {
-    let mut written = Written::default();
+    let mut in_files = SettingsInFiles::default();
     for node in nodes {
-        written.provided_keys.extend(node.provided.iter().map(Setting::key));
-        written.values.extend(node.settings.iter().map(|setting| setting.value.as_str().trim()));
+        in_files.provided_keys.extend(node.provided.iter().map(Setting::key));
+        in_files.values.extend(node.settings.iter().map(|setting| setting.value.as_str().trim()));
     }
 
     for broker in state.brokers.values_mut() {
-        for span in forget_provided(broker, &written) {
+        for span in forget_provided_values(broker, &in_files) {
             sources.hide(span);
         }
     }
 }
 
-/// Gives the places to mask.
-fn forget_provided(broker: &mut BrokerState, written: &Written<'_>) -> Vec<Span> {
-    // The file on the host may use a provider for other keys than the files here.
+/// Makes a broker's provided values unknown, and returns the spans to mask.
+fn forget_provided_values(broker: &mut BrokerState, in_files: &SettingsInFiles<'_>) -> Vec<Span> {
+    // The broker's actual file may use a provider for other keys than the checked files do.
     let has_providers = broker.from_file.contains_key("config.providers");
 
     let mut secret_keys = HashSet::default();
     for (key, value) in &mut broker.from_file {
-        let is_provided = written.provided_keys.contains(key.as_str());
-        if is_provided || (has_providers && !is_harmless(value, written)) {
-            secret_keys.insert(family(key));
+        let is_provided = in_files.provided_keys.contains(key.as_str());
+        if is_provided || (has_providers && !is_safe_to_show(value, in_files)) {
+            secret_keys.insert(canonical_key(key));
         }
         if is_provided {
             value.text = None;
         }
     }
 
-    let entries = broker.listed.iter().filter(|(key, _)| secret_keys.contains(family(key)));
-    entries.map(|(_, span)| *span).collect()
+    let secret_entries = broker.listed.iter().filter(|(key, _)| secret_keys.contains(canonical_key(key)));
+    secret_entries.map(|(_, span)| *span).collect()
 }
 
-fn is_harmless(value: &StateValue, written: &Written<'_>) -> bool {
+/// Returns `true` for a value that is unknown, a boolean or a number, or that the checked files contain anyway.
+fn is_safe_to_show(value: &StateValue, in_files: &SettingsInFiles<'_>) -> bool {
     let Some(text) = value.known() else { return true };
-    written.values.contains(text) || matches!(text, "true" | "false") || value.number().is_some()
+    in_files.values.contains(text) || matches!(text, "true" | "false") || value.number().is_some()
 }
 
-/// One name for the keys whose entries repeat each other's values.
-fn family(key: &str) -> &str {
-    let plain =
-        kraftlint_knowledge::kafka::catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
-    synonyms::of(plain).and_then(|(group, _)| group.first()).map_or(plain, |(first, _)| first)
+/// Returns the name that a key shares with its synonyms and its per-listener forms, whose entries in the output repeat its value.
+fn canonical_key(key: &str) -> &str {
+    let unprefixed = strip_listener_prefix(key).map_or(key, |(_, unprefixed)| unprefixed);
+    synonyms::of(unprefixed).and_then(|(group, _)| group.first()).map_or(unprefixed, |(first, _)| first)
 }
