@@ -11,16 +11,20 @@ use kraftlint_reading::compose;
 use kraftlint_reading::source::render::{Release, Renderer};
 use kraftlint_reading::source::{NearestByFolder, StateFolder, UnchangedFiles};
 
-/// The settings that change the model.
+/// The options that affect how the model is built.
 #[derive(Debug, Clone, Copy)]
 pub struct LoadOptions<'s> {
-    /// What counts wherever no folder has its own.
+    /// The options for all folders to which no `nested` settings file applies.
+    // RENAME top_level
     pub top: FolderOptions<'s>,
-    /// The folders with a settings file of their own.
+    /// The options of the folders that have their own `kraftlint.toml`.
     pub nested: &'s NearestByFolder<FolderOptions<'s>>,
-    /// The homes of the nodes for which the release in the files counts, and not `kafka_version`.
+    /// The [homes](kraftlint_model::files::config_scope) of the nodes that take their Kafka release from the files, even if
+    /// `kafka_version` is set.
+    // RENAME homes_with_own_release
     pub own_releases: &'s BTreeSet<String>,
-    /// What is known about files that are not on a disk.
+    /// What is known about input that is not on a disk, such as a pasted text.
+    // RENAME partial_input
     pub caveats: &'s PartialInput,
     /// The source files that are known to be the same in both revisions.
     pub unchanged: &'s UnchangedFiles,
@@ -28,55 +32,59 @@ pub struct LoadOptions<'s> {
     pub compose: &'s compose::Options,
     /// The clusters that the user has declared.
     pub clusters: &'s [ClusterGroup],
-    /// All nodes belong to one cluster, and no node is missing.
+    /// Whether the user has declared that all nodes belong to one cluster, and that no node is missing.
     pub one_cluster: bool,
     /// Runs Helm and Kustomize, if the user has asked for that.
     pub renderer: Option<&'s dyn Renderer>,
-    /// The releases that the user has declared.
+    /// The Helm releases that the user has declared.
     pub releases: &'s [Release],
-    /// The revision that runs, if the files are compared with one. An operator remembers its ids.
+    /// The deployed revision, if the files are compared with one. An operator keeps the ids that it assigned in that revision.
     pub earlier: Option<RevisionModel<'s>>,
     /// The saved output of Kafka's tools.
     pub states: &'s [StateFolder],
-    /// Two revisions are compared, so the passwords in variables count for logins.
+    /// Whether two revisions are compared. If so, the model also records how each node is deployed.
     pub is_compared: bool,
-    /// `--strict` applies to some of the files, so an example of `.env` fills no gap.
+    /// Whether `--strict` applies to any of the files. If so, an example such as `.env.example` does not replace a missing `.env`.
     pub is_strict: bool,
-    /// The model also gets its `inputs`.
+    /// Whether the model is for a plan, which needs everything that reaches a node, including what no rule reads.
     pub is_for_plan: bool,
-    /// A project also gets a stage with the values that each of its known starts replaces.
+    /// Whether a Compose project gets an extra stage for a bare `docker compose up`, with the values from `.env` and the defaults that
+    /// all of its known start commands override.
     pub assumes_plain_starts: bool,
 }
 
 /// The options that may differ from folder to folder.
 #[derive(Debug, Clone, Copy)]
 pub struct FolderOptions<'s> {
-    /// Overrides the tags of images.
+    /// The Kafka releases that the user has declared. They override the tags of images.
     pub kafka_version: Option<VersionSet>,
-    /// Repositories with images of a known family, whatever their names.
+    /// Image repositories, each with the family that the user has declared for it.
     pub images: &'s [(String, Family)],
-    /// Repositories with the paths of the Dockerfiles that build their images.
+    /// Image repositories, each with the path of the Dockerfile that builds it.
     pub dockerfiles: &'s [(String, String)],
-    /// The user has said how Compose is started here.
+    /// Whether the user has declared the Compose projects of this folder.
+    // RENAME has_declared_projects
     pub has_projects: bool,
 }
 
 impl<'s> LoadOptions<'s> {
-    /// The options for something with these [homes](kraftlint_model::files::config_scope).
-    pub(crate) fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> FolderOptions<'s> {
+    /// Returns the options for a file, process or node with these [homes](kraftlint_model::files::config_scope).
+    // RENAME for_homes
+    pub(crate) fn at<'p>(&self, homes: impl IntoIterator<Item = &'p str>) -> FolderOptions<'s> {
         if self.own_releases.is_empty() {
-            return *self.nested.among(places).unwrap_or(&self.top);
+            return *self.nested.among(homes).unwrap_or(&self.top);
         }
 
-        let places = Vec::from_iter(places);
-        let has_own_release = places.iter().any(|place| self.own_releases.contains(*place));
-        let local = *self.nested.among(places).unwrap_or(&self.top);
-        if has_own_release { FolderOptions { kafka_version: None, ..local } } else { local }
+        let homes = Vec::from_iter(homes);
+        let has_own_release = homes.iter().any(|home| self.own_releases.contains(*home));
+        let options = *self.nested.among(homes).unwrap_or(&self.top);
+        if has_own_release { FolderOptions { kafka_version: None, ..options } } else { options }
     }
 }
 
 impl FolderOptions<'_> {
-    /// The releases of a node about which the files say nothing.
+    /// Returns the Kafka releases to assume for a node whose files name none.
+    // RENAME default_versions
     pub(crate) fn versions(&self) -> VersionSet {
         self.kafka_version.unwrap_or_else(VersionSet::all)
     }

@@ -25,7 +25,9 @@ use kraftlint_model::snapshots::nodes::SnapshotView;
 use kraftlint_model::{Clusters, HostNameIndex, LoadedModel};
 use kraftlint_reading::source::FilteredFiles;
 
-/// Runs all phases once. `view` says whether the files saved from running nodes fill gaps, win, or are left out.
+/// Runs all phases once, and returns the model.
+///
+/// `view` decides whether files that were saved from running nodes fill gaps in the other files, override them, or are left out.
 pub(crate) fn load_view(
     view: SnapshotView,
     files: &dyn Files,
@@ -33,8 +35,8 @@ pub(crate) fn load_view(
     options: &LoadOptions<'_>,
 ) -> LoadedModel {
     let roots = &Vec::from_iter(roots.iter().map(|root| path::normalise(root)));
-    let deployed = FilteredFiles::new(files, |file| discover::why_foreign(file, roots).is_none());
-    let mut reader = Reader::new(&deployed, *options, NodeNamer::new(roots));
+    let deployed_files = FilteredFiles::new(files, |file| discover::why_foreign(file, roots).is_none());
+    let mut reader = Reader::new(&deployed_files, *options, NodeNamer::new(roots));
 
     let mut selected = select_files(&mut reader, files, roots, view);
     let (mut model, mut platforms) = read_deployments(&mut reader, &mut selected.found);
@@ -87,19 +89,21 @@ fn select_files(
     SelectedFiles { found, saved_nodes, server_files }
 }
 
-/// Starts the model with what runs where.
+/// Creates the model from the deployments, such as Compose projects and Kubernetes manifests.
 fn read_deployments(reader: &mut Reader<'_>, found: &mut FoundFiles) -> (Model, PlatformResults) {
     let (mut model, mut platforms) = platform::read(reader, &found.files);
-    // A property file or a script that was rendered is not also run as it is.
+
+    // A property file or a script that was rendered as a template is not also read in its raw form.
     let PlatformResults { manifests, other_files, templates, .. } = &mut platforms;
     for files in [&mut found.files, other_files] {
         files.retain(|(_, file)| !manifests.rendered.inputs.contains(file) && !templates.contains(file));
     }
+
     partial_input::mark_deployments(reader, &mut model);
     (model, platforms)
 }
 
-/// Adds all nodes. Returns what later phases need of the containers, and the scripts that run on hosts.
+/// Adds all nodes. Returns the results for the containers, which later phases need, and the scripts that run on hosts.
 fn read_nodes(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -113,16 +117,19 @@ fn read_nodes(
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let mut containers = container::read(reader, model, 0);
     kubernetes::note_used(reader, model, &manifests.objects);
+
     server_files.compare_with_containers(reader, model);
     let set_aside: HashSet<FileId> = server_files.files_set_aside().collect();
     found.files.retain(|(_, file)| !set_aside.contains(file));
     other_files.retain(|(_, file)| !set_aside.contains(file));
+
     let formats = std::mem::take(&mut containers.formats);
     let scripts = host::read(reader, model, &found.files, other_files, &manifests.objects, formats);
 
     // A Dockerfile that nothing builds is only checked on its own if no node is near it.
     let first_image = platform::add_lone_images(reader, model, &found.dockerfiles);
     container::read(reader, model, first_image);
+
     partial_input::mark_programs(reader, model);
     server_files.add_doubts(&reader.sources, model);
     saved_nodes.apply(reader, model, view);
@@ -154,6 +161,7 @@ fn find_unread_input(
     model.paths = referenced_paths::find(reader, model);
     partial_input::forget_missing_files(reader, model);
     model.scripts.downloads = release::downloads(reader, model);
+
     let notes = reader.log.take_notes();
     model.unread = unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
     model.excerpts = unread::excerpts::find(reader, model);
@@ -162,7 +170,7 @@ fn find_unread_input(
     notes
 }
 
-/// Returns the clusters, and gives each node what it takes from its cluster, such as a release if it names none.
+/// Groups the nodes into clusters, and fills in what a node inherits from its cluster, such as a missing Kafka release.
 fn group_nodes(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -190,15 +198,17 @@ fn find_how_nodes_start(
     deploy_effects::find_erasures_at_start(model);
     if reader.options.is_compared {
         hole_sources::add(&reader.sources, model);
-        let on_hosts = project_names::add(reader, model, clusters, &found.files);
+        let projects_on_hosts = project_names::add(reader, model, clusters, &found.files);
         deploy_effects::collect(reader, model, objects);
-        deploy_routines::add(reader, model, &found.files, &on_hosts);
+        deploy_routines::add(reader, model, &found.files, &projects_on_hosts);
         working_directories::add(reader, model);
     }
+
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add(reader, model);
     unknown_variables::add_unknown_variables(&reader.sources, model);
     example_variables::add(reader, model);
+
     if reader.options.is_for_plan {
         platform::base_images::collect(reader, model, &found.files);
         // No rule reads the inputs, so files that only this phase opens are not added to the sources.
@@ -206,7 +216,7 @@ fn find_how_nodes_start(
     }
 }
 
-/// Records the problems of the files, and why those with server settings that gave no node were left out.
+/// Records the problems found while reading, and the reason why each file with server settings that defines no node was left out.
 fn account_for_files(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -219,9 +229,10 @@ fn account_for_files(
     // Files that git ignores are reported late, because another file may have referred to them by now.
     overlooked_nodes::gitignored::report(reader, &found.gitignored);
     model.problems = std::mem::take(&mut reader.log.problems);
-    let mut places = HashSet::default();
+
+    let mut reported_spans = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
-    model.left_out.retain(|gap| places.insert(gap.span));
+    model.left_out.retain(|gap| reported_spans.insert(gap.span));
     model.selection.set_aside = server_files.take_unused(&reader.sources, notes);
     model.selection.contradictions = std::mem::take(&mut server_files.contradictions);
 
@@ -232,18 +243,25 @@ fn account_for_files(
         model.selection.unbuilt_dockerfile = dockerfiles::only_unbuilt_for_kafka(reader, model);
     }
     overlooked_nodes::note_windows_scripts(&reader.sources, model, notes);
+
     unread::comments::add(reader, model);
     saved_nodes.notice_edits(reader, model);
     saved_nodes.close_gaps(reader, model);
     drop_comments_of_unchecked_files(reader, model);
 }
 
-/// Forgets the ignore comments in rendered files, and in files that were set aside and get no warning for contradicting a container.
+/// Drops the ignore comments in rendered files and in files that were set aside as unused.
+///
+/// A file that contradicts a container keeps its comments, because it still gets a warning.
 fn drop_comments_of_unchecked_files(reader: &mut Reader<'_>, model: &Model) {
     let unused: HashSet<FileId> = model.selection.set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
-    let with_warning: HashSet<FileId> =
-        model.selection.contradictions.iter().map(|one| one.of_copy.span().file).collect();
+    let with_warning: HashSet<FileId> = model
+        .selection
+        .contradictions
+        .iter()
+        .map(|contradiction| contradiction.of_copy.span().file)
+        .collect();
     reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
 }
 

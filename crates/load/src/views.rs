@@ -15,10 +15,10 @@ pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> L
 
     // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
     // model of its own, so that neither hides a problem in the other.
-    let finished = &loaded.model.finished;
+    let snapshots = &loaded.model.finished;
     let views = [
-        (SnapshotView::Source, !finished.files.is_empty()),
-        (SnapshotView::Saved, !finished.differences.is_empty()),
+        (SnapshotView::Source, !snapshots.files.is_empty()),
+        (SnapshotView::Saved, !snapshots.differences.is_empty()),
     ];
     for (view, is_needed) in views {
         if is_needed {
@@ -26,34 +26,38 @@ pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> L
         }
     }
 
-    // Editing an example changes nothing that runs, and what was saved from a running cluster is better evidence.
+    // `.env.example` is not used for a plan, since editing it changes nothing that runs. Nor is it used if there is anything saved from
+    // a running cluster, which is better evidence.
     if options.is_for_plan || !options.states.is_empty() || !loaded.model.finished.files.is_empty() {
         return loaded;
     }
     add_dotenv_examples(loaded, files, roots, options)
 }
 
-/// If a missing `.env` has an example, loads the files again with its values. Returns the model to report on, with the other one as
-/// its counterpart.
+/// Loads the files again with the values of an example such as `.env.example`, if that can replace a missing `.env`.
+///
+/// Returns the model to report on, with the other model as its counterpart.
 fn add_dotenv_examples(
-    without: LoadedModel,
+    without_examples: LoadedModel,
     files: &dyn Files,
     roots: &[String],
     options: &LoadOptions<'_>,
 ) -> LoadedModel {
-    let dotenv_examples = platform::compose::dotenv_examples::find(files, &without);
+    let dotenv_examples = platform::compose::dotenv_examples::find(files, &without_examples);
     if dotenv_examples.is_empty() {
-        return without;
+        return without_examples;
     }
+
     let compose = &mut options.compose.clone();
     compose.run.dotenv_examples = dotenv_examples;
-    let with = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
-    if with.model.compose.dotenv_examples.is_empty() {
-        return without;
+    let with_examples = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
+    if with_examples.model.compose.dotenv_examples.is_empty() {
+        return without_examples;
     }
 
     let needs_real_files = options.is_strict || options.is_compared;
-    let (mut reported, mut counterpart) = if needs_real_files { (without, with) } else { (with, without) };
+    let (mut reported, mut counterpart) =
+        if needs_real_files { (without_examples, with_examples) } else { (with_examples, without_examples) };
     for loaded in [&mut reported, &mut counterpart] {
         platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
     }

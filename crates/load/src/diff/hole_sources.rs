@@ -1,21 +1,23 @@
-//! Records what the files have in place of each hole in a node's data location, so that two revisions can be compared without
-//! the values of their variables.
+//! Records the source text, such as `${DATA_DIR}`, of each unknown part (hole) in a node's data location.
+//!
+//! This allows comparing the locations in two revisions without knowing the values of their variables.
 
 use crate::shared::prelude::*;
 use kraftlint_reading::text::HOLE;
 
+/// Fills in `model.hole_sources`.
 pub(crate) fn add(sources: &Sources, model: &mut Model) {
     let mut hole_sources = HashMap::default();
     for value in model.nodes.iter().flat_map(|node| location_values(model, node)) {
-        for (at, hole) in value.as_str().match_indices(HOLE) {
-            let span = value.slice().range(at..at + hole.len()).span();
+        for (offset, hole) in value.as_str().match_indices(HOLE) {
+            let span = value.slice().range(offset..offset + hole.len()).span();
             hole_sources.entry(span).or_insert_with(|| sources.text(sources.origin(span)).into_owned());
         }
     }
     model.hole_sources = hole_sources;
 }
 
-/// The values that may decide where the node keeps its data.
+/// Returns the settings, volumes and mounts that may decide where the node keeps its data.
 fn location_values<'m>(model: &'m Model, node: &'m Node) -> Vec<&'m Text> {
     let settings = ["log.dirs", "log.dir", "metadata.log.dir"].map(|key| node.settings.get(key));
     let mut values = Vec::from_iter(settings.into_iter().flatten().map(|setting| &setting.value));

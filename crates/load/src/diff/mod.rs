@@ -1,4 +1,4 @@
-//! What only a comparison needs, be it with an earlier revision or with the saved state of a cluster.
+//! Collects the facts that are needed to compare the files with an earlier revision, or with the saved state of a cluster.
 
 pub(crate) mod hole_sources;
 
