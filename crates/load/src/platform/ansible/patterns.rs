@@ -1,75 +1,110 @@
-//! Which hosts a play is for: `brokers:controllers`, `kafka:&live:!old`, `kafka[0]`, `broker*`.
+//! Matches Ansible's host patterns, such as `brokers:controllers`, `kafka:&live:!old`, `kafka[0]` and `broker*`.
 
 use super::inventory::Inventory;
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
 use regex::Regex;
 
-/// It takes about as long to compile a regular expression as these steps of a template do.
-const STEPS_OF_REGEX: usize = 1000;
+/// The cost of compiling a regular expression, in budget steps.
+const STEPS_PER_REGEX: usize = 1000;
 
-/// The numbers of these hosts, in the order of the play; `None` if that is unknown.
-pub(super) fn hosts(inventory: &Inventory, pattern: &str, budget: &Budget) -> Option<Vec<usize>> {
-    let (mut depth, separator) = (0, if pattern.contains(',') { ',' } else { ':' });
-    let parts = pattern.split(|c: char| {
-        depth += i32::from(c == '[') - i32::from(c == ']');
-        depth == 0 && c == separator
-    });
-    let (narrowing, mut named): (Vec<&str>, Vec<&str>) =
-        parts.map(str::trim).filter(|part| !part.is_empty()).partition(|part| part.starts_with(['&', '!']));
-    named.extend(named.is_empty().then_some("all"));
-    let mut chosen = Vec::new();
-    for part in named {
-        chosen.extend(matching(inventory, part, budget)?);
+/// Returns the numbers of the hosts that match `pattern`, in the order in which a play runs them.
+///
+/// Returns `None` if the pattern cannot be evaluated, or if the budget runs out.
+pub(super) fn matching_hosts(inventory: &Inventory, pattern: &str, budget: &Budget) -> Option<Vec<usize>> {
+    // Ansible applies `&group` and `!group` last, wherever they stand.
+    let (filters, mut selectors): (Vec<&str>, Vec<&str>) =
+        terms(pattern).partition(|term| term.starts_with(['&', '!']));
+    if selectors.is_empty() {
+        selectors.push("all");
     }
-    for part in narrowing {
-        let others: HashSet<usize> = matching(inventory, part.get(1..)?, budget)?.into_iter().collect();
-        chosen.retain(|host| others.contains(host) == part.starts_with('&'));
+
+    let mut hosts = Vec::new();
+    for term in selectors {
+        hosts.extend(match_term(inventory, term, budget)?);
     }
+    for term in filters {
+        let matched: HashSet<usize> = match_term(inventory, term.get(1..)?, budget)?.into_iter().collect();
+        let is_intersection = term.starts_with('&');
+        hosts.retain(|host| matched.contains(host) == is_intersection);
+    }
+
     let mut seen = HashSet::default();
-    chosen.retain(|host| seen.insert(*host));
-    Some(chosen)
+    hosts.retain(|host| seen.insert(*host));
+    Some(hosts)
 }
 
-fn matching(inventory: &Inventory, part: &str, budget: &Budget) -> Option<Vec<usize>> {
+/// Splits a pattern at its commas, or at its colons if it has no comma. Separators in brackets do not count.
+fn terms(pattern: &str) -> impl Iterator<Item = &str> {
+    let separator = if pattern.contains(',') { ',' } else { ':' };
+    let mut bracket_depth = 0;
+    let terms = pattern.split(move |c: char| {
+        bracket_depth += i32::from(c == '[') - i32::from(c == ']');
+        bracket_depth == 0 && c == separator
+    });
+    terms.map(str::trim).filter(|term| !term.is_empty())
+}
+
+/// Returns the hosts for one term: a `~regex`, a name with a subscript, a name with wildcards, or a plain name.
+fn match_term(inventory: &Inventory, term: &str, budget: &Budget) -> Option<Vec<usize>> {
     if !budget.spend(inventory.hosts.len()) {
         return None;
     }
 
-    if !part.starts_with('~')
-        && let Some((name, range)) = part.strip_suffix(']').and_then(|part| part.split_once('['))
-    {
-        let all = matching(inventory, name, budget)?;
-        let position = |index: &str, usual: usize| match index.strip_prefix('-') {
-            Some(back) => all.len().checked_sub(back.parse().ok()?),
-            None if index.is_empty() => Some(usual),
-            None => index.parse().ok(),
-        };
-        let (first, last) = range.split_once(':').unwrap_or((range, range));
-        let wanted = position(first, 0)?..=position(last, all.len())?;
-        return Some(
-            all.iter().enumerate().filter(|(at, _)| wanted.contains(at)).map(|(_, host)| *host).collect(),
-        );
+    if let Some(expression) = term.strip_prefix('~') {
+        return match_regex(inventory, &format!("^(?:{expression})"), budget);
     }
+    if let Some((name, subscript)) = term.strip_suffix(']').and_then(|term| term.split_once('[')) {
+        return apply_subscript(&match_term(inventory, name, budget)?, subscript);
+    }
+    if term.contains(['*', '?']) {
+        let expression = regex::escape(term).replace("\\*", ".*").replace("\\?", ".");
+        return match_regex(inventory, &format!("^{expression}$"), budget);
+    }
+    if let Some(host) = inventory.host(term) {
+        return Some(vec![host]);
+    }
+    Some(inventory.group(term).map(|group| group.hosts.clone()).unwrap_or_default())
+}
 
-    let expression = match part.strip_prefix('~') {
-        Some(expression) => format!("^(?:{expression})"),
-        None if part.contains(['*', '?']) => {
-            format!("^{}$", regex::escape(part).replace("\\*", ".*").replace("\\?", "."))
-        }
-        None => {
-            let group = || inventory.group(part).map(|group| group.hosts.clone());
-            return Some(inventory.host(part).map(|host| vec![host]).or_else(group).unwrap_or_default());
-        }
+/// Returns the `hosts` that a subscript such as `0`, `-1` or `1:2` selects. Unlike in Python, a range includes its end.
+fn apply_subscript(hosts: &[usize], subscript: &str) -> Option<Vec<usize>> {
+    let parse_index = |index: &str, default: usize| match index.strip_prefix('-') {
+        Some(from_end) => hosts.len().checked_sub(from_end.parse().ok()?),
+        None if index.is_empty() => Some(default),
+        None => index.parse().ok(),
     };
-    if !budget.spend(STEPS_OF_REGEX + inventory.size()) {
+    let (first, last) = subscript.split_once(':').unwrap_or((subscript, subscript));
+    let range = parse_index(first, 0)?..=parse_index(last, hosts.len())?;
+    Some(hosts.iter().enumerate().filter(|(index, _)| range.contains(index)).map(|(_, host)| *host).collect())
+}
+
+/// Returns the hosts of the groups whose names match `expression`, followed by the hosts whose own names match.
+fn match_regex(inventory: &Inventory, expression: &str, budget: &Budget) -> Option<Vec<usize>> {
+    if !budget.spend(STEPS_PER_REGEX + inventory.size()) {
         return None;
     }
 
-    let regex = Regex::new(&expression).ok()?;
+    let regex = Regex::new(expression).ok()?;
     let groups = inventory.groups.iter().filter(|group| regex.is_match(group.name.as_str()));
     let hosts = inventory.hosts.iter().enumerate().filter(|(_, host)| regex.is_match(host.name.as_str()));
     Some(
         groups.flat_map(|group| group.hosts.iter().copied()).chain(hosts.map(|(number, _)| number)).collect(),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_colon_in_a_subscript_does_not_end_a_term() {
+        assert_eq!(Vec::from_iter(terms("kafka[0:1]:!old")), ["kafka[0:1]", "!old"]);
+    }
+
+    #[test]
+    fn a_range_includes_its_end() {
+        assert_eq!(apply_subscript(&[7, 8, 9], "0:1"), Some(vec![7, 8]));
+        assert_eq!(apply_subscript(&[7, 8, 9], "-1"), Some(vec![9]));
+    }
 }

@@ -1,206 +1,197 @@
-//! The plays of a playbook: their hosts, their variables and their batches.
+//! Simulates the plays of a playbook: sets up the variables and roles of each, and runs its tasks batch by batch.
 
+use super::batches::{self, HostBatch};
 use super::progress::PlayProgress;
-use super::roles::RoleReader;
-use super::run::{PlaybookRun, STEPS_OF_ROUND, TaskContext};
+use super::roles::{AnsibleRole, RoleReader};
+use super::run::{PlaybookRun, STEPS_PER_ROUND, TaskContext};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
 use super::variables::{PlayVariables, VariableLayer};
-use super::{batches, patterns};
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue, TracedText};
+use kraftlint_reading::jinja::{JinjaValue, TracedText};
 
-/// The hosts of a play.
-#[derive(Default)]
-struct Chosen {
-    certain: Vec<usize>,
-    /// It may be for these, too.
-    possible: Vec<usize>,
-    /// It is for no others than the certain ones, not even outside of the inventory.
-    is_complete: bool,
+/// What all batches of a play have in common.
+struct PreparedPlay<'p> {
+    play_yaml: &'p JinjaValue,
+    context: TaskContext,
+    roles: Vec<AnsibleRole>,
+    /// The hosts that the play may or may not be for, sorted.
+    possible_hosts: Vec<usize>,
+    /// Whether the play's hosts and their order are known.
+    has_known_order: bool,
+    /// Whether all hosts finish a task before any starts the next, as with the default strategy.
+    is_linear: bool,
 }
 
 impl PlaybookRun<'_, '_, '_> {
+    /// Simulates the plays in `file`, and in the playbooks that it imports.
+    // RENAME run_playbook
     pub(super) fn playbook(&mut self, file: &str, context: &TaskContext) {
-        let plays = self.repository.value(file);
-        for play in plays.listed() {
-            match imported(play, file) {
-                _ if !self.enter(self.world.hosts.len(), context) => return,
-                Some(other) => self.playbook(&other, &context.within(play)),
-                None => {
-                    if self.home != path::parent(file) {
-                        path::parent(file).clone_into(&mut self.home);
-                        self.read_written_variables();
-                    }
-                    self.play(play, context);
-                }
+        let entries = self.repository.value(file);
+        for entry in entries.listed() {
+            if !self.spend_on_start(self.world.hosts.len(), context) {
+                return;
             }
+            if let Some(imported) = imported_playbook(entry, file) {
+                self.playbook(&imported, &context.within(entry));
+                continue;
+            }
+
+            // A playbook in another folder has other `group_vars` and `host_vars` next to it.
+            if self.home != path::parent(file) {
+                path::parent(file).clone_into(&mut self.home);
+                self.load_inventory_variables();
+            }
+            self.run_play(entry, context);
         }
     }
 
-    fn play(&mut self, play: &JinjaValue, imports: &TaskContext) {
-        let mut context = imports.within(play);
-        // The variables of `import_playbook` become those of the play, and the outermost count most.
-        let mut own = Vec::from_iter(context.variables.own.drain(..).rev());
-        let prompts = play.get("vars_prompt").into_iter().flat_map(JinjaValue::listed);
-        let prompts = prompts.filter_map(|prompt| prompt.get("name"));
-        own.push(VariableLayer::Known(JinjaValue::map(
-            prompts.map(|name| (name.clone(), self.answer(name))),
-        )));
-        self.play = PlayVariables { own, ..PlayVariables::default() };
-        self.progress = PlayProgress { handlers: play.get("handlers").cloned(), ..PlayProgress::default() };
-        self.world.hosts.iter_mut().for_each(|host| host.of_play.clear());
+    fn run_play(&mut self, play_yaml: &JinjaValue, import_context: &TaskContext) {
+        let context = self.begin_play(play_yaml, import_context);
+        let selection = self.select_hosts(play_yaml);
+        let hosts = [selection.certain.as_slice(), &selection.possible].concat();
+        let Some(&first_host) = hosts.first() else { return };
 
-        let Chosen { certain, possible, is_complete } = self.hosts_of(play);
-        let numbers = [certain, possible.clone()].concat();
-        let Some(first) = numbers.first() else { return };
-        let is_ordered = is_complete && play.get("order").is_none_or(|order| order.source() == "inventory");
-        let strategy = play.get("strategy").map(JinjaValue::source).or(self.config.strategy.as_deref());
+        let has_known_order =
+            selection.is_complete && play_yaml.get("order").is_none_or(|order| order.source() == "inventory");
+        let strategy = play_yaml.get("strategy").map(JinjaValue::source).or(self.config.strategy.as_deref());
         let is_linear = strategy.is_none_or(|name| name.ends_with("linear"));
-        self.play.is_in_order = is_ordered && is_linear;
-        let all = if is_ordered { self.names(&numbers) } else { JinjaValue::Unknown };
-        self.play.special.extend([("ansible_play_hosts_all", all.clone()), ("ansible_play_hosts", all)]);
+        self.play.is_in_order = has_known_order && is_linear;
+        let names = if has_known_order { self.host_names(&hosts) } else { JinjaValue::Unknown };
+        self.play.special.extend([("ansible_play_hosts_all", names.clone()), ("ansible_play_hosts", names)]);
 
-        let roles = RoleReader::new(self.repository, &self.home, self.budget).all(play.get("roles"), 0);
+        let roles = self.read_play_roles(play_yaml);
+        self.expose_imported_roles(play_yaml);
+        self.read_vars_files(play_yaml, &hosts, &context);
+
+        let serial = match play_yaml.get("serial") {
+            None => JinjaValue::Null,
+            Some(serial) if has_known_order => {
+                self.evaluate(first_host, &context, |evaluator| evaluator.value(serial))
+            }
+            Some(_) => JinjaValue::Unknown,
+        };
+        let possible_hosts = selection.possible;
+        let play = PreparedPlay { play_yaml, context, roles, possible_hosts, has_known_order, is_linear };
+        for batch in batches::of(&hosts, &serial) {
+            self.run_batch(&play, &batch);
+        }
+
+        let exits = std::mem::take(&mut self.progress.left_play);
+        self.close(exits);
+    }
+
+    /// Replaces the variables and the progress of the previous play, and returns the context for the tasks of the new one.
+    fn begin_play(&mut self, play_yaml: &JinjaValue, import_context: &TaskContext) -> TaskContext {
+        let mut context = import_context.within(play_yaml);
+        // The `vars` of `import_playbook` become play variables, and those of the outermost import win.
+        let mut vars = Vec::from_iter(context.variables.vars.drain(..).rev());
+        let prompts = play_yaml.get("vars_prompt").into_iter().flat_map(JinjaValue::listed);
+        let prompt_names = prompts.filter_map(|prompt| prompt.get("name"));
+        vars.push(VariableLayer::Known(JinjaValue::map(
+            prompt_names.map(|name| (name.clone(), self.prompt_answer(name))),
+        )));
+
+        self.play = PlayVariables { vars, ..PlayVariables::default() };
+        self.progress =
+            PlayProgress { handlers: play_yaml.get("handlers").cloned(), ..PlayProgress::default() };
+        for host in &mut self.world.hosts {
+            host.vars_files.clear();
+        }
+        context
+    }
+
+    /// Returns what the user types at a prompt. In a rehearsal it is a hole, which later counts as the same value on all hosts.
+    fn prompt_answer(&self, name: &JinjaValue) -> JinjaValue {
+        match name.place() {
+            Some(place) if self.world.rehearsal.is_some() => TracedText::hole(place).into(),
+            _ => JinjaValue::Unknown,
+        }
+    }
+
+    /// Reads the play's `roles`, and makes their handlers and variables available to the whole play.
+    fn read_play_roles(&mut self, play_yaml: &JinjaValue) -> Vec<AnsibleRole> {
+        let roles =
+            RoleReader::new(self.repository, &self.home, self.budget).read_list(play_yaml.get("roles"), 0);
         for role in &roles {
             self.progress.add_handlers(role);
             if !self.config.has_private_roles {
-                self.share(role);
+                self.play.expose_role(&role.defaults, &role.variables);
             }
         }
-        self.share_imported(play);
-        self.read_vars_files(play, &numbers, &context);
-
-        let serial = match play.get("serial") {
-            None => JinjaValue::Null,
-            Some(serial) if is_ordered => {
-                self.evaluate(*first, &context, |evaluator| evaluator.value(serial))
-            }
-            _ => JinjaValue::Unknown,
-        };
-        for batch in batches::of(&numbers, &serial) {
-            let names =
-                if is_ordered && batch.is_exact { self.names(batch.hosts) } else { JinjaValue::Unknown };
-            self.play.special.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
-            // With other strategies, `run_once` runs on every host.
-            self.play.is_exact_batch = batch.is_exact && is_linear;
-            self.play.batch = batch.hosts.to_vec();
-
-            let chance = |host: &usize| {
-                if possible.binary_search(host).is_ok() {
-                    TaskCertainty::Unfollowed
-                } else {
-                    TaskCertainty::Always
-                }
-            };
-            let hosts = Vec::from_iter(batch.hosts.iter().map(|host| (*host, chance(host))));
-            for part in ["pre_tasks", "tasks", "post_tasks"] {
-                if part == "tasks" {
-                    roles.iter().for_each(|role| self.role(role, "main", &hosts, &context));
-                }
-                self.tasks(play.get(part), &hosts, &context);
-                self.flush_handlers(&hosts, &context);
-            }
-        }
-        let left = std::mem::take(&mut self.progress.left_play);
-        self.close(left);
+        roles
     }
 
-    /// Even the tasks before `import_role` see the variables of that role.
-    fn share_imported(&mut self, entry: &JinjaValue) {
-        let lists = ["pre_tasks", "tasks", "post_tasks", "block", "rescue", "always"];
-        for written in lists.into_iter().filter_map(|key| entry.get(key)).flat_map(JinjaValue::listed) {
+    /// Exposes the variables of the roles that a play or a block imports, since even the tasks before `import_role` see them.
+    fn expose_imported_roles(&mut self, play_or_block: &JinjaValue) {
+        let import_role =
+            |key: &str, _: &JinjaValue| key.ends_with("import_role").then_some(AnsibleModule::ImportRole);
+        let task_lists = ["pre_tasks", "tasks", "post_tasks", "block", "rescue", "always"];
+        for task_yaml in
+            task_lists.into_iter().filter_map(|key| play_or_block.get(key)).flat_map(JinjaValue::listed)
+        {
             if !self.spend(1) {
                 return;
             }
-            self.share_imported(written);
-            if let Some(task) = AnsibleTask::with(written, |key, _| {
-                key.ends_with("import_role").then_some(AnsibleModule::ImportRole)
-            }) && self.is_public(&task)
-                && let Some(name) = task.option(&["name"]).and_then(JinjaValue::as_str)
-                && let Some(role) = self.included_role(written, &task, name)
+            self.expose_imported_roles(task_yaml);
+            if let Some(import) = AnsibleTask::parse_with(task_yaml, import_role)
+                && self.exposes_role_variables(&import)
+                && let Some(name) = import.option(&["name"]).and_then(JinjaValue::as_str)
+                && let Some(role) = self.read_included_role(task_yaml, &import, name)
             {
-                self.share(&role);
+                self.play.expose_role(&role.defaults, &role.variables);
             }
         }
     }
 
-    fn read_vars_files(&mut self, play: &JinjaValue, hosts: &[usize], context: &TaskContext) {
-        for file in play.get("vars_files").into_iter().flat_map(JinjaValue::listed) {
-            for host in hosts {
-                if !self.spend(STEPS_OF_ROUND) {
+    fn read_vars_files(&mut self, play_yaml: &JinjaValue, hosts: &[usize], context: &TaskContext) {
+        for file in play_yaml.get("vars_files").into_iter().flat_map(JinjaValue::listed) {
+            for &host in hosts {
+                if !self.spend(STEPS_PER_ROUND) {
                     return;
                 }
-                let layers = self.variables_in(*host, context, file, TaskCertainty::Always);
-                if let Some(own) = self.world.hosts.get_mut(*host) {
-                    own.of_play.extend(layers);
+                let layers = self.variables_in(host, context, file, TaskCertainty::Always);
+                if let Some(variables) = self.world.hosts.get_mut(host) {
+                    variables.vars_files.extend(layers);
                 }
             }
         }
     }
 
-    fn names(&self, hosts: &[usize]) -> JinjaValue {
+    fn run_batch(&mut self, play: &PreparedPlay<'_>, batch: &HostBatch<'_>) {
+        let names = if play.has_known_order && batch.is_exact {
+            self.host_names(batch.hosts)
+        } else {
+            JinjaValue::Unknown
+        };
+        self.play.special.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
+        // With other strategies, `run_once` runs on every host.
+        self.play.is_exact_batch = batch.is_exact && play.is_linear;
+        self.play.batch = batch.hosts.to_vec();
+
+        let hosts = Vec::from_iter(batch.hosts.iter().map(|host| {
+            let is_certain = play.possible_hosts.binary_search(host).is_err();
+            (*host, if is_certain { TaskCertainty::Always } else { TaskCertainty::Unfollowed })
+        }));
+        for section in ["pre_tasks", "tasks", "post_tasks"] {
+            if section == "tasks" {
+                for role in &play.roles {
+                    self.run_role(role, "main", &hosts, &play.context);
+                }
+            }
+            self.tasks(play.play_yaml.get(section), &hosts, &play.context);
+            self.flush_handlers(&hosts, &play.context);
+        }
+    }
+
+    fn host_names(&self, hosts: &[usize]) -> JinjaValue {
         JinjaValue::list(
             hosts.iter().filter_map(|host| Some(self.world.hosts.get(*host)?.name.clone().into())),
         )
     }
-
-    /// What the user types at a prompt, which is the same for all hosts.
-    fn answer(&self, name: &JinjaValue) -> JinjaValue {
-        let (Some(_), Some(place)) = (&self.world.rehearsal, name.place()) else {
-            return JinjaValue::Unknown;
-        };
-        TracedText::hole(place).into()
-    }
-
-    fn hosts_of(&self, play: &JinjaValue) -> Chosen {
-        let Some(written) = play.get("hosts") else { return Chosen::default() };
-        let inventory = &self.world.inventory;
-        let any = || Chosen { possible: (0..inventory.hosts.len()).collect(), ..Chosen::default() };
-        if inventory.unlisted.is_some() && !address::is_loopback(written.source()) {
-            let group = inventory.group(written.source());
-            return group
-                .map_or_else(any, |group| Chosen { certain: group.hosts.clone(), ..Chosen::default() });
-        }
-        if let Some(likely) = &inventory.likely
-            && likely.pattern == written.source()
-        {
-            return Chosen { certain: likely.hosts.clone(), possible: Vec::new(), is_complete: true };
-        }
-        self.matching(written).unwrap_or_else(any)
-    }
-
-    fn matching(&self, written: &JinjaValue) -> Option<Chosen> {
-        let pattern = JinjaEvaluator::new(&self.play, self.budget).value(written);
-        let pattern = pattern.listed().iter().map(JinjaValue::as_str).collect::<Option<Vec<_>>>()?;
-        let pattern = pattern.join(if pattern.iter().any(|part| part.contains(',')) { "," } else { ":" });
-        if let Some(only) = self.host(&pattern) {
-            return Some(Chosen { certain: vec![only], possible: Vec::new(), is_complete: true });
-        }
-
-        let inventory = &self.world.inventory;
-        let certain = patterns::hosts(inventory, &pattern, self.budget)?;
-        let is_named = |group: &String| {
-            let mut names = pattern.split([',', ':', '&', '!', '[', ' ']).filter(|name| !name.is_empty());
-            names.any(|name| inventory.may_mean(group, name))
-        };
-        if !self.world.open_groups.iter().any(is_named) {
-            return Some(Chosen { certain, possible: Vec::new(), is_complete: !inventory.is_open });
-        }
-        // A host that joins a group may then drop out.
-        if pattern.contains('!') {
-            return None;
-        }
-
-        let known: HashSet<usize> = certain.iter().copied().collect();
-        let hosts = self.world.hosts.iter().enumerate();
-        let possible =
-            hosts.filter(|(number, host)| !known.contains(number) && host.may_join.iter().any(is_named));
-        Some(Chosen { certain, possible: possible.map(|(number, _)| number).collect(), is_complete: false })
-    }
 }
 
-/// The playbook that an entry of the one in `file` imports.
-pub(super) fn imported(entry: &JinjaValue, file: &str) -> Option<String> {
+/// Returns the path of the playbook that an `entry` of the playbook `file` imports, or `None` if the entry is a play.
+pub(super) fn imported_playbook(entry: &JinjaValue, file: &str) -> Option<String> {
     let (_, name) = entry.entries().find(|(key, _)| key.source().ends_with("import_playbook"))?;
     Some(path::join(path::parent(file), name.source()))
 }

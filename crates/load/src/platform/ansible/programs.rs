@@ -1,36 +1,38 @@
-//! The clients, scripts and tools that the playbooks of one inventory have left on its hosts.
+//! Collects the clients, scripts and tool calls that the playbooks of one inventory have left on its hosts.
 
-use super::rendered::{as_file, certain_text, parse};
-use super::repository::{CLIENT_SIGNS, TOOL_SIGNS};
-use super::setup::{HostSetup, ToolTask, WrittenFile};
+use super::playbook_goal::{CLIENT_SIGNS, TOOL_SIGNS};
+use super::rendered::as_file;
+use super::rendered_clients::{client_text, has_unambiguous_servers, without_per_instance_lines};
+use super::setup::{HostSetup, ToolTask, WrittenFile, WrittenFileKind};
 use super::units;
 use crate::platform::machines::TemplatedMachines;
 use crate::shared::files::reader::has_any;
 use crate::shared::files::rendered::{ClientFile, HostScript};
 use crate::shared::prelude::*;
-use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Host;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
-use kraftlint_reading::text::{HOLE, Holes as _};
+use kraftlint_reading::text::HOLE;
 
-/// A key with one of these tells the copies of a program apart.
-const OF_ONE_COPY: [&str; 7] =
-    ["advertised", "client.id", "host.name", "instance.id", "listeners", "location", "rack"];
-
+/// The programs on the hosts of one inventory. A program that is the same on several hosts is recorded once.
 #[derive(Default)]
 pub(super) struct HostPrograms {
-    /// The folders of the hosts that have a node.
-    servers: HashSet<String>,
-    /// The templates that were read for nodes.
-    of_nodes: HashSet<FileId>,
+    /// The clients, scripts and containers that have been found.
+    // RENAME machines
     pub(super) found: TemplatedMachines,
-    /// The files with the text of what was found.
+    /// The files in the repository from which the programs come.
+    // RENAME source_files
     pub(super) sources: HashSet<FileId>,
-    seen: HashSet<(FileId, String)>,
-    names: HashMap<String, usize>,
+    /// The folders of the hosts that have a node.
+    node_hosts: HashSet<String>,
+    /// The templates that were already read for nodes.
+    node_templates: HashSet<FileId>,
+    /// What has been recorded or reported, as its source file and a key that tells it from other things in that file.
+    recorded: HashSet<(FileId, String)>,
+    /// How many clients have been given each name.
+    name_counts: HashMap<String, usize>,
 }
 
 /// A host, and what one playbook does to it.
@@ -41,36 +43,39 @@ pub(super) struct PlayedHost<'t> {
 }
 
 impl HostPrograms {
+    /// Returns an empty collection for the inventory that has these `nodes`.
+    // RENAME new
     pub(super) fn beside(nodes: &TemplatedMachines, sources: &Sources) -> HostPrograms {
-        let mut servers = HashSet::from_iter(nodes.nodes.iter().map(|(node, _)| node.folder.clone()));
-        servers.extend(nodes.deployments.iter().map(|deployment| deployment.folder.clone()));
-        HostPrograms { servers, of_nodes: nodes.templates(sources), ..HostPrograms::default() }
+        let mut node_hosts = HashSet::from_iter(nodes.nodes.iter().map(|(node, _)| node.folder.clone()));
+        node_hosts.extend(nodes.deployments.iter().map(|deployment| deployment.folder.clone()));
+        HostPrograms { node_hosts, node_templates: nodes.templates(sources), ..HostPrograms::default() }
     }
 
+    /// Adds the clients, scripts and tool calls of a host, and reports the clients whose settings are unknown.
+    // RENAME read_host
     pub(super) fn read(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>) {
-        // A file that is only copied is read where it is.
-        for file in target.setup.files.iter().filter(|file| !file.is_copy) {
+        // A file that is only copied is read where it is in the repository.
+        for file in target.setup.files.iter().filter(|file| file.kind != WrittenFileKind::Copy) {
             let is_script = by_name::is_sh(&file.path) || file.path.ends_with(".service");
             match &file.contents {
-                Some(filled) if is_script => self.add_script(reader, target, file, &filled.text),
-                Some(filled) => self.add_client(reader, target, file, filled),
-                None => self.name_unread(reader, file),
+                Some(contents) if is_script => self.add_script(reader, target, file, &contents.text),
+                Some(contents) => self.add_client(reader, target, file, contents),
+                None => self.report_unknown_client(reader, file),
             }
         }
-        for (name, options) in &target.setup.tasks {
-            self.name_edit(reader, name, options);
+        for (module_key, options) in &target.setup.tasks {
+            self.report_request_size_edit(reader, module_key, options);
         }
-        for task in &target.setup.tools {
-            self.add_task(reader, target, task);
+        for task in &target.setup.tool_calls {
+            self.add_tool_call(reader, target, task);
         }
     }
 
-    /// Adds the containers of a host without nodes, if they connect to Kafka.
+    /// Adds the containers of a host without nodes, if one of them has a variable with bootstrap servers.
     pub(super) fn add_containers(&mut self, sources: &Sources, host: &Host, deployment: Deployment) {
         let Some(file) = deployment.files.first().copied() else { return };
         let connects = deployment.processes.iter().any(|process| process.variable_names().any(names_servers));
-        let text = sources.file(file).as_str();
-        if connects && self.is_new(host, sources.template_of(file), text) {
+        if connects && self.record_if_new(host, sources.template_of(file), sources.file(file).as_str()) {
             self.found.deployments.push(deployment);
         }
     }
@@ -80,27 +85,36 @@ impl HostPrograms {
         reader: &mut Reader<'_>,
         target: PlayedHost<'_>,
         file: &WrittenFile,
-        filled: &RenderedTemplate,
+        contents: &RenderedTemplate,
     ) {
-        let edits = target.setup.edits_of(&file.path);
-        let Some(text) = client_text(&file.path, filled, &edits) else { return };
-        if !self.is_new(target.host, file.template, &shared_lines(text.as_str())) {
+        let PlayedHost { host, setup } = target;
+        let edits = setup.edits_of(&file.path);
+        let Some(text) = client_text(&file.path, contents, &edits) else { return };
+        if !self.record_if_new(host, file.template, &without_per_instance_lines(text.as_str())) {
             return;
         }
 
         let client = ClientFile {
             text: as_file(reader, &text),
             path: file.path.clone(),
-            name: self.name(reader, target.host, file),
-            folder: self.folder(target.host, names_its_cluster(text.as_str())),
+            name: self.unique_client_name(reader, host, file),
+            // A client with such addresses may use a cluster outside its inventory.
+            folder: if has_unambiguous_servers(text.as_str()) {
+                host.folder.clone()
+            } else {
+                self.cluster_folder(host)
+            },
             incomplete: edits
                 .first()
                 .map(|edit| InputGap::new(edit.place(), GapCause::StartScript, "a task edits its file")),
         };
         self.found.rendered.clients.push(client);
-        self.found.used_up.extend(file.is_template.then_some(file.template));
+        if file.is_template() {
+            self.found.used_up.push(file.template);
+        }
     }
 
+    /// Adds a script or a unit that runs Kafka or one of its tools, unless it is read elsewhere.
     fn add_script(
         &mut self,
         reader: &mut Reader<'_>,
@@ -108,52 +122,61 @@ impl HostPrograms {
         file: &WrittenFile,
         text: &TracedText,
     ) {
-        let is_read = file.is_template && self.of_nodes.contains(&file.template);
+        let was_read_for_node = file.is_template() && self.node_templates.contains(&file.template);
+        // A source file with the name of a script is read where it is, unless it has something to render.
+        let source = reader.sources.file(file.template);
+        let is_read_in_place = by_name::is_script(source) && !has_any(source.bytes(), &["{{", "{%"]);
         let runs_kafka =
             has_any(text.as_str().as_bytes(), &TOOL_SIGNS) || text.as_str().contains("kafka-server-start");
-        // One with the name of a script is read where it is, unless it has something to fill in.
-        let source = reader.sources.file(file.template);
-        let is_finished = by_name::is_script(source) && !has_any(source.bytes(), &["{{", "{%"]);
-        if is_read || is_finished || !runs_kafka || !self.is_new(target.host, file.template, text.as_str()) {
+        if was_read_for_node
+            || is_read_in_place
+            || !runs_kafka
+            || !self.record_if_new(target.host, file.template, text.as_str())
+        {
             return;
         }
 
-        let rendered = match file.path.ends_with(".service") {
-            true => units::add(reader, target.setup, file, text),
-            false => text.to_file(&mut reader.sources),
+        let rendered = if file.path.ends_with(".service") {
+            units::add_unit(reader, target.setup, file, text)
+        } else {
+            text.to_file(&mut reader.sources)
         };
         let script = HostScript {
             file: rendered,
-            folder: self.folder(target.host, false),
+            folder: self.cluster_folder(target.host),
             task: None,
-            // Nothing says that anybody runs it.
+            // Nothing proves that the script is ever run.
             may_fail: true,
             files: HashMap::default(),
         };
         self.found.rendered.scripts.push(script);
-        let has_server = kafka_signs::server_settings(text.as_str().as_bytes()).is_some();
-        self.found.used_up.extend((file.is_template && !has_server).then_some(file.template));
+
+        let has_server_settings = kafka_signs::server_settings(text.as_str().as_bytes()).is_some();
+        if file.is_template() && !has_server_settings {
+            self.found.used_up.push(file.template);
+        }
     }
 
-    fn add_task(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>, task: &ToolTask) {
+    /// Adds a task that runs a tool, with the unedited files of the host that it names, such as that of `--command-config`.
+    fn add_tool_call(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>, task: &ToolTask) {
         let PlayedHost { host, setup } = target;
-        if !self.is_new(host, task.place.file, task.line.as_str()) {
+        if !self.record_if_new(host, task.place.file, task.line.as_str()) {
             return;
         }
 
         let mut files = HashMap::default();
         for file in setup.files.iter().filter(|file| task.line.as_str().contains(&file.path)) {
-            if let Some(filled) = &file.contents
+            if let Some(contents) = &file.contents
                 && !task.is_delegated
                 && setup.edits_of(&file.path).is_empty()
             {
-                files.insert(file.path.clone(), as_file(reader, &filled.text));
+                files.insert(file.path.clone(), as_file(reader, &contents.text));
                 self.sources.insert(file.template);
             }
         }
         let script = HostScript {
             file: task.line.to_file(&mut reader.sources),
-            folder: if task.is_delegated { host.inventory.clone() } else { self.folder(host, false) },
+            folder: if task.is_delegated { host.inventory.clone() } else { self.cluster_folder(host) },
             task: Some(task.place),
             may_fail: task.may_fail,
             files,
@@ -161,110 +184,78 @@ impl HostPrograms {
         self.found.rendered.scripts.push(script);
     }
 
-    fn name_unread(&mut self, reader: &mut Reader<'_>, file: &WrittenFile) {
+    /// Reports the template of a client, once, if the contents of its rendered `file` are unknown.
+    fn report_unknown_client(&mut self, reader: &mut Reader<'_>, file: &WrittenFile) {
         let text = reader.sources.file(file.template).bytes();
-        let sign = kafka_signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
-        if let Some(line) = sign
+        let client_line = kafka_signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
+        if let Some(line) = client_line
             && kafka_signs::server_settings(text).is_none()
-            && self.seen.insert((file.template, String::new()))
+            && self.recorded.insert((file.template, String::new()))
         {
             let key = line.pair().map_or(line.text, |(key, _)| key);
             let place = Span::new(file.template, line.place(key));
-            let why = "the settings of this client are only known when Ansible runs";
-            reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
-                place,
-                GapCause::ClientOfPlaybook,
-                why,
-            )));
-            reader.log.unseen_clients.insert(place);
+            log_unread_client(reader, place, "the settings of this client are only known when Ansible runs");
         }
     }
 
-    /// An edit does not say who reads the file, or for which cluster.
-    fn name_edit(&mut self, reader: &mut Reader<'_>, name: &JinjaValue, options: &JinjaValue) {
-        let mut texts = ["line", "block", "replace", "option"].into_iter().filter_map(|key| options.get(key));
-        if let Some(place) = name.place()
-            && texts.any(|text| text.source().contains("max.request.size"))
-            && self.seen.insert((place.file, place.start.to_string()))
+    /// Reports a task that sets `max.request.size` with a module such as `lineinfile`, which does not say what client it is for.
+    fn report_request_size_edit(
+        &mut self,
+        reader: &mut Reader<'_>,
+        module_key: &JinjaValue,
+        options: &JinjaValue,
+    ) {
+        let mut new_texts =
+            ["line", "block", "replace", "option"].into_iter().filter_map(|key| options.get(key));
+        if let Some(place) = module_key.place()
+            && new_texts.any(|text| text.source().contains("max.request.size"))
+            && self.recorded.insert((place.file, place.start.to_string()))
         {
-            let why = "this task sets max.request.size by editing a file";
-            reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
-                place,
-                GapCause::ClientOfPlaybook,
-                why,
-            )));
-            reader.log.unseen_clients.insert(place);
+            log_unread_client(reader, place, "this task sets max.request.size by editing a file");
         }
     }
 
-    /// One copy stands for all hosts that get the same text, apart from their own names.
-    fn is_new(&mut self, host: &Host, source: FileId, text: &str) -> bool {
-        let mut anonymous = text.replace(&host.name, "");
-        if let Some(address) = &host.address {
-            anonymous = anonymous.replace(address, "");
-        }
-        // A host of another group may be in another cluster, and mean that one with `localhost`.
-        anonymous.extend(["\n", &host.groups.join(",")]);
-        let is_local = has_any(text.as_bytes(), &["localhost:", "127.0.0.1:"]);
-
+    /// Records that `host` gets `text` from `source`. Returns `false` if an earlier host got the same text.
+    ///
+    /// Among hosts in the same groups, texts that differ only in the host's own name or address count as the same.
+    fn record_if_new(&mut self, host: &Host, source: FileId, text: &str) -> bool {
         self.sources.insert(source);
-        (is_local || self.seen.insert((source, text.to_owned()))) && self.seen.insert((source, anonymous))
-    }
-
-    /// A program is for the node beside it, or for the cluster of its inventory, unless it names another.
-    fn folder(&self, host: &Host, names_cluster: bool) -> String {
-        if names_cluster || self.servers.contains(&host.folder) {
-            return host.folder.clone();
+        // With `localhost`, hosts in different groups may mean different clusters by the same text.
+        let is_local = has_any(text.as_bytes(), &["localhost:", "127.0.0.1:"]);
+        if !is_local && !self.recorded.insert((source, text.to_owned())) {
+            return false;
         }
-        host.inventory.clone()
-    }
 
-    /// `web1/producer`. Its last part is what the template would be called as a finished file.
-    fn name(&mut self, reader: &Reader<'_>, host: &Host, file: &WrittenFile) -> String {
-        let written = if file.is_template { reader.sources.name(file.template) } else { &file.path };
-        let own = path::file_name(written).trim_end_matches(".j2").replace(HOLE, "_");
-        let name = reader.names.of_file(&path::child(&host.folder, &own));
-
-        let number = self.names.entry(name.clone()).or_default();
-        *number += 1;
-        if *number == 1 { name } else { format!("{name} ({number})") }
-    }
-}
-
-/// The text, if it is for a client. The values that `edits` may change are unknown.
-fn client_text(path: &str, filled: &RenderedTemplate, edits: &[TracedText]) -> Option<TracedText> {
-    if by_name::is_yaml(path) {
-        let is_application = path::file_name(path).starts_with("application") && edits.is_empty();
-        return is_application.then(|| filled.text.clone());
-    }
-
-    let parsed = parse(filled.text.as_str(), filled.text.place().file);
-    if by_name::is_env_file(path)
-        || !matches!(owner::of(path, &parsed)?, PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_))
-    {
-        return None;
-    }
-    let has_name = ends_with_any(path, &by_name::PLAIN_SETTINGS);
-    let is_plain =
-        || kafka_signs::lines(filled.text.as_str().as_bytes()).all(|line| !line.text.ends_with('{'));
-    let is_edited = |key: &str| edits.iter().any(|edit| edit.as_str().replace('\\', "").contains(key));
-    (has_name && is_plain()).then(|| certain_text(filled, &parsed, is_edited))
-}
-
-fn shared_lines(text: &str) -> String {
-    let mut shared = String::new();
-    for line in kafka_signs::lines(text.as_bytes()) {
-        if !line.pair().is_some_and(|(key, _)| has_any(key.as_bytes(), &OF_ONE_COPY)) {
-            shared.extend([line.text, "\n"]);
+        let mut anonymous_text = text.replace(&host.name, "");
+        if let Some(address) = &host.address {
+            anonymous_text = anonymous_text.replace(address, "");
         }
+        anonymous_text.extend(["\n", &host.groups.join(",")]);
+        self.recorded.insert((source, anonymous_text))
     }
-    shared
+
+    /// Returns the folder from which a program looks for its cluster: that of its host if a node is there, or else that of the inventory.
+    fn cluster_folder(&self, host: &Host) -> String {
+        if self.node_hosts.contains(&host.folder) { host.folder.clone() } else { host.inventory.clone() }
+    }
+
+    /// Returns a name such as `web1/producer` for `producer.properties.j2`, with a number if that name is taken.
+    fn unique_client_name(&mut self, reader: &Reader<'_>, host: &Host, file: &WrittenFile) -> String {
+        let source_path = if file.is_template() { reader.sources.name(file.template) } else { &file.path };
+        let file_name = path::file_name(source_path).trim_end_matches(".j2").replace(HOLE, "_");
+        let name = reader.names.of_file(&path::child(&host.folder, &file_name));
+
+        let count = self.name_counts.entry(name.clone()).or_default();
+        *count += 1;
+        if *count == 1 { name } else { format!("{name} ({count})") }
+    }
 }
 
-/// Do its addresses mean the same in every inventory?
-fn names_its_cluster(text: &str) -> bool {
-    let mut pairs = kafka_signs::lines(text.as_bytes()).filter_map(|line| line.pair());
-    pairs.any(|(key, value)| {
-        names_servers(key) && !value.has_hole() && (value.contains('.') || value.starts_with("localhost"))
-    })
+fn log_unread_client(reader: &mut Reader<'_>, place: Span, reason: &'static str) {
+    reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
+        place,
+        GapCause::ClientOfPlaybook,
+        reason,
+    )));
+    reader.log.unseen_clients.insert(place);
 }

@@ -1,4 +1,4 @@
-//! What has happened in a play that decides about its later tasks.
+//! What has happened so far in a play, where that decides which of its later tasks and handlers run.
 
 use super::roles::AnsibleRole;
 use super::task::TaskCertainty;
@@ -8,60 +8,87 @@ use kraftlint_reading::jinja::JinjaValue;
 
 #[derive(Default)]
 pub(super) struct PlayProgress {
-    /// By host.
+    /// The hosts that may have left the play, for example through `meta: end_host`.
+    // RENAME play_exits
     pub(super) left_play: HashMap<usize, EarlyExit>,
+    /// The hosts that may have left the current role through `meta: end_role`.
+    // RENAME role_exits
     pub(super) left_role: HashMap<usize, EarlyExit>,
-    /// A number for each role with its parameters.
+    /// A number for each [`AnsibleRole::identity`].
+    // RENAME role_numbers
     pub(super) roles: HashMap<String, usize>,
-    /// By that number and the host: whether a task of the role has run.
+    /// Whether a task of a role has run on a host, by the numbers of the role and the host.
+    // RENAME role_has_run
     pub(super) has_run: HashMap<(usize, usize), TaskCertainty>,
-    /// Those of the play, and the roles that may have more.
+    /// The play's own list of `handlers`.
     pub(super) handlers: Option<JinjaValue>,
+    /// The roles whose handlers the play can notify.
+    // RENAME handler_roles
     pub(super) with_handlers: Vec<AnsibleRole>,
-    /// The names in `notify` since the handlers last ran, as they are written.
+    /// The unevaluated names in `notify` since the handlers last ran.
     pub(super) notified: HashSet<String>,
-    /// By host. Only kept for a plan.
+    /// The signals on each host. They are only recorded for `kraftlint plan`.
     pub(super) signals: HashMap<usize, Vec<ChangeSignal>>,
 }
 
-/// A name under which later tasks learn that one has changed something: that of a handler, or of its result.
+/// The way in which later tasks learn that a task has changed something.
 pub(super) struct ChangeSignal {
+    /// The name of a handler that the task notifies, or of the variable in which it registers its result.
     pub(super) name: String,
-    /// The number of that task among the outcomes of its host.
+    /// The index of the task among the outcomes of its host.
     pub(super) outcome: usize,
 }
 
-/// Where a host may have left a play or a role.
+/// The point at which a host may have left a play, a role or a block.
 pub(super) struct EarlyExit {
+    // RENAME certainty
     pub(super) chance: TaskCertainty,
+    // RENAME checkpoint
     pub(super) moment: VariableCheckpoint,
 }
 
 impl PlayProgress {
-    /// Whether a host still takes part.
-    pub(super) fn presence(&self, host: usize) -> TaskCertainty {
-        let exits = [&self.left_play, &self.left_role].into_iter().filter_map(|all| all.get(&host));
+    /// Returns the `hosts` that may not have left the play or the role.
+    pub(super) fn remaining_hosts(&self, hosts: &[(usize, TaskCertainty)]) -> Vec<(usize, TaskCertainty)> {
+        let hosts = hosts.iter().map(|(host, certainty)| (*host, self.presence(*host).min(*certainty)));
+        hosts.filter(|(_, certainty)| *certainty > TaskCertainty::Never).collect()
+    }
+
+    /// Returns how certain it is that a host still takes part.
+    fn presence(&self, host: usize) -> TaskCertainty {
+        let exits = [&self.left_play, &self.left_role].into_iter().filter_map(|exits| exits.get(&host));
         match exits.map(|exit| exit.chance).max() {
-            // The remaining tasks run all or not at all, so their variables only become unknown afterwards.
+            // After an uncertain exit, either all remaining tasks run or none. Their variables only become unknown afterwards.
             None | Some(TaskCertainty::Perhaps) => TaskCertainty::Always,
-            Some(left) => left.opposite(),
+            Some(has_left) => has_left.opposite(),
         }
     }
 
+    /// Makes the handlers of a role and of its dependencies available to the play.
     pub(super) fn add_handlers(&mut self, role: &AnsibleRole) {
-        if self.with_handlers.iter().all(|known| known.folder != role.folder) {
-            role.dependencies.iter().for_each(|other| self.add_handlers(other));
-            self.with_handlers.push(role.clone());
+        if self.with_handlers.iter().any(|added| added.folder == role.folder) {
+            return;
         }
+        for dependency in &role.dependencies {
+            self.add_handlers(dependency);
+        }
+        self.with_handlers.push(role.clone());
     }
 
+    /// Returns `true` if a task may have notified `handler`, or if `handler` contains further handlers.
+    // RENAME may_be_notified
     pub(super) fn may_notify(&self, handler: &JinjaValue) -> bool {
+        let contains_handlers = |key: &str| key == "block" || key.ends_with("import_tasks");
+        if handler.entries().any(|(key, _)| contains_handlers(key.source())) {
+            return true;
+        }
+
+        // A task may put the role before the name, as in `kafka : restart`. A name with a template may be any name.
+        let is_notified = |name: &str| {
+            self.notified.iter().any(|notified| notified.ends_with(name) || notified.contains("{{"))
+        };
         let mut names =
             ["name", "listen"].into_iter().filter_map(|key| handler.get(key)).flat_map(JinjaValue::listed);
-        let has_others = |key: &str| key == "block" || key.ends_with("import_tasks");
-        let is_meant = |name: &str| self.notified.iter().any(|one| one.ends_with(name) || one.contains("{{"));
-
-        handler.entries().any(|(key, _)| has_others(key.source()))
-            || names.any(|name| name.as_str().is_none_or(is_meant))
+        names.any(|name| name.as_str().is_none_or(is_notified))
     }
 }

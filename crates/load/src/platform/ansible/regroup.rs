@@ -1,4 +1,4 @@
-//! `add_host` and `group_by` put the hosts of the inventory into further groups.
+//! Simulates `add_host` and `group_by`, which put the hosts of the inventory into further groups.
 
 use std::borrow::Cow;
 
@@ -11,156 +11,173 @@ use kraftlint_reading::jinja::{JinjaValue, TracedText};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::HOLE;
 
-const FOR_HOST: [&str; 3] = ["name", "hostname", "host"];
-const FOR_GROUPS: [&str; 3] = ["groupname", "groups", "group"];
-
-/// What one round of such a task asks for.
-struct Joining {
-    /// `None` if it is unknown, or not in the inventory.
-    host: Option<usize>,
-    is_certain: bool,
-    groups: Vec<TracedText>,
-    parents: Vec<TracedText>,
-    variables: Vec<(JinjaValue, JinjaValue)>,
-}
+/// The spellings of the two options of `add_host`. Any other option is a variable for the host.
+const HOST_OPTIONS: [&str; 3] = ["name", "hostname", "host"];
+const GROUP_OPTIONS: [&str; 3] = ["groupname", "groups", "group"];
 
 impl PlaybookRun<'_, '_, '_> {
+    /// Changes the inventory as an `add_host` or `group_by` task says, and reloads the variables of all hosts.
     pub(super) fn regroup(
         &mut self,
-        written: &JinjaValue,
+        task_yaml: &JinjaValue,
         task: &AnsibleTask<'_>,
         hosts: &TaskHosts,
         context: &TaskContext,
     ) {
         // `add_host` only runs for the first host of a batch.
-        let acting = if adds_host(task) { 1 } else { hosts.len() };
-        let mut all = Vec::new();
-        for (host, chance) in hosts.iter().copied().take(acting) {
-            self.each_round(written, (host, chance), context, |run, context, chance| {
-                all.push(run.joining(task, host, context, chance));
+        let acting_count = if is_add_host(task) { 1 } else { hosts.len() };
+        let mut changes = Vec::new();
+        for &(host, certainty) in hosts.iter().take(acting_count) {
+            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+                changes.push(run.evaluate_group_change(task, host, context, certainty));
             });
         }
-        if all.is_empty() || !self.spend(self.world.inventory.size()) {
+        if changes.is_empty() || !self.spend(self.world.inventory.size()) {
             return;
         }
 
         let mut inventory = self.world.inventory.reopened();
-        for joining in &all {
-            if joining.apply(&mut inventory, self.budget).is_none() {
-                self.leave_open(joining);
+        for change in &changes {
+            if !change.apply(&mut inventory, self.budget) {
+                self.mark_groups_uncertain(change);
             }
         }
 
         let Some(inventory) = inventory.finish(self.budget) else { return };
-        let open = &self.world.open_groups;
-        self.spend(open.len() * inventory.groups.len());
-        let listed = inventory.groups.iter().map(|group| group.name.as_str());
-        let listed = listed.filter(|name| open.iter().any(|pattern| inventory.may_mean(pattern, name)));
-        let names = listed.chain(open.iter().map(String::as_str).filter(|name| !name.contains(HOLE)));
-        let unknown = JinjaValue::map(
-            names.map(|name| (JinjaValue::string(name, inventory.place), JinjaValue::Unknown)),
-        );
-
-        self.world.groups = variables::groups(&inventory).combine(&unknown, false);
+        let unknown_groups = self.uncertain_groups_as_unknown(&inventory);
+        self.world.groups = variables::groups_variable(&inventory).combine(&unknown_groups, false);
         self.world.inventory = Cow::Owned(inventory);
-        self.read_written_variables();
+        self.load_inventory_variables();
     }
 
-    /// The groups may have gained a host, and so may those above them.
-    fn leave_open(&mut self, joining: &Joining) {
+    fn evaluate_group_change(
+        &self,
+        task: &AnsibleTask<'_>,
+        host: usize,
+        context: &TaskContext,
+        certainty: TaskCertainty,
+    ) -> GroupChange {
+        let options = self.evaluate(host, context, |evaluator| evaluator.value(&task.options));
+        self.budget.keep(options.bytes());
+        let option =
+            |names: &[&str]| names.iter().find_map(|name| options.get(name)).unwrap_or(&JinjaValue::Null);
         let inventory = &self.world.inventory;
-        let mut names = Vec::from_iter(joining.host.is_none().then(|| "all".to_owned()));
-        for name in joining.groups.iter().chain(&joining.parents) {
+
+        if !is_add_host(task) {
+            return GroupChange {
+                host: Some(host),
+                is_certain: certainty == TaskCertainty::Always,
+                groups: group_names(option(&["key"]), inventory.place),
+                parents: group_names(option(&["parents"]), inventory.place),
+                variables: Vec::new(),
+            };
+        }
+
+        // `add_host` runs once for each batch, so the batches must be known.
+        let is_certain = certainty == TaskCertainty::Always && self.play.is_exact_batch;
+        let mut variables = Vec::new();
+        for (key, value) in options.entries() {
+            if !HOST_OPTIONS.contains(&key.source()) && !GROUP_OPTIONS.contains(&key.source()) {
+                variables.push((key.clone(), if is_certain { value.clone() } else { JinjaValue::Unknown }));
+            }
+        }
+        GroupChange {
+            host: inventory.host(option(&HOST_OPTIONS).source()),
+            is_certain,
+            groups: group_names(option(&GROUP_OPTIONS), inventory.place),
+            parents: Vec::new(),
+            variables,
+        }
+    }
+
+    /// Records that the groups of a change that could not be applied, and the groups above them, may have gained a host.
+    fn mark_groups_uncertain(&mut self, change: &GroupChange) {
+        let inventory = &self.world.inventory;
+        let mut names = Vec::new();
+        if change.host.is_none() {
+            names.push("all".to_owned());
+        }
+        for name in change.groups.iter().chain(&change.parents) {
             if self.spend(inventory.groups.len()) {
                 names.push(name.as_str().to_owned());
                 names.extend(inventory.groups_above(name.as_str()));
             }
         }
 
-        if let Some(host) = joining.host
+        if let Some(host) = change.host
             && let Some(variables) = self.world.hosts.get_mut(host)
         {
-            let own = inventory.group_names(host);
-            names.retain(|name| own.iter().all(|own| own.as_str() != name));
-            variables.may_join.extend(names.iter().cloned());
+            let current_groups = inventory.group_names(host);
+            names.retain(|name| current_groups.iter().all(|group| group.as_str() != name));
+            variables.possible_groups.extend(names.iter().cloned());
         }
-        self.world.open_groups.extend(names);
+        self.world.uncertain_groups.extend(names);
     }
 
-    fn joining(
-        &self,
-        task: &AnsibleTask<'_>,
-        host: usize,
-        context: &TaskContext,
-        chance: TaskCertainty,
-    ) -> Joining {
-        let options = self.evaluate(host, context, |evaluator| evaluator.value(&task.options));
-        self.budget.keep(options.bytes());
-        let first = |keys: &[&str]| keys.iter().find_map(|key| options.get(key)).unwrap_or(&JinjaValue::Null);
-        let inventory = &self.world.inventory;
-        let names = |groups: &JinjaValue| names(groups, inventory.place);
-        let is_certain = chance == TaskCertainty::Always;
+    /// Returns a dictionary with an unknown value for each group that may have gained a host.
+    fn uncertain_groups_as_unknown(&self, inventory: &Inventory) -> JinjaValue {
+        let patterns = &self.world.uncertain_groups;
+        self.spend(patterns.len() * inventory.groups.len());
 
-        if !adds_host(task) {
-            return Joining {
-                host: Some(host),
-                is_certain,
-                groups: names(first(&["key"])),
-                parents: names(first(&["parents"])),
-                variables: Vec::new(),
-            };
-        }
-
-        let mut variables = Vec::from_iter(options.entries().cloned());
-        variables.retain(|(key, _)| !FOR_HOST.contains(&key.source()) && !FOR_GROUPS.contains(&key.source()));
-        let is_certain = is_certain && self.play.is_exact_batch;
-        if !is_certain {
-            variables.iter_mut().for_each(|(_, value)| *value = JinjaValue::Unknown);
-        }
-        Joining {
-            host: inventory.host(first(&FOR_HOST).source()),
-            is_certain,
-            groups: names(first(&FOR_GROUPS)),
-            parents: Vec::new(),
-            variables,
-        }
+        let existing = inventory.groups.iter().map(|group| group.name.as_str());
+        let matching =
+            existing.filter(|name| patterns.iter().any(|pattern| inventory.may_mean(pattern, name)));
+        let literal = patterns.iter().map(String::as_str).filter(|name| !name.contains(HOLE));
+        JinjaValue::map(
+            matching
+                .chain(literal)
+                .map(|name| (JinjaValue::string(name, inventory.place), JinjaValue::Unknown)),
+        )
     }
 }
 
-impl Joining {
-    fn apply(&self, inventory: &mut Inventory, budget: &Budget) -> Option<()> {
-        let host = self.host?;
-        inventory.hosts.get_mut(host)?.variables.extend_from_slice(&self.variables);
-        let has_names = self.groups.iter().chain(&self.parents).all(|name| name.known().is_some());
-        if !self.is_certain || !has_names {
-            return None;
-        }
+/// The change that one round of `add_host` or `group_by` makes to the inventory.
+struct GroupChange {
+    /// The host that joins the groups, or `None` if it is unknown or not in the inventory.
+    host: Option<usize>,
+    is_certain: bool,
+    groups: Vec<TracedText>,
+    /// The groups that get `groups` as children.
+    parents: Vec<TracedText>,
+    variables: Vec<(JinjaValue, JinjaValue)>,
+}
 
+impl GroupChange {
+    /// Gives the host its variables, and adds it to the groups. Returns `false` if the latter is uncertain or exceeds the budget.
+    fn apply(&self, inventory: &mut Inventory, budget: &Budget) -> bool {
+        let Some(host) = self.host else { return false };
+        let Some(inventory_host) = inventory.hosts.get_mut(host) else { return false };
+        inventory_host.variables.extend_from_slice(&self.variables);
+
+        let has_known_names = self.groups.iter().chain(&self.parents).all(|name| name.known().is_some());
+        if !self.is_certain || !has_known_names {
+            return false;
+        }
         for name in &self.groups {
-            let group = inventory.add_group(name, budget)?;
-            inventory.groups.get_mut(group)?.hosts.push(host);
-            for name in &self.parents {
-                let parent = inventory.add_group(name, budget)?;
-                inventory.add_child(parent, group);
+            let Some(number) = inventory.add_group(name, budget) else { return false };
+            let Some(group) = inventory.groups.get_mut(number) else { return false };
+            group.hosts.push(host);
+            for parent_name in &self.parents {
+                let Some(parent) = inventory.add_group(parent_name, budget) else { return false };
+                inventory.add_child(parent, number);
             }
         }
-        Some(())
+        true
     }
 }
 
-fn adds_host(task: &AnsibleTask<'_>) -> bool {
+fn is_add_host(task: &AnsibleTask<'_>) -> bool {
     task.name.source().ends_with("add_host")
 }
 
-/// The names in a list, or in a string with commas. They may have holes.
-fn names(groups: &JinjaValue, place_of_unknown: Span) -> Vec<TracedText> {
-    let mut found = Vec::new();
-    for one in groups.listed() {
-        let place = one.place().unwrap_or(place_of_unknown);
-        let text = one.text(place);
-        let text = rehearsal::with_plain_holes(text.as_str());
-        let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
-        found.extend(names.map(|name| TracedText::new(name.replace(' ', "-"), place)));
+/// Returns the names in a list or in a comma-separated string, with `-` for each inner space. The names may have holes.
+fn group_names(groups: &JinjaValue, fallback_place: Span) -> Vec<TracedText> {
+    let mut names = Vec::new();
+    for item in groups.listed() {
+        let place = item.place().unwrap_or(fallback_place);
+        let text = rehearsal::with_plain_holes(item.text(place).as_str());
+        let parts = text.split(',').map(str::trim).filter(|name| !name.is_empty());
+        names.extend(parts.map(|name| TracedText::new(name.replace(' ', "-"), place)));
     }
-    found
+    names
 }

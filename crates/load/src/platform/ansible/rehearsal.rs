@@ -1,7 +1,7 @@
-//! The state of a rehearsal: a playbook is followed once more, as its first run on machines without data.
+//! The state of a rehearsal, in which a playbook is simulated once more as its first run on machines without data.
 //!
-//! Unknown values get stand-ins there, which show whether two hosts get the same cluster id. A rehearsal
-//! assumes more than the files prove, so nothing but those ids is taken from it.
+//! Unknown values get stand-ins there: symbols that show whether two hosts get the same cluster id. A rehearsal assumes more
+//! than the files prove, so nothing but those ids is taken from it.
 
 use std::cell::Cell;
 
@@ -11,30 +11,35 @@ use kraftlint_reading::jinja::{JinjaValue, StandIn, StandInKind, TracedText};
 #[derive(Default)]
 pub(super) struct Rehearsal {
     playbook: String,
-    draws: Cell<usize>,
-    /// The contents of the files that may hold an id, by path and host.
+    /// The number of random values that have been drawn.
+    draw_count: Cell<usize>,
+    /// The contents of the files that may hold an id, by path and then by host.
     pub(super) files: HashMap<String, HashMap<usize, JinjaValue>>,
     /// The commands that may have a cluster id, by host.
     pub(super) commands: HashMap<usize, Vec<TracedText>>,
 }
 
 impl Rehearsal {
+    // RENAME new
     pub(super) fn of(playbook: &str) -> Rehearsal {
         Rehearsal { playbook: playbook.to_owned(), ..Rehearsal::default() }
     }
 
-    /// A stand-in that was not used before.
+    /// Returns the stand-in for a new random value, which differs from all earlier ones.
     pub(super) fn draw(&self) -> StandIn {
-        StandIn::new(StandInKind::Drawn, (&self.playbook, self.draws.replace(self.draws.get() + 1)))
+        let number = self.draw_count.get();
+        self.draw_count.set(number + 1);
+        StandIn::new(StandInKind::Drawn, (&self.playbook, number))
     }
 
+    /// Returns the contents of a file that a task has written on `host`.
     pub(super) fn file(&self, host: usize, path: &str) -> Option<&JinjaValue> {
         self.files.get(path)?.get(&host)
     }
 }
 
-/// The stand-in for a variable that Ansible sets.
-pub(super) fn of_ansible(name: &str, host: usize, place: Span) -> Option<JinjaValue> {
+/// Returns the stand-in for a variable that Ansible sets, if a cluster id or the path of its file may be made from it.
+pub(super) fn stand_in_for_builtin(name: &str, host: usize, place: Span) -> Option<JinjaValue> {
     let fact = StandIn::new(StandInKind::Fact, (name, host)).at(place);
     match name {
         "playbook_dir" | "inventory_dir" => Some(StandIn::new(StandInKind::Given, name).at(place)),
@@ -44,13 +49,16 @@ pub(super) fn of_ansible(name: &str, host: usize, place: Span) -> Option<JinjaVa
     }
 }
 
-/// A path as it is outside a rehearsal.
-pub(super) fn with_plain_holes(path: &str) -> String {
-    StandIn::all_in(path).fold(path.to_owned(), |path, (one, _)| path.replace(&one.to_string(), ""))
+/// Returns a path or a name as it is outside a rehearsal. Each stand-in follows a hole, and only that hole remains.
+// RENAME without_stand_ins
+pub(super) fn with_plain_holes(text: &str) -> String {
+    StandIn::all_in(text).fold(text.to_owned(), |text, (stand_in, _)| text.replace(&stand_in.to_string(), ""))
 }
 
-/// Does a fact get its `new` value, although the condition of its task is unknown? Such a task supplies what
-/// is missing, or draws an id unless one was found on the machine.
+/// Returns `true` if a `set_fact` with an unknown condition is assumed to replace the `old` value with the `new` one.
+///
+/// Such a task usually supplies a missing value, or generates an id unless one was found on the machine.
+// RENAME supplies_missing_value
 pub(super) fn fills_gap(old: &JinjaValue, new: &JinjaValue) -> bool {
     match old {
         JinjaValue::Unknown => StandIn::of(new.source()).is_some(),

@@ -1,4 +1,4 @@
-//! Records the folders that a task deletes each time that it runs.
+//! Records the folders that a task deletes each time that it runs, so that a comparison can warn of lost data.
 
 use super::marks::leaves;
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
@@ -10,61 +10,93 @@ use kraftlint_model::diff::node_inputs::TakesEffect;
 use kraftlint_reading::jinja::JinjaValue;
 
 impl PlaybookRun<'_, '_, '_> {
-    pub(super) fn record_removals(&mut self, written: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
-        let Some(task) = AnsibleTask::with(written, removing_module) else { return };
+    /// Records what a task deletes on each of the `hosts` on which it certainly runs.
+    pub(super) fn record_removals(
+        &mut self,
+        task_yaml: &JinjaValue,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) {
+        let Some(task) = AnsibleTask::parse_with(task_yaml, removing_module) else { return };
         let Some(place) = task.name.place() else { return };
-        if context.is_dry || context.delegate.is_some() || !self.may_begin(written, hosts, context) {
+        if context.is_dry || context.delegate.is_some() || !self.may_begin(task_yaml, hosts, context) {
             return;
         }
 
-        for (host, chance) in hosts.iter().copied() {
-            self.each_round(written, (host, chance), context, |run, context, chance| {
-                let Some(folders) = run.removed_by(&task, host, context) else { return };
-                let items = Vec::from_iter(
-                    folders.iter().map(|one| DeliveredItem::Removal(Text::decoded(one, place))),
-                );
-                if chance == TaskCertainty::Always
-                    && run.budget.keep(items.iter().map(DeliveredItem::bytes).sum())
-                    && let Some(setup) = run.setups.get_mut(host)
+        for &(host, certainty) in hosts {
+            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+                let paths = if task.module == AnsibleModule::Command {
+                    run.paths_removed_by_command(&task, host, context)
+                } else {
+                    run.path_removed_by_file_module(&task, host, context).map(|path| vec![path])
+                };
+                if let Some(paths) = paths
+                    && certainty == TaskCertainty::Always
                 {
-                    let (role, source) = (context.roles.last().cloned().unwrap_or_default(), place.file);
-                    let takes = TakesEffect::NoRestart;
-                    setup.deliveries.push(AnsibleDelivery {
-                        role,
-                        source,
-                        is_for_kafka: false,
-                        takes,
-                        items,
-                    });
+                    run.add_removals(&paths, place, host, context);
                 }
             });
         }
     }
 
-    fn removed_by(&self, task: &AnsibleTask<'_>, host: usize, context: &TaskContext) -> Option<Vec<String>> {
-        if task.module != AnsibleModule::Command {
-            let state = self.text(host, context, task.option(&["state"])?)?;
-            let path = self.text(host, context, task.option(&["path", "dest", "name"])?)?;
-            // This module expands no wildcard.
-            let is_removed = state.as_str() == "absent" && !path.as_str().contains('*');
-            return is_removed.then(|| vec![path.as_str().to_owned()]);
+    /// Returns the path of a `file` task with `state: absent`.
+    fn path_removed_by_file_module(
+        &self,
+        task: &AnsibleTask<'_>,
+        host: usize,
+        context: &TaskContext,
+    ) -> Option<String> {
+        let state = self.text(host, context, task.option(&["state"])?)?;
+        let path = self.text(host, context, task.option(&["path", "dest", "name"])?)?;
+        // This module expands no wildcards, so `/data/*` deletes nothing.
+        if state.as_str() != "absent" || path.as_str().contains('*') {
+            return None;
         }
+        Some(path.as_str().to_owned())
+    }
 
+    /// Returns the folders that a command line deletes unconditionally on its own host, or `None` if `creates` guards it.
+    fn paths_removed_by_command(
+        &self,
+        task: &AnsibleTask<'_>,
+        host: usize,
+        context: &TaskContext,
+    ) -> Option<Vec<String>> {
         let line = self.command_line(task, host, context)?;
         if task.option(&["creates"]).is_some() || line.as_str().contains("creates=") {
             return None;
         }
         let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
-        let always = script.commands.iter().filter(|one| !one.is_conditional && one.hosts.is_empty());
-        Some(always.flat_map(harm::removed_folders).map(|folder| folder.as_str().to_owned()).collect())
+        let commands =
+            script.commands.iter().filter(|command| !command.is_conditional && command.hosts.is_empty());
+        Some(commands.flat_map(harm::removed_folders).map(|folder| folder.as_str().to_owned()).collect())
+    }
+
+    /// Adds a delivery to `host` that removes the `paths`. `place` is that of the task.
+    fn add_removals(&mut self, paths: &[String], place: Span, host: usize, context: &TaskContext) {
+        let items =
+            Vec::from_iter(paths.iter().map(|path| DeliveredItem::Removal(Text::decoded(path, place))));
+        if self.budget.keep(items.iter().map(DeliveredItem::bytes).sum())
+            && let Some(setup) = self.setups.get_mut(host)
+        {
+            setup.deliveries.push(AnsibleDelivery {
+                role: context.roles.last().cloned().unwrap_or_default(),
+                source: place.file,
+                is_for_kafka: false,
+                takes: TakesEffect::NoRestart,
+                items,
+            });
+        }
     }
 }
 
-fn removing_module(name: &str, options: &JinjaValue) -> Option<AnsibleModule> {
-    let says = |word: &str| leaves("", options).iter().any(|(_, leaf)| leaf.source().contains(word));
-    match name.rsplit('.').next()? {
-        "file" if says("absent") || says("state }}") => Some(AnsibleModule::Link),
-        "command" | "raw" | "shell" if says("rm") || says("-delete") => Some(AnsibleModule::Command),
+/// Recognises a task whose unevaluated options suggest that it deletes something. The module `file` is returned as `Link`.
+fn removing_module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
+    let mentions = |word: &str| leaves("", options).iter().any(|(_, leaf)| leaf.source().contains(word));
+    match key.rsplit('.').next()? {
+        // `state: "{{ data_state }}"` may evaluate to `absent`.
+        "file" if mentions("absent") || mentions("state }}") => Some(AnsibleModule::Link),
+        "command" | "raw" | "shell" if mentions("rm") || mentions("-delete") => Some(AnsibleModule::Command),
         _ => None,
     }
 }

@@ -1,10 +1,11 @@
-//! The files of Ansible: where it finds roles, variables and templates, and which of them lead to Kafka.
+//! Finds and caches the files that Ansible reads: roles, tasks, variables, templates and `ansible.cfg`.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 use super::config::AnsibleConfig;
 use super::data;
+pub(super) use super::playbook_goal::PlaybookGoal;
 use super::variables::VariableLayer;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -14,452 +15,272 @@ use kraftlint_reading::budget::BudgetLimit;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
-/// The endings of files with variables or tasks, in the order in which Ansible tries them.
-const ENDINGS: [&str; 4] = ["", ".yml", ".yaml", ".json"];
+/// The extensions of files with variables or tasks, in the order in which Ansible tries them.
+const EXTENSIONS: [&str; 4] = ["", ".yml", ".yaml", ".json"];
 
-const AROUND_NAMES: [char; 8] = [' ', '=', '"', '\'', ',', '[', ']', '}'];
+/// The extensions that such files usually have.
+pub(super) const YAML_EXTENSIONS: [&str; 2] = [".yml", ".yaml"];
 
-/// Roles and files that include each other are followed this deep.
+/// The deepest nesting of roles, includes and blocks that is simulated.
 pub(super) const MAX_DEPTH: usize = 24;
 pub(super) const TOO_DEEP: BudgetLimit = "it has roles, includes or blocks nested more than 24 levels deep";
 
-/// It takes about as long to ask for a file as these steps of a template do.
-const STEPS_OF_FILE: usize = 10;
+/// The cost of looking for a file, in budget steps.
+const STEPS_PER_LOOKUP: usize = 10;
 
-/// The file of a client has one of these.
-pub(super) const CLIENT_SIGNS: [&str; 5] =
-    ["bootstrap.servers", "bootstrap-servers", "BOOTSTRAP_SERVERS", "max.request.size", "connector.class"];
-
-/// So has a command that runs a tool or a program for Kafka.
-pub(super) const TOOL_SIGNS: [&str; 9] = [
-    "--bootstrap-",
-    "--broker-list",
-    "connect-distributed",
-    "connect-mirror-maker",
-    "connect-standalone",
-    "kafka-configs",
-    "kafka-topics",
-    "kafkacat ",
-    "kcat ",
-];
-
-/// What a playbook may set up.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum PlaybookGoal {
-    Server,
-    /// Clients, topics or a firewall.
-    Surroundings,
-}
-
-impl PlaybookGoal {
-    fn is_in(self, file: &str, text: &[u8]) -> bool {
-        let signs: [&[&str]; 3] = [&CLIENT_SIGNS, &TOOL_SIGNS, &["ufw", "firewall"]];
-        match self {
-            PlaybookGoal::Server => may_configure_server(file, text),
-            PlaybookGoal::Surroundings => signs.iter().any(|words| has_any(text, words)),
-        }
-    }
-}
-
+/// The files of a repository as Ansible sees them, with caches that all runs share.
 pub(super) struct AnsibleRepository<'r, 'a> {
     pub(super) reader: &'r mut Reader<'a>,
-    /// The files that were asked for since somebody took this list.
-    pub(super) used: Vec<FileId>,
-    /// The steps that it took to look for files since somebody paid for them.
-    pub(super) steps: Cell<usize>,
-    /// All paths, sorted.
-    paths: Vec<String>,
-    /// The folders of the roles with each name.
-    roles: HashMap<String, Vec<String>>,
-    values: HashMap<FileId, JinjaValue>,
-    /// The mistakes in the files that were searched for them.
-    pub(super) slips: HashMap<FileId, Vec<TemplateMistake>>,
-    /// Empty until someone asks.
-    used_words: OnceCell<HashSet<String>>,
-    /// By the path of a file or a role.
-    leads_to: HashMap<(PlaybookGoal, String), bool>,
-    /// By the folder for which they count.
-    configs: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
-    /// By a folder such as `group_vars`: the lines of `.gitignore` that may keep files out of it.
-    ignore_lines: HashMap<String, Vec<String>>,
-    /// The names of the repository's own modules that set variables.
+    /// All paths in the repository, sorted.
+    pub(super) paths: Vec<String>,
+    /// The YAML files that were opened, once for each use. The list is cleared before a run whose files are needed.
+    pub(super) opened_files: Vec<FileId>,
+    /// The steps for file lookups that have not been charged to a budget yet.
+    pub(super) unpaid_steps: Cell<usize>,
+    /// The names of the repository's custom modules that set facts.
     pub(super) fact_modules: HashSet<String>,
-    /// The variables that scripts pass to Ansible.
+    /// The names of the variables that scripts pass with `--extra-vars`.
     pub(super) extra_variables: HashSet<String>,
-    /// The playbooks for roles that come without one, by name.
-    pub(super) made_up: HashMap<String, JinjaValue>,
+    /// The playbooks that were made up for roles without one, by a made-up path.
+    pub(super) generated_playbooks: HashMap<String, JinjaValue>,
+    /// The mistakes in each file that has been searched for them.
+    // RENAME mistake_cache
+    pub(super) slips: HashMap<FileId, Vec<TemplateMistake>>,
+    /// Whether the file or the role at a path may set up a goal.
+    pub(super) goal_cache: HashMap<(PlaybookGoal, String), bool>,
+    /// For a folder such as `group_vars`, the patterns in `.gitignore` files that may keep files out of it.
+    pub(super) ignore_pattern_cache: HashMap<String, Vec<String>>,
+    /// The folders of the roles with each name.
+    role_folders: HashMap<String, Vec<String>>,
+    yaml_cache: HashMap<FileId, JinjaValue>,
+    /// The configuration that applies in each folder.
+    config_cache: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
+    used_words: OnceCell<HashSet<String>>,
 }
 
 impl<'r, 'a> AnsibleRepository<'r, 'a> {
     pub(super) fn new(reader: &'r mut Reader<'a>) -> Self {
         let paths = reader.files.listed(&|_| true);
-        let mut roles: HashMap<String, Vec<String>> = HashMap::default();
-        let parts = paths.iter().flat_map(|file| path::folders_above(file).take(2));
-        for part in
-            parts.filter(|part| matches!(path::file_name(part), "tasks" | "defaults" | "meta" | "vars"))
-        {
-            let known = roles.entry(path::file_name(path::parent(part)).to_owned()).or_default();
-            if known.last().is_none_or(|last| last != path::parent(part)) {
-                known.push(path::parent(part).to_owned());
-            }
-        }
-        let (values, slips, used_words, leads_to, configs, ignore_lines, extra_variables) =
-            Default::default();
         AnsibleRepository {
-            fact_modules: fact_modules(reader, &paths),
+            role_folders: role_folders_by_name(&paths),
+            fact_modules: find_fact_modules(reader, &paths),
             reader,
-            used: Vec::new(),
-            made_up: HashMap::default(),
-            steps: Cell::new(0),
             paths,
-            roles,
-            values,
-            slips,
-            used_words,
-            leads_to,
-            configs,
-            ignore_lines,
-            extra_variables,
+            opened_files: Vec::new(),
+            unpaid_steps: Cell::new(0),
+            extra_variables: HashSet::default(),
+            generated_playbooks: HashMap::default(),
+            slips: HashMap::default(),
+            goal_cache: HashMap::default(),
+            ignore_pattern_cache: HashMap::default(),
+            yaml_cache: HashMap::default(),
+            config_cache: RefCell::default(),
+            used_words: OnceCell::new(),
         }
     }
 
-    fn count(&self, steps: usize) {
-        self.steps.set(self.steps.get() + steps);
+    fn add_steps(&self, steps: usize) {
+        self.unpaid_steps.set(self.unpaid_steps.get() + steps);
     }
 
-    fn kind(&self, name: &str) -> Kind {
-        self.count(STEPS_OF_FILE + name.len() / 16);
+    pub(super) fn path_kind(&self, name: &str) -> Kind {
+        self.add_steps(STEPS_PER_LOOKUP + name.len() / 16);
         self.reader.files.kind(name)
     }
 
-    /// The contents of a YAML file.
+    /// Returns `true` if git ignores the path.
+    pub(super) fn is_ignored(&self, name: &str) -> bool {
+        self.add_steps(STEPS_PER_LOOKUP);
+        self.reader.files.is_ignored(name)
+    }
+
+    /// Returns the contents of a YAML file, which are unknown if it is missing, encrypted or invalid.
+    // RENAME read_yaml
     pub(super) fn value(&mut self, name: &str) -> JinjaValue {
-        if let Some(playbook) = self.made_up.get(name) {
+        if let Some(playbook) = self.generated_playbooks.get(name) {
             return playbook.clone();
         }
         let Ok(file) = self.reader.open(name) else { return JinjaValue::Unknown };
-        self.count(STEPS_OF_FILE);
-        self.used.push(file);
-        self.values.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
+        self.add_steps(STEPS_PER_LOOKUP);
+        self.opened_files.push(file);
+        self.yaml_cache.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
     }
 
-    /// The variables in a file.
+    /// Returns the variables in a file.
+    // RENAME read_variables
     pub(super) fn layer(&mut self, name: &str) -> VariableLayer {
         match self.value(name) {
             JinjaValue::Unknown if data::is_vault(name) => {
                 VariableLayer::Vault(self.reader.sources.find(name))
             }
             JinjaValue::Unknown => VariableLayer::Unreadable,
-            known => VariableLayer::Known(known),
+            variables => VariableLayer::Known(variables),
         }
     }
 
-    /// The variables at a path without its ending, such as `group_vars/all`. It may be a folder.
-    pub(super) fn layers(&mut self, stem: &str) -> Vec<VariableLayer> {
-        let kind = |name: &String| self.kind(name);
-        let Some(found) =
-            ENDINGS.iter().map(|ending| [stem, ending].concat()).find(|name| kind(name) != Kind::Missing)
-        else {
+    /// Returns the variables at a path without its extension, such as `group_vars/all`, which may be a file or a folder.
+    pub(super) fn read_variables_at(&mut self, stem: &str) -> Vec<VariableLayer> {
+        let Some(name) = with_each_extension(stem).find(|name| self.path_kind(name) != Kind::Missing) else {
             return Vec::new();
         };
-        if kind(&found) != Kind::Directory {
-            return vec![self.layer(&found)];
+        if self.path_kind(&name) != Kind::Directory {
+            return vec![self.layer(&name)];
         }
-        let mut files = Vec::from_iter(path::all_below(&self.paths, &found).cloned());
+
+        let mut files = Vec::from_iter(path::all_below(&self.paths, &name).cloned());
         // The contents of a link to a folder are not listed.
         if files.is_empty() {
             return vec![VariableLayer::Unreadable];
         }
-        files.retain(|file| has_variables(path::file_name(file)));
+        files.retain(|file| is_data_file(file));
         files.order_by(|a, b| path::by_folder(a, b));
         files.iter().map(|file| self.layer(file)).collect()
     }
 
-    /// What stands for the files at such a path that are missing because git ignores them.
-    pub(super) fn kept_out_of_git(&mut self, stem: &str, has_none: bool) -> Vec<VariableLayer> {
-        let folder = path::parent(stem);
-        if !self.ignore_lines.contains_key(folder) {
-            self.ignore_lines.insert(folder.to_owned(), self.find_ignore_lines(folder));
-        }
-        let Some(lines) = self.ignore_lines.get(folder).filter(|lines| !lines.is_empty()) else {
-            return Vec::new();
-        };
-
-        let mut names = Vec::new();
-        if has_none {
-            names.extend([".yml", ".yaml"].map(|ending| [stem, ending].concat()));
-        }
-        let is_folder = self.kind(stem) == Kind::Directory;
-        for line in lines.iter().filter(|line| is_folder || (has_none && line.contains("_vars/"))) {
-            names.push(path::child(stem, path::file_name(line)));
-        }
-        names.retain(|name| {
-            has_variables(path::file_name(name)) && self.kind(name) == Kind::Missing && self.is_ignored(name)
-        });
-        names
-            .iter()
-            .map(|name| {
-                if data::is_vault(&name.replace('*', "")) {
-                    VariableLayer::Vault(None)
-                } else {
-                    VariableLayer::Unreadable
-                }
-            })
-            .collect()
-    }
-
-    fn find_ignore_lines(&self, folder: &str) -> Vec<String> {
-        let mut found = Vec::new();
-        for above in path::upwards(folder) {
-            let Ok(text) = self.reader.content(&path::child(above, ".gitignore")) else { continue };
-            let counts = |line: &&str| {
-                above == folder || line.contains(path::file_name(folder)) || data::is_vault(line)
-            };
-            found.extend(
-                kafka_signs::lines(text.bytes()).map(|line| line.text).filter(counts).map(str::to_owned),
-            );
-        }
-
-        // A checkout that has some of the ignored files is the one in which Ansible runs.
-        let is_unlisted = || self.kind(folder) == Kind::Directory && self.below(folder).next().is_none();
-        if found.is_empty() || is_unlisted() || self.below(folder).any(|file| self.is_ignored(file)) {
-            return Vec::new();
-        }
-        found
-    }
-
-    pub(super) fn is_ignored(&self, name: &str) -> bool {
-        self.count(STEPS_OF_FILE);
-        self.reader.files.is_ignored(name)
-    }
-
-    /// The files in a folder, and in the folders below it.
+    /// Returns the files in a folder and in its subfolders.
+    // RENAME files_below
     pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
         path::all_below(&self.paths, folder).filter(move |file| *file != folder)
     }
 
-    /// The file at a path that may lack its ending, such as `tasks/main`.
+    /// Returns the file at a path that may lack its extension, such as `tasks/main`.
+    // RENAME find_by_stem
     pub(super) fn with_ending(&self, stem: &str) -> Option<String> {
-        ENDINGS
-            .iter()
-            .map(|ending| [stem, ending].concat())
-            .find(|name| self.paths.binary_search(name).is_ok())
+        with_each_extension(stem).find(|name| self.paths.binary_search(name).is_ok())
     }
 
-    /// The files that `written` may mean in the first of the `folders` that has one. There are only several if it has holes.
-    pub(super) fn find(&self, folders: &[String], written: &str) -> Vec<String> {
-        // `{{ role_path }}/…` or `{{ playbook_dir }}/…`
-        let written = written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(written);
-        let in_folder = |folder: &String| {
-            let wanted = path::join(folder, written);
-            let Some((start, _)) = wanted.split_once(HOLE) else {
-                return Vec::from_iter((self.kind(&wanted) == Kind::File).then_some(wanted));
-            };
-            let has_same_depth = |file: &str| file.matches('/').count() == wanted.matches('/').count();
-            let below = path::all_below(&self.paths, start.rsplit_once('/').map_or("", |(folder, _)| folder));
-            below
-                .inspect(|_| self.count(1))
-                .filter(|file| has_same_depth(file) && script::fits(&wanted, file))
-                .cloned()
-                .collect()
+    /// Returns the files that match `name` in the first of the `folders` that has any. There can be several if `name` has holes.
+    // RENAME find_files
+    pub(super) fn find(&self, folders: &[String], name: &str) -> Vec<String> {
+        // A hole at the start is usually `{{ role_path }}/` or `{{ playbook_dir }}/`.
+        let name = name.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(name);
+        let mut matches = folders.iter().map(|folder| self.files_matching(path::join(folder, name)));
+        matches.find(|files| !files.is_empty()).unwrap_or_default()
+    }
+
+    /// Returns the files whose paths match `pattern`, in which a hole matches any text without a `/`.
+    fn files_matching(&self, pattern: String) -> Vec<String> {
+        let Some((known_start, _)) = pattern.split_once(HOLE) else {
+            return if self.path_kind(&pattern) == Kind::File { vec![pattern] } else { Vec::new() };
         };
-        folders.iter().map(in_folder).find(|found| !found.is_empty()).unwrap_or_default()
+        let known_folder = known_start.rsplit_once('/').map_or("", |(folder, _)| folder);
+        let depth = pattern.matches('/').count();
+
+        let mut files = Vec::new();
+        for file in path::all_below(&self.paths, known_folder) {
+            self.add_steps(1);
+            if file.matches('/').count() == depth && script::fits(&pattern, file) {
+                files.push(file.clone());
+            }
+        }
+        files
     }
 
-    /// The folder of a role for a playbook in `home`. `roles_path` may also come from the environment, so
-    /// the nearest role with that name is the last resort.
-    pub(super) fn role(&self, name: &str, home: &str) -> Option<String> {
-        let own = path::file_name(name.trim_end_matches('/'));
-        // `namespace.collection.role`
-        let all = self.roles.get(own).or_else(|| self.roles.get(own.splitn(3, '.').nth(2)?))?;
-        self.count(all.len());
-        let folders =
-            [vec![path::child(home, "roles")], self.config(home).roles_path.clone(), vec![home.to_owned()]];
-        let usual = Vec::from_iter(folders.iter().flatten().map(|folder| path::join(folder, name)));
-        let nearest =
-            || all.iter().min_by_key(|role| (usize::MAX - path::common(role, home).len(), role.len()));
-        usual.iter().find(|role| all.contains(role)).or_else(nearest).cloned()
+    /// Returns the folder of the role `name`, which may also be a path or have the form `namespace.collection.role`.
+    pub(super) fn find_role(&self, name: &str, playbook_folder: &str) -> Option<String> {
+        let last_part = path::file_name(name.trim_end_matches('/'));
+        let without_collection = || self.role_folders.get(last_part.splitn(3, '.').nth(2)?);
+        let candidates = self.role_folders.get(last_part).or_else(without_collection)?;
+        self.add_steps(candidates.len());
+
+        let (default_folder, config) = (path::child(playbook_folder, "roles"), self.config(playbook_folder));
+        let roles_path = config.roles_path.iter().map(String::as_str);
+        for folder in [default_folder.as_str()].into_iter().chain(roles_path).chain([playbook_folder]) {
+            let role = path::join(folder, name);
+            if candidates.contains(&role) {
+                return Some(role);
+            }
+        }
+
+        // `roles_path` may also come from the environment, so the nearest role with that name is the last resort.
+        let distance =
+            |role: &&String| (std::cmp::Reverse(path::common(role, playbook_folder).len()), role.len());
+        candidates.iter().min_by_key(distance).cloned()
     }
 
-    /// Does any task, template or variable have this word, other than as a key?
+    /// Returns the `ansible.cfg` in `folder` or the nearest one above it, or else the defaults.
+    pub(super) fn config(&self, folder: &str) -> Rc<AnsibleConfig> {
+        let read = |folder: &str| {
+            let text = self.reader.content(&path::child(folder, "ansible.cfg")).ok()?;
+            Some(AnsibleConfig::parse(text.bytes(), folder))
+        };
+        let read_nearest = || Rc::new(path::upwards(folder).find_map(read).unwrap_or_default());
+        Rc::clone(self.config_cache.borrow_mut().entry(folder.to_owned()).or_insert_with(read_nearest))
+    }
+
+    /// Returns `true` if a template, a task file or a variables file has `word` other than as a key.
     pub(super) fn uses_word(&self, word: &str) -> bool {
         self.used_words.get_or_init(|| self.find_used_words()).contains(word)
     }
 
     fn find_used_words(&self) -> HashSet<String> {
-        let is_between = |c: char| !c.is_alphanumeric() && c != '_';
-        let may_use = |file: &&String| {
-            file.contains("templates/") || file.ends_with(".j2") || has_variables(path::file_name(file))
-        };
+        let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+        let may_use_variables =
+            |file: &&String| file.contains("templates/") || file.ends_with(".j2") || is_data_file(file);
 
-        let mut found = HashSet::default();
-        for text in self.paths.iter().filter(may_use).filter_map(|file| self.reader.content(file).ok()) {
-            // A variable is used in a tag, or in the condition of a task.
+        let mut used_words = HashSet::default();
+        for text in
+            self.paths.iter().filter(may_use_variables).filter_map(|file| self.reader.content(file).ok())
+        {
+            // A variable is used in a Jinja tag, or in the condition of a task.
             if !has_any(text.bytes(), &["{{", "{%", "when:", "that:", "until:"]) {
                 continue;
             }
 
             let words =
-                kafka_signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_between));
-            let used = words.filter(|word| !word.ends_with([':', '=']));
-            found.extend(used.map(|word| word.trim_end_matches(is_between).to_owned()));
+                kafka_signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_separator));
+            let without_keys = words.filter(|word| !word.ends_with([':', '=']));
+            used_words.extend(without_keys.map(|word| word.trim_end_matches(is_separator).to_owned()));
         }
-        found
-    }
-
-    /// The `ansible.cfg` in this folder, or the nearest one above it.
-    pub(super) fn config(&self, home: &str) -> Rc<AnsibleConfig> {
-        let read = |folder: &str| {
-            let text = self.reader.content(&path::child(folder, "ansible.cfg")).ok()?;
-            Some(AnsibleConfig::parse(text.bytes(), folder))
-        };
-        let nearest = || Rc::new(path::upwards(home).find_map(read).unwrap_or_default());
-        Rc::clone(self.configs.borrow_mut().entry(home.to_owned()).or_insert_with(nearest))
-    }
-
-    /// May this file of a playbook in `home` set up the `goal`, itself or through the roles and files that it
-    /// names? Other playbooks are not followed.
-    pub(super) fn leads_to(&mut self, goal: PlaybookGoal, file: &str, home: &str, depth: usize) -> bool {
-        self.once(goal, file, depth, |repository| {
-            // Roles may have archives, too.
-            let is_text = ends_with_any(file, &by_name::ANSIBLE_TEXTS) || file.contains("templates/");
-            let Some(Ok(content)) = is_text.then(|| repository.reader.content(file)) else { return false };
-            let text = content.bytes();
-            if goal.is_in(file, text) {
-                return true;
-            }
-            let (mut roles, mut files) = (Vec::new(), Vec::new());
-            if by_name::is_yaml(file) {
-                match repository.value(file) {
-                    // In a file that does not parse, any word may name a role or a file.
-                    JinjaValue::Unknown
-                        if !file.contains("templates/") && !text.starts_with(b"$ANSIBLE_VAULT") =>
-                    {
-                        let words = kafka_signs::lines(text).flat_map(|line| line.text.split(AROUND_NAMES));
-                        roles.extend(words.filter(|word| !word.is_empty()).map(str::to_owned));
-                        files.clone_from(&roles);
-                    }
-                    value => references(&value, false, &mut roles, &mut files),
-                }
-            }
-            repository.any_leads_to(goal, (&roles, &files), file, home, depth)
-        })
-    }
-
-    /// The same for one play of a playbook.
-    pub(super) fn play_leads_to(&mut self, goal: PlaybookGoal, play: &JinjaValue, playbook: &str) -> bool {
-        let (mut roles, mut files) = (Vec::new(), Vec::new());
-        references(play, false, &mut roles, &mut files);
-        self.any_leads_to(goal, (&roles, &files), playbook, path::parent(playbook), 0)
-    }
-
-    /// The same for the roles and files that `file` names.
-    fn any_leads_to(
-        &mut self,
-        goal: PlaybookGoal,
-        (roles, files): (&[String], &[String]),
-        file: &str,
-        home: &str,
-        depth: usize,
-    ) -> bool {
-        let folders = [path::parent(file), home]
-            .map(|folder| [folder.to_owned(), path::child(folder, "templates"), path::child(folder, "files")])
-            .concat();
-        let files = Vec::from_iter(files.iter().flat_map(|name| self.find(&folders, name)));
-        let roles = Vec::from_iter(roles.iter().filter_map(|name| self.role(name, home)));
-        files.iter().any(|file| self.leads_to(goal, file, home, depth + 1))
-            || roles.iter().any(|role| self.role_leads_to(goal, role, home, depth + 1))
-    }
-
-    pub(super) fn role_leads_to(&mut self, goal: PlaybookGoal, role: &str, home: &str, depth: usize) -> bool {
-        self.once(goal, role, depth, |repository| {
-            let parts = ["templates", "files", "tasks", "defaults", "vars", "meta"]
-                .map(|part| path::child(role, part));
-            let files = Vec::from_iter(
-                parts.iter().flat_map(|part| path::all_below(&repository.paths, part)).cloned(),
-            );
-            files.iter().any(|file| repository.leads_to(goal, file, home, depth))
-        })
-    }
-
-    fn once(
-        &mut self,
-        goal: PlaybookGoal,
-        name: &str,
-        depth: usize,
-        look: impl FnOnce(&mut Self) -> bool,
-    ) -> bool {
-        if let Some(known) = self.leads_to.get(&(goal, name.to_owned())) {
-            return *known;
-        }
-        self.leads_to.insert((goal, name.to_owned()), false);
-        // What is deeper may lead there. Following the playbook then names the limit.
-        let found = depth >= MAX_DEPTH || look(self);
-        self.leads_to.insert((goal, name.to_owned()), found);
-        found
+        used_words
     }
 }
 
-/// Does a file have the settings of a server, or a place for variables with them?
-pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
-    let name = path::file_name(file);
-    let starts_containers = || {
-        kafka_signs::lines(text).any(|line| line.text == "services:" || line.text.ends_with("_container:"))
-    };
-    name.contains(".properties") && contains_any(name, &["server", "broker", "controller", "kafka", "kraft"])
-        || kafka_signs::server_settings(text).is_some()
-        || starts_containers()
-            && kafka_signs::lines(text)
-                .any(|line| line.text.contains("image") && kafka_signs::says_kafka(line.text))
+/// Returns the folders that have a subfolder such as `tasks` or `defaults`, by their names.
+fn role_folders_by_name(paths: &[String]) -> HashMap<String, Vec<String>> {
+    let mut roles: HashMap<String, Vec<String>> = HashMap::default();
+    for folder in paths.iter().flat_map(|file| path::folders_above(file).take(2)) {
+        if !matches!(path::file_name(folder), "tasks" | "defaults" | "meta" | "vars") {
+            continue;
+        }
+        let role = path::parent(folder);
+        let namesakes = roles.entry(path::file_name(role).to_owned()).or_default();
+        if namesakes.last().is_none_or(|last| last != role) {
+            namesakes.push(role.to_owned());
+        }
+    }
+    roles
 }
 
-fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
-    let mut found = HashSet::default();
+/// Returns the names of the custom modules and action plugins that mention `ansible_facts`, and so may set any variable.
+fn find_fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
+    let mut names = HashSet::default();
     for file in paths {
         let is_module = matches!(
             path::file_name(path::parent(file)),
             "library" | "action_plugins" | "modules" | "action"
         );
         if is_module && reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["ansible_facts"])) {
-            found.extend(path::file_name(file).split('.').next().map(str::to_owned));
+            names.extend(path::file_name(file).split('.').next().map(str::to_owned));
         }
     }
-    found
+    names
 }
 
-/// A name with holes may also fit a README.
+fn with_each_extension(stem: &str) -> impl Iterator<Item = String> {
+    EXTENSIONS.into_iter().map(move |extension| [stem, extension].concat())
+}
+
+/// Keeps only the files that can hold variables or tasks, if there are any. A name with holes may also match a README.
 pub(super) fn prefer_yaml(files: &mut Vec<String>) {
-    let is_usual = |file: &String| has_variables(path::file_name(file));
-    if files.iter().any(is_usual) {
-        files.retain(is_usual);
+    if files.iter().any(|file| is_data_file(file)) {
+        files.retain(|file| is_data_file(file));
     }
 }
 
-fn has_variables(name: &str) -> bool {
-    !name.starts_with('.')
-        && !name.ends_with('~')
-        && ENDINGS.contains(&name.rfind('.').and_then(|at| name.get(at..)).unwrap_or(""))
-}
-
-/// Collects the names of roles, and the words that look like files.
-fn references(value: &JinjaValue, names_role: bool, roles: &mut Vec<String>, files: &mut Vec<String>) {
-    for (key, inner) in value.entries() {
-        let names_role = match key.source() {
-            "name" => names_role,
-            key => matches!(key, "roles" | "role" | "dependencies") || key.ends_with("_role"),
-        };
-        references(inner, names_role, roles, files);
-    }
-    if let JinjaValue::List(_) = value {
-        value.listed().iter().for_each(|item| references(item, names_role, roles, files));
-    }
-    for word in value.source().split([' ', '=', '"', '\'']) {
-        if names_role {
-            roles.push(word.to_owned());
-        } else if ends_with_any(word, &by_name::ANSIBLE_TEXTS) {
-            files.push(
-                word.rsplit_once("}}").map_or_else(|| word.to_owned(), |(_, rest)| format!("{HOLE}{rest}")),
-            );
-        }
-    }
+/// Returns `true` if Ansible would load `file` from a folder of variables: it is no hidden file or backup, and has one of [`EXTENSIONS`].
+pub(super) fn is_data_file(file: &str) -> bool {
+    let name = path::file_name(file);
+    let extension = name.rfind('.').and_then(|start| name.get(start..)).unwrap_or("");
+    !name.starts_with('.') && !name.ends_with('~') && EXTENSIONS.contains(&extension)
 }

@@ -1,4 +1,6 @@
-//! Whether a task restarts Kafka. The unit or container that runs it decides; only without one, the name does.
+//! Decides whether a task restarts Kafka.
+//!
+//! A unit or container that an earlier task has set up to start a node counts as Kafka. For any other service, the name decides.
 
 use super::config;
 use super::followed::has;
@@ -10,7 +12,8 @@ use kraftlint_knowledge::script::harm;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
-/// Words in the names of roles and services for the programs beside Kafka.
+/// Words in the names of roles and services for the programs that run beside Kafka, as in `kafka-connect`.
+// RENAME NEIGHBOUR_WORDS
 pub(super) const NEIGHBOURS: [&str; 10] = [
     "client",
     "connect",
@@ -24,104 +27,129 @@ pub(super) const NEIGHBOURS: [&str; 10] = [
     "zookeeper",
 ];
 
-/// The same for other services that run on the hosts of a cluster.
-const OTHERS: &str =
+/// Words in the names of unrelated services that often run on the hosts of a cluster.
+const UNRELATED_SERVICE_WORDS: &str =
     "agent alloy chrony chronyd cron filebeat firewalld haproxy nginx prometheus rsyslog sshd telegraf ufw";
 
-const MODULES: &str = "\
+/// The modules that can restart a service, a container or the host.
+const RESTARTING_MODULES: &str = "\
     docker_compose docker_compose_v2 docker_container podman_container reboot service supervisorctl systemd \
     systemd_service sysvinit";
 
 /// The programs that take a verb such as `restart`, and the names of services.
-const MANAGERS: &str = "docker docker-compose podman podman-compose service supervisorctl systemctl";
+const SERVICE_MANAGERS: &str = "docker docker-compose podman podman-compose service supervisorctl systemctl";
 
-const VERBS: &str = "restart try-restart reload-or-restart stop down --force-recreate";
+/// The arguments with which a service manager stops or restarts a service.
+const RESTART_VERBS: &str = "restart try-restart reload-or-restart stop down --force-recreate";
 
-/// What a task does that may concern Kafka, the least first.
+/// How likely it is that a task stops or restarts Kafka, from the least to the most likely.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum EffectOnKafka {
-    /// It restarts an unknown service, or runs an unknown program.
+    /// The task restarts an unknown service, or runs an unknown program.
     Unknown,
-    /// It runs an unknown program that is probably for Kafka.
+    /// The task runs a program such as `roll-kafka.sh`, or puts Kafka's service into an unknown state.
     MayRestartKafka,
     RestartsKafka,
 }
 
 impl PlaybookRun<'_, '_, '_> {
-    /// With the place of the task. `None` if it leaves Kafka running.
+    /// Returns the effect of a task on Kafka and the place of the task, or `None` if the task leaves Kafka running.
+    // RENAME effect_on_kafka
     pub(super) fn effect(
         &self,
-        written: &JinjaValue,
+        task_yaml: &JinjaValue,
         host: usize,
         context: &TaskContext,
     ) -> Option<(EffectOnKafka, Span)> {
-        let task = AnsibleTask::with(written, restarting_module)?;
+        let task = AnsibleTask::parse_with(task_yaml, restarting_module)?;
         let (setup, place) = (self.setups.get(host)?, task.name.place()?);
-        if task.module == AnsibleModule::Command {
+        let effect = if task.module == AnsibleModule::Command {
             let line = self.command_line(&task, host, context)?;
-            let script = script::parse_words(Text::decoded(line.as_str(), place).slice());
-            let acting = script.commands.iter().filter(|command| !harm::only_reads(command));
-            let effects = acting
-                .filter_map(|command| of_command(setup, command.program(), &Vec::from_iter(command.texts())));
-            return Some((effects.max()?, place));
-        }
-        if task.name.source().ends_with("reboot") {
-            return Some((EffectOnKafka::RestartsKafka, place));
-        }
+            script_effect(setup, &script::parse_words(Text::decoded(line.as_str(), place).slice()))?
+        } else if task.name.source().ends_with("reboot") {
+            EffectOnKafka::RestartsKafka
+        } else {
+            self.service_module_effect(&task, setup, host, context)?
+        };
+        Some((effect, place))
+    }
 
+    /// Returns the effect of a module such as `systemd` or `docker_container`.
+    fn service_module_effect(
+        &self,
+        task: &AnsibleTask<'_>,
+        setup: &HostSetup,
+        host: usize,
+        context: &TaskContext,
+    ) -> Option<EffectOnKafka> {
         let option =
             |names: &[&str]| Some(self.text(host, context, task.option(names)?)?.as_str().to_owned());
         let state = option(&["state"]).unwrap_or_default();
         let is_forced = option(&["restart", "restarted", "force_restart", "recreate"])
             .is_some_and(|word| word == "always" || config::is_yes(&word));
-        let most = match state.as_str() {
-            "restarted" | "stopped" | "absent" => EffectOnKafka::RestartsKafka,
-            _ if is_forced => EffectOnKafka::RestartsKafka,
-            _ if state.contains(HOLE) => EffectOnKafka::MayRestartKafka,
-            _ => return None,
+
+        let effect_if_kafka = if is_forced || matches!(state.as_str(), "restarted" | "stopped" | "absent") {
+            EffectOnKafka::RestartsKafka
+        } else if state.contains(HOLE) {
+            EffectOnKafka::MayRestartKafka
+        } else {
+            return None;
         };
-        let name = option(&["name", "service", "unit", "services", "project_src"])?;
-        Some((of_restart(setup, &name)?.min(most), place))
+        let service = option(&["name", "service", "unit", "services", "project_src"])?;
+        Some(restart_effect(setup, &service)?.min(effect_if_kafka))
     }
 }
 
+/// Recognises the modules that may restart something: those that run a command as `Command`, and the others as `Opaque`.
 fn restarting_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
     match key.rsplit('.').next()? {
         "command" | "raw" | "script" | "shell" => Some(AnsibleModule::Command),
-        name => has(MODULES, name).then_some(AnsibleModule::Opaque),
+        name => has(RESTARTING_MODULES, name).then_some(AnsibleModule::Opaque),
     }
 }
 
-fn of_command(setup: &HostSetup, program: &str, words: &[&str]) -> Option<EffectOnKafka> {
+/// Returns the strongest effect among the commands of a script.
+fn script_effect(setup: &HostSetup, script: &Script) -> Option<EffectOnKafka> {
+    let commands = script.commands.iter().filter(|command| !harm::only_reads(command));
+    commands
+        .filter_map(|command| command_effect(setup, command.program(), &Vec::from_iter(command.texts())))
+        .max()
+}
+
+fn command_effect(setup: &HostSetup, program: &str, words: &[&str]) -> Option<EffectOnKafka> {
     if program == "reboot" || program.starts_with("kafka-server-stop") {
         return Some(EffectOnKafka::RestartsKafka);
     }
-    if !has(MANAGERS, program) {
-        let says = |part: &str| program.contains(part) || words.iter().any(|word| word.contains(part));
-        let is_for_kafka = says("kafka") && ["restart", "roll", "stop", "kill"].into_iter().any(says);
-        return Some(if is_for_kafka { EffectOnKafka::MayRestartKafka } else { EffectOnKafka::Unknown });
+    if !has(SERVICE_MANAGERS, program) {
+        let mentions = |part: &str| program.contains(part) || words.iter().any(|word| word.contains(part));
+        let suggests_restart =
+            mentions("kafka") && ["restart", "roll", "stop", "kill"].into_iter().any(mentions);
+        return Some(if suggests_restart { EffectOnKafka::MayRestartKafka } else { EffectOnKafka::Unknown });
+    }
+    if !words.iter().any(|word| has(RESTART_VERBS, word)) {
+        return None;
     }
 
-    words.iter().find(|word| has(VERBS, word))?;
-    let is_name =
-        |word: &&&str| !has(VERBS, word) && path::file_name(word) != program && !word.starts_with('-');
-    let names = Vec::from_iter(words.iter().filter(is_name));
-    if names.is_empty() {
+    let is_service =
+        |word: &&str| !has(RESTART_VERBS, word) && path::file_name(word) != program && !word.starts_with('-');
+    let services = Vec::from_iter(words.iter().copied().filter(is_service));
+    // `docker-compose restart` restarts all services of some project.
+    if services.is_empty() {
         return Some(EffectOnKafka::Unknown);
     }
-    names.into_iter().filter_map(|name| of_restart(setup, name)).max()
+    services.into_iter().filter_map(|service| restart_effect(setup, service)).max()
 }
 
-/// What it does to restart the unit, the container or the Compose project with this `name` or path.
-fn of_restart(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
+/// Returns the effect of restarting the unit, the container or the Compose project with this `name` or path.
+fn restart_effect(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
     let name = name.trim_end_matches(".service").trim_end_matches('/');
-    if runs_kafka(setup, name) {
+    if service_starts_node(setup, name) {
         return Some(EffectOnKafka::RestartsKafka);
     }
 
     let name = name.to_lowercase();
     let words = Vec::from_iter(name.split(|c: char| !c.is_alphabetic()));
-    if words.iter().any(|word| NEIGHBOURS.contains(word) || has(OTHERS, word)) {
+    if words.iter().any(|word| NEIGHBOURS.contains(word) || has(UNRELATED_SERVICE_WORDS, word)) {
         return None;
     }
     let is_kafka =
@@ -129,18 +157,18 @@ fn of_restart(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
     Some(if is_kafka { EffectOnKafka::RestartsKafka } else { EffectOnKafka::Unknown })
 }
 
-/// Has a task set up something of this name that starts a node?
-fn runs_kafka(setup: &HostSetup, name: &str) -> bool {
+/// Returns `true` if a task has set up a unit, a file, a folder or a container with this `name` that starts a node.
+fn service_starts_node(setup: &HostSetup, name: &str) -> bool {
     let starts_node = |text: &str| text.contains("kafka-server-start") || text.contains("PROCESS_ROLES");
     for file in &setup.files {
         let unit = path::file_name(&file.path).strip_suffix(".service");
-        let is_named = unit == Some(name) || file.path == name || path::parent(&file.path) == name;
-        if is_named && file.contents.as_ref().is_some_and(|filled| starts_node(filled.text.as_str())) {
+        let has_name = unit == Some(name) || file.path == name || path::parent(&file.path) == name;
+        if has_name && file.text().is_some_and(starts_node) {
             return true;
         }
     }
-    setup.tasks.iter().any(|(module, options)| {
-        options.get("name").is_some_and(|own| own.source() == name)
-            && module.place().is_some_and(|place| starts_node(options.json(place).as_str()))
+    setup.tasks.iter().any(|(module_key, options)| {
+        options.get("name").is_some_and(|container| container.source() == name)
+            && module_key.place().is_some_and(|place| starts_node(options.json(place).as_str()))
     })
 }

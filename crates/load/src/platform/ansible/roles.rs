@@ -8,122 +8,135 @@ use crate::shared::search::kafka_signs::says_kafka;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::JinjaValue;
 
-/// It takes about as long to find a role as these steps of a template do.
-const STEPS_OF_ROLE: usize = 200;
+/// The cost of finding a role, in budget steps.
+const STEPS_PER_ROLE: usize = 200;
 
 #[derive(Clone)]
 pub(super) struct AnsibleRole {
-    /// `None` if it is not here.
+    /// The role's folder, or `None` if the role is not in the repository.
     pub(super) folder: Option<String>,
-    /// The entry that names it, with `when` and `vars`.
+    /// The list entry that names the role, with keywords such as `when` and `vars`.
     pub(super) entry: JinjaValue,
     pub(super) dependencies: Vec<AnsibleRole>,
-    /// `allow_duplicates`
+    /// Whether `allow_duplicates` is on, so that a play may run the role twice.
     pub(super) may_repeat: bool,
-    /// A task names it, with these variables.
-    pub(super) included_with: Option<JinjaValue>,
-    /// Those of its dependencies, then its own.
+    /// The `vars` of the task that includes or imports the role, or `None` if a list of roles names it.
+    pub(super) include_vars: Option<JinjaValue>,
+    /// The contents of `defaults/`: first those of the dependencies, then the role's own.
     pub(super) defaults: Vec<VariableLayer>,
+    /// The contents of `vars/`, in the same order.
     pub(super) variables: Vec<VariableLayer>,
 }
 
-/// Reads roles for a playbook in `home`.
+impl AnsibleRole {
+    /// Returns a key for the role with its parameters, conditions and tags. A play runs roles with the same key only once.
+    pub(super) fn identity(&self) -> String {
+        let is_part_of_identity =
+            |key: &str| matches!(key, "when" | "tags" | "vars") || !followed::is_keyword_of_task(key);
+        let entries = self.entry.entries().filter(|(key, _)| is_part_of_identity(key.source()));
+        let mut parts =
+            Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.source(), flatten(value))));
+        parts.order();
+        format!("{:?} {:?} {parts:?}", self.folder, self.include_vars.as_ref().map(flatten))
+    }
+
+    /// Returns the role's parameters, which are the keys of its entry that are not keywords.
+    pub(super) fn parameters(&self) -> VariableLayer {
+        let parameters = self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.source()));
+        VariableLayer::Known(JinjaValue::map(parameters.cloned()))
+    }
+}
+
+/// Converts an unevaluated value to a string. A list of one item gives the same string as that item.
+fn flatten(value: &JinjaValue) -> String {
+    match (value, value.place()) {
+        (JinjaValue::Template(_), _) => value.source().to_owned(),
+        (_, Some(place)) => value.text(place).as_str().to_owned(),
+        (JinjaValue::List(_), _) => Vec::from_iter(value.listed().iter().map(flatten)).join(","),
+        _ => Vec::from_iter(value.entries().flat_map(|(key, value)| [key, value].map(flatten))).join(":"),
+    }
+}
+
+/// Returns the name in an entry of a list of roles, which is `kafka`, `{role: kafka}` or `{name: kafka}`.
+pub(super) fn name_in_entry(entry: &JinjaValue) -> &JinjaValue {
+    entry.get("role").or(entry.get("name")).unwrap_or(entry)
+}
+
+/// Reads the roles that the playbooks in one folder name.
 pub(super) struct RoleReader<'l, 'r, 'a> {
     repository: &'l mut AnsibleRepository<'r, 'a>,
-    home: &'l str,
+    playbook_folder: &'l str,
     budget: &'l Budget,
 }
 
 impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
     pub(super) fn new(
         repository: &'l mut AnsibleRepository<'r, 'a>,
-        home: &'l str,
+        playbook_folder: &'l str,
         budget: &'l Budget,
     ) -> Self {
-        RoleReader { repository, home, budget }
+        RoleReader { repository, playbook_folder, budget }
     }
 
-    /// Those in a list such as `roles`.
-    pub(super) fn all(&mut self, entries: Option<&JinjaValue>, depth: usize) -> Vec<AnsibleRole> {
-        let entries = entries.into_iter().flat_map(JinjaValue::listed);
-        entries
-            .map(|entry| self.one(entry.get("role").or(entry.get("name")).unwrap_or(entry), entry, depth))
-            .collect()
+    /// Reads the roles in a list such as `roles` or `dependencies`. `depth` counts the roles that depend on them.
+    pub(super) fn read_list(&mut self, list: Option<&JinjaValue>, depth: usize) -> Vec<AnsibleRole> {
+        let entries = list.into_iter().flat_map(JinjaValue::listed);
+        entries.map(|entry| self.read_role(name_in_entry(entry), entry, depth)).collect()
     }
 
-    /// `entry` may choose other files with `defaults_from` and `vars_from`.
-    pub(super) fn one(&mut self, name: &JinjaValue, entry: &JinjaValue, depth: usize) -> AnsibleRole {
+    /// Reads a role with its dependencies. `entry` may choose other files than `main` with `defaults_from` and `vars_from`.
+    pub(super) fn read_role(&mut self, name: &JinjaValue, entry: &JinjaValue, depth: usize) -> AnsibleRole {
         if depth >= MAX_DEPTH {
             self.budget.stop(TOO_DEEP);
         }
-        let is_paid = self.budget.spend(STEPS_OF_ROLE + self.repository.steps.take());
-        let name = if is_paid { name.as_str() } else { None };
-        let folder = name.and_then(|name| self.repository.role(name, self.home));
+        let is_within_budget = self.budget.spend(STEPS_PER_ROLE + self.repository.unpaid_steps.take());
+        let name = if is_within_budget { name.as_str() } else { None };
         let mut role = AnsibleRole {
-            folder,
+            folder: name.and_then(|name| self.repository.find_role(name, self.playbook_folder)),
             entry: entry.clone(),
             dependencies: Vec::new(),
             may_repeat: false,
-            included_with: None,
+            include_vars: None,
             defaults: Vec::new(),
             variables: Vec::new(),
         };
         let Some(folder) = &role.folder else {
-            // A role for Java or a firewall has its own variables.
-            return AnsibleRole {
-                defaults: Vec::from_iter(name.is_none_or(says_kafka).then_some(VariableLayer::Unseen)),
-                ..role
-            };
-        };
-        let meta = self
-            .repository
-            .with_ending(&path::child(folder, "meta/main"))
-            .map(|file| self.repository.value(&file));
-        role.may_repeat = meta.as_ref().and_then(|meta| meta.get("allow_duplicates")?.truth()) == Some(true);
-        role.dependencies = self.all(meta.as_ref().and_then(|meta| meta.get("dependencies")), depth + 1);
-        for other in &role.dependencies {
-            role.defaults.extend_from_slice(&other.defaults);
-            role.variables.extend_from_slice(&other.variables);
-        }
-        for (part, layers) in [("defaults", &mut role.defaults), ("vars", &mut role.variables)] {
-            match entry.get(&format!("{part}_from")).map_or(Some("main"), JinjaValue::as_str) {
-                Some(file) => {
-                    layers.extend(self.repository.layers(&path::join(&path::child(folder, part), file)))
-                }
-                None => layers.push(VariableLayer::Unreadable),
+            // A missing role for Kafka may define any variable, but one such as `geerlingguy.java` only has its own.
+            if name.is_none_or(says_kafka) {
+                role.defaults.push(VariableLayer::Unseen);
             }
+            return role;
+        };
+
+        if let Some(meta_file) = self.repository.with_ending(&path::child(folder, "meta/main")) {
+            let meta = self.repository.value(&meta_file);
+            role.may_repeat = meta.get("allow_duplicates").and_then(JinjaValue::truth) == Some(true);
+            role.dependencies = self.read_list(meta.get("dependencies"), depth + 1);
         }
+        for dependency in &role.dependencies {
+            role.defaults.extend_from_slice(&dependency.defaults);
+            role.variables.extend_from_slice(&dependency.variables);
+        }
+        role.defaults.extend(self.read_variables(folder, "defaults", entry));
+        role.variables.extend(self.read_variables(folder, "vars", entry));
+
         self.budget.spend(role.defaults.len() + role.variables.len());
         role
     }
-}
 
-impl AnsibleRole {
-    /// A play runs the roles that are the same in this only once.
-    pub(super) fn identity(&self) -> String {
-        let counts =
-            |key: &str| matches!(key, "when" | "tags" | "vars") || !followed::is_keyword_of_task(key);
-        let entries = self.entry.entries().filter(|(key, _)| counts(key.source()));
-        let mut parts =
-            Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.source(), spelling(value))));
-        parts.order();
-        format!("{:?} {:?} {parts:?}", self.folder, self.included_with.as_ref().map(spelling))
-    }
-
-    /// The keys of its entry that are variables.
-    pub(super) fn parameters(&self) -> VariableLayer {
-        VariableLayer::Known(JinjaValue::map(
-            self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.source())).cloned(),
-        ))
-    }
-}
-
-/// A value as it is written. A list of one item is the same as that item.
-fn spelling(value: &JinjaValue) -> String {
-    match (value, value.place()) {
-        (JinjaValue::Template(_), _) => value.source().to_owned(),
-        (_, Some(place)) => value.text(place).as_str().to_owned(),
-        (JinjaValue::List(_), _) => Vec::from_iter(value.listed().iter().map(spelling)).join(","),
-        _ => Vec::from_iter(value.entries().flat_map(|(key, value)| [key, value].map(spelling))).join(":"),
+    /// Reads the variables in a role's `subfolder`, which is `defaults` or `vars`.
+    fn read_variables(
+        &mut self,
+        role_folder: &str,
+        subfolder: &str,
+        entry: &JinjaValue,
+    ) -> Vec<VariableLayer> {
+        let file = entry.get(&format!("{subfolder}_from")).map_or(Some("main"), JinjaValue::as_str);
+        match file {
+            Some(file) => {
+                self.repository.read_variables_at(&path::join(&path::child(role_folder, subfolder), file))
+            }
+            None => vec![VariableLayer::Unreadable],
+        }
     }
 }

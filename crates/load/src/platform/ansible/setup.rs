@@ -6,83 +6,97 @@ use crate::shared::firewall::changes::FirewallStep;
 use crate::shared::prelude::*;
 use kraftlint_model::diff::ansible_handlers::TaskOutcome;
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText, UndefinedVariable};
+use kraftlint_reading::text::HOLE;
 
+/// The cost of reading one file, task or command of a setup, in budget steps.
+const STEPS_PER_ENTRY: usize = 100;
+
+/// The files, commands and other changes that one playbook leaves on one host.
 #[derive(Default)]
 pub(super) struct HostSetup {
-    /// Each path once, in the order in which they are written.
+    /// The files in the order in which they were last written. A path without holes appears once.
     pub(super) files: Vec<WrittenFile>,
-    /// The tasks that start a container or edit a file: the key that names the module, and the options.
+    /// The tasks that start a container or edit a file, each as the key that names its module and its evaluated options.
+    // RENAME container_and_edit_tasks
     pub(super) tasks: Vec<(JinjaValue, JinjaValue)>,
     pub(super) commands: Vec<ShellTask>,
-    pub(super) tools: Vec<ToolTask>,
+    pub(super) tool_calls: Vec<ToolTask>,
     pub(super) firewall: Vec<FirewallStep>,
-    /// The links and copies that tasks make, with holes. Any file may be there.
-    pub(super) other_paths: Vec<String>,
-    /// An archive or a variable that names the release of Kafka.
-    pub(super) releases: Vec<TracedText>,
-    /// The templates that Ansible cannot parse, and why.
+    /// The paths at which tasks put something with unknown contents, such as a link. They may have holes.
+    pub(super) unknown_paths: Vec<String>,
+    /// The names of archives and the values of variables that may give the Kafka release, the best evidence first.
+    pub(super) release_hints: Vec<TracedText>,
+    /// The places at which Ansible cannot parse a template, each with the reason.
     pub(super) syntax_errors: Vec<(Span, &'static str)>,
-    /// The variables that its tasks need, but do not find.
+    /// The variables that tasks need, but that are not defined.
+    // RENAME undefined_variables
     pub(super) missing: Vec<UndefinedVariable>,
-    /// All of it, for a plan.
+    /// What each task puts on the host or removes from it, for comparing two revisions.
     pub(super) deliveries: Vec<AnsibleDelivery>,
+    /// What each task writes, and whether a change to that restarts Kafka, for `kraftlint plan`.
     pub(super) outcomes: Vec<TaskOutcome>,
 }
 
-/// A file that a task writes.
+/// A file that a `template` or `copy` task writes.
 pub(super) struct WrittenFile {
-    /// Its path on the host, with holes.
+    /// The path on the host, which may have holes.
     pub(super) path: String,
-    /// `None` if it is unknown what the file has in the end.
+    /// The final contents, or `None` if they are unknown.
     pub(super) contents: Option<RenderedTemplate>,
-    /// The file with the text of the template.
+    /// The file in the repository from which the text comes.
+    // RENAME source_file
     pub(super) template: FileId,
-    /// Where the task has the path.
+    /// The place of the task's `dest`.
     pub(super) place: Span,
-    /// Its text is a whole file that is filled in.
-    pub(super) is_template: bool,
-    /// Its text is a whole file that stays as it is.
-    pub(super) is_copy: bool,
-    pub(super) chance: TaskCertainty,
+    pub(super) kind: WrittenFileKind,
+    pub(super) certainty: TaskCertainty,
 }
 
-/// A task with `command` or `shell`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum WrittenFileKind {
+    /// `template` renders a file.
+    Template,
+    /// `copy` copies a file as it is.
+    Copy,
+    /// `copy` writes the text in its option `content`.
+    InlineContent,
+}
+
+/// A `command` or `shell` task that may format, configure or start a node.
 pub(super) struct ShellTask {
     pub(super) line: TracedText,
-    pub(super) chance: TaskCertainty,
+    pub(super) certainty: TaskCertainty,
 }
 
 /// A task that runs one of Kafka's tools.
 pub(super) struct ToolTask {
     pub(super) line: TracedText,
-    /// Where the command is written.
+    /// The place of the command in the task.
     pub(super) place: Span,
-    /// It may not run, or may test that a login is refused.
+    /// Whether the task may be skipped or tolerates a failure, as one does that tests wrong credentials.
     pub(super) may_fail: bool,
     pub(super) is_delegated: bool,
 }
 
 impl HostSetup {
-    /// What it takes to make nodes of it. Each file is compared with each other one, and with each command.
+    /// Returns the cost of making nodes from the setup, in budget steps. Each entry is compared with each file.
+    // RENAME steps_to_read
     pub(super) fn steps(&self) -> usize {
-        const STEPS_OF_ENTRY: usize = 100;
         let entries = self.files.len() + self.tasks.len() + self.commands.len();
-        entries * (STEPS_OF_ENTRY + self.files.len())
+        entries * (STEPS_PER_ENTRY + self.files.len())
     }
 
-    /// Does a task edit a file that has `name` in its path?
-    pub(super) fn edits(&self, name: &str) -> bool {
-        let mut paths =
-            self.tasks.iter().filter_map(|(_, options)| options.get("path").or(options.get("dest")));
-        paths.any(|path| path.source().contains(name))
+    /// Returns `true` if a task such as `lineinfile` edits a file whose path contains `part`.
+    pub(super) fn edits_path_containing(&self, part: &str) -> bool {
+        self.tasks.iter().filter_map(|(_, options)| edited_path(options)).any(|path| path.contains(part))
     }
 
-    /// The text of each task that may change the file at `path`.
+    /// Returns the options, as JSON, or the command line of each task that may edit the file at `path`.
     pub(super) fn edits_of(&self, path: &str) -> Vec<TracedText> {
         let mut edits = Vec::new();
-        for (name, options) in &self.tasks {
-            if options.get("path").or(options.get("dest")).is_some_and(|own| own.source() == path) {
-                edits.extend(name.place().map(|place| options.json(place)));
+        for (module_key, options) in &self.tasks {
+            if edited_path(options) == Some(path) {
+                edits.extend(module_key.place().map(|place| options.json(place)));
             }
         }
         for ShellTask { line, .. } in &self.commands {
@@ -93,36 +107,53 @@ impl HostSetup {
         edits
     }
 
-    /// The file at `path` has other contents from now on.
-    pub(super) fn forget(&mut self, path: &str) {
-        if !path.contains(kraftlint_reading::text::HOLE) {
-            self.files.iter_mut().filter(|file| file.path == path).for_each(|file| file.contents = None);
+    /// Makes the contents of the file at `path` unknown, unless the path has a hole and so may mean another file.
+    pub(super) fn forget_contents(&mut self, path: &str) {
+        if path.contains(HOLE) {
+            return;
+        }
+        for file in self.files.iter_mut().filter(|file| file.path == path) {
+            file.contents = None;
         }
     }
 
-    /// Whether a task has put a file at `path`.
-    pub(super) fn has(&self, path: &str) -> TaskCertainty {
+    /// Returns how certain it is that a task has put a file at `path`.
+    pub(super) fn has_file(&self, path: &str) -> TaskCertainty {
         match self.files.iter().find(|file| file.path == path) {
-            Some(file) => file.chance,
-            None if self.other_paths.iter().any(|other| other == path) => TaskCertainty::OnSomeHosts,
+            Some(file) => file.certainty,
+            None if self.unknown_paths.iter().any(|unknown| unknown == path) => TaskCertainty::OnSomeHosts,
             None => TaskCertainty::Never,
         }
     }
 
+    /// Adds a file in place of an earlier one at its path. If the task may not run and the texts differ, the contents become unknown.
     pub(super) fn write(&mut self, mut new: WrittenFile) {
-        // Two paths with holes may differ.
-        let is_same = |old: &WrittenFile| {
-            old.path == new.path
-                && (old.template == new.template || !new.path.contains(kraftlint_reading::text::HOLE))
+        // Two equal paths with holes may still be different files, unless their source is the same too.
+        let is_same_file = |old: &WrittenFile| {
+            old.path == new.path && (old.template == new.template || !new.path.contains(HOLE))
         };
-        if let Some(old) = self.files.iter().position(is_same).map(|at| self.files.remove(at)) {
-            let text =
-                |file: &WrittenFile| file.contents.as_ref().map(|filled| filled.text.as_str().to_owned());
-            if new.chance < TaskCertainty::Always && text(&old) != text(&new) {
+        if let Some(index) = self.files.iter().position(is_same_file) {
+            let old = self.files.remove(index);
+            if new.certainty < TaskCertainty::Always && old.text() != new.text() {
                 new.contents = None;
             }
-            new.chance = new.chance.max(old.chance);
+            new.certainty = new.certainty.max(old.certainty);
         }
         self.files.push(new);
     }
+}
+
+impl WrittenFile {
+    /// Returns the final text, or `None` if it is unknown.
+    pub(super) fn text(&self) -> Option<&str> {
+        self.contents.as_ref().map(|contents| contents.text.as_str())
+    }
+
+    pub(super) fn is_template(&self) -> bool {
+        self.kind == WrittenFileKind::Template
+    }
+}
+
+fn edited_path(options: &JinjaValue) -> Option<&str> {
+    options.get("path").or(options.get("dest")).map(JinjaValue::source)
 }

@@ -5,21 +5,25 @@ use super::{followed, words};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
 
-/// Whether something happens on a host.
+/// A condition with one of these words tells hosts apart by a fact, as in `ansible_hostname == "kafka1"`.
+const HOST_IDENTITY_FACTS: [&str; 6] =
+    ["ansible_hostname", "'hostname'", ".hostname", "fqdn", "nodename", "ipv4"];
+
+/// How certain it is that a task runs on a host, from the least to the most certain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum TaskCertainty {
     Never,
-    /// It is in a handler, or in a play for unknown hosts. It adds nothing, and what it changes is unknown.
+    /// The task is in a handler, or in a play for unknown hosts. It adds nothing to a host, and what it changes becomes unknown.
     Unfollowed,
-    /// It depends on the name or the address that the machine has.
+    /// The task depends on the name or the address of the machine.
     OnSomeHosts,
-    /// It depends on something else that is unknown, such as the state of the machine.
+    /// The task depends on something else that is unknown, such as the state of the machine.
     Perhaps,
     Always,
 }
 
 impl TaskCertainty {
-    /// That it does not happen.
+    /// Returns how certain it is that the task does not run.
     pub(super) fn opposite(self) -> TaskCertainty {
         match self {
             TaskCertainty::Never => TaskCertainty::Always,
@@ -30,67 +34,89 @@ impl TaskCertainty {
     }
 }
 
-/// A task with a module that is followed.
+/// A task whose module is simulated.
 pub(super) struct AnsibleTask<'t> {
     pub(super) module: AnsibleModule,
-    /// The key that names the module.
+    /// The key that names the module, such as `ansible.builtin.template`.
+    // RENAME module_key
     pub(super) name: &'t JinjaValue,
-    /// A dictionary. What has no name in the short form is under `""`.
+    /// The options as a dictionary. A free-form argument, such as the file in `include_tasks: kafka.yml`, has the key `""`.
     pub(super) options: JinjaValue,
 }
 
 impl<'t> AnsibleTask<'t> {
-    pub(super) fn of(task: &'t JinjaValue) -> Option<AnsibleTask<'t>> {
-        AnsibleTask::with(task, followed::module)
+    /// Parses a task, or returns `None` if its module is not simulated.
+    // RENAME parse
+    pub(super) fn of(task_yaml: &'t JinjaValue) -> Option<AnsibleTask<'t>> {
+        AnsibleTask::parse_with(task_yaml, followed::module)
     }
 
-    /// The same for the modules that `module` recognises.
-    pub(super) fn with(
-        task: &'t JinjaValue,
-        module: impl Fn(&str, &JinjaValue) -> Option<AnsibleModule>,
+    /// Parses a task, or returns `None` if `recognise_module` accepts none of its keys with their values.
+    pub(super) fn parse_with(
+        task_yaml: &'t JinjaValue,
+        recognise_module: impl Fn(&str, &JinjaValue) -> Option<AnsibleModule>,
     ) -> Option<AnsibleTask<'t>> {
-        let (module, name, written) = task
+        let (module, key, arguments) = task_yaml
             .entries()
-            .find_map(|(name, written)| Some((module(name.as_str()?, written)?, name, written)))?;
-        let unnamed = |value: JinjaValue| Some((JinjaValue::string("", name.place()?), value));
-        let own = match as_text(written) {
-            _ if matches!(written, JinjaValue::Map(_)) => written.clone(),
-            Some(line) if module != AnsibleModule::Command => {
-                JinjaValue::map(words::split(line.slice(), true).into_iter().filter_map(|word| {
-                    let value = |text: Slice<'_>| {
-                        JinjaValue::written(words::unquoted(text).unwrap_or(text).to_text())
-                    };
-                    match word.split_once(b'=').filter(|(key, _)| !key.as_str().contains('{')) {
-                        Some((key, text)) => {
-                            Some((JinjaValue::string(key.as_str(), key.span()), value(text)))
-                        }
-                        None => unnamed(value(word)),
-                    }
-                }))
-            }
-            _ => JinjaValue::map(unnamed(written.clone())),
-        };
-        Some(AnsibleTask {
-            module,
-            name,
-            options: task.get("args").map_or_else(|| own.clone(), |more| more.combine(&own, false)),
-        })
+            .find_map(|(key, value)| Some((recognise_module(key.as_str()?, value)?, key, value)))?;
+
+        let mut options = parse_options(module, key, arguments);
+        if let Some(args) = task_yaml.get("args") {
+            options = args.combine(&options, false);
+        }
+        Some(AnsibleTask { module, name: key, options })
     }
 
-    /// Are all keywords of the task as it is `written`, and all of its options, followed?
-    pub(super) fn is_followed(&self, written: &JinjaValue) -> bool {
-        let mut keywords = written.entries().filter(|(key, _)| key.source() != self.name.source());
+    /// Returns `true` if every option and keyword of the task is either simulated or harmless.
+    pub(super) fn is_fully_supported(&self, task_yaml: &JinjaValue) -> bool {
+        let mut keywords = task_yaml.entries().filter(|(key, _)| key.source() != self.name.source());
         self.module.follows(&self.options)
             && keywords
                 .all(|(key, value)| followed::keyword(key.source(), value, Some(self.module)) == Some(true))
     }
 
-    /// The first of these options that it has, as it is written.
+    /// Returns the unevaluated value of the first of the options `names` that is set and not null.
     pub(super) fn option(&self, names: &[&str]) -> Option<&JinjaValue> {
         names
             .iter()
             .find_map(|name| self.options.get(name).filter(|value| !matches!(value, JinjaValue::Null)))
     }
+
+    /// Returns the unevaluated command of a `command` or `shell` task.
+    pub(super) fn command(&self) -> Option<&JinjaValue> {
+        self.option(&["", "cmd", "argv"])
+    }
+}
+
+/// Converts the value of the key that names a module to a dictionary of options.
+fn parse_options(module: AnsibleModule, module_key: &JinjaValue, arguments: &JinjaValue) -> JinjaValue {
+    if matches!(arguments, JinjaValue::Map(_)) {
+        return arguments.clone();
+    }
+    match as_text(arguments) {
+        // The short form is `template: src=a.j2 dest=/etc/a`. In a command, such words belong to the command.
+        Some(line) if module != AnsibleModule::Command => {
+            let words = words::split(line.slice(), true);
+            JinjaValue::map(words.into_iter().filter_map(|word| parse_short_option(module_key, word)))
+        }
+        _ => JinjaValue::map(free_form_option(module_key, arguments.clone())),
+    }
+}
+
+/// Returns the name and the value of a word such as `dest=/etc/kafka`. Any other word is a free-form argument.
+fn parse_short_option(module_key: &JinjaValue, word: Slice<'_>) -> Option<(JinjaValue, JinjaValue)> {
+    let value = |text: Slice<'_>| JinjaValue::written(words::unquoted(text).unwrap_or(text).to_text());
+    match word.split_once(b'=') {
+        // The `=` in `{{ a == b }}` does not end a name.
+        Some((name, text)) if !name.as_str().contains('{') => {
+            Some((JinjaValue::string(name.as_str(), name.span()), value(text)))
+        }
+        _ => free_form_option(module_key, value(word)),
+    }
+}
+
+fn free_form_option(module_key: &JinjaValue, value: JinjaValue) -> Option<(JinjaValue, JinjaValue)> {
+    Some((JinjaValue::string("", module_key.place()?), value))
 }
 
 fn as_text(value: &JinjaValue) -> Option<Text> {
@@ -101,77 +127,31 @@ fn as_text(value: &JinjaValue) -> Option<Text> {
     }
 }
 
-/// Whether all `conditions` hold.
+/// Returns how certain it is that all of the `when` conditions hold.
+// RENAME evaluate_conditions
 pub(super) fn chance(conditions: &[JinjaValue], evaluator: &mut JinjaEvaluator<'_>) -> TaskCertainty {
-    let mut chance = TaskCertainty::Always;
+    let mut certainty = TaskCertainty::Always;
     for condition in conditions {
         let result = match (condition, as_text(condition)) {
             (JinjaValue::Text(_), Some(text)) => evaluator.expression(&text),
             _ => evaluator.value(condition),
         };
 
-        // What a string means depends on the release of Ansible.
+        // Whether a string such as "false" is true depends on the release of Ansible.
         let truth = if result.source().is_empty() { result.truth() } else { None };
         match truth {
             Some(true) => {}
             Some(false) => return TaskCertainty::Never,
-            None => {
-                let facts = ["ansible_hostname", "'hostname'", ".hostname", "fqdn", "nodename", "ipv4"];
-                let names_host = facts.iter().any(|fact| condition.source().contains(fact));
-                chance =
-                    chance.min(if names_host { TaskCertainty::OnSomeHosts } else { TaskCertainty::Perhaps });
+            None if HOST_IDENTITY_FACTS.iter().any(|fact| condition.source().contains(fact)) => {
+                certainty = certainty.min(TaskCertainty::OnSomeHosts);
             }
+            None => certainty = certainty.min(TaskCertainty::Perhaps),
         }
     }
-    chance
+    certainty
 }
 
-/// The key and the value of a task's loop.
-pub(super) fn loop_of(task: &JinjaValue) -> Option<&(JinjaValue, JinjaValue)> {
-    task.entries().find(|(key, _)| key.source() == "loop" || key.source().starts_with("with_"))
-}
-
-/// The variables of each round of a task's loop, and whether these are all rounds. `None` if it has no loop.
-pub(super) fn rounds(
-    task: &JinjaValue,
-    evaluator: &mut JinjaEvaluator<'_>,
-) -> Option<(Vec<JinjaValue>, bool)> {
-    let (key, written) = loop_of(task)?;
-    let (place, all) = (key.place()?, evaluator.value(written));
-    let is_open = |item: &JinjaValue| item.is_defined() != Some(true);
-    let items: Option<Vec<JinjaValue>> = match (key.source(), &all) {
-        ("loop" | "with_list", JinjaValue::List(_)) => Some(all.listed().to_vec()),
-        ("with_items", JinjaValue::List(_)) if !all.listed().iter().any(is_open) => {
-            Some(all.listed().iter().flat_map(JinjaValue::listed).cloned().collect())
-        }
-        ("with_dict", JinjaValue::Map(_)) => {
-            let item = |(key, value): &(JinjaValue, JinjaValue)| {
-                JinjaValue::map(
-                    [("key", key), ("value", value)]
-                        .map(|(name, part)| (JinjaValue::string(name, place), part.clone())),
-                )
-            };
-            Some(all.entries().map(item).collect())
-        }
-        _ => None,
-    };
-    let control = |name: &str| task.get("loop_control")?.get(name).cloned();
-    let (item_name, index_name) =
-        (control("loop_var").unwrap_or_else(|| JinjaValue::string("item", place)), control("index_var"));
-    let round = |item: JinjaValue, index: JinjaValue| {
-        JinjaValue::map(
-            [(item_name.clone(), item)].into_iter().chain(index_name.clone().map(|name| (name, index))),
-        )
-    };
-    Some(match items {
-        Some(items) => (
-            items
-                .into_iter()
-                .enumerate()
-                .map(|(at, item)| round(item, JinjaValue::count(at, place)))
-                .collect(),
-            true,
-        ),
-        None => (vec![round(JinjaValue::Unknown, JinjaValue::Unknown)], false),
-    })
+/// Returns the keyword of a task's loop, such as `loop` or `with_items`, and its value.
+pub(super) fn loop_of(task_yaml: &JinjaValue) -> Option<&(JinjaValue, JinjaValue)> {
+    task_yaml.entries().find(|(key, _)| key.source() == "loop" || key.source().starts_with("with_"))
 }

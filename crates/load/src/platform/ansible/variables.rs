@@ -1,137 +1,58 @@
-//! Which value a variable has for a task on a host: Ansible's order of precedence, and the variables that it adds itself.
+//! The variables of a run, stored by scope: those of the hosts, of the current play and of a task.
+//!
+//! Each scope has lists of [`VariableLayer`]s, in which a later layer overrides an earlier one.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use super::config::AnsibleConfig;
 use super::data;
 use super::inventory::Inventory;
-use super::rehearsal::{self, Rehearsal};
+use super::rehearsal::Rehearsal;
 use crate::shared::prelude::*;
-use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::{JinjaScope, JinjaValue, StandIn, StandInKind, TracedText};
-use kraftlint_reading::text::HOLE;
+use kraftlint_reading::jinja::{JinjaScope, JinjaValue, TracedText};
 
-/// About the memory of a variable without its value.
+/// The approximate memory for a variable, without its value.
+// RENAME BYTES_PER_VARIABLE
 pub(super) const BYTES_OF_VARIABLE: usize = 128;
 
-/// Variables from one place.
+/// The variables from one source, such as a file in `group_vars` or the `vars` of a task.
 #[derive(Clone)]
 pub(super) enum VariableLayer {
-    /// A dictionary.
+    /// A dictionary of variables.
     Known(JinjaValue),
-    /// One that may not count.
+    /// A dictionary that may or may not apply, so that its variables are unknown.
+    // RENAME Uncertain
     Doubted(JinjaValue),
-    /// It may set any secret that nothing else sets, and replace a placeholder. Its file may not be here.
+    /// An encrypted file, if it is in the repository. It may define any secret that is otherwise undefined, and replace a placeholder.
     Vault(Option<FileId>),
-    /// A file or a role that is not here. The same goes for it, with any variable.
+    /// A file or role that is not in the repository. It may define any variable that is otherwise undefined, and replace a placeholder.
+    // RENAME Missing
     Unseen,
-    /// It may set any variable.
+    /// A source that may override any variable.
     Unreadable,
-    /// It may set any variable whose name fits this one, which has holes.
+    /// A source that may override any variable whose name matches this pattern, in which a hole matches any text.
+    // RENAME Matching
     Fitting(Rc<str>),
 }
 
-/// What stays the same from play to play, or only grows.
-pub(super) struct PlaybookState<'i> {
-    pub(super) inventory: Cow<'i, Inventory>,
-    /// Those of the inventory, then `localhost`.
-    pub(super) hosts: Vec<HostVariables>,
-    /// The variables `groups` and `hostvars`.
-    pub(super) groups: JinjaValue,
-    pub(super) hostvars: JinjaValue,
-    /// The groups that may have gained hosts during the run. Their names may have holes.
-    pub(super) open_groups: BTreeSet<String>,
-    /// The variables that the command line sets.
-    pub(super) from_outside: HashSet<String>,
-    /// `hash_behaviour = merge`
-    pub(super) merges: bool,
-    pub(super) rehearsal: Option<Rehearsal>,
-}
-
-/// In all lists of layers, a later one counts more.
-pub(super) struct HostVariables {
-    pub(super) name: TracedText,
-    /// From the inventory, `group_vars` and `host_vars`.
-    pub(super) written: Vec<VariableLayer>,
-    /// From `vars_files` of the current play.
-    pub(super) of_play: Vec<VariableLayer>,
-    /// From `include_vars`.
-    pub(super) included: Vec<VariableLayer>,
-    /// From `set_fact` and `register`.
-    pub(super) facts: HashMap<String, JinjaValue>,
-    /// The name and the written value of a fact, each time that `set_fact` may set one.
-    pub(super) assigned: Vec<(String, JinjaValue)>,
-    /// The open groups that it may be in.
-    pub(super) may_join: BTreeSet<String>,
-}
-
-/// How much the tasks have set for a host at some time.
-#[derive(Clone, Copy)]
-pub(super) struct VariableCheckpoint {
-    included: usize,
-    assigned: usize,
-}
-
-impl HostVariables {
-    pub(super) fn now(&self) -> VariableCheckpoint {
-        VariableCheckpoint { included: self.included.len(), assigned: self.assigned.len() }
-    }
-
-    /// The tasks since then may not have run.
-    pub(super) fn doubt_since(&mut self, moment: VariableCheckpoint) {
-        for layer in self.included.iter_mut().skip(moment.included) {
-            *layer = layer.doubted();
-        }
-        for (name, _) in self.assigned.iter().skip(moment.assigned) {
-            self.facts.insert(name.clone(), JinjaValue::Unknown);
-        }
-    }
-}
-
-/// The variables of a play, and those that its roles share with all of its tasks.
-#[derive(Default)]
-pub(super) struct PlayVariables {
-    pub(super) defaults: Vec<VariableLayer>,
-    pub(super) own: Vec<VariableLayer>,
-    pub(super) of_roles: Vec<VariableLayer>,
-    /// `ansible_play_hosts` and its kin.
-    pub(super) special: HashMap<&'static str, JinjaValue>,
-    /// `run_once` is known to run once for all hosts that are being followed.
-    pub(super) is_exact_batch: bool,
-    /// Those hosts.
-    pub(super) batch: Vec<usize>,
-    /// It is known which of them comes first to each task.
-    pub(super) is_in_order: bool,
-}
-
-/// The variables of a task, and of the roles, includes and blocks around it.
-#[derive(Default, Clone)]
-pub(super) struct TaskVariables {
-    pub(super) defaults: Vec<VariableLayer>,
-    pub(super) of_role: Vec<VariableLayer>,
-    pub(super) own: Vec<VariableLayer>,
-    /// The parameters of roles and includes, and the item of a loop.
-    pub(super) parameters: Vec<VariableLayer>,
-}
-
-/// All that one task sees on one host.
-pub(super) struct VisibleVariables<'v> {
-    pub(super) world: &'v PlaybookState<'v>,
-    pub(super) play: &'v PlayVariables,
-    pub(super) task: &'v TaskVariables,
-    pub(super) host: usize,
-    pub(super) budget: &'v Budget,
-}
-
-impl TaskVariables {
-    pub(super) fn layers(&self) -> usize {
-        self.defaults.len() + self.of_role.len() + self.own.len() + self.parameters.len()
-    }
-}
-
 impl VariableLayer {
-    fn get(&self, name: &str) -> Option<JinjaValue> {
+    /// Returns the layer for a value such as that of `vars`.
+    pub(super) fn from_value(variables: &JinjaValue) -> VariableLayer {
+        let is_dictionary = |item: &JinjaValue| matches!(item, JinjaValue::Map(_));
+        match variables {
+            JinjaValue::Map(_) | JinjaValue::Null => VariableLayer::Known(variables.clone()),
+            // Before 2.18, Ansible also takes a list of dictionaries.
+            JinjaValue::List(_) if variables.listed().iter().all(is_dictionary) => VariableLayer::Known(
+                JinjaValue::map(variables.listed().iter().flat_map(JinjaValue::entries).cloned()),
+            ),
+            _ => VariableLayer::Unreadable,
+        }
+    }
+
+    /// Returns the value with which the layer overrides earlier layers, if it does or may do so.
+    pub(super) fn get(&self, name: &str) -> Option<JinjaValue> {
         match self {
             VariableLayer::Known(variables) => variables.get(name).cloned(),
             VariableLayer::Doubted(variables) => variables.get(name).map(|_| JinjaValue::Unknown),
@@ -141,31 +62,183 @@ impl VariableLayer {
         }
     }
 
-    /// The same variables if they may not be set.
+    /// Returns the same layer as one that may or may not apply.
+    // RENAME to_uncertain
     pub(super) fn doubted(&self) -> VariableLayer {
         match self {
-            VariableLayer::Known(all) => VariableLayer::Doubted(all.clone()),
+            VariableLayer::Known(variables) => VariableLayer::Doubted(variables.clone()),
             other => other.clone(),
         }
     }
 
-    fn may_add(&self, name: &str) -> bool {
-        matches!(self, VariableLayer::Unseen)
-            || (matches!(self, VariableLayer::Vault(_)) && data::is_secret(name))
+    /// Returns `true` if the layer may define a variable that no other layer has.
+    pub(super) fn may_define(&self, name: &str) -> bool {
+        match self {
+            VariableLayer::Unseen => true,
+            VariableLayer::Vault(_) => data::is_secret(name),
+            _ => false,
+        }
     }
 }
 
-/// For `hosts` of a play, which sees no variables of hosts.
+/// The state that outlasts a play.
+pub(super) struct PlaybookState<'i> {
+    /// The inventory, which `add_host` and `group_by` may change.
+    pub(super) inventory: Cow<'i, Inventory>,
+    /// The variables of each host of the inventory, followed by those of `localhost`.
+    pub(super) hosts: Vec<HostVariables>,
+    /// The value of the variable `groups`.
+    pub(super) groups: JinjaValue,
+    /// The value of the variable `hostvars`.
+    pub(super) hostvars: JinjaValue,
+    /// The groups that may have gained hosts during the run. Their names may have holes.
+    pub(super) uncertain_groups: BTreeSet<String>,
+    /// The names of the variables that the command line sets.
+    // RENAME extra_variables
+    pub(super) from_outside: HashSet<String>,
+    /// Whether `hash_behaviour = merge` is set.
+    // RENAME merges_dictionaries
+    pub(super) merges: bool,
+    pub(super) rehearsal: Option<Rehearsal>,
+}
+
+impl<'i> PlaybookState<'i> {
+    /// Returns the state in which no host has variables yet.
+    pub(super) fn new(
+        inventory: &'i Inventory,
+        extra_variables: HashSet<String>,
+        config: &AnsibleConfig,
+    ) -> Self {
+        let names = || inventory.hosts.iter().map(|host| host.name.clone());
+        let localhost = inventory.groups.first().map(|all| TracedText::new("localhost", all.name.place()));
+        PlaybookState {
+            inventory: Cow::Borrowed(inventory),
+            hosts: names().chain(localhost).map(HostVariables::new).collect(),
+            groups: groups_variable(inventory),
+            hostvars: JinjaValue::map(
+                names().enumerate().map(|(number, name)| (name.into(), JinjaValue::Host(number))),
+            ),
+            uncertain_groups: BTreeSet::new(),
+            from_outside: extra_variables,
+            merges: config.merges,
+            rehearsal: None,
+        }
+    }
+}
+
+/// The variables of one host.
+pub(super) struct HostVariables {
+    pub(super) name: TracedText,
+    /// The variables from the inventory, `group_vars` and `host_vars`.
+    // RENAME inventory_vars
+    pub(super) written: Vec<VariableLayer>,
+    /// The variables from the `vars_files` of the current play.
+    pub(super) vars_files: Vec<VariableLayer>,
+    /// The variables from `include_vars`, and from tasks that may set unknown ones.
+    // RENAME included_vars
+    pub(super) included: Vec<VariableLayer>,
+    /// The variables from `set_fact` and `register`.
+    pub(super) facts: HashMap<String, JinjaValue>,
+    /// The name and the unevaluated value of a fact, for each time that `set_fact` may have set one.
+    // RENAME fact_assignments
+    pub(super) assigned: Vec<(String, JinjaValue)>,
+    /// The uncertain groups that the host may have joined.
+    pub(super) possible_groups: BTreeSet<String>,
+}
+
+/// The number of included layers and fact assignments that a host had at some point of a run.
+#[derive(Clone, Copy)]
+pub(super) struct VariableCheckpoint {
+    layer_count: usize,
+    assignment_count: usize,
+}
+
+impl HostVariables {
+    fn new(name: TracedText) -> HostVariables {
+        HostVariables {
+            name,
+            written: Vec::new(),
+            vars_files: Vec::new(),
+            included: Vec::new(),
+            facts: HashMap::default(),
+            assigned: Vec::new(),
+            possible_groups: BTreeSet::new(),
+        }
+    }
+
+    // RENAME checkpoint
+    pub(super) fn now(&self) -> VariableCheckpoint {
+        VariableCheckpoint { layer_count: self.included.len(), assignment_count: self.assigned.len() }
+    }
+
+    /// Makes unknown what `include_vars` and `set_fact` have set since `checkpoint`, because those tasks may not have run.
+    // RENAME make_unknown_since
+    pub(super) fn doubt_since(&mut self, checkpoint: VariableCheckpoint) {
+        for layer in self.included.iter_mut().skip(checkpoint.layer_count) {
+            *layer = layer.doubted();
+        }
+        for (name, _) in self.assigned.iter().skip(checkpoint.assignment_count) {
+            self.facts.insert(name.clone(), JinjaValue::Unknown);
+        }
+    }
+}
+
+/// The variables that all tasks of the current play see, and the play's current batch of hosts.
+#[derive(Default)]
+pub(super) struct PlayVariables {
+    pub(super) role_defaults: Vec<VariableLayer>,
+    /// The play's `vars` and `vars_prompt`.
+    pub(super) vars: Vec<VariableLayer>,
+    pub(super) role_vars: Vec<VariableLayer>,
+    /// The lists of hosts that Ansible provides, such as `ansible_play_hosts`.
+    // RENAME host_lists
+    pub(super) special: HashMap<&'static str, JinjaValue>,
+    /// The hosts that are being simulated together.
+    pub(super) batch: Vec<usize>,
+    /// Whether Ansible takes exactly those hosts through each task together, so that `run_once` runs once for all of them.
+    pub(super) is_exact_batch: bool,
+    /// Whether it is known which host reaches each task first.
+    pub(super) is_in_order: bool,
+}
+
+impl PlayVariables {
+    /// Makes the `defaults` and `vars` of a role visible to all tasks of the play.
+    pub(super) fn expose_role(&mut self, defaults: &[VariableLayer], vars: &[VariableLayer]) {
+        self.role_defaults.extend_from_slice(defaults);
+        self.role_vars.extend_from_slice(vars);
+    }
+}
+
+/// The scope for the `hosts` key of a play, which sees no variables of hosts.
 impl JinjaScope for PlayVariables {
     fn variable(&self, _: Option<usize>, name: &str) -> JinjaValue {
-        let other =
-            if matches!(name, "groups" | "hostvars") { JinjaValue::Unknown } else { JinjaValue::Undefined };
-        self.own.iter().rev().find_map(|layer| layer.get(name)).unwrap_or(other)
+        match self.vars.iter().rev().find_map(|layer| layer.get(name)) {
+            Some(value) => value,
+            None if matches!(name, "groups" | "hostvars") => JinjaValue::Unknown,
+            None => JinjaValue::Undefined,
+        }
     }
 }
 
-/// The variable `groups`.
-pub(super) fn groups(inventory: &Inventory) -> JinjaValue {
+/// The variables of a task, and of the roles, includes and blocks around it.
+#[derive(Default, Clone)]
+pub(super) struct TaskVariables {
+    pub(super) role_defaults: Vec<VariableLayer>,
+    pub(super) role_vars: Vec<VariableLayer>,
+    /// The `vars` of the task, and of the blocks and imports around it.
+    pub(super) vars: Vec<VariableLayer>,
+    /// The parameters of roles and includes, and the item of a loop.
+    pub(super) parameters: Vec<VariableLayer>,
+}
+
+impl TaskVariables {
+    pub(super) fn layer_count(&self) -> usize {
+        self.role_defaults.len() + self.role_vars.len() + self.vars.len() + self.parameters.len()
+    }
+}
+
+/// Returns the value of the variable `groups`, which maps the name of each group to the names of its hosts.
+pub(super) fn groups_variable(inventory: &Inventory) -> JinjaValue {
     if inventory.is_open {
         return JinjaValue::Unknown;
     }
@@ -177,190 +250,34 @@ pub(super) fn groups(inventory: &Inventory) -> JinjaValue {
             names.into_iter().map(|name| (JinjaValue::string(name, place), unknown_hosts(place))),
         );
     }
-    let name = |host: &usize| Some(inventory.hosts.get(*host)?.name.clone().into());
+
+    let host_name = |host: &usize| Some(inventory.hosts.get(*host)?.name.clone().into());
     let groups = inventory.groups.iter();
     JinjaValue::map(
-        groups
-            .map(|group| (group.name.clone().into(), JinjaValue::list(group.hosts.iter().filter_map(name)))),
+        groups.map(|group| {
+            (group.name.clone().into(), JinjaValue::list(group.hosts.iter().filter_map(host_name)))
+        }),
     )
 }
 
-/// As many as the usual quorum has. A loop over them shows what it writes around each name.
-fn unknown_hosts(place: Span) -> JinjaValue {
+/// Returns a list of three unknown host names, the size of a usual quorum. A loop over it shows what a template writes around each name.
+pub(super) fn unknown_hosts(place: Span) -> JinjaValue {
     JinjaValue::list([place; 3].map(|place| TracedText::hole(place).into()))
 }
 
-impl JinjaScope for VisibleVariables<'_> {
-    fn draw(&self) -> Option<StandIn> {
-        self.world.rehearsal.as_ref().map(Rehearsal::draw)
-    }
-
-    fn given(&self, of: Option<usize>, name: &str) -> Option<StandIn> {
-        self.world.rehearsal.as_ref()?;
-        let vaults = VisibleVariables { host: of.unwrap_or(self.host), ..*self }.vaults();
-        Some(StandIn::new(StandInKind::Given, (name, vaults)))
-    }
-
-    fn variable(&self, of: Option<usize>, name: &str) -> JinjaValue {
-        let number = of.unwrap_or(self.host);
-        let Some(host) = self.world.hosts.get(number) else { return JinjaValue::Unknown };
-        if let Some(special) = self.special(number, &host.name, name) {
-            return special;
-        }
-        if self.world.from_outside.contains(name) {
-            let given = self.given(Some(number), name);
-            return given.map_or(JinjaValue::Unknown, |given| given.at(host.name.place()));
-        }
-        let fact = host.facts.get(name).cloned();
-        let (above, below): (&[VariableLayer], &[&[VariableLayer]]) = match of {
-            Some(_) => (&[], &[&host.written, &host.included]),
-            None => (&self.task.parameters, &self.below_facts(host)),
-        };
-        let layers = above.len() + below.iter().map(|layers| layers.len()).sum::<usize>();
-        if !self.budget.spend(1 + layers / 4) {
-            return JinjaValue::Unknown;
-        }
-        let below = || below.iter().copied().flatten();
-        let set = |layer: &VariableLayer| layer.get(name);
-        let mut values = above.iter().rev().filter_map(set).chain(fact).chain(below().rev().filter_map(set));
-        match values.next() {
-            Some(last @ JinjaValue::Map(_)) if self.world.merges => {
-                let earlier =
-                    values.take_while(|value| matches!(value, JinjaValue::Map(_) | JinjaValue::Unknown));
-                earlier.fold(last, |later, earlier| match self.budget.spend(earlier.size() + later.size()) {
-                    true => earlier.combine(&later, true),
-                    false => JinjaValue::Unknown,
-                })
-            }
-            // A secret in a file of variables.
-            Some(JinjaValue::Text(text))
-                if self.world.rehearsal.is_some()
-                    && !host.facts.contains_key(name)
-                    && text.as_str().chars().eq([HOLE]) =>
-            {
-                StandIn::new(StandInKind::Given, text.place()).at(text.place())
-            }
-            Some(value) if is_placeholder(&value) && !host.facts.contains_key(name) => {
-                let mut later =
-                    above.iter().rev().chain(below().rev()).take_while(|layer| set(layer).is_none());
-                let may_replace = later.any(|layer| matches!(layer, VariableLayer::Vault(_)))
-                    || below().any(|layer| matches!(layer, VariableLayer::Unseen));
-                if may_replace { JinjaValue::Unknown } else { value }
-            }
-            Some(value) => value,
-            None if name == "ansible_managed" => TracedText::hole(host.name.place()).into(),
-            None if name == "ansible_host" && of.is_none() => match self.variable(None, "ansible_ssh_host") {
-                JinjaValue::Undefined => host.name.clone().into(),
-                other => other,
-            },
-            None if is_set_by_ansible(name) || below().any(|layer| layer.may_add(name)) => {
-                self.stand_in(number, name, host.name.place()).unwrap_or(JinjaValue::Unknown)
-            }
-            None => JinjaValue::Undefined,
-        }
-    }
-}
-
-impl VisibleVariables<'_> {
-    fn below_facts<'l>(&'l self, host: &'l HostVariables) -> [&'l [VariableLayer]; 9] {
-        let (play, task) = (self.play, self.task);
-        [
-            &play.defaults,
-            &task.defaults,
-            &host.written,
-            &play.own,
-            &host.of_play,
-            &play.of_roles,
-            &task.of_role,
-            &task.own,
-            &host.included,
-        ]
-    }
-
-    /// The written values that an unknown variable may have. A plan must notice if one of them changes.
-    pub(super) fn candidates(&self, name: &str) -> Vec<JinjaValue> {
-        let Some(host) = self.world.hosts.get(self.host) else { return Vec::new() };
-        self.budget.spend(host.assigned.len() / 4);
-        let facts = host.assigned.iter().filter(|(own, _)| own == name);
-        let mut found = Vec::from_iter(facts.map(|(_, written)| written.clone()));
-
-        for layer in self.below_facts(host).into_iter().flatten().chain(&self.task.parameters).rev() {
-            if let VariableLayer::Known(all) | VariableLayer::Doubted(all) = layer
-                && let Some(value) = all.get(name)
-            {
-                found.push(value.clone());
-                if matches!(layer, VariableLayer::Known(_)) {
-                    break;
-                }
-            }
-        }
-        found
-    }
-
-    /// What a rehearsal has for a fact, or for a secret in an encrypted file.
-    fn stand_in(&self, host: usize, name: &str, place: Span) -> Option<JinjaValue> {
-        let given = self.given(Some(host), name)?;
-        if data::is_secret(name) { Some(given.at(place)) } else { rehearsal::of_ansible(name, host, place) }
-    }
-
-    /// The encrypted files among them.
-    pub(super) fn vaults(&self) -> Vec<FileId> {
-        let Some(host) = self.world.hosts.get(self.host) else { return Vec::new() };
-        let layers = [&host.written, &host.of_play, &host.included, &self.task.defaults, &self.task.of_role];
-        layers
-            .into_iter()
-            .flatten()
-            .filter_map(|layer| if let VariableLayer::Vault(file) = layer { *file } else { None })
-            .collect()
-    }
-
-    /// The variables that nobody can set.
-    fn special(&self, number: usize, host: &TracedText, name: &str) -> Option<JinjaValue> {
-        if let Some(unlisted) = &self.world.inventory.unlisted {
-            match name {
-                "groups" => {}
-                "inventory_hostname"
-                | "inventory_hostname_short"
-                | "ansible_host"
-                | "group_names"
-                | "hostvars" => return Some(JinjaValue::Unknown),
-                _ if self.play.special.contains_key(name) => return Some(unknown_hosts(host.place())),
-                _ if unlisted.id_variables.contains(name) => return Some(JinjaValue::Unknown),
-                _ => {}
-            }
-        }
-        Some(match name {
-            "inventory_hostname" => host.clone().into(),
-            "inventory_hostname_short" if address::is_ip(host.as_str()) => JinjaValue::Unknown,
-            "inventory_hostname_short" => JinjaValue::string(host.as_str().split('.').next()?, host.place()),
-            "group_names"
-                if self.world.inventory.is_open || !self.world.hosts.get(number)?.may_join.is_empty() =>
-            {
-                JinjaValue::Unknown
-            }
-            "group_names" => JinjaValue::list(
-                self.world.inventory.group_names(number).into_iter().map(|name| name.clone().into()),
-            ),
-            "groups" => self.world.groups.clone(),
-            "hostvars" => self.world.hostvars.clone(),
-            "ansible_check_mode" => JinjaValue::Bool(false, host.place()),
-            _ => self.play.special.get(name)?.clone(),
-        })
-    }
-}
-
-/// Is it a default that is meant to be replaced?
+/// Returns `true` for a default that is meant to be replaced, such as `changeme`, an empty string or null.
 pub(super) fn is_placeholder(value: &JinjaValue) -> bool {
-    const WORDS: [&str; 7] = ["", "changeme", "change_me", "change-me", "replace_me", "replace-me", "todo"];
+    const PLACEHOLDERS: [&str; 7] =
+        ["", "changeme", "change_me", "change-me", "replace_me", "replace-me", "todo"];
     match value {
-        JinjaValue::Text(text) => WORDS.iter().any(|word| word.eq_ignore_ascii_case(text.as_str())),
+        JinjaValue::Text(text) => PLACEHOLDERS.iter().any(|word| word.eq_ignore_ascii_case(text.as_str())),
         other => matches!(other, JinjaValue::Null),
     }
 }
 
-/// Facts, and the paths and names that only a run knows.
+/// Returns `true` for the name of a gathered fact, or of another variable that Ansible sets when it runs, such as `role_path`.
 pub(super) fn is_set_by_ansible(name: &str) -> bool {
-    const STARTS: [&str; 9] = [
+    const PREFIXES: [&str; 9] = [
         "ansible_",
         "facter_",
         "ohai_",
@@ -371,6 +288,9 @@ pub(super) fn is_set_by_ansible(name: &str) -> bool {
         "template_",
         "discovered_",
     ];
-    (starts_with_any(name, &STARTS) || matches!(name, "omit" | "vars" | "environment"))
-        && !matches!(name, "ansible_host" | "ansible_ssh_host")
+    // These two come from the inventory.
+    if matches!(name, "ansible_host" | "ansible_ssh_host") {
+        return false;
+    }
+    starts_with_any(name, &PREFIXES) || matches!(name, "omit" | "vars" | "environment")
 }

@@ -1,0 +1,229 @@
+//! Simulates commands and file modules in a rehearsal, to follow a cluster id through task results and files to where it is used.
+
+use super::run::{PlaybookRun, TaskContext, TaskHosts};
+use super::task::{self, AnsibleModule, AnsibleTask, TaskCertainty};
+use crate::shared::prelude::*;
+use kraftlint_reading::jinja::{self, JinjaValue, StandIn, StandInKind, TracedText};
+
+/// One round of a task in a rehearsal.
+#[derive(Clone, Copy)]
+struct Round<'r> {
+    task_yaml: &'r JinjaValue,
+    task: &'r AnsibleTask<'r>,
+    context: &'r TaskContext,
+    /// The host whose variables the task sees.
+    host: usize,
+    /// The host on which the task runs, which `delegate_to` may change.
+    machine: usize,
+    certainty: TaskCertainty,
+    /// The place of the key that names the module.
+    place: Span,
+}
+
+impl PlaybookRun<'_, '_, '_> {
+    /// Simulates a task, and returns the result that `register` would store, for each host on which it is known.
+    pub(super) fn rehearse_task(
+        &mut self,
+        task_yaml: &JinjaValue,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) -> HashMap<usize, JinjaValue> {
+        let mut results = HashMap::default();
+        let Some(task) = &AnsibleTask::parse_with(task_yaml, rehearsed_module) else { return results };
+        let Some(place) = task.name.place() else { return results };
+
+        for &(host, certainty) in hosts {
+            let mut result = Some(skipped_result(place));
+            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+                result = run.executing_host(host, context).and_then(|machine| {
+                    run.rehearse_round(Round { task_yaml, task, context, host, machine, certainty, place })
+                });
+            });
+            // A loop registers a list of results, which is not simulated.
+            if let Some(result) = result
+                && task::loop_of(task_yaml).is_none()
+            {
+                results.insert(host, result);
+            }
+        }
+        results
+    }
+
+    /// Returns the host on which a task for `host` runs, or `None` if it is delegated to an unknown one.
+    fn executing_host(&self, host: usize, context: &TaskContext) -> Option<usize> {
+        let Some(delegate) = &context.delegate else { return Some(host) };
+        self.host(self.text(host, context, delegate)?.as_str())
+    }
+
+    fn rehearsal_option(&self, round: Round<'_>, names: &[&str]) -> Option<TracedText> {
+        self.text(round.host, round.context, round.task.option(names)?)
+    }
+
+    /// Simulates one round, and returns its result if that is known.
+    fn rehearse_round(&mut self, round: Round<'_>) -> Option<JinjaValue> {
+        if round.task.module != AnsibleModule::Command {
+            return self.rehearse_file_module(round);
+        }
+        let output = self.rehearse_command(round)?;
+        Some(finished_result(
+            [("stdout_lines", JinjaValue::list([output.clone()])), ("stdout", output)],
+            round.place,
+        ))
+    }
+
+    /// Returns the result of `slurp` or `stat`, or stores the file that another module writes.
+    fn rehearse_file_module(&mut self, round: Round<'_>) -> Option<JinjaValue> {
+        let place = round.place;
+        let path = self.rehearsal_option(round, &["dest", "path", "src"])?;
+        let rehearsal = self.world.rehearsal.as_ref()?;
+        let contents = rehearsal.file(round.machine, path.as_str()).cloned();
+        let exists = contents.is_some();
+
+        match round.task.name.source().rsplit('.').next()? {
+            // The contents are not encoded, because `b64decode` leaves a stand-in as it is.
+            "slurp" => Some(finished_result([("content", contents?)], place)),
+            "stat" => {
+                // `meta.properties` is known to be missing until the machine is formatted. Any other file may be there.
+                let is_unformatted = path.as_str().ends_with("meta.properties")
+                    && !rehearsal.commands.contains_key(&round.machine);
+                if !exists && !is_unformatted {
+                    return None;
+                }
+                let stat = dictionary([("exists", JinjaValue::Bool(exists, place))], place);
+                Some(finished_result([("stat", stat)], place))
+            }
+            _ => {
+                let keeps_file =
+                    exists && round.task.option(&["force"]).and_then(JinjaValue::truth) == Some(false);
+                if !keeps_file {
+                    let contents = self
+                        .rehearsal_option(round, &["content"])
+                        .map_or(JinjaValue::Unknown, JinjaValue::from);
+                    self.store_file(round, path.as_str(), contents);
+                }
+                None
+            }
+        }
+    }
+
+    fn store_file(&mut self, round: Round<'_>, path: &str, contents: JinjaValue) {
+        let Some(rehearsal) = &mut self.world.rehearsal else { return };
+        let is_written = match round.certainty {
+            TaskCertainty::Always => true,
+            // An unknown condition is assumed to hold if the file does not exist yet.
+            TaskCertainty::Perhaps => rehearsal.file(round.machine, path).is_none(),
+            TaskCertainty::OnSomeHosts | TaskCertainty::Unfollowed | TaskCertainty::Never => false,
+        };
+        if self.budget.keep(path.len() + contents.bytes()) {
+            let contents = if is_written { contents } else { JinjaValue::Unknown };
+            rehearsal.files.entry(path.to_owned()).or_default().insert(round.machine, contents);
+        }
+    }
+
+    /// Simulates a command that uses, reads or generates an id, and returns what it prints if that is known.
+    fn rehearse_command(&mut self, round: Round<'_>) -> Option<JinjaValue> {
+        let line = self.command_line(round.task, round.host, round.context)?;
+        let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
+        if !script.formats().is_empty() || line.as_str().contains("CLUSTER_ID=") {
+            self.record_command_with_id(round, &line);
+            return None;
+        }
+
+        let creates = self.rehearsal_option(round, &["creates"]);
+        let rehearsal = self.world.rehearsal.as_mut()?;
+        let words =
+            Vec::from_iter(line.as_str().split_whitespace().map(|word| word.trim_matches(['"', '\''])));
+        if let ["cat", path] = *words {
+            return rehearsal.file(round.machine, path).cloned();
+        }
+        if creates.as_ref().is_some_and(|path| rehearsal.file(round.machine, path.as_str()).is_some()) {
+            return None;
+        }
+
+        let script = script.without_messages();
+        let has_conditions = script.commands.iter().any(|command| command.is_conditional);
+        if has_conditions || !script.commands.iter().any(prints_random_value) {
+            // A command such as `scp id kafka2:/tmp/id` may change the files that it names on any machine.
+            for path in words.into_iter().filter_map(|word| word.rsplit(':').next()) {
+                rehearsal.files.remove(path);
+            }
+            return None;
+        }
+
+        let is_guarded = creates.is_some() || round.certainty < TaskCertainty::Always;
+        let id = self.generate_id(round, is_guarded)?.at(line.place());
+        let mut redirections = script.commands.iter().flat_map(|command| &command.writes);
+        let Some(file) = redirections.find(|file| file.as_str() != "/dev/null") else { return Some(id) };
+        self.store_file(round, file.as_str(), id);
+        None
+    }
+
+    /// Returns the stand-in for a random id. `is_guarded` says that `creates` or an unknown condition may skip the task.
+    fn generate_id(&self, round: Round<'_>, is_guarded: bool) -> Option<StandIn> {
+        let id = self.world.rehearsal.as_ref()?.draw();
+        // The guard of a task for several hosts may be that no id exists yet, so the id may equal an earlier one.
+        let is_for_several_hosts = round.context.runs_once || round.machine != round.host;
+        Some(if is_for_several_hosts && is_guarded { StandIn::new(StandInKind::Given, id) } else { id })
+    }
+
+    /// Records a command as a self-contained script: it exports the task's `environment`, and has the first `$(cat FILE)` expanded.
+    fn record_command_with_id(&mut self, round: Round<'_>, line: &TracedText) {
+        let mut script = TracedText::new("", line.place());
+        let written = round.task_yaml.get("environment").unwrap_or(&JinjaValue::Null);
+        let environment = self.evaluate(round.host, round.context, |evaluator| evaluator.value(written));
+        for (name, value) in environment.entries() {
+            script.push_str(&format!("export {}='", name.source()));
+            script.push(&value.text(round.place), None);
+            script.push_str("'\n");
+        }
+
+        let Some(rehearsal) = &mut self.world.rehearsal else { return };
+        let text = line.as_str();
+        if let Some((before, rest)) = text.split_once("$(cat ")
+            && let Some((path, after)) = rest.split_once(')')
+            && let Some(JinjaValue::Text(contents)) =
+                rehearsal.file(round.machine, path.trim_matches([' ', '"']))
+        {
+            script.push(&line.slice(0..before.len()), None);
+            script.push(&contents.slice(0..contents.as_str().trim_end().len()), None);
+            script.push(&line.slice(text.len() - after.len()..text.len()), None);
+        } else {
+            script.push(line, None);
+        }
+
+        if round.certainty > TaskCertainty::OnSomeHosts && self.budget.keep(script.bytes()) {
+            rehearsal.commands.entry(round.machine).or_default().push(script);
+        }
+    }
+}
+
+/// Recognises the modules that a rehearsal simulates. All that read or write a file are returned as `Copy`.
+fn rehearsed_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
+    match key.rsplit('.').next()? {
+        "command" | "shell" => Some(AnsibleModule::Command),
+        "stat" | "slurp" | "copy" | "template" | "lineinfile" => Some(AnsibleModule::Copy),
+        _ => None,
+    }
+}
+
+fn prints_random_value(command: &Command) -> bool {
+    jinja::draws(&Vec::from_iter(command.words.iter().map(|word| word.text.as_str())).join(" "))
+}
+
+fn dictionary<'k>(fields: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {
+    JinjaValue::map(fields.into_iter().map(|(key, value)| (JinjaValue::string(key, place), value)))
+}
+
+fn skipped_result(place: Span) -> JinjaValue {
+    dictionary(
+        [("skipped", JinjaValue::Bool(true, place)), ("changed", JinjaValue::Bool(false, place))],
+        place,
+    )
+}
+
+/// Returns the result of a task that has run, with the given `fields`. The common fields, such as `rc`, are unknown.
+fn finished_result<'k>(fields: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {
+    let common_fields =
+        ["rc", "changed", "failed", "skipped", "stderr"].map(|key| (key, JinjaValue::Unknown));
+    dictionary(fields.into_iter().chain(common_fields), place)
+}

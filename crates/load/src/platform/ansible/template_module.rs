@@ -1,0 +1,188 @@
+//! Simulates the modules `template` and `copy`, and records the files that they write.
+
+use super::config;
+use super::playbook_goal::{CLIENT_SIGNS, TOOL_SIGNS, may_configure_server};
+use super::run::{PlaybookRun, TaskRound};
+use super::setup::{WrittenFile, WrittenFileKind};
+use super::task::{AnsibleModule, TaskCertainty};
+use crate::shared::files::reader::has_any;
+use crate::shared::prelude::*;
+use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
+use kraftlint_reading::source::TemplateOptions;
+
+/// What a task writes.
+struct Payload {
+    /// The file that has the text: the `src` of the task, or the task's own file for `content`.
+    source: FileId,
+    /// The rendered text, or `None` if it is unknown.
+    contents: Option<RenderedTemplate>,
+}
+
+impl PlaybookRun<'_, '_, '_> {
+    pub(super) fn run_template_or_copy(&mut self, mut round: TaskRound<'_>) {
+        let Some(destination) = self.option(round, &["dest"]) else { return };
+        let mut path = destination.as_str().to_owned();
+        // A rehearsal only looks for cluster ids. Property files have none, and cost the most to render.
+        if self.world.rehearsal.is_some() && path.ends_with(".properties") {
+            return;
+        }
+        let Some(place) = round.task.option(&["dest"]).and_then(JinjaValue::place) else { return };
+        self.record_firewall_file_change(round, &path);
+
+        round.chance = round.chance.min(self.certainty_of_writing(round, &path));
+        if round.chance == TaskCertainty::Never {
+            return;
+        }
+        if round.chance == TaskCertainty::Unfollowed
+            || self.bool_option(round, "remote_src", false) != Some(false)
+        {
+            return self.record_unknown_file(round, &path);
+        }
+
+        let payload = match round.task.option(&["content"]) {
+            Some(content) => self.render_content(round, content, &path),
+            None => self.render_src(round, &mut path),
+        };
+        if let Some(payload) = payload {
+            self.record_written_file(round, path, place, payload);
+        }
+    }
+
+    /// Returns whether `force` lets the task write to `path`. With `force: false`, an existing file is left as it is.
+    fn certainty_of_writing(&self, round: TaskRound<'_>, path: &str) -> TaskCertainty {
+        let Some(setup) = self.setups.get(round.host) else { return TaskCertainty::Never };
+        let is_new = setup.has_file(path).opposite();
+        match self.bool_option(round, "force", true) {
+            Some(true) => TaskCertainty::Always,
+            Some(false) => is_new,
+            None => is_new.max(TaskCertainty::Perhaps),
+        }
+    }
+
+    /// Returns the value of a boolean option, or `None` if it is unknown.
+    fn bool_option(&self, round: TaskRound<'_>, name: &str, default: bool) -> Option<bool> {
+        self.option(round, &[name]).map_or(Some(default), |word| word.known().map(config::is_yes))
+    }
+
+    /// Evaluates the option `content`, unless the text has nothing to do with Kafka.
+    fn render_content(&self, round: TaskRound<'_>, content: &JinjaValue, path: &str) -> Option<Payload> {
+        let source_text = content.source().as_bytes();
+        if !may_be_for_node(path, path, source_text) && !is_for_client_or_tool(source_text) {
+            return None;
+        }
+
+        let value = self.evaluate(round.host, round.context, |evaluator| evaluator.value(content));
+        let place = content.place()?;
+        let mut text = TracedText::new("", place);
+        text.push(&value.text(place), None);
+        Some(Payload { source: text.place().file, contents: Some(RenderedTemplate::certain(text)) })
+    }
+
+    /// Reads the file in the option `src`, unless it has nothing to do with Kafka. If `path` ends with `/`, appends the file's name.
+    fn render_src(&mut self, round: TaskRound<'_>, path: &mut String) -> Option<Payload> {
+        let is_template = round.task.module == AnsibleModule::Template;
+        let src = self.option(round, &["src"])?;
+        let candidates =
+            self.find(round.context, if is_template { "templates" } else { "files" }, src.as_str());
+        let [name] = candidates.as_slice() else {
+            self.record_unknown_file(round, path);
+            return None;
+        };
+        if path.ends_with('/') {
+            path.push_str(path::file_name(name));
+        }
+
+        let file = self.repository.reader.open(name).ok()?;
+        if is_template {
+            self.mark_as_template(round, file);
+        }
+        let source = self.repository.reader.sources.file(file);
+        if !self.spend(source.bytes().len() / 64) {
+            return None;
+        }
+        let is_relevant = may_be_for_node(name, path, source.bytes())
+            || (is_template && is_for_client_or_tool(source.bytes()));
+        if !is_relevant {
+            return None;
+        }
+
+        // A property file that is only copied is read where it is, together with the tasks that edit it.
+        if !is_template && name.ends_with(".properties") {
+            self.record_unknown_file(round, path);
+            return None;
+        }
+        let text = script::text_with_mark(file, source.as_str());
+        Some(Payload { source: file, contents: self.render_source_text(round, &text) })
+    }
+
+    /// Returns what the task makes of the `text` of its source file, or `None` if that is unknown.
+    fn render_source_text(&self, round: TaskRound<'_>, text: &Text) -> Option<RenderedTemplate> {
+        let depends_on_lstrip_blocks = self.bool_option(round, "lstrip_blocks", false) != Some(false)
+            && has_indented_statement(text.as_str());
+        let is_supported = !depends_on_lstrip_blocks && round.task.module.follows(&round.task.options);
+
+        // Even an unsupported template is evaluated, which finds its syntax errors and undefined variables.
+        let contents = if round.task.module == AnsibleModule::Template {
+            self.evaluate(round.host, round.context, |evaluator| evaluator.file(text.slice()))
+        } else {
+            Some(RenderedTemplate::verbatim(text.slice()))
+        };
+        if is_supported { contents } else { None }
+    }
+
+    fn mark_as_template(&mut self, round: TaskRound<'_>, file: FileId) {
+        let options = TemplateOptions {
+            keeps_line_ends: self.bool_option(round, "trim_blocks", true) != Some(true),
+            strips_indents: self.bool_option(round, "lstrip_blocks", false) != Some(false),
+            has_other_signs: round.task.option(&["comment_start_string", "comment_end_string"]).is_some(),
+        };
+        self.repository.reader.sources.mark_template(file, options);
+    }
+
+    /// Records the file, and the value of `kafka_version` that its task sees. `place` is that of the option `dest`.
+    fn record_written_file(&mut self, round: TaskRound<'_>, path: String, place: Span, payload: Payload) {
+        let Payload { source, contents } = payload;
+        let release =
+            self.evaluate(round.host, round.context, |evaluator| evaluator.variable("kafka_version"));
+        let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, RenderedTemplate::bytes);
+        let Some(setup) = self.setup_for_new_entry(round, bytes) else { return };
+        setup.release_hints.extend(release.place().map(|place| release.text(place).into_owned()));
+
+        let kind = if round.task.module == AnsibleModule::Template {
+            WrittenFileKind::Template
+        } else if round.task.option(&["content"]).is_some() {
+            WrittenFileKind::InlineContent
+        } else {
+            WrittenFileKind::Copy
+        };
+        setup.write(WrittenFile { path, contents, template: source, place, kind, certainty: round.chance });
+    }
+
+    /// Records that a task puts something with unknown contents at `path`, such as a link.
+    pub(super) fn record_unknown_file(&mut self, round: TaskRound<'_>, path: &str) {
+        let Some(setup) = self.setup_for_new_entry(round, path.len()) else { return };
+        setup.unknown_paths.push(path.to_owned());
+        // A task with an unknown condition usually restores a backup, so the contents that were written still apply.
+        if round.chance != TaskCertainty::Perhaps {
+            setup.forget_contents(path);
+        }
+    }
+}
+
+/// Returns `true` if the file that `source` becomes at `path` may configure or start a node.
+fn may_be_for_node(source: &str, path: &str, text: &[u8]) -> bool {
+    may_configure_server(source, text)
+        || by_name::is_env_file(path)
+        || path.ends_with(".properties")
+        || has_any(text, &["kafka-server-start", "docker run", "podman run", "[Container]", "KafkaServer"])
+        || script::unit_of_drop_in(path).is_some()
+}
+
+fn is_for_client_or_tool(text: &[u8]) -> bool {
+    has_any(text, &CLIENT_SIGNS) || has_any(text, &TOOL_SIGNS)
+}
+
+/// Returns `true` if a line has whitespace before `{% `, which `lstrip_blocks` would remove.
+fn has_indented_statement(template: &str) -> bool {
+    template.lines().any(|line| line.starts_with([' ', '\t']) && line.trim_start().starts_with("{% "))
+}
