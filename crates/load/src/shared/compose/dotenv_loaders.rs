@@ -1,26 +1,29 @@
-//! Whether the commands in a file may get the variables of a `.env`, although the parsed commands do not show it.
+//! Finds the files that may load a `.env` for their commands, even where the parsed commands do not show it.
 //!
-//! This is a search in text, and errs towards "may".
+//! This is a text search, which rather reports too many files than too few.
 
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::is_makefile;
 
-/// The ways to load an env file that the parsers for shell and make follow.
-const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];
+/// The commands for loading an env file that the shell and make parsers follow.
+const PARSED_LOADS: [&str; 3] = ["source ", ". ", "include "];
 
-/// The other ways, on a line that names the file. A variable may hold its path, or the command that loads it.
-const OTHER_LOADS: [&str; 7] = ["$(", "`cat", "<", "=", "xargs", "GITHUB_ENV", "env-cmd"];
+/// Signs of any other way to load an env file, on a line that mentions it.
+/// `=` covers a variable that holds its path or the loading command.
+const UNPARSED_LOADS: [&str; 7] = ["$(", "`cat", "<", "=", "xargs", "GITHUB_ENV", "env-cmd"];
 
 /// The scripts, pipelines and guides that load a `.env`.
 pub(crate) struct DotenvLoaders(Vec<DotenvLoader>);
 
+/// A file that may load a `.env`.
 pub(crate) struct DotenvLoader {
     pub(crate) path: String,
-    /// Its text without comments, and without the messages that a shell script prints.
+    /// The file's text without comments. In a shell script, printed messages are removed too.
     pub(crate) text: String,
-    /// The parsed commands show which of them get the variables.
+    /// The parsers follow how the file loads `.env`, so the parsed commands show which of them get the variables.
+    // RENAME is_load_parsed
     pub(crate) is_followed: bool,
 }
 
@@ -30,13 +33,13 @@ impl DotenvLoaders {
             by_name::has_commands(name) || by_name::FOLDER_VARIABLES.contains(&name) || name.ends_with(".md")
         };
         let mut paths = reader.files.listed(&may_load);
-        paths.extend(reader.calls.iter().map(|one| reader.sources.name(one.routine.file).to_owned()));
+        paths.extend(reader.calls.iter().map(|calls| reader.sources.name(calls.routine.file).to_owned()));
 
         let mut loaders = Vec::new();
         for path in distinct(paths) {
             let Ok(content) = reader.content(&path) else { continue };
             if has_any(content.bytes(), &[".env", "dotenv"]) {
-                loaders.extend(DotenvLoader::of(reader, path, content.as_str()));
+                loaders.extend(DotenvLoader::detect(reader, path, content.as_str()));
             }
         }
         DotenvLoaders(loaders)
@@ -46,38 +49,44 @@ impl DotenvLoaders {
         self.0.iter()
     }
 
-    /// The loader for the file at `path`, if that loads a `.env` itself.
+    /// Returns the loader for the file at `path`, if that file loads a `.env` itself.
+    // RENAME get
     pub(crate) fn at(&self, path: &str) -> Option<&DotenvLoader> {
         self.iter().find(|loader| loader.path == path)
     }
 
-    /// Whether another file may load a `.env` for the commands in `file`: one that calls it, or that it includes.
+    /// Returns `true` if another file may load a `.env` for the commands in `file`, because it calls `file` or is mentioned in it.
     pub(crate) fn may_load_for(&self, reader: &Reader<'_>, file: FileId) -> bool {
-        let own = reader.sources.name(file);
-        let mut others = self.iter().filter(|loader| loader.path != own);
-        others.any(|loader| loader.may_call(own) || reader.says(file, &[path::file_name(&loader.path)]))
+        let file_path = reader.sources.name(file);
+        let mut others = self.iter().filter(|loader| loader.path != file_path);
+        others.any(|loader| loader.may_call(file_path) || reader.says(file, &[path::file_name(&loader.path)]))
     }
 }
 
 impl DotenvLoader {
-    fn of(reader: &Reader<'_>, path: String, content: &str) -> Option<DotenvLoader> {
+    /// Returns `None` if nothing in `content` looks like loading a `.env`.
+    fn detect(reader: &Reader<'_>, path: String, content: &str) -> Option<DotenvLoader> {
         let text = match reader.sources.find(&path).filter(|_| by_name::is_sh(&path)) {
             Some(script) => reader.code(script).to_string(),
             None => comments::blank(&path, content).into_owned(),
         };
-        let has_other_load = text.contains("dotenv") || has_load(&text, &OTHER_LOADS);
-        if !has_other_load && !has_load(&text, &PLAIN_LOADS) {
+        let has_unparsed_load = text.contains("dotenv") || has_load(&text, &UNPARSED_LOADS);
+        if !has_unparsed_load && !has_load(&text, &PARSED_LOADS) {
             return None;
         }
 
-        let exports_all =
+        // An option in the shebang, as in `#!/bin/bash -a`, may export all variables.
+        let may_export_all =
             content.lines().next().is_some_and(|line| line.starts_with("#!") && line.contains(" -"));
-        // The jobs of other pipelines inherit commands, for example from `before_script`.
+        // Outside GitHub Actions, jobs inherit commands, for example from GitLab's `before_script`.
         let has_shared_steps = by_name::is_yaml(&path) && !path.contains(".github/workflows/");
-        Some(DotenvLoader { is_followed: !has_other_load && !exports_all && !has_shared_steps, path, text })
+        let is_load_parsed = !has_unparsed_load && !may_export_all && !has_shared_steps;
+        Some(DotenvLoader { path, text, is_followed: is_load_parsed })
     }
 
+    /// Returns `true` if this loader may run the commands in `file`.
     fn may_call(&self, file: &str) -> bool {
+        // direnv and mise set their variables for every command in a folder.
         if by_name::FOLDER_VARIABLES.contains(&path::file_name(&self.path)) {
             return true;
         }
@@ -88,6 +97,7 @@ impl DotenvLoader {
     }
 }
 
-fn has_load(text: &str, ways: &[&str]) -> bool {
-    text.lines().any(|line| line.contains(".env") && contains_any(line, ways))
+/// Returns `true` if a line of `text` contains both `.env` and one of the `patterns`.
+fn has_load(text: &str, patterns: &[&str]) -> bool {
+    text.lines().any(|line| line.contains(".env") && contains_any(line, patterns))
 }

@@ -1,63 +1,66 @@
-//! The scripts and pipelines that may write an env file. What they write is only searched as text.
+//! Finds the scripts and pipelines that may write an env file, and the variables they may write. This is a text search, without parsing.
 
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
 use kraftlint_reading::comments;
 
-/// The programs that write to a file among their arguments.
-const WRITING: [&str; 7] = ["cp ", "install ", "ln ", "mv ", "perl ", "sed -", "tee "];
+/// The commands that may write to a file named in their arguments.
+const WRITING_COMMANDS: [&str; 7] = ["cp ", "install ", "ln ", "mv ", "perl ", "sed -", "tee "];
 
-/// Whether a file names an env file, and has a command that writes to some file.
+/// Returns `true` if a file mentions an env file, and has a command that may write to any file.
 pub(crate) fn may_write_env_file(reader: &Reader<'_>, file: FileId) -> bool {
-    reader.says(file, &[".env", "env-file", "ENV_FILE"]) && reader.code(file).as_str().lines().any(may_write)
+    reader.says(file, &[".env", "env-file", "ENV_FILE"])
+        && reader.code(file).as_str().lines().any(may_write_file)
 }
 
-fn may_write(line: &str) -> bool {
-    let mut targets = line.split('>').skip(1).map(str::trim_start);
-    targets.any(|target| !target.is_empty() && !target.starts_with('&') && !target.starts_with("/dev/"))
-        || contains_any(line, &WRITING)
+/// Returns `true` if a line redirects output to a file, or has a command such as `cp`. `2>&1` and `> /dev/null` do not count.
+fn may_write_file(line: &str) -> bool {
+    let is_file =
+        |target: &str| !target.is_empty() && !target.starts_with('&') && !target.starts_with("/dev/");
+    line.split('>').skip(1).map(str::trim_start).any(is_file) || contains_any(line, &WRITING_COMMANDS)
 }
 
-/// Whether a line has `.env` as the file that it writes, or as a target of make.
+/// Returns `true` if a line writes to `.env`, or declares `.env` as a make target.
 fn writes_dotenv(line: &str) -> bool {
     let is_dotenv = |word: &str| path::file_name(word) == ".env";
     let is_redirected = line.split('>').skip(1).any(|rest| words(rest).next().is_some_and(is_dotenv));
-    let is_copied = line
-        .split(['&', '|', ';'])
-        .any(|command| contains_any(command, &WRITING) && words(command).next_back().is_some_and(is_dotenv));
+    let is_copied = line.split(['&', '|', ';']).any(|command| {
+        contains_any(command, &WRITING_COMMANDS) && words(command).next_back().is_some_and(is_dotenv)
+    });
     is_redirected || is_copied || line.starts_with(".env:")
 }
 
-/// Whether a line is like `echo TAG=1 >> .env`.
+/// Returns `true` for a line such as `echo TAG=1 >> .env`, also in the recipe of a makefile.
 fn prints_assignment(line: &str) -> bool {
     let mut words = words(line.trim_start_matches(['\t', '@']));
     matches!(words.next(), Some("echo" | "printf")) && words.next().is_some_and(|word| word.contains('='))
 }
 
-/// The variables that a script may write into an env file: those in its own text, and those of the env files that it names.
+/// The variables that a script may write to an env file: the assignments in the script, and in the env files that it mentions.
 pub(crate) struct WrittenVariables {
-    values: HashMap<String, Vec<String>>,
-    /// The script only prints lines into `.env`, or it names an env file of the repository, such as an example to copy.
+    values_by_name: HashMap<String, Vec<String>>,
+    /// The script only prints assignments into `.env`, or mentions an env file in the repository, such as an example to copy.
     has_known_source: bool,
-    /// One of its commands writes `.env`.
+    /// A command of the script writes `.env`.
     writes_dotenv: bool,
 }
 
 impl WrittenVariables {
-    /// `None` unless the script in `file` may write an env file.
-    pub(crate) fn of(reader: &Reader<'_>, file: FileId) -> Option<WrittenVariables> {
+    /// Returns the variables that the script in `file` may write, or `None` if it does not write an env file.
+    pub(crate) fn find(reader: &Reader<'_>, file: FileId) -> Option<WrittenVariables> {
         if !may_write_env_file(reader, file) {
             return None;
         }
         let code = reader.code(file);
-        let writing = Vec::from_iter(code.as_str().lines().filter(|line| writes_dotenv(line)));
+        let writing_lines = Vec::from_iter(code.as_str().lines().filter(|line| writes_dotenv(line)));
         let mut written = WrittenVariables {
-            values: HashMap::default(),
-            has_known_source: writing.iter().all(|line| prints_assignment(line)),
-            writes_dotenv: !writing.is_empty(),
+            values_by_name: HashMap::default(),
+            has_known_source: writing_lines.iter().all(|line| prints_assignment(line)),
+            writes_dotenv: !writing_lines.is_empty(),
         };
         written.add_assignments(code.as_str());
 
+        // An env file such as `.env.example` is looked up next to the script, and then in each parent folder.
         for word in distinct(words(code.as_str()).filter(|word| by_name::is_env_file(word))) {
             let mut paths =
                 path::folders_above(reader.sources.name(file)).map(|folder| path::join(folder, word));
@@ -71,24 +74,28 @@ impl WrittenVariables {
     fn add_assignments(&mut self, text: &str) {
         for (before, value) in words(text).filter_map(|word| word.split_once('=')) {
             let name = before.rsplit(|c| !is_in_name(c)).next().unwrap_or_default();
-            self.values.entry(name.to_owned()).or_default().push(value.to_owned());
+            self.values_by_name.entry(name.to_owned()).or_default().push(value.to_owned());
         }
     }
 
-    pub(crate) fn has(&self, name: &str) -> bool {
-        self.values.contains_key(name)
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.values_by_name.contains_key(name)
     }
 
-    /// Whether the script may give this variable a value in `.env` that is not `is_usual`. An unknown source may have any value.
-    pub(crate) fn may_change(&self, name: &str, is_usual: impl Fn(&str) -> bool) -> bool {
-        match self.values.get(name) {
-            _ if !self.writes_dotenv => false,
-            Some(values) => !values.iter().all(|value| is_usual(value)),
+    /// Returns `true` if the script may write a value for the variable to `.env` that `is_default` rejects.
+    pub(crate) fn may_change(&self, name: &str, is_default: impl Fn(&str) -> bool) -> bool {
+        if !self.writes_dotenv {
+            return false;
+        }
+        match self.values_by_name.get(name) {
+            Some(values) => !values.iter().all(|value| is_default(value)),
+            // An unknown source may contain any variable.
             None => !self.has_known_source,
         }
     }
 }
 
+/// Splits shell code at whitespace, quotes, redirections, semicolons and parentheses.
 fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || "\"'<>;()".contains(c)).filter(|word| !word.is_empty())
 }

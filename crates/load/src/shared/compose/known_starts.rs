@@ -1,6 +1,6 @@
-//! The calls of Compose that certainly start one known project, as the rules about starts get them.
+//! Matches the calls of `docker compose up` and `docker stack deploy` with the projects that they start.
 
-use super::compose_calls::{ComposeCall, RoutineAction, RoutineCalls, path_in};
+use super::compose_calls::{ComposeCall, RoutineAction, path_in};
 use super::env_writers::WrittenVariables;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
@@ -8,12 +8,18 @@ use crate::shared::shell::resolved::is_on_host;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_model::{ComposeUpCall, DeploymentRef, Platform};
 
-const PROFILES: &str = "COMPOSE_PROFILES";
+const PROFILES_VARIABLE: &str = "COMPOSE_PROFILES";
 
-/// The Compose projects by their folder, and by their file if they have only one. `None` if several have that path.
-type Projects<'m> = HashMap<&'m str, Option<DeploymentRef>>;
+/// The Compose projects by their folder, and also by their file if they have only one.
+type ProjectsByPath<'m> = HashMap<&'m str, ProjectAtPath>;
 
-/// Each start with its call, and the file of its routine.
+#[derive(Clone, Copy)]
+enum ProjectAtPath {
+    Unique(DeploymentRef),
+    Ambiguous,
+}
+
+/// Finds the calls that start exactly one known project. Returns the file of each call's routine, the call, and its form in the model.
 pub(crate) fn find<'r>(
     reader: &'r Reader<'_>,
     model: &Model,
@@ -21,70 +27,86 @@ pub(crate) fn find<'r>(
     if reader.calls.is_empty() {
         return Vec::new();
     }
-    let (projects, mut found) = (projects(model, &reader.sources), Vec::new());
-    let with_profiles = files_with_profiles(reader);
-    for one in reader.calls.iter() {
-        for call in one.compose_calls().filter(|call| call.is_start() && !call.is_in_variable) {
-            let Some(mut start) = start(reader, model, &projects, call) else { continue };
-            start.may_have_profiles |= with_profiles.contains(&one.routine.file);
-            found.push((one.routine.file, call, start));
+    let projects = index_projects(model, &reader.sources);
+    let files_with_profiles = files_with_profiles(reader);
+
+    let mut starts = Vec::new();
+    for routine_calls in reader.calls.iter() {
+        let file = routine_calls.routine.file;
+        for call in routine_calls.compose_calls().filter(|call| call.is_start() && !call.is_in_variable) {
+            let Some(mut up_call) = to_up_call(reader, model, &projects, call) else { continue };
+            up_call.may_have_profiles |= files_with_profiles.contains(&file);
+            starts.push((file, call, up_call));
         }
     }
-    found
+    starts
 }
 
-/// The files in which a call of Compose gets a profile. A plain call beside it may be meant to start only a part.
+/// Returns the files in which any call of Compose may get a profile.
+///
+/// In such a file, a call without a profile may be meant to start only a part of the project.
 fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
-    // A step may leave the variable to later ones, and a script may demand it of its caller.
-    let is_from_outside = |file| {
-        reader.says(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
-            || reader.says(file, &["COMPOSE_PROFILES"]) && reader.says(file, &["GITHUB_ENV"])
-            || WrittenVariables::of(reader, file).is_some_and(|written| written.has(PROFILES))
-    };
-    let files = distinct(reader.calls.iter().map(|one| one.routine.file));
-    let has_profiles = |one: &&RoutineCalls| one.actions.iter().any(passes_profiles);
-    let with_calls = reader.calls.iter().filter(has_profiles).map(|one| one.routine.file);
-    with_calls.chain(files.into_iter().filter(|file| is_from_outside(*file))).collect()
+    let all_files = distinct(reader.calls.iter().map(|calls| calls.routine.file));
+    let passing_profiles = reader
+        .calls
+        .iter()
+        .filter(|calls| calls.actions.iter().any(may_pass_profiles))
+        .map(|calls| calls.routine.file);
+    passing_profiles
+        .chain(all_files.into_iter().filter(|file| may_get_profiles_indirectly(reader, *file)))
+        .collect()
 }
 
-fn passes_profiles(action: &RoutineAction) -> bool {
+/// Returns `true` if `file` may get `COMPOSE_PROFILES` from its caller, from an earlier GitHub Actions step, or from an env file it writes.
+fn may_get_profiles_indirectly(reader: &Reader<'_>, file: FileId) -> bool {
+    reader.says(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
+        || (reader.says(file, &[PROFILES_VARIABLE]) && reader.says(file, &["GITHUB_ENV"]))
+        || WrittenVariables::find(reader, file).is_some_and(|written| written.contains(PROFILES_VARIABLE))
+}
+
+fn may_pass_profiles(action: &RoutineAction) -> bool {
     match action {
         RoutineAction::Compose(call) => {
             // An unknown word in place of the verb may be an option.
             let may_have_options = call.is_in_variable || call.verb.known().is_none();
             !call.command.profiles.is_empty()
-                || call.variables.by_name.contains_key(PROFILES)
+                || call.variables.by_name.contains_key(PROFILES_VARIABLE)
                 || may_have_options
         }
-        RoutineAction::Run(_, handover) => [&handover.exports, &handover.inherited]
+        RoutineAction::Run(_, environment) => [&environment.exports, &environment.inherited]
             .iter()
-            .any(|exports| exports.variables.contains_key(PROFILES)),
+            .any(|exports| exports.variables.contains_key(PROFILES_VARIABLE)),
     }
 }
 
-fn projects<'m>(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
-    let mut found = Projects::default();
-    for (at, deployment) in
-        model.deployments.entries().filter(|(_, one)| matches!(one.platform, Platform::Compose))
-    {
-        let file = match deployment.files.as_slice() {
-            [only] => Some(sources.name(*only)),
+fn index_projects<'m>(model: &'m Model, sources: &'m Sources) -> ProjectsByPath<'m> {
+    let mut projects = ProjectsByPath::default();
+    for (deployment_ref, deployment) in model.deployments.entries() {
+        if !matches!(deployment.platform, Platform::Compose) {
+            continue;
+        }
+        let only_file = match deployment.files.as_slice() {
+            [file] => Some(sources.name(*file)),
             _ => None,
         };
-        for name in file.into_iter().chain([deployment.folder.as_str()]) {
-            found.entry(name).and_modify(|known| *known = None).or_insert(Some(at));
+        for path in only_file.into_iter().chain([deployment.folder.as_str()]) {
+            projects
+                .entry(path)
+                .and_modify(|project| *project = ProjectAtPath::Ambiguous)
+                .or_insert(ProjectAtPath::Unique(deployment_ref));
         }
     }
-    found
+    projects
 }
 
-fn start(
+/// Converts a call for the model. Returns `None` if its project is unknown, or only a guess in the case of a stack.
+fn to_up_call(
     reader: &Reader<'_>,
     model: &Model,
-    projects: &Projects<'_>,
+    projects: &ProjectsByPath<'_>,
     call: &ComposeCall,
 ) -> Option<ComposeUpCall> {
-    let deployment = project_of(call, projects)?;
+    let Some(ProjectAtPath::Unique(deployment)) = project_of(call, projects) else { return None };
     let project = model.deployments.get(deployment)?;
     let is_guess = may_be_other_folder(call, project);
     if is_guess && call.is_stack() {
@@ -96,39 +118,46 @@ fn start(
         span: call.span,
         verb: call.verb.clone(),
         is_stack: call.is_stack(),
-        scaled: scaled(&call.arguments),
+        scaled: scale_arguments(&call.arguments),
         may_have_profiles: is_guess
             || call.variables.may_have_others()
             || call.arguments.iter().any(|word| may_be_service(project, &word.text))
-            || project.env_files.iter().any(|file| reader.says(*file, &["COMPOSE_PROFILES"])),
+            || project.env_files.iter().any(|file| reader.says(*file, &[PROFILES_VARIABLE])),
     })
 }
 
-fn project_of(call: &ComposeCall, projects: &Projects<'_>) -> Option<DeploymentRef> {
+/// Looks up the project that a call starts. Returns `None` if there is none, or if the call uses other files than a project's own.
+fn project_of(call: &ComposeCall, projects: &ProjectsByPath<'_>) -> Option<ProjectAtPath> {
     let (folder, command) = (&call.folder, &call.command);
-    let has_other_values = call.values("--env-file").next().is_some();
+    let has_env_file_option = call.values("--env-file").next().is_some();
     let has_unknown_files = command.files.is_empty() && call.variables.by_name.contains_key("COMPOSE_FILE");
-    if has_other_values || has_unknown_files || folder.is_conditional && !folder.way.is_empty() {
+    let has_conditional_cd = folder.is_conditional && !folder.way.is_empty();
+    if has_env_file_option || has_unknown_files || has_conditional_cd {
         return None;
     }
-    let written = match command.files.as_slice() {
+    let written_path = match command.files.as_slice() {
         [] => call.values("--project-directory").last().unwrap_or_default(),
         [file] => file,
         _ => return None,
     };
 
-    // An unknown folder is only taken for that of the script, and not for any above it.
-    let own = [path::join(pipelines::start_folder(&command.file), &folder.way)];
-    let folders = if folder.is_guessed && !is_on_host(&folder.way) { &own[..] } else { &command.folders };
-    let find = |written| folders.iter().find_map(|folder| projects.get(path_in(folder, written).as_str()));
-    if !is_on_host(written) {
-        return *find(written)?;
+    // The unknown folder in `cd $DIR` is assumed to be the one in which the script starts, and not any of its parents.
+    let from_start_folder = [path::join(pipelines::start_folder(&command.file), &folder.way)];
+    let folders =
+        if folder.is_guessed && !is_on_host(&folder.way) { &from_start_folder[..] } else { &command.folders };
+    let look_up =
+        |path| folders.iter().find_map(|folder| projects.get(path_in(folder, path).as_str()).copied());
+    if !is_on_host(written_path) {
+        return look_up(written_path);
     }
-    // A file on a server is a copy of the one whose path ends in the same way.
-    *written.match_indices('/').find_map(|(at, _)| find(written.get(at + 1..)?))?
+
+    // `/opt/app/kafka/compose.yml` on a server is assumed to be a copy of the file that matches the longest end of that path.
+    written_path.match_indices('/').find_map(|(slash, _)| look_up(written_path.get(slash + 1..)?))
 }
 
-/// Does it run in a folder of a host that has another name than that of the project? A unit runs in a checkout of any name.
+/// Returns `true` if the call may be for another project: its options have a path on a host, or it runs in a host's folder of another name.
+///
+/// The folder of a systemd unit is exempt, because it is a checkout that may have any name.
 fn may_be_other_folder(call: &ComposeCall, project: &Deployment) -> bool {
     let path = &call.folder.path;
     let name = project.name.as_deref().unwrap_or(path::file_name(&project.folder));
@@ -137,15 +166,17 @@ fn may_be_other_folder(call: &ComposeCall, project: &Deployment) -> bool {
     is_elsewhere || call.options.iter().any(|(_, written)| is_on_host(written))
 }
 
-/// The value of each `--scale`.
-fn scaled(arguments: &[script::ShellWord]) -> Vec<Text> {
-    let values = arguments.iter().enumerate().filter_map(|(at, word)| match word.text.as_str() {
-        "--scale" => arguments.get(at + 1),
-        option => option.starts_with("--scale=").then_some(word),
+/// Returns the word with the value of each `--scale` option: `kafka=3`, or all of `--scale=kafka=3`.
+fn scale_arguments(arguments: &[script::ShellWord]) -> Vec<Text> {
+    let words = arguments.iter().enumerate().filter_map(|(index, word)| match word.text.as_str() {
+        "--scale" => arguments.get(index + 1),
+        option if option.starts_with("--scale=") => Some(word),
+        _ => None,
     });
-    values.map(|word| word.text.clone()).collect()
+    words.map(|word| word.text.clone()).collect()
 }
 
+/// Returns `true` if `word` is unknown or names a service. Compose starts a named service whatever its profiles are.
 fn may_be_service(deployment: &Deployment, word: &Text) -> bool {
     word.known().is_none_or(|word| deployment.processes.iter().any(|process| process.name.as_str() == word))
 }

@@ -1,26 +1,32 @@
-//! What a command may do to a *plain value*: that of a variable in `.env`, or else its default in `${NAME:-default}`.
+//! Decides how certain a finding about a *plain value* is, given the commands that start the project.
 //!
-//! | the start | a fault in `.env` | a fault in a default |
+//! The plain value of a variable is its value in `.env`, or else its default in `${NAME:-default}`.
+//!
+//! | the start command | a problem in `.env` | a problem in a default |
 //! |---|---|---|
-//! | leaves the value alone, or only loads the project's own `.env` | counts in full | counts in full |
-//! | loads a file that is optional and absent | counts in full | is a warning |
-//! | needs a file or a program that cannot be read | counts in full | is a hint |
-//! | creates the missing `.env` with another value, or from an unknown source, and loads it | counts in full | is a hint |
+//! | leaves the value alone, or only loads the project's own `.env` | keeps its severity | keeps its severity |
+//! | loads a file that is optional and absent | keeps its severity | is a warning |
+//! | needs a file or a program that cannot be read | keeps its severity | is a hint |
+//! | creates the missing `.env` with another value, or from an unknown source, and loads it | keeps its severity | is a hint |
 //! | replaces the value | is a warning | is a hint, or a warning if only builds, tests and demos do that |
 //!
-//! Of several starts, the most severe result counts. A replaced value still gets a warning, because people rarely commit one that
-//! nothing uses.
+//! With several start commands, the most severe result applies. A replaced value still gets a warning, because people rarely commit a
+//! value that nothing uses.
+
+use std::rc::Rc;
 
 use super::compose_calls::{CalledRoutine, ComposeCall, RoutineAction};
 use super::env_writers::WrittenVariables;
+use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::variables_in;
+use crate::shared::shell::resolved::exports::ExportedVariables;
 use crate::shared::shell::resolved::variables::CommandVariable;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use kraftlint_reading::dotenv;
 
-/// A `${NAME…}` in a compose file.
+/// A reference to a variable in a compose file, such as `${NAME:-default}`.
 pub(crate) struct VariableInCompose {
     pub(crate) name: String,
     pub(crate) place: Span,
@@ -35,12 +41,14 @@ pub(crate) enum PlainValueSource {
     Nowhere,
 }
 
-/// The variables in the compose `files` of a project with these `env_files`, apart from those that the user gives.
+/// Returns the variable references in the compose `files` of a project with these `env_files`, except for variables set with `--env`.
+// RENAME variable_usages
 pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]) -> Vec<VariableInCompose> {
     let mut in_env_files = HashSet::default();
     for file in env_files {
         let entries = dotenv::parse(*file, reader.sources.file(*file).content()).entries;
-        in_env_files.extend(entries.iter().filter(|one| one.value.is_some()).map(|one| one.key.to_string()));
+        in_env_files
+            .extend(entries.iter().filter(|entry| entry.value.is_some()).map(|entry| entry.key.to_string()));
     }
 
     let mut usages = Vec::new();
@@ -48,11 +56,13 @@ pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]
         let code = reader.code(*file);
         for (name, range) in variables_in(code.as_str()) {
             let written = code.as_str().get(range.clone()).unwrap_or_default();
-            let behind_name = written.split_once(name).map_or("", |(_, rest)| rest);
-            let source = match behind_name.trim_start_matches(':').starts_with('-') {
-                _ if in_env_files.contains(name) => PlainValueSource::EnvFile,
-                true => PlainValueSource::Default,
-                false => PlainValueSource::Nowhere,
+            let after_name = written.split_once(name).map_or("", |(_, rest)| rest);
+            let source = if in_env_files.contains(name) {
+                PlainValueSource::EnvFile
+            } else if after_name.trim_start_matches(':').starts_with('-') {
+                PlainValueSource::Default
+            } else {
+                PlainValueSource::Nowhere
             };
             usages.push(VariableInCompose { name: name.to_owned(), place: Span::new(*file, range), source });
         }
@@ -61,45 +71,65 @@ pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]
     usages
 }
 
-/// What one start does to a plain value. Each variant has the name of the file with its command.
+/// What a start command does to a plain value. `file` is the name of the file that contains the command.
 enum Effect<'s> {
     Keeps,
-    /// With the name of the file that it would load.
-    LacksFile(&'s str, &'s str),
-    LoadsUnread(&'s str),
+    /// The command loads `absent_file` if that exists, but it is not among the checked files.
+    LacksFile {
+        file: &'s str,
+        absent_file: &'s str,
+    },
+    /// The command loads variables from a source that was not read.
+    LoadsUnread {
+        file: &'s str,
+    },
+    /// The command sets another value. `is_trial` is `true` in a build, a test or a demo.
     Replaces {
         file: &'s str,
         is_trial: bool,
     },
 }
 
-/// The calls of Compose by their verbs, and the variables that are given to make.
+impl Effect<'_> {
+    /// Returns a rank that is lowest for the effect that leaves a finding most severe.
+    fn rank(&self, is_probably_used: bool) -> u8 {
+        match self {
+            Effect::Keeps => 0,
+            Effect::LacksFile { .. } => 1,
+            Effect::Replaces { .. } if is_probably_used => 2,
+            Effect::Replaces { .. } => 3,
+            Effect::LoadsUnread { .. } => 4,
+        }
+    }
+}
+
+/// Lookup tables over all calls of Compose and make.
 pub(crate) struct CallIndex<'r> {
+    /// The calls of Compose by the location of their subcommand.
     by_place: HashMap<Span, &'r ComposeCall>,
-    /// Each with the file of a command that does that.
+    /// The variables that are passed to make, each with the file of a command that passes it.
     given_to_make: HashMap<&'r str, FileId>,
-    /// For each file that loads a missing `.env`, what it may write there first.
-    written: HashMap<FileId, Option<WrittenVariables>>,
+    /// For each file that loads a missing `.env`, the variables that it may write there first.
+    written_by_file: HashMap<FileId, Option<WrittenVariables>>,
 }
 
 impl<'r> CallIndex<'r> {
     pub(crate) fn new(reader: &'r Reader<'_>) -> CallIndex<'r> {
-        let (by_place, given_to_make, written) = Default::default();
-        let mut index = CallIndex { by_place, given_to_make, written };
-        let mut seen = HashSet::default();
-        for action in reader.calls.iter().flat_map(|one| &one.actions) {
+        let mut index = CallIndex {
+            by_place: HashMap::default(),
+            given_to_make: HashMap::default(),
+            written_by_file: HashMap::default(),
+        };
+        // Many commands share one list of variables.
+        let mut visited_lists = HashSet::default();
+        for action in reader.calls.iter().flat_map(|calls| &calls.actions) {
             match action {
                 RoutineAction::Compose(call) => index.add_call(reader, call),
-                RoutineAction::Run(CalledRoutine::Target(_), handover) => {
-                    let lists = [&handover.exports, &handover.inherited];
-                    for list in lists.into_iter().filter(|list| seen.insert(std::rc::Rc::as_ptr(list))) {
-                        let given = list
-                            .variables
-                            .iter()
-                            .filter(|(_, values)| values.iter().any(|one| !one.is_default));
-                        index
-                            .given_to_make
-                            .extend(given.map(|(name, _)| (name.as_str(), handover.place.file)));
+                RoutineAction::Run(CalledRoutine::Target(_), environment) => {
+                    for list in [&environment.exports, &environment.inherited] {
+                        if visited_lists.insert(Rc::as_ptr(list)) {
+                            index.add_make_variables(list, environment.place.file);
+                        }
                     }
                 }
                 RoutineAction::Run(..) => {}
@@ -108,45 +138,55 @@ impl<'r> CallIndex<'r> {
         index
     }
 
-    fn add_call(&mut self, reader: &Reader<'_>, call: &'r ComposeCall) {
-        self.by_place.insert(call.handover.place, call);
-        if call.variables.lacks_own_file {
-            self.written
-                .entry(call.span.file)
-                .or_insert_with(|| WrittenVariables::of(reader, call.span.file));
+    /// Records the variables that a command in `file` passes to make, except those that only have a default.
+    fn add_make_variables(&mut self, list: &'r ExportedVariables, file: FileId) {
+        for (name, values) in &list.variables {
+            if values.iter().any(|value| !value.is_default) {
+                self.given_to_make.insert(name.as_str(), file);
+            }
         }
     }
 
-    /// Whether `call` loads a missing `.env`, which its script may create with another value than the default of `usage`.
+    fn add_call(&mut self, reader: &Reader<'_>, call: &'r ComposeCall) {
+        self.by_place.insert(call.handover.place, call);
+        if call.variables.lacks_own_file {
+            self.written_by_file
+                .entry(call.span.file)
+                .or_insert_with(|| WrittenVariables::find(reader, call.span.file));
+        }
+    }
+
+    /// Returns `true` if `call` loads a missing `.env` that its script may create with a value other than the default of `usage`.
     fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &VariableInCompose) -> bool {
-        let Some(Some(written)) = self.written.get(&call.span.file) else { return false };
+        let Some(Some(written)) = self.written_by_file.get(&call.span.file) else { return false };
         call.variables.lacks_own_file
             && written.may_change(&usage.name, |value| is_default(sources, usage, value))
     }
 
-    /// The file of a command that replaces the value which `call` has for this variable from make's `?=`.
+    /// Returns the file of a command that overrides the variable, if `call` only gets it as a default, as from `NAME ?= value` in make.
+    // RENAME file_overriding_default
     pub(crate) fn replaces_default(&self, call: &ComposeCall, name: &str) -> Option<FileId> {
         let is_default = matches!(
             call.variables.by_name.get(name),
             Some(CommandVariable::Written { is_default: true, .. })
         );
-        self.given_to_make.get(name).copied().filter(|_| is_default)
+        if is_default { self.given_to_make.get(name).copied() } else { None }
     }
 }
 
-/// All known starts of some compose files.
+/// All known commands that start a set of compose files.
 #[derive(Default)]
 pub(crate) struct KnownStarts<'s> {
     pub(crate) calls: Vec<&'s ComposeCall>,
-    /// Those in guides and in other text that was only searched.
+    /// The commands in guides, and in other text that was searched but not parsed.
     described: Vec<&'s ComposeStart>,
-    /// The user has named the files, so no script has a say.
-    is_given: bool,
+    /// The user has named the compose files, so the commands in scripts do not apply.
+    is_chosen_by_user: bool,
 }
 
 impl<'s> KnownStarts<'s> {
     pub(crate) fn add(&mut self, start: &'s ComposeStart, index: &CallIndex<'s>) {
-        self.is_given |= start.basis == StartEvidence::User;
+        self.is_chosen_by_user |= start.basis == StartEvidence::User;
         match start.place {
             Some(place) if start.basis.is_proved() => self.calls.extend(index.by_place.get(&place)),
             None if start.basis == StartEvidence::Described && start.routine.is_some() => {
@@ -156,15 +196,16 @@ impl<'s> KnownStarts<'s> {
         }
     }
 
-    /// Whether one of them may change any value.
+    /// Returns `true` if any of the commands may set a variable.
     pub(crate) fn may_set_variables(&self) -> bool {
         let may_set =
             |call: &&ComposeCall| !call.variables.by_name.is_empty() || call.variables.may_have_others();
-        !self.is_given
-            && (self.calls.iter().any(may_set) || self.described.iter().any(|one| one.has_values()))
+        !self.is_chosen_by_user
+            && (self.calls.iter().any(may_set) || self.described.iter().any(|start| start.has_values()))
     }
 
-    /// The doubt beneath a fault in the plain value. `None` if it counts in full.
+    /// Returns the reason why the plain value of `usage` may not be used, or `None` if a finding about it keeps its severity.
+    // RENAME doubt_about
     pub(crate) fn doubt(
         &self,
         reader: &Reader<'_>,
@@ -176,54 +217,45 @@ impl<'s> KnownStarts<'s> {
             self.calls.iter().map(|call| effect_of_call(&reader.sources, index, call, usage, env_files));
         let of_guides = self.described.iter().filter_map(|start| effect_of_guide(reader, start, usage));
         let mut effects = Vec::from_iter(of_calls.chain(of_guides));
-        // Without a plain value, a start that sets none is no reason to believe in an empty one.
-        effects.retain(|effect| {
-            usage.source != PlainValueSource::Nowhere || matches!(effect, Effect::Replaces { .. })
-        });
+        // If the variable has no plain value, a command that does not set it is no evidence that it stays empty.
+        if usage.source == PlainValueSource::Nowhere {
+            effects.retain(|effect| matches!(effect, Effect::Replaces { .. }));
+        }
 
-        let is_for_use = |effect: &Effect<'_>| matches!(effect, Effect::Replaces { is_trial: false, .. });
-        let is_suspect = match usage.source {
+        let replaces_outside_trial =
+            |effect: &Effect<'_>| matches!(effect, Effect::Replaces { is_trial: false, .. });
+        let is_probably_used = match usage.source {
             PlainValueSource::EnvFile => true,
-            PlainValueSource::Default => !effects.iter().any(is_for_use),
+            PlainValueSource::Default => !effects.iter().any(replaces_outside_trial),
             PlainValueSource::Nowhere => false,
         };
+
         let name = &usage.name;
-        let (about, why) = match effects.into_iter().min_by_key(|effect| effect.rank(is_suspect))? {
+        let (claim, reason) = match effects.into_iter().min_by_key(|effect| effect.rank(is_probably_used))? {
             Effect::Keeps => return None,
-            Effect::LacksFile(file, absent) => {
-                (DoubtedClaim::Placed, format!("{file} loads {absent} if it exists"))
+            Effect::LacksFile { file, absent_file } => {
+                (DoubtedClaim::Placed, format!("{file} loads {absent_file} if it exists"))
             }
-            Effect::LoadsUnread(file) => {
+            Effect::LoadsUnread { file } => {
                 (DoubtedClaim::AsWritten, format!("{file} loads variables that were not read"))
             }
-            Effect::Replaces { file, .. } if is_suspect => return Some(replaced_by(name, file)),
+            Effect::Replaces { file, .. } if is_probably_used => return Some(replaced_by(name, file)),
             Effect::Replaces { file, .. } => (DoubtedClaim::AsWritten, format!("{file} sets it")),
         };
-        let text =
-            format!("kraftlint assumes that {name} keeps this value, but {why}. Pass its value with --env.");
-        Some(Doubt::assumed(about, text))
+        let text = format!(
+            "kraftlint assumes that {name} keeps this value, but {reason}. Pass its value with --env."
+        );
+        Some(Doubt::assumed(claim, text))
     }
 }
 
-/// The doubt about a value that people probably use, although each known start replaces it.
+/// Returns the doubt about a value of the variable `name` that is probably still used, although a command in `file` replaces it.
+// RENAME replaced_value_doubt
 pub(crate) fn replaced_by(name: &str, file: &str) -> Doubt {
     let text = format!(
         "kraftlint assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
     );
     Doubt::assumed(DoubtedClaim::Replaced, text)
-}
-
-impl Effect<'_> {
-    /// The lowest leaves a fault the most severe.
-    fn rank(&self, is_suspect: bool) -> u8 {
-        match self {
-            Effect::Keeps => 0,
-            Effect::LacksFile(..) => 1,
-            Effect::Replaces { .. } if is_suspect => 2,
-            Effect::Replaces { .. } => 3,
-            Effect::LoadsUnread(_) => 4,
-        }
-    }
 }
 
 fn effect_of_call<'c>(
@@ -240,39 +272,44 @@ fn effect_of_call<'c>(
         }
         return Effect::Replaces { file, is_trial: call.is_trial };
     }
+
+    // Files that are missing or unread only cast doubt on a default.
+    if usage.source != PlainValueSource::Default {
+        return Effect::Keeps;
+    }
+    if variables.unread.is_some() || index.may_create_value(sources, call, usage) {
+        return Effect::LoadsUnread { file };
+    }
     match &variables.absent {
-        _ if usage.source != PlainValueSource::Default => Effect::Keeps,
-        _ if variables.unread.is_some() || index.may_create_value(sources, call, usage) => {
-            Effect::LoadsUnread(file)
-        }
-        Some(absent) => Effect::LacksFile(file, absent),
+        Some(absent_file) => Effect::LacksFile { file, absent_file },
         None => Effect::Keeps,
     }
 }
 
-/// Whether a command only passes on what Compose would find by itself.
+/// Returns `true` if `value`, which a command passes, is what Compose would use anyway.
 fn is_plain_value(
     sources: &Sources,
     value: &CommandVariable,
     usage: &VariableInCompose,
     env_files: &[FileId],
 ) -> bool {
-    let is_own = |path: &str| sources.find(path).is_some_and(|file| env_files.contains(&file));
+    let is_project_env_file = |path: &str| sources.find(path).is_some_and(|file| env_files.contains(&file));
     match value {
-        CommandVariable::Loaded(assignment) if is_own(&assignment.file) => true,
-        CommandVariable::MayBeLoaded(file) => is_own(file),
+        CommandVariable::Loaded(assignment) if is_project_env_file(&assignment.file) => true,
+        CommandVariable::MayBeLoaded(file) => is_project_env_file(file),
         _ => {
             usage.source == PlainValueSource::Default
-                && value.known().is_some_and(|own| is_default(sources, usage, own))
+                && value.known().is_some_and(|value| is_default(sources, usage, value))
         }
     }
 }
 
+/// Returns `true` if `usage` is written as `${NAME:-value}` or `${NAME-value}`.
 fn is_default(sources: &Sources, usage: &VariableInCompose, value: &str) -> bool {
     sources.text(usage.place).ends_with(&format!("-{value}}}"))
 }
 
-/// `None` if the guide speaks of the variable elsewhere, so that its reader may have set it.
+/// Returns the effect of a command in a guide, or `None` if the guide mentions the variable elsewhere, so that its readers may set it.
 fn effect_of_guide<'s>(
     reader: &Reader<'_>,
     start: &'s ComposeStart,
@@ -283,5 +320,5 @@ fn effect_of_guide<'s>(
         return Some(Effect::Replaces { file: path::file_name(file), is_trial: false });
     }
     let text = reader.content(file).ok()?;
-    (!crate::shared::files::reader::has_any(text.bytes(), &[&usage.name])).then_some(Effect::Keeps)
+    if has_any(text.bytes(), &[&usage.name]) { None } else { Some(Effect::Keeps) }
 }
