@@ -1,4 +1,4 @@
-//! What Ansible gives a host, as a plan compares it.
+//! The files and values that Ansible delivers to a host, in the form in which a plan compares them between revisions.
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
@@ -7,37 +7,42 @@ use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
-/// One round of a task, or all variables of cp-ansible for one node.
+/// What one iteration of a task delivers to a host, or all cp-ansible variables of one node.
 pub(crate) struct AnsibleDelivery {
-    /// The role that it belongs to; empty for a task of a play.
+    /// The name of the role that contains the task. Empty for a task that is directly in a play.
     pub(crate) role: String,
-    /// Its template, or else the file with its task.
+    /// The task's template, or else the file that contains the task.
     pub(crate) source: FileId,
-    /// It concerns Kafka even if its role does not set up the node.
+    /// The delivery affects Kafka even if its role does not set up the node.
     pub(crate) is_for_kafka: bool,
+    /// When a change to the delivery takes effect.
+    // RENAME takes_effect
     pub(crate) takes: TakesEffect,
     pub(crate) items: Vec<DeliveredItem>,
 }
 
+/// A single file, value or action in a delivery.
 pub(crate) enum DeliveredItem {
-    /// A filled-in template, and its path on the host.
+    /// A rendered template, and its path on the host.
     Rendered { path: String, text: Text },
-    /// The same for a file that is copied from `source`, with the `variable` of cp-ansible that names it.
+    /// A file that is copied from `source` to `path` on the host. `variable` is the cp-ansible variable that names the file.
     Copied { path: String, source: String, variable: Option<String> },
-    /// Something that may be shown.
+    /// A value that is safe to print.
     Value { name: String, value: Text },
-    /// A folder that is deleted in each run, at the place of its task.
+    /// A folder that each run deletes. The location of the text is that of the task.
     Removal(Text),
-    /// cp-ansible is told to restart nothing.
+    /// cp-ansible is configured not to restart any service.
     SkipsRestarts,
-    /// Anything else.
+    /// Any other input. Its values may be secrets, so only their digests are kept.
+    // RENAME Digests
     Marks { subject: InputSubject, marks: Vec<SecretDigest> },
 }
 
 impl DeliveredItem {
-    /// About the memory that it takes.
+    /// Returns roughly how many bytes of memory the item takes, for charging a budget.
+    // RENAME estimated_bytes
     pub(crate) fn bytes(&self) -> usize {
-        let own = match self {
+        let heap_bytes = match self {
             DeliveredItem::Rendered { text, .. }
             | DeliveredItem::Value { value: text, .. }
             | DeliveredItem::Removal(text) => 2 * text.as_str().len(),
@@ -47,11 +52,11 @@ impl DeliveredItem {
                 subject.to_string().len() + size_of_val(marks.as_slice())
             }
         };
-        size_of::<DeliveredItem>() + own
+        size_of::<DeliveredItem>() + heap_bytes
     }
 }
 
-/// Stands for a value that may be a secret. It only tells whether that has changed, and where it is.
+/// The hash and location of a value that may be a secret. This is enough to tell whether the value has changed.
 #[derive(Clone, Copy)]
 pub(crate) struct SecretDigest {
     pub(crate) digest: u64,

@@ -1,31 +1,35 @@
-//! Where platforms have assumed which files a node gets. The nodes come later, and with them the doubts.
+//! Records the assumptions that loaders make about the files of a node. They become doubts later, once the nodes exist.
 
 use kraftlint_model::ProcessRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
+/// The assumptions made so far.
 #[derive(Default)]
 pub(crate) struct AssumedFiles {
-    /// The folders of the inventories whose hosts were chosen for a play, each with that assumption.
+    /// The inventories whose hosts were assumed to run a play, by folder, each with the text of that assumption.
     pub(crate) inventories: HashMap<String, &'static str>,
-    /// The containers that mount their settings by a path on the host, each with the end of that path.
+    /// The containers that mount their settings from a host path, each with the file that this path is assumed to refer to.
+    // RENAME mounted_files
     pub(crate) mounts: HashMap<ProcessRef, String>,
-    /// The processes and anchors of the nodes whose settings an unread program may change.
+    /// The process and anchor of each node whose settings may be changed by a program that was not read.
+    // RENAME rewritten_nodes
     pub(crate) rewritten: HashSet<(Option<ProcessRef>, Span)>,
-    /// The keys to which a start script gives an empty value.
+    /// The locations of the keys that a start script sets to an empty value.
+    // RENAME keys_left_empty
     pub(crate) left_empty: HashSet<Span>,
-    /// The files that such a path may mean, although it was not followed.
+    /// The files that a mounted host path may refer to, but that were not used because the match is ambiguous.
     pub(crate) perhaps_mounted: HashSet<String>,
-    /// The containers with settings that only stand in for a file which was not read.
+    /// The containers whose settings are only a substitute for a file that was not read.
     pub(crate) provisional: HashMap<ProcessRef, Vec<ProvisionalSettings>>,
 }
 
-/// Settings that a node is checked with, although a file that was not read may have others.
+/// Settings that a node is checked with, although an unread file may override them.
 pub(crate) struct ProvisionalSettings {
-    /// The example that has them. Without one, they are all variables of the container.
+    /// The example file that contains the settings. `None` means all variables of the container.
     pub(crate) file: Option<FileId>,
     /// The `env_file` or the mount that leads to the unread file.
     pub(crate) place: Span,
-    /// `kraftlint assumes that …`
+    /// The text for the user, which starts with "kraftlint assumes that".
     pub(crate) assumption: String,
 }

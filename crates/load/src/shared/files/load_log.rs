@@ -1,4 +1,4 @@
-//! What loading has to say about the files themselves. Every stage adds to it.
+//! Collects notes and problems about the files themselves, from all phases of loading.
 
 use kraftlint_model::UnreadDeployment;
 use kraftlint_model::files::note::FileNote;
@@ -9,51 +9,56 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 
+/// How each file was used, and what could not be read.
 #[derive(Default)]
 pub(crate) struct LoadLog {
     notes: Vec<FileNote>,
     /// Problems in files that do not belong to a deployment.
     pub(crate) problems: Vec<ComposeProblem>,
-    /// The places of those among them that are about a client, and not about a node.
+    /// The locations of the `problems` that are about a client instead of a node.
+    // RENAME client_problem_spans
     pub(crate) unseen_clients: HashSet<Span>,
-    /// Mistakes in the files of Ansible.
+    /// The mistakes in Ansible files and Helm templates.
+    // RENAME template_mistakes
     pub(crate) slips: Vec<kraftlint_model::deployments::template_mistakes::TemplateMistakes>,
-    /// What a stage had to leave out.
+    /// The deployments that could not be read.
     pub(crate) unread: Vec<UnreadDeployment>,
-    /// The same for what was beyond a limit. It is always named, whatever else is said about its file.
+    /// The input that was skipped, usually because it exceeded a limit. It is reported whatever other notes its file has.
     pub(crate) left_out: Vec<InputGap>,
-    /// For comparing scripts with nodes.
+    /// Limits the work of comparing scripts with nodes.
     budget: Budget,
-    /// Comments that may have instructions for kraftlint.
+    /// The comments that may contain directives for kraftlint.
     pub(crate) comments: Vec<Span>,
 }
 
 impl LoadLog {
     /// Records how a file was used. A later note replaces an earlier one.
-    pub(crate) fn note(&mut self, path: &str, used: bool, what: impl Into<String>) {
-        self.notes.push(FileNote { path: path.to_owned(), used, what: what.into() });
+    pub(crate) fn note(&mut self, path: &str, used: bool, description: impl Into<String>) {
+        self.notes.push(FileNote { path: path.to_owned(), used, what: description.into() });
     }
 
-    /// Takes the steps for comparing a script with nodes, or records that it was left out.
+    /// Charges `steps` for comparing a script with nodes. If that exceeds the budget, records the script as skipped and returns `false`.
+    // RENAME try_charge_comparison
     pub(crate) fn affords(&mut self, script: FileId, steps: usize) -> bool {
         let Err(limit) = self.budget.part(|| self.budget.spend(steps)) else { return true };
-        let what = "this script was not compared with the nodes near it";
-        self.left_out.push(beyond(limit, Span::new(script, 0..0), what));
+        let consequence = "this script was not compared with the nodes near it";
+        self.left_out.push(beyond(limit, Span::new(script, 0..0), consequence));
         false
     }
 
-    /// The `earlier` notes that were taken, with those that have come since.
+    /// Like [`Self::take_notes`], but also includes the `earlier` notes from a previous call, which newer notes replace.
     pub(crate) fn take_notes_after(&mut self, earlier: Vec<FileNote>) -> Vec<FileNote> {
         self.notes.splice(0..0, earlier);
         self.take_notes()
     }
 
-    /// The last note on each file, sorted by path.
+    /// Removes all notes, and returns the last one for each file, sorted by path.
     pub(crate) fn take_notes(&mut self) -> Vec<FileNote> {
         let mut notes = std::mem::take(&mut self.notes);
+        // The sort is stable and `dedup_by` keeps the first of equal items, so the newest note must come first.
         notes.reverse();
         notes.order_by(|a, b| a.path.cmp(&b.path));
-        notes.dedup_by(|later, first| later.path == first.path);
+        notes.dedup_by(|older, newest| older.path == newest.path);
         notes
     }
 }

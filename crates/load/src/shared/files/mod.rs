@@ -1,4 +1,4 @@
-//! The `Reader`, which opens and parses each file once, and what it remembers about files.
+//! The `Reader`, which opens and parses each file once, and the records that loading keeps about files.
 
 pub(crate) mod ansible_delivery;
 pub(crate) mod assumed;

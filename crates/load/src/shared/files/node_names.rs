@@ -1,9 +1,10 @@
-//! The names of nodes and clients: their paths below the root.
+//! Derives the names of nodes, clients and clusters from paths, relative to the root of the run.
 
 use kraftlint_model::Model;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
 
+/// Turns paths into names for display.
 #[derive(Clone, Copy)]
 pub(crate) struct NodeNamer<'a> {
     /// The root that the user gave or, for several roots, the folder that contains them all.
@@ -11,12 +12,13 @@ pub(crate) struct NodeNamer<'a> {
 }
 
 impl<'a> NodeNamer<'a> {
-    /// `roots` are normalised.
+    /// Creates a namer for the given `roots`, which must be normalised.
     pub(crate) fn new(roots: &'a [String]) -> NodeNamer<'a> {
         NodeNamer { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
     }
 
-    /// What a cluster is called if its nodes share no folder below the root.
+    /// Returns the name for a cluster whose nodes share no folder below the root.
+    // RENAME root_cluster_name
     pub(crate) fn of_root(self) -> &'a str {
         match path::file_name(self.root) {
             "" | "." | ".." => "cluster",
@@ -24,17 +26,24 @@ impl<'a> NodeNamer<'a> {
         }
     }
 
-    /// The folder of the setup that a file is in, but none above the root.
+    /// Returns the nearest folder above `file` that has nodes in or below it, or the root if that is nearer.
+    // RENAME setup_folder
     pub(crate) fn top(self, model: &Model, file: &'a str) -> &'a str {
         std::cmp::max_by_key(model.setup(file), self.root, |folder| folder.len())
     }
 
-    /// The name of what a file configures: its path without the extension.
+    /// Returns the name of the node or client that the file `name` configures: its path below the root, without a known extension.
+    // RENAME name_for_file
     pub(crate) fn of_file(self, name: &str) -> String {
-        let shown = self.below_root(name);
-        by_name::LEFT_OUT_OF_NAMES.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
+        let relative = self.below_root(name);
+        by_name::LEFT_OUT_OF_NAMES
+            .iter()
+            .find_map(|suffix| relative.strip_suffix(suffix))
+            .unwrap_or(relative)
+            .to_owned()
     }
 
+    /// Returns the path `name` relative to the root. The root itself becomes its last component, and a path outside it is unchanged.
     pub(crate) fn below_root(self, name: &str) -> &str {
         if self.root == name {
             return path::file_name(name);

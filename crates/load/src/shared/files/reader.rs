@@ -1,4 +1,4 @@
-//! Opens and parses files, each of them once.
+//! Opens and parses each file once, and holds the state that all phases of loading share.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -30,7 +30,7 @@ use kraftlint_reading::yaml::{self, YamlTree};
 use kraftlint_reading::{by_name, comments};
 use memchr::memmem;
 
-/// The files of a run, and what the user has said about them.
+/// Gives cached access to the files of a run, and holds the user's options and what loading has learned about the files.
 pub(crate) struct Reader<'a> {
     pub(crate) files: &'a dyn Files,
     pub(crate) options: LoadOptions<'a>,
@@ -38,36 +38,39 @@ pub(crate) struct Reader<'a> {
     /// The files that were opened so far.
     pub(crate) sources: Sources,
     pub(crate) log: LoadLog,
-    parsed: HashMap<FileId, Arc<Properties>>,
-    /// Several modules look for different things in one file.
-    trees: RefCell<HashMap<FileId, Rc<YamlTree>>>,
-    triples: RefCell<HashMap<FileId, TrigramFilter>>,
-    /// The same for the files without their comments.
-    codes: RefCell<HashMap<FileId, Text>>,
+    property_files: HashMap<FileId, Arc<Properties>>,
+    yaml_trees: RefCell<HashMap<FileId, Rc<YamlTree>>>,
+    /// The filters that let [`Reader::mentions`] rule out most words without a search.
+    trigrams: RefCell<HashMap<FileId, TrigramFilter>>,
+    /// The results of [`Reader::code`].
+    code_texts: RefCell<HashMap<FileId, Text>>,
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
-    whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
+    scripts_with_messages: RefCell<HashMap<FileId, Arc<Script>>>,
     pub(crate) assumed: AssumedFiles,
     routines: RefCell<HashMap<FileId, Rc<[Routine]>>>,
     /// The routines that may lead to Compose, with their calls of it.
     pub(crate) calls: Rc<[RoutineCalls]>,
-    /// Scripts that a container runs.
+    /// The scripts that run inside a container.
+    // RENAME scripts_in_containers
     pub(crate) in_containers: HashSet<FileId>,
-    /// Shell files that were read as the env file of a host.
+    /// The shell files that were read as the env file of a host.
+    // RENAME sourced_env_files
     pub(crate) sourced: HashSet<FileId>,
-    /// Each rendered unit has an entry, because its name may not show what it is.
+    /// The drop-in files of each systemd unit. Every rendered unit has an entry, because its name may not show that it is a unit.
     pub(crate) drop_ins: DropIns,
-    /// The units that were filled in for a host, and start a node there.
+    /// The systemd units that were rendered for a host and start a node there.
     pub(crate) rendered_units: Vec<FileId>,
-    /// The same for clients and tools, until they are read.
+    /// The client configurations and scripts that were rendered for a host, until they are read.
     pub(crate) rendered: RenderedFiles,
-    /// What Ansible gives the host with each folder. Empty unless it is for a plan.
+    /// What Ansible delivers to each host, by the host's folder. Only filled when loading for a plan.
     pub(crate) deliveries: HashMap<String, Vec<AnsibleDelivery>>,
-    /// The source files that were searched; `None` for those without any sign.
+    /// The source code files that were searched, by path. The value is `None` if a file has nothing of interest.
+    // RENAME searched_sources
     pub(crate) searched: RefCell<HashMap<String, Option<SearchedSource>>>,
     pub(crate) full_of_nuls: FullOfNuls,
 }
 
-/// A source file that may matter.
+/// A source code file that may be relevant.
 #[derive(Clone)]
 pub(crate) struct SearchedSource {
     pub(crate) content: FileContent,
@@ -82,12 +85,12 @@ impl<'a> Reader<'a> {
             names,
             sources: Sources::default(),
             log: LoadLog::default(),
-            parsed: HashMap::default(),
-            trees: RefCell::default(),
-            triples: RefCell::default(),
-            codes: RefCell::default(),
+            property_files: HashMap::default(),
+            yaml_trees: RefCell::default(),
+            trigrams: RefCell::default(),
+            code_texts: RefCell::default(),
             scripts: RefCell::default(),
-            whole_scripts: RefCell::default(),
+            scripts_with_messages: RefCell::default(),
             assumed: AssumedFiles::default(),
             routines: RefCell::default(),
             calls: Rc::new([]),
@@ -102,11 +105,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The options that count in a file.
+    /// Returns the options that apply to a file.
+    // RENAME options_of_file
     pub(crate) fn options_in(&self, file: FileId) -> FolderOptions<'a> {
         self.options.at(config_scope::of_file(&self.sources, file))
     }
 
+    // RENAME options_of_node
     pub(crate) fn options_of(&self, node: &Node) -> FolderOptions<'a> {
         self.options.at(config_scope::of_node(&self.sources, node))
     }
@@ -115,21 +120,24 @@ impl<'a> Reader<'a> {
         self.options.at(config_scope::of_process(&self.sources, process))
     }
 
-    /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.
+    /// Returns `true` if a file contains any of the `words`, even in a comment. This only tells whether the file is worth parsing.
     pub(crate) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
-        // The stages ask each file for dozens of words.
+        // Each file is searched for dozens of words, so building a filter pays off.
         let text = self.sources.file(file).bytes();
-        let mut known = self.triples.borrow_mut();
-        let triples = known.entry(file).or_insert_with(|| TrigramFilter::of(text));
-        words.iter().any(|word| triples.allow(word) && has_any(text, &[word]))
+        let mut filters = self.trigrams.borrow_mut();
+        let trigrams = filters.entry(file).or_insert_with(|| TrigramFilter::of(text));
+        words.iter().any(|word| trigrams.allow(word) && has_any(text, &[word]))
     }
 
-    /// Most YAML is one of these, and has neither the settings of a program nor the values of a chart at its top.
+    /// Returns `true` if a file looks like a Kubernetes manifest or a GitHub workflow.
+    ///
+    /// Most YAML files are one of these, and so have neither application settings nor chart values at their top level.
     pub(crate) fn is_manifest_or_workflow(&self, file: FileId) -> bool {
         let has_all = |keys: [&str; 2]| keys.iter().all(|key| self.mentions(file, &[key]));
         has_all(["\njobs:", "\non:"]) || has_all(["\nkind:", "\nmetadata:"])
     }
 
+    /// Adds the file `name` to the sources, unless it is there already.
     pub(crate) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {
         match self.sources.find(name) {
             Some(file) => Ok(file),
@@ -137,75 +145,73 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What is in a file, without making it one of the sources.
+    /// Returns the content of a file without adding it to the sources.
     pub(crate) fn content(&self, name: &str) -> Result<FileContent, ReadError> {
         match (self.sources.find(name), self.searched.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
-            (None, Some(Some(found))) => Ok(found.content.clone()),
+            (None, Some(Some(source))) => Ok(source.content.clone()),
             _ => self.files.content(name).inspect(|content| self.full_of_nuls.note(name, content)),
         }
     }
 
-    /// Was the file at `name` opened, and is it a script?
+    /// Returns `true` if the file `name` has been opened and is a script.
     pub(crate) fn is_script(&self, name: &str) -> bool {
         self.sources.find(name).is_some_and(|file| by_name::is_script(self.sources.file(file)))
     }
 
-    /// The file as YAML.
+    /// Returns the file parsed as YAML.
     pub(crate) fn yaml(&self, file: FileId) -> Rc<YamlTree> {
         let source = self.sources.file(file);
         let parse = || Rc::new(yaml::parse(file, source.content(), source.may_have_directive()));
-        Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
+        Rc::clone(self.yaml_trees.borrow_mut().entry(file).or_insert_with(parse))
     }
 
-    /// The text of a file, with blanks in place of a byte order mark, of its comments and of the messages that its scripts print.
+    /// Returns the text of a file, with spaces in place of its byte order mark, its comments and the messages that its scripts print.
     pub(crate) fn code(&self, file: FileId) -> Text {
-        let source = self.sources.file(file);
-        let blank = || {
-            let place = Span::new(file, 0..source.bytes().len());
-            let text = source.content().with_blank_mark();
-            let text = comments::blank(source.name(), &text);
-            let scripts = if has_any(text.as_bytes(), &without_comments::PROSE) {
-                self.scripts_in(file)
-            } else {
-                Vec::new()
-            };
-            Text::literal(
-                without_comments::without_prose(&text, file, &scripts),
-                place,
-                ValueEncoding::default(),
-            )
-        };
-        self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
+        self.code_texts
+            .borrow_mut()
+            .entry(file)
+            .or_insert_with(|| self.blank_comments_and_messages(file))
+            .clone()
     }
 
-    /// The same for the file at `name`, if it is there.
+    fn blank_comments_and_messages(&self, file: FileId) -> Text {
+        let source = self.sources.file(file);
+        let text = source.content().with_blank_mark();
+        let text = comments::blank(source.name(), &text);
+
+        let may_have_prose = has_any(text.as_bytes(), &without_comments::PROSE);
+        let scripts = if may_have_prose { self.scripts_in(file) } else { Vec::new() };
+        let code = without_comments::without_prose(&text, file, &scripts);
+        Text::literal(code, Span::new(file, 0..source.bytes().len()), ValueEncoding::default())
+    }
+
+    /// Opens the file `name` and returns its [code](Reader::code), or `None` if it cannot be read.
     pub(crate) fn code_at(&mut self, name: &str) -> Option<Text> {
         self.open(name).ok().map(|file| self.code(file))
     }
 
-    /// The file itself if it is a script, or those inside it.
+    /// Returns the file itself if it is a script, or else the embedded scripts that may have comments or messages.
     fn scripts_in(&self, file: FileId) -> Vec<Arc<Script>> {
         let source = self.sources.file(file);
-        let inside = match role_of(source.name()) {
-            Some(Role::Script) => return vec![self.script(file)],
-            Some(Role::Yaml) => return self.scripts_with(Role::Yaml, file, &without_comments::PROSE),
-            _ if by_name::has_shebang(source.bytes()) => return vec![self.script(file)],
+        match role_of(source.name()) {
+            Some(Role::Script) => vec![self.script(file)],
+            Some(Role::Yaml) => self.scripts_with(Role::Yaml, file, &without_comments::PROSE),
+            _ if by_name::has_shebang(source.bytes()) => vec![self.script(file)],
             _ if by_name::dockerfile_variant(path::file_name(source.name())).is_some() => {
-                dockerfile::scripts(file, source.as_str())
+                dockerfile::scripts(file, source.as_str()).into_iter().map(Arc::new).collect()
             }
             _ => Vec::new(),
-        };
-        inside.into_iter().map(Arc::new).collect()
+        }
     }
 
-    /// All commands of a file, in the groups in which they run.
+    /// Returns the commands of a file, grouped into the scripts, units, make targets or jobs that run them.
     pub(crate) fn routines(&self, role: Role, file: FileId) -> Rc<[Routine]> {
-        if let Some(known) = self.routines.borrow().get(&file) {
-            return Rc::clone(known);
+        if let Some(cached) = self.routines.borrow().get(&file) {
+            return Rc::clone(cached);
         }
         let sources = &self.sources;
-        let found = match (role, CommandOrigin::of_file(sources.name(file))) {
+        let parsed = match (role, CommandOrigin::of_file(sources.name(file))) {
             (Role::Yaml, _) => routines::in_yaml(sources, &self.yaml(file)),
             (Role::Script, CommandOrigin::Target) => {
                 routines::targets(sources, file, &self.script(file), &self.code(file))
@@ -214,31 +220,36 @@ impl<'a> Reader<'a> {
             (Role::Script, _) => vec![routines::whole(sources, file, self.script(file))],
             _ => Vec::new(),
         };
-        Rc::clone(self.routines.borrow_mut().entry(file).or_insert(found.into()))
+        Rc::clone(self.routines.borrow_mut().entry(file).or_insert(parsed.into()))
     }
 
-    /// The steps in a YAML file that have a `wanted` origin and one of these words. No others are parsed.
+    /// Returns the steps in a YAML file that mention any of the `words` and have a wanted origin. Other steps are not parsed.
+    // RENAME steps_mentioning
     pub(crate) fn steps_with(
         &self,
         file: FileId,
         words: &[&str],
-        wanted: &dyn Fn(CommandOrigin) -> bool,
+        is_wanted: &dyn Fn(CommandOrigin) -> bool,
     ) -> Vec<(CommandOrigin, Arc<Script>)> {
         if !self.mentions(file, words) {
             return Vec::new();
         }
-        let (mut found, mut seen) = (Vec::new(), HashSet::default());
+
+        let mut steps = Vec::new();
+        // Several routines may share a step.
+        let mut visited = HashSet::default();
         for shell in self.routines(Role::Yaml, file).iter().flat_map(|routine| &routine.shells) {
             for step in &shell.steps {
-                if wanted(shell.origin) && seen.insert(Rc::as_ptr(step)) && step.mentions(words) {
-                    found.push((shell.origin, Arc::clone(step.script())));
+                if is_wanted(shell.origin) && visited.insert(Rc::as_ptr(step)) && step.mentions(words) {
+                    steps.push((shell.origin, Arc::clone(step.script())));
                 }
             }
         }
-        found
+        steps
     }
 
-    /// The same for any file and origin.
+    /// Returns the scripts that mention any of the `words`: the file itself if it is a script, or the steps of a YAML file.
+    // RENAME scripts_mentioning
     pub(crate) fn scripts_with(&self, role: Role, file: FileId, words: &[&str]) -> Vec<Arc<Script>> {
         match role {
             Role::Script if self.mentions(file, words) => vec![self.script(file)],
@@ -249,23 +260,25 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Is one of these words in the [code](Reader::code) of a file? Only for a file whose purpose is known.
+    /// Returns `true` if any of the `words` is in the [code](Reader::code) of a file. Use this only for files whose purpose is known.
+    // RENAME code_contains
     pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
         words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))
     }
 
-    /// Does a command of this script work with one of these words?
+    /// Returns `true` if a command in the script `file` mentions any of the `words`.
     pub(crate) fn script_mentions(&self, file: FileId, words: &[&str]) -> bool {
         self.mentions(file, words) && self.script(file).mentions_any(words)
     }
 
-    /// The releases of Kafka that a file names outside of its comments.
+    /// Returns the Kafka releases that a file mentions outside comments, with their locations.
+    // RENAME mentioned_releases
     pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, NamedReleases)> {
-        let found = mention::releases(self.code(file).as_str());
-        found.into_iter().map(|one| (Span::new(file, one.range), one.named)).collect()
+        let mentions = mention::releases(self.code(file).as_str());
+        mentions.into_iter().map(|mention| (Span::new(file, mention.range), mention.named)).collect()
     }
 
-    /// The file as a shell script, a systemd unit or a makefile, without its messages.
+    /// Returns the file parsed as a shell script, systemd unit or makefile, without the messages that it prints.
     pub(crate) fn script(&self, file: FileId) -> Arc<Script> {
         let mut scripts = self.scripts.borrow_mut();
         let script = scripts.entry(file).or_insert_with(|| match self.whole_script(file) {
@@ -275,23 +288,28 @@ impl<'a> Reader<'a> {
         Arc::clone(script)
     }
 
-    /// The same with its messages, for other programs.
+    /// Like [`Reader::script`], but keeps the printed messages.
+    // RENAME script_with_messages
     pub(crate) fn whole_script(&self, file: FileId) -> Arc<Script> {
         let parse = || Arc::new(script::parse_source(&self.sources, file, &self.drop_ins));
-        Arc::clone(self.whole_scripts.borrow_mut().entry(file).or_insert_with(parse))
+        Arc::clone(self.scripts_with_messages.borrow_mut().entry(file).or_insert_with(parse))
     }
 
-    /// All of the file at `name`, if it is text.
+    /// Opens the file `name` and returns its whole text, or `None` if it cannot be read or contains a NUL byte.
+    // RENAME read_text
     pub(crate) fn text(&mut self, name: &str) -> Option<Text> {
         let file = self.open(name).ok()?;
         let text = self.sources.file(file).as_str();
-        (!text.contains('\0'))
-            .then(|| Text::literal(text, Span::new(file, 0..text.len()), ValueEncoding::default()))
+        if text.contains('\0') {
+            return None;
+        }
+        Some(Text::literal(text, Span::new(file, 0..text.len()), ValueEncoding::default()))
     }
 
-    /// The property file at `name`, parsed.
+    /// Opens and parses the property file `name`.
+    // RENAME open_properties
     pub(crate) fn properties(&mut self, name: &str) -> Result<(FileId, Arc<Properties>), ReadError> {
-        // The target of a link is not a second file.
+        // A symbolic link is opened under the name of its target, so that both count as one file.
         let target = self.files.target(name);
         let file = self.open(target.as_deref().unwrap_or(name))?;
         if self.sources.file(file).content().is_full_of_nuls() {
@@ -300,21 +318,24 @@ impl<'a> Reader<'a> {
         Ok((file, self.parse(file)))
     }
 
+    /// Returns the file parsed as a property file. The first call logs its comments if they may contain directives.
+    // RENAME parse_properties
     pub(crate) fn parse(&mut self, file: FileId) -> Arc<Properties> {
-        if let Some(known) = self.parsed.get(&file) {
-            return Arc::clone(known);
+        if let Some(cached) = self.property_files.get(&file) {
+            return Arc::clone(cached);
         }
         let source = self.sources.file(file);
         let parsed = Arc::new(properties::parse_file(file, source.content()));
         if source.may_have_directive() {
             self.log.comments.extend(&parsed.comments);
         }
-        self.parsed.insert(file, Arc::clone(&parsed));
+        self.property_files.insert(file, Arc::clone(&parsed));
         parsed
     }
 }
 
-/// Does the text contain any of these words? This quick look rules out most files.
+/// Returns `true` if `text` contains any of the `words`.
+// RENAME contains_any_word
 pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     words.iter().any(|word| memmem::find(text, word.as_bytes()).is_some())
 }
