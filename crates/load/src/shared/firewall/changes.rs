@@ -1,27 +1,29 @@
-//! What one task or command does to a firewall.
+//! The changes that a single task or command makes to a firewall.
 
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::{FirewallAction, FirewallManager, FirewallRule};
 
+/// A change to one firewall, with the task or command that makes it.
 #[derive(Clone)]
 pub(crate) struct FirewallStep {
     pub(crate) manager: FirewallManager,
     pub(crate) change: FirewallChange,
     pub(crate) place: Span,
-    /// Its task or command may not run.
+    /// The task or command may not run.
     pub(crate) is_conditional: bool,
 }
 
 #[derive(Clone)]
 pub(crate) enum FirewallChange {
-    /// Turns it on.
+    /// Turns the firewall on.
     Start,
-    /// Only works if it is on.
+    /// A command that only works while the firewall is on, and so shows that it is.
+    // RENAME AssumeRunning
     Use,
-    /// One of these two, in a task that may not be for this machine.
+    /// Turns the firewall on or needs it to be on, in a task that may not run on this machine.
     MayStart,
     Stop,
-    /// It stays on, but does not start with the machine.
+    /// The firewall stays on, but does not start after a reboot.
     Disable,
     Reboot,
     /// firewalld replaces its runtime rules with the permanent ones.
@@ -30,36 +32,40 @@ pub(crate) enum FirewallChange {
     Save,
     /// Drops all rules and policies.
     Reset,
+    /// Sets firewalld's default zone.
+    // RENAME SetDefaultZone
     DefaultZone(String),
     Add(FirewallEntry),
     Remove(FirewallEntry),
-    /// Rules that no later command changes: they are uncertain, or lost.
+    /// Adds rules that no later command can replace or remove, because they are uncertain or have no effect.
+    // RENAME AddUntracked
     Loose(Vec<FirewallRule>),
 }
 
-/// What a firewall stores for one command.
+/// The rules that a firewall stores for one command.
 #[derive(Clone)]
 pub(crate) struct FirewallEntry {
-    /// The zone of firewalld, which is empty for the default zone. For ufw, the direction.
+    /// For firewalld, the zone, which is empty if the command names none. For ufw, the direction: [`INCOMING`] or [`OUTGOING`].
     pub(super) zone: String,
-    /// A command with the same zone and key replaces or removes it.
+    /// Identifies the entry within its zone. A later command with the same zone and key changes or removes it.
     pub(super) key: String,
     pub(super) kind: FirewallEntryKind,
     pub(super) store: FirewalldStore,
     pub(super) rules: Vec<FirewallRule>,
 }
 
-/// Entries are tried in this order.
+/// The kinds of entries, in the order in which the firewall tries them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum FirewallEntryKind {
-    /// Sends the callers of its rule to its zone.
+    /// Assigns the source addresses of the entry's rule to its zone.
     Source,
-    /// Sends an unknown part of the callers to its zone.
+    /// Assigns a network interface, and so an unknown part of the connections, to the zone.
     Interface,
-    /// Goes before the rules that are already there.
+    /// A rule that goes before the existing ones.
     First,
+    /// A rule that goes after the existing ones.
     Last,
-    /// Decides what no rule is for.
+    /// The default action for connections that match no rule.
     Policy,
 }
 
@@ -71,11 +77,14 @@ pub(super) enum FirewalldStore {
     Both,
 }
 
+/// The zone of ufw's rules for incoming connections.
+pub(super) const INCOMING: &str = "in";
+
 /// The zone of ufw's rules for outgoing connections.
 pub(super) const OUTGOING: &str = "out";
 
 impl FirewallChange {
-    /// It was not understood, so it may open or close any port.
+    /// Returns the change for a command that was not understood, and so may open or close any port.
     pub(crate) fn unknown(place: Span) -> FirewallChange {
         FirewallChange::Loose(
             [FirewallAction::Allow, FirewallAction::Deny]
@@ -84,11 +93,18 @@ impl FirewallChange {
         )
     }
 
+    /// Returns a change that may open any port, but closes none.
+    // RENAME may_open_any_port
     pub(crate) fn may_open(place: Span) -> FirewallChange {
         FirewallChange::Loose(vec![FirewallRule::for_all(FirewallAction::Allow, place).uncertain()])
     }
 
-    /// The rules that it adds.
+    /// Returns a change without any effect on TCP connections.
+    pub(super) fn none() -> FirewallChange {
+        FirewallChange::Loose(Vec::new())
+    }
+
+    // RENAME added_rules
     pub(crate) fn rules(&self) -> &[FirewallRule] {
         match self {
             FirewallChange::Add(FirewallEntry { rules, .. }) | FirewallChange::Loose(rules) => rules,
@@ -96,7 +112,7 @@ impl FirewallChange {
         }
     }
 
-    /// The rules that it takes away.
+    // RENAME removed_rules
     pub(crate) fn removed(&self) -> &[FirewallRule] {
         match self {
             FirewallChange::Remove(entry) => &entry.rules,
@@ -108,14 +124,16 @@ impl FirewallChange {
         matches!(self, FirewallChange::Add(entry) if entry.zone == OUTGOING)
     }
 
-    /// Does it add a rule that blocks something, or take rules away?
+    /// Returns `true` if the change adds a blocking rule or removes rules.
+    // RENAME may_close_ports
     pub(crate) fn closes(&self) -> bool {
         matches!(self, FirewallChange::Remove(_) | FirewallChange::Reset)
             || self.rules().iter().any(|rule| rule.action == FirewallAction::Deny)
     }
 }
 
-pub(super) fn steps(
+/// Wraps the `changes` of the task or command at `place` as unconditional steps.
+pub(super) fn to_steps(
     manager: FirewallManager,
     changes: Vec<FirewallChange>,
     place: Span,
@@ -123,21 +141,23 @@ pub(super) fn steps(
     changes.into_iter().map(|change| FirewallStep { manager, change, place, is_conditional: false }).collect()
 }
 
-/// The same change in whichever firewall the machine has.
+/// Returns steps that make `change` in both ufw and firewalld, because the machine may have either.
+// RENAME steps_for_any_firewall
 pub(crate) fn in_any(change: &FirewallChange, place: Span) -> Vec<FirewallStep> {
     [FirewallManager::Ufw, FirewallManager::Firewalld]
         .into_iter()
-        .flat_map(|manager| steps(manager, vec![change.clone()], place))
+        .flat_map(|manager| to_steps(manager, vec![change.clone()], place))
         .collect()
 }
 
-/// Something that may open or close any port in any firewall.
+/// Returns steps that may open or close any port in either firewall.
+// RENAME unknown_steps
 pub(crate) fn unknown(place: Span) -> Vec<FirewallStep> {
     in_any(&FirewallChange::unknown(place), place)
 }
 
-/// What removing these rules may do, if it is unknown whether they are removed.
-pub(super) fn opposites(rules: &[FirewallRule]) -> Vec<FirewallRule> {
+/// Returns uncertain rules with the opposite actions. They model a command that may or may not remove `rules`.
+pub(super) fn uncertain_opposites(rules: &[FirewallRule]) -> Vec<FirewallRule> {
     let opposite =
         |rule: &FirewallRule| if rule.allows() { FirewallAction::Deny } else { FirewallAction::Allow };
     rules.iter().map(|rule| FirewallRule { action: opposite(rule), ..rule.uncertain() }).collect()

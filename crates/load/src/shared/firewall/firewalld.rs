@@ -1,16 +1,16 @@
-//! `firewall-cmd` of firewalld 1.3.3, and the module `firewalld` of ansible.posix.
+//! Turns `firewall-cmd` commands, as in firewalld 1.3.3, and tasks of Ansible's `ansible.posix.firewalld` module into firewall changes.
 
 use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind, FirewalldStore};
-use super::values::{TaskOptions, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp};
+use super::rich_rule::{add_rich_rule, has_invalid_port_syntax};
+use super::values::{
+    TaskOptions, ineffective_rules, is_port_list, is_true, limit_to_addresses, may_be_tcp, rules_for_ports,
+};
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::{FirewallAction, FirewallRule, IneffectiveRuleReason};
 use kraftlint_reading::text::Holes as _;
 
-/// What a zone can have, as the options of the command call it.
-const THINGS: [&str; 7] = ["port", "service", "rich-rule", "protocol", "source", "interface", "target"];
-
-/// Parts of the options that neither open nor close a port.
-const HARMLESS: [&str; 17] = [
+/// Substrings of the options that neither open nor close a port.
+const HARMLESS_OPTIONS: [&str; 17] = [
     "--check",
     "--get-",
     "--help",
@@ -30,69 +30,118 @@ const HARMLESS: [&str; 17] = [
     "-masquerade",
 ];
 
-/// What the options of one task or command share.
-struct Call<'c> {
-    zone: &'c str,
-    store: FirewalldStore,
-    place: Span,
+/// The command-line tools of firewalld.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum FirewalldTool {
+    /// `firewall-cmd`, which talks to the running daemon.
+    Online,
+    /// `firewall-offline-cmd`, whose rules take effect when firewalld starts.
+    Offline,
 }
 
-pub(super) fn of_task(option: TaskOptions<'_>, place: Span) -> Vec<FirewallChange> {
+/// The kinds of settings that a zone has.
+#[derive(Clone, Copy)]
+enum ZoneSetting {
+    Port,
+    Service,
+    RichRule,
+    Protocol,
+    Source,
+    Interface,
+    Target,
+}
+
+impl ZoneSetting {
+    const ALL: [Self; 7] = [
+        Self::Port,
+        Self::Service,
+        Self::RichRule,
+        Self::Protocol,
+        Self::Source,
+        Self::Interface,
+        Self::Target,
+    ];
+
+    /// Returns the name in options, such as `port` in `--add-port`.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Port => "port",
+            Self::Service => "service",
+            Self::RichRule => "rich-rule",
+            Self::Protocol => "protocol",
+            Self::Source => "source",
+            Self::Interface => "interface",
+            Self::Target => "target",
+        }
+    }
+
+    fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|setting| setting.name() == name)
+    }
+}
+
+/// Returns the changes that an Ansible task makes.
+pub(super) fn task_changes(option: TaskOptions<'_>, place: Span) -> Vec<FirewallChange> {
     let (permanent, immediate) = (option(&["permanent"]), option(&["immediate"]));
-    let store = match (is_true(&permanent) || permanent.as_str().has_hole(), is_true(&immediate)) {
+    let may_be_permanent = is_true(&permanent) || permanent.as_str().has_hole();
+    let store = match (may_be_permanent, is_true(&immediate)) {
         (true, true) => FirewalldStore::Both,
         (true, false) => FirewalldStore::Permanent,
         (false, _) => FirewalldStore::Runtime,
     };
-    let call = Call { zone: &option(&["zone"]), store, place };
+    let invocation = Invocation { zone: &option(&["zone"]), store, place };
 
     let mut changes = Vec::new();
-    for thing in THINGS {
-        let value = option(&[&thing.replace('-', "_")]);
+    for setting in ZoneSetting::ALL {
+        let value = option(&[&setting.name().replace('-', "_")]);
+        if value.is_empty() {
+            continue;
+        }
         match option(&["state"]).as_str() {
-            _ if value.is_empty() => {}
-            "disabled" | "absent" => changes.extend(call.remove(thing, &value)),
+            "disabled" | "absent" => changes.extend(invocation.remove(setting, &value)),
             state if state.has_hole() => {
                 changes.extend([FirewallChange::unknown(place), FirewallChange::Use])
             }
-            _ => changes.extend([call.add(thing, &value), FirewallChange::Use]),
+            _ => changes.extend([invocation.add(setting, &value), FirewallChange::Use]),
         }
     }
+
+    // A rule with a timeout expires at some point.
     if !matches!(option(&["timeout"]).as_str(), "" | "0") {
         changes.push(FirewallChange::unknown(place));
     }
     changes
 }
 
-/// `is_offline`: the program is `firewall-offline-cmd`, whose rules take effect when firewalld starts.
-pub(super) fn of_command(arguments: &[&str], is_offline: bool, place: Span) -> Vec<FirewallChange> {
-    let options = options(arguments);
+/// Returns the changes that a command with these `arguments` makes.
+pub(super) fn command_changes(tool: FirewalldTool, arguments: &[&str], place: Span) -> Vec<FirewallChange> {
+    let options = parse_options(arguments);
     let value_of =
-        |name: &str| options.iter().find(|(option, _)| option.starts_with(name)).map(|(_, value)| *value);
-    let store = match value_of("--perm") {
-        _ if is_offline => FirewalldStore::Both,
-        Some(_) => FirewalldStore::Permanent,
-        None => FirewalldStore::Runtime,
+        |prefix: &str| options.iter().find(|(option, _)| option.starts_with(prefix)).map(|(_, value)| *value);
+    let store = match tool {
+        FirewalldTool::Offline => FirewalldStore::Both,
+        FirewalldTool::Online if value_of("--perm").is_some() => FirewalldStore::Permanent,
+        FirewalldTool::Online => FirewalldStore::Runtime,
     };
-    let call = Call { zone: value_of("--zone").unwrap_or_default(), store, place };
+    let invocation = Invocation { zone: value_of("--zone").unwrap_or_default(), store, place };
 
-    // These only define a name. A rule that uses it is uncertain.
-    if !is_offline && ["--service", "--ipset", "--new-ipset"].into_iter().any(|name| value_of(name).is_some())
-    {
+    // `--service=kafka --add-port=9092/tcp` only defines a service, and opens nothing. A rule that uses the name is uncertain.
+    let defining_options = ["--service", "--ipset", "--new-ipset"];
+    if tool == FirewalldTool::Online && defining_options.into_iter().any(|name| value_of(name).is_some()) {
         return Vec::new();
     }
 
     let mut changes = Vec::new();
     for (option, value) in &options {
         for value in expand_braces(value) {
-            changes.extend(call.option(option, &value));
+            changes.extend(invocation.option_changes(option, &value));
         }
     }
     changes
 }
 
-/// Each option with its value, which follows `=` or is the next word.
-fn options<'w>(arguments: &[&'w str]) -> Vec<(&'w str, &'w str)> {
+/// Pairs each option with its value, which follows `=` or is the next word. A flag has an empty value.
+fn parse_options<'w>(arguments: &[&'w str]) -> Vec<(&'w str, &'w str)> {
     let mut words = arguments.iter().copied().peekable();
     let mut options = Vec::new();
     while let Some(word) = words.next() {
@@ -106,7 +155,7 @@ fn options<'w>(arguments: &[&'w str]) -> Vec<(&'w str, &'w str)> {
     options
 }
 
-/// The shell makes several words of `{9092,9093}/tcp`.
+/// Expands `{9092,9093}/tcp` into one value for each item, as the shell does. `{9092..9094}` becomes the range `9092-9094`.
 fn expand_braces(value: &str) -> Vec<String> {
     match value.strip_prefix('{').and_then(|rest| rest.split_once('}')) {
         Some((list, end)) if !list.contains('{') => {
@@ -116,131 +165,107 @@ fn expand_braces(value: &str) -> Vec<String> {
     }
 }
 
-impl Call<'_> {
-    fn option(&self, option: &str, value: &str) -> Vec<FirewallChange> {
-        match option.trim_start_matches('-').split_once('-') {
-            Some(("add" | "change" | "set", thing)) if THINGS.contains(&thing) => {
-                vec![self.add(thing, value), FirewallChange::Use]
+/// The context that all options of one task or command share.
+struct Invocation<'c> {
+    /// Empty for the default zone.
+    zone: &'c str,
+    store: FirewalldStore,
+    place: Span,
+}
+
+impl Invocation<'_> {
+    /// Returns the changes that one command-line option makes.
+    fn option_changes(&self, option: &str, value: &str) -> Vec<FirewallChange> {
+        if let Some((verb, name)) = option.trim_start_matches('-').split_once('-')
+            && let Some(setting) = ZoneSetting::from_name(name)
+        {
+            match verb {
+                "add" | "change" | "set" => return vec![self.add(setting, value), FirewallChange::Use],
+                "remove" => return Vec::from_iter(self.remove(setting, value)),
+                _ => {}
             }
-            Some(("remove", thing)) if THINGS.contains(&thing) => Vec::from_iter(self.remove(thing, value)),
-            _ => match option {
-                "--reload" | "--complete-reload" => vec![FirewallChange::Reload],
-                "--runtime-to-permanent" => vec![FirewallChange::Save],
-                "--set-default-zone" => {
-                    vec![FirewallChange::DefaultZone(value.to_owned()), FirewallChange::Use]
-                }
-                "--zone" | "-q" => Vec::new(),
-                _ if contains_any(option, &HARMLESS) => Vec::new(),
-                _ => vec![FirewallChange::unknown(self.place)],
-            },
+        }
+
+        match option {
+            "--reload" | "--complete-reload" => vec![FirewallChange::Reload],
+            "--runtime-to-permanent" => vec![FirewallChange::Save],
+            "--set-default-zone" => vec![FirewallChange::DefaultZone(value.to_owned()), FirewallChange::Use],
+            "--zone" | "-q" => Vec::new(),
+            _ if contains_any(option, &HARMLESS_OPTIONS) => Vec::new(),
+            _ => vec![FirewallChange::unknown(self.place)],
         }
     }
 
-    fn remove(&self, thing: &str, value: &str) -> Option<FirewallChange> {
-        match self.add(thing, value) {
+    /// Returns the change that removes a setting from the zone, if that can have any effect.
+    fn remove(&self, setting: ZoneSetting, value: &str) -> Option<FirewallChange> {
+        match self.add(setting, value) {
             FirewallChange::Add(entry) => Some(FirewallChange::Remove(entry)),
-            other if other.closes() => Some(other),
+            // Removing a rule that was not understood has an unknown effect, too.
+            change if change.closes() => Some(change),
             _ => None,
         }
     }
 
-    fn add(&self, thing: &str, value: &str) -> FirewallChange {
-        let all = FirewallRule::for_all(FirewallAction::Allow, self.place);
-        let key = format!("{thing} {value}");
-        match (thing, value) {
-            ("port", _) => self.port(value, &all),
-            ("rich-rule", _) => self.rich_rule(&value.replace(['"', '\''], "")),
-            ("service", _) => self.entry(key, FirewallEntryKind::Last, for_ports(value, &all)),
-            ("protocol", "tcp") => self.entry(key, FirewallEntryKind::Last, vec![all]),
-            ("protocol", _) if may_be_tcp(value) => {
-                self.entry(key, FirewallEntryKind::Last, vec![all.uncertain()])
+    /// Returns the change that adds a setting to the zone.
+    fn add(&self, setting: ZoneSetting, value: &str) -> FirewallChange {
+        let allow_all = FirewallRule::for_all(FirewallAction::Allow, self.place);
+        let key = format!("{} {value}", setting.name());
+        match setting {
+            ZoneSetting::Port => self.add_port(value, &allow_all),
+            ZoneSetting::RichRule => {
+                let unquoted = value.replace(['"', '\''], "");
+                add_rich_rule(&unquoted, self.place, |key, kind, rules| self.add_entry(key, kind, rules))
             }
-            ("source", _) => self.entry(key, FirewallEntryKind::Source, vec![for_addresses(value, "", &all)]),
-            ("interface", _) if value != "lo" => {
-                self.entry(key, FirewallEntryKind::Interface, vec![all.uncertain()])
+            ZoneSetting::Service => {
+                self.add_entry(key, FirewallEntryKind::Last, rules_for_ports(value, &allow_all))
             }
-            ("target", _) => {
+            ZoneSetting::Protocol if value == "tcp" => {
+                self.add_entry(key, FirewallEntryKind::Last, vec![allow_all])
+            }
+            ZoneSetting::Protocol if may_be_tcp(value) => {
+                self.add_entry(key, FirewallEntryKind::Last, vec![allow_all.uncertain()])
+            }
+            ZoneSetting::Source => self.add_entry(
+                key,
+                FirewallEntryKind::Source,
+                vec![limit_to_addresses(value, "", &allow_all)],
+            ),
+            ZoneSetting::Interface if value != "lo" => {
+                self.add_entry(key, FirewallEntryKind::Interface, vec![allow_all.uncertain()])
+            }
+            ZoneSetting::Protocol | ZoneSetting::Interface => FirewallChange::none(),
+            ZoneSetting::Target => {
                 let rule = match value {
-                    "ACCEPT" => all,
+                    "ACCEPT" => allow_all,
                     "default" | "DROP" | "REJECT" | "%%REJECT%%" => {
                         FirewallRule::for_all(FirewallAction::DenyRest, self.place)
                     }
-                    _ => all.uncertain(),
+                    _ => allow_all.uncertain(),
                 };
-                self.entry(String::new(), FirewallEntryKind::Policy, vec![rule])
+                // A zone has only one target, so the key does not depend on the value.
+                self.add_entry(String::new(), FirewallEntryKind::Policy, vec![rule])
             }
-            _ => FirewallChange::Loose(Vec::new()),
         }
     }
 
-    fn entry(&self, key: String, kind: FirewallEntryKind, rules: Vec<FirewallRule>) -> FirewallChange {
-        FirewallChange::Add(FirewallEntry { zone: self.zone.to_owned(), key, kind, store: self.store, rules })
-    }
-
-    fn port(&self, value: &str, rule: &FirewallRule) -> FirewallChange {
+    /// Returns the change for a `value` such as `9092/tcp` or `9092-9094/tcp`.
+    fn add_port(&self, value: &str, rule: &FirewallRule) -> FirewallChange {
         let (ports, protocol) = value.split_once('/').unwrap_or((value, ""));
         if !may_be_tcp(protocol) {
-            return FirewallChange::Loose(Vec::new());
+            return FirewallChange::none();
         }
-        if is_refused(ports, protocol) {
-            return FirewallChange::Loose(lost(value, rule, IneffectiveRuleReason::Refused));
+        if has_invalid_port_syntax(ports, protocol) {
+            return FirewallChange::Loose(ineffective_rules(value, rule, IneffectiveRuleReason::Refused));
         }
 
-        // The known ports share one key, because a part of a range can be removed.
-        if is_numeric(ports) && protocol == "tcp" {
-            return self.entry("ports".to_owned(), FirewallEntryKind::Last, for_ports(ports, rule));
+        // All known ports share one key, because a later command can remove a part of a range.
+        if is_port_list(ports) && protocol == "tcp" {
+            return self.add_entry("ports".to_owned(), FirewallEntryKind::Last, rules_for_ports(ports, rule));
         }
-        self.entry(value.to_owned(), FirewallEntryKind::Last, for_ports(ports, &rule.uncertain()))
+        self.add_entry(value.to_owned(), FirewallEntryKind::Last, rules_for_ports(ports, &rule.uncertain()))
     }
 
-    /// `rule family=ipv4 source address=10.0.0.0/24 port port=9093 protocol=tcp accept`
-    fn rich_rule(&self, text: &str) -> FirewallChange {
-        let words = Vec::from_iter(text.split_whitespace());
-        let has = |names: &[&str]| words.iter().any(|word| names.contains(word));
-        let value = |key: &str| words.iter().find_map(|word| word.strip_prefix(key));
-
-        // firewalld tries the rules that block before those that accept.
-        let (action, kind) = match (has(&["accept"]), has(&["reject", "drop"])) {
-            (true, _) => (FirewallAction::Allow, FirewallEntryKind::Last),
-            (_, true) => (FirewallAction::Deny, FirewallEntryKind::First),
-            _ if text.has_hole() || words.len() < 2 => return FirewallChange::unknown(self.place),
-            _ => return FirewallChange::Loose(Vec::new()),
-        };
-        let protocol = value(if has(&["protocol"]) { "value=" } else { "protocol=" }).unwrap_or_default();
-        if !may_be_tcp(protocol) || has(&["icmp-type"]) {
-            return FirewallChange::Loose(Vec::new());
-        }
-
-        // `not`, `ipset=` and `mac=` are not addresses, so they make the rule uncertain.
-        let anywhere = if value("family=") == Some("ipv6") { "::/0" } else { "" };
-        let address = |side: &str| {
-            let word = words.iter().skip_while(|word| **word != side).nth(1);
-            word.map_or(anywhere, |word| word.trim_start_matches("address="))
-        };
-        let mut rule = for_addresses(
-            address("source"),
-            address("destination"),
-            &FirewallRule::for_all(action, self.place),
-        );
-        rule.is_certain &= !text.has_hole();
-
-        let ports = value("port=").or(value("name=")).unwrap_or_default();
-        let lacks_family = value("address=").is_some() && value("family=").is_none();
-        if !text.has_hole() && (lacks_family || is_refused(ports, protocol)) {
-            return FirewallChange::Loose(lost(ports, &rule, IneffectiveRuleReason::Refused));
-        }
-        if has(&["source-port"]) {
-            return FirewallChange::Loose(lost(ports, &rule, IneffectiveRuleReason::SourcePort));
-        }
-        // Priorities are not followed, so the rule may come before or after any other.
-        if value("priority=").is_some_and(|priority| priority != "0") {
-            return FirewallChange::Loose(for_ports(ports, &rule.uncertain()));
-        }
-        self.entry(words.join(" "), kind, for_ports(ports, &rule))
+    fn add_entry(&self, key: String, kind: FirewallEntryKind, rules: Vec<FirewallRule>) -> FirewallChange {
+        FirewallChange::Add(FirewallEntry { zone: self.zone.to_owned(), key, kind, store: self.store, rules })
     }
-}
-
-/// firewalld only takes `PORT[-PORT]/PROTOCOL`.
-fn is_refused(ports: &str, protocol: &str) -> bool {
-    is_numeric(ports) && (ports.contains([':', ',']) || protocol.is_empty() || protocol.contains('/'))
 }

@@ -1,28 +1,36 @@
-//! Which changes are still in effect at the end of one script or playbook.
+//! Decides which firewall changes are still in effect at the end of a script or playbook.
 //!
-//! A reload of firewalld activates the permanent rules before it, and drops the runtime rules that were not saved.
+//! A reload of firewalld activates the permanent rules added before it, and drops the runtime rules that were not saved.
 
 use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind, FirewallStep, FirewalldStore};
 use kraftlint_model::network::firewall::{
     FirewallAction, FirewallManager, FirewallRule, IneffectiveRuleReason,
 };
 
-/// `is_final`: no reload follows these steps. Otherwise it is unknown whether the last permanent rules take effect.
+/// Rewrites the `steps` that a later reload or reboot undoes, or that need a reload which does not follow.
+///
+/// `is_final` means that no reload follows these steps. Otherwise, it is unknown whether the last permanent rules take effect.
+// RENAME apply_reloads
 pub(crate) fn settle(steps: &mut [FirewallStep], is_final: bool) {
-    // What the later steps do.
-    let (mut loads_permanent, mut drops_runtime, mut reboots) = (false, false, false);
-
+    let mut later = LaterSteps::default();
     for step in steps.iter_mut().rev() {
         match &step.change {
-            FirewallChange::Reboot => (loads_permanent, drops_runtime, reboots) = (true, true, true),
-            FirewallChange::Reload => (loads_permanent, drops_runtime) = (true, true),
-            FirewallChange::Start if step.manager == FirewallManager::Firewalld => loads_permanent = true,
-            FirewallChange::Save => drops_runtime = false,
-            FirewallChange::Disable if reboots => step.change = FirewallChange::Stop,
+            FirewallChange::Reboot => {
+                later = LaterSteps { load_permanent: true, drop_runtime: true, reboot: true }
+            }
+            FirewallChange::Reload => {
+                later.load_permanent = true;
+                later.drop_runtime = true;
+            }
+            FirewallChange::Start if step.manager == FirewallManager::Firewalld => {
+                later.load_permanent = true
+            }
+            FirewallChange::Save => later.drop_runtime = false,
+            FirewallChange::Disable if later.reboot => step.change = FirewallChange::Stop,
             FirewallChange::Add(entry) | FirewallChange::Remove(entry) => match entry.store {
-                FirewalldStore::Runtime if drops_runtime => deactivate(step),
-                FirewalldStore::Permanent if !loads_permanent && is_final => deactivate(step),
-                FirewalldStore::Permanent if !loads_permanent => doubt(step),
+                FirewalldStore::Runtime if later.drop_runtime => deactivate(step),
+                FirewalldStore::Permanent if !later.load_permanent && is_final => deactivate(step),
+                FirewalldStore::Permanent if !later.load_permanent => mark_uncertain(step),
                 _ => {}
             },
             _ => {}
@@ -30,21 +38,33 @@ pub(crate) fn settle(steps: &mut [FirewallStep], is_final: bool) {
     }
 }
 
+/// What the steps after the current one do.
+#[derive(Default)]
+struct LaterSteps {
+    /// They activate firewalld's permanent rules.
+    load_permanent: bool,
+    /// They drop firewalld's runtime rules without saving them first.
+    drop_runtime: bool,
+    reboot: bool,
+}
+
+/// Cancels a step. The ports that it was meant to open are kept as ineffective rules, to explain why they are closed.
 fn deactivate(step: &mut FirewallStep) {
-    let mut lost = Vec::new();
+    let mut ineffective_rules = Vec::new();
+    // Assigning a source or an interface to a zone only opens ports by itself if the zone is `trusted`.
     if let FirewallChange::Add(FirewallEntry { rules, kind, zone, .. }) = &step.change
         && (*kind >= FirewallEntryKind::First || zone == "trusted")
     {
         let opening = rules.iter().filter(|rule| rule.allows());
-        lost.extend(opening.map(|rule| FirewallRule {
+        ineffective_rules.extend(opening.map(|rule| FirewallRule {
             action: FirewallAction::Lost(IneffectiveRuleReason::Inactive),
             ..rule.clone()
         }));
     }
-    step.change = FirewallChange::Loose(lost);
+    step.change = FirewallChange::Loose(ineffective_rules);
 }
 
-fn doubt(step: &mut FirewallStep) {
+fn mark_uncertain(step: &mut FirewallStep) {
     match &mut step.change {
         FirewallChange::Add(entry) => entry.rules.iter_mut().for_each(|rule| rule.is_certain = false),
         _ => step.is_conditional = true,

@@ -1,6 +1,8 @@
-//! Adds up the changes to the firewalls of one machine.
+//! Applies the firewall changes of one machine in order, to get its final rules.
 
-use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind, FirewallStep, OUTGOING, opposites};
+use super::changes::{
+    FirewallChange, FirewallEntry, FirewallEntryKind, FirewallStep, OUTGOING, uncertain_opposites,
+};
 use super::zones;
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::{
@@ -8,48 +10,60 @@ use kraftlint_model::network::firewall::{
 };
 use kraftlint_reading::text::Holes as _;
 
-/// The firewalls that are on in the end.
+/// Returns the firewalls that are on after all `steps`.
+// RENAME final_firewalls
 pub(crate) fn firewalls(steps: &[FirewallStep]) -> Vec<Firewall> {
     let mut firewalls = Vec::new();
     for manager in [FirewallManager::Ufw, FirewallManager::Firewalld] {
-        let own = || steps.iter().filter(|step| step.manager == manager);
-        let is_always_on = own().any(|step| {
+        let manager_steps = || steps.iter().filter(|step| step.manager == manager);
+        let is_always_on = manager_steps().any(|step| {
             matches!(step.change, FirewallChange::Start | FirewallChange::Use) && !step.is_conditional
         });
 
-        let mut state = State { is_always_on, default_zone: "public".to_owned(), ..State::default() };
-        own().for_each(|step| state.apply(step));
+        let mut state =
+            FirewallState { is_always_on, default_zone: "public".to_owned(), ..FirewallState::default() };
+        for step in manager_steps() {
+            state.apply(step);
+        }
         firewalls.extend(state.finish(manager));
     }
     firewalls
 }
 
+/// The state of one firewall after the steps so far.
 #[derive(Default)]
-struct State {
-    /// Otherwise, the condition of a rule is probably that of the whole firewall.
+struct FirewallState {
+    /// An unconditional step turns the firewall on or uses it. If none does, a rule's condition is probably that of the whole firewall.
     is_always_on: bool,
-    started: Option<Span>,
-    perhaps_started: Option<Span>,
+    started_at: Option<Span>,
+    maybe_started_at: Option<Span>,
     is_stopped: bool,
     default_zone: String,
     entries: Vec<FirewallEntry>,
-    /// The positions in `entries`, by zone and key.
-    index: HashMap<(String, String), usize>,
-    loose: Vec<FirewallRule>,
+    /// The positions in `entries`.
+    index: HashMap<EntryId, usize>,
+    /// The rules that no later step can replace or remove.
+    untracked_rules: Vec<FirewallRule>,
 }
 
-impl State {
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct EntryId {
+    zone: String,
+    key: String,
+}
+
+impl FirewallState {
     fn apply(&mut self, step: &FirewallStep) {
         match &step.change {
-            FirewallChange::Start => (self.started, self.is_stopped) = (Some(step.place), false),
-            FirewallChange::Use => self.started = self.started.or(Some(step.place)),
-            FirewallChange::MayStart => self.perhaps_started = Some(step.place),
+            FirewallChange::Start => (self.started_at, self.is_stopped) = (Some(step.place), false),
+            FirewallChange::Use => self.started_at = self.started_at.or(Some(step.place)),
+            FirewallChange::MayStart => self.maybe_started_at = Some(step.place),
             FirewallChange::Stop => self.is_stopped = true,
             FirewallChange::DefaultZone(zone) => self.default_zone.clone_from(zone),
             FirewallChange::Add(entry) => self.add(entry, step),
             FirewallChange::Remove(entry) => self.remove(entry, step),
             FirewallChange::Reset => self.reset(step),
-            FirewallChange::Loose(rules) => self.loose.extend_from_slice(rules),
+            FirewallChange::Loose(rules) => self.untracked_rules.extend_from_slice(rules),
             FirewallChange::Disable
             | FirewallChange::Reboot
             | FirewallChange::Reload
@@ -57,9 +71,9 @@ impl State {
         }
     }
 
-    fn key(&self, entry: &FirewallEntry) -> (String, String) {
+    fn id_of(&self, entry: &FirewallEntry) -> EntryId {
         let zone = if entry.zone.is_empty() { &self.default_zone } else { &entry.zone };
-        (zone.clone(), entry.key.clone())
+        EntryId { zone: zone.clone(), key: entry.key.clone() }
     }
 
     fn add(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
@@ -68,48 +82,54 @@ impl State {
             rules.iter_mut().for_each(|rule| rule.is_certain = false);
         }
 
-        let key = self.key(entry);
-        let earlier = self.index.get(&key).and_then(|at| self.entries.get_mut(*at));
-        match earlier.filter(|old| !old.rules.is_empty() && !old.key.as_str().has_hole()) {
+        let id = self.id_of(entry);
+        let existing = self.index.get(&id).and_then(|position| self.entries.get_mut(*position));
+        // Two keys with unknown parts may differ, although they look the same.
+        match existing.filter(|existing| !existing.rules.is_empty() && !existing.key.as_str().has_hole()) {
             None => {
-                self.index.insert(key.clone(), self.entries.len());
-                self.entries.push(FirewallEntry { zone: key.0, rules, ..entry.clone() });
+                self.index.insert(id.clone(), self.entries.len());
+                self.entries.push(FirewallEntry { zone: id.zone, rules, ..entry.clone() });
             }
-            Some(old) => match (step.manager, entry.kind) {
-                // "Skipping inserting existing rule", even if its action is another.
+            Some(existing) => match (step.manager, entry.kind) {
+                // ufw prints "Skipping inserting existing rule", even if the action differs.
                 (FirewallManager::Ufw, FirewallEntryKind::First) => {}
-                (FirewallManager::Ufw, _) | (_, FirewallEntryKind::Policy) => replace(old, rules, step),
-                (FirewallManager::Firewalld, _) => old.rules.extend(rules),
+                (FirewallManager::Ufw, _) | (_, FirewallEntryKind::Policy) => {
+                    replace_rules(existing, rules, step)
+                }
+                (FirewallManager::Firewalld, _) => existing.rules.extend(rules),
             },
         }
     }
 
     fn remove(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
+        // It is unknown which entry the step removes.
         if entry.key.as_str().has_hole() || entry.zone.as_str().has_hole() {
-            self.loose.extend(opposites(&entry.rules));
+            self.untracked_rules.extend(uncertain_opposites(&entry.rules));
             return;
         }
-        let Some(old) = self.index.get(&self.key(entry)).and_then(|at| self.entries.get_mut(*at)) else {
+        let Some(existing) =
+            self.index.get(&self.id_of(entry)).and_then(|position| self.entries.get_mut(*position))
+        else {
             return;
         };
 
-        for gone in &entry.rules {
-            for rule in std::mem::take(&mut old.rules) {
-                let ports =
-                    *rule.ports.start().max(gone.ports.start())..=*rule.ports.end().min(gone.ports.end());
-                if rule.action != gone.action || ports.is_empty() {
-                    old.rules.push(rule);
+        for removed in &entry.rules {
+            for rule in std::mem::take(&mut existing.rules) {
+                let ports = *rule.ports.start().max(removed.ports.start())
+                    ..=*rule.ports.end().min(removed.ports.end());
+                if rule.action != removed.action || ports.is_empty() {
+                    existing.rules.push(rule);
                     continue;
                 }
 
-                old.rules.extend(outside(&rule, gone));
-                let hit = FirewallRule { ports, place: step.place, ..rule.clone() };
-                if !surely_follows(step, &rule) {
-                    old.rules.push(hit.uncertain());
-                } else if hit.allows() {
-                    self.loose.push(FirewallRule {
+                existing.rules.extend(remaining_rules(&rule, removed));
+                let overlap = FirewallRule { ports, place: step.place, ..rule.clone() };
+                if !certainly_runs_after(step, &rule) {
+                    existing.rules.push(overlap.uncertain());
+                } else if overlap.allows() {
+                    self.untracked_rules.push(FirewallRule {
                         action: FirewallAction::Lost(IneffectiveRuleReason::Removed),
-                        ..hit
+                        ..overlap
                     });
                 }
             }
@@ -117,13 +137,13 @@ impl State {
     }
 
     fn reset(&mut self, step: &FirewallStep) {
-        for at in self.index.drain().map(|(_, at)| at) {
-            let Some(entry) = self.entries.get_mut(at) else { continue };
+        for (_, position) in self.index.drain() {
+            let Some(entry) = self.entries.get_mut(position) else { continue };
             for rule in std::mem::take(&mut entry.rules) {
-                if !surely_follows(step, &rule) {
+                if !certainly_runs_after(step, &rule) {
                     entry.rules.push(rule.uncertain());
                 } else if rule.allows() && entry.zone != OUTGOING {
-                    self.loose.push(FirewallRule {
+                    self.untracked_rules.push(FirewallRule {
                         action: FirewallAction::Lost(IneffectiveRuleReason::Removed),
                         place: step.place,
                         ..rule
@@ -133,28 +153,25 @@ impl State {
         }
     }
 
+    /// Returns the final rules, or `None` if the firewall is off.
     fn finish(self, manager: FirewallManager) -> Option<Firewall> {
-        let started = self.started.or(self.perhaps_started)?;
+        let started_at = self.started_at.or(self.maybe_started_at)?;
         if self.is_stopped {
             return None;
         }
 
-        let (mut entries, others): (Vec<_>, Vec<_>) =
-            self.entries.into_iter().partition(|entry| entry.kind == FirewallEntryKind::First);
-        entries.reverse();
-        entries.extend(others);
-        entries.order_by_key(|entry| entry.kind);
-
-        let (lost, mut incoming): (Vec<_>, Vec<_>) =
-            self.loose.into_iter().partition(|rule| matches!(rule.action, FirewallAction::Lost(_)));
-        if self.started.is_none() {
-            incoming.push(FirewallRule::for_all(FirewallAction::Allow, started).uncertain());
+        let entries = sort_for_matching(self.entries);
+        let (ineffective, mut incoming): (Vec<_>, Vec<_>) =
+            self.untracked_rules.into_iter().partition(|rule| matches!(rule.action, FirewallAction::Lost(_)));
+        // If the firewall may be off, any port may be open.
+        if self.started_at.is_none() {
+            incoming.push(FirewallRule::for_all(FirewallAction::Allow, started_at).uncertain());
         }
 
         let mut outgoing = Vec::new();
         match manager {
             FirewallManager::Firewalld => {
-                incoming.extend(zones::rules(&entries, &self.default_zone, started))
+                incoming.extend(zones::flatten(&entries, &self.default_zone, started_at))
             }
             FirewallManager::Ufw => {
                 for entry in entries {
@@ -164,38 +181,50 @@ impl State {
             }
         }
 
-        // The default policy is reported where the firewall is turned on, unless a lost rule says more.
+        // A block by the default policy is reported where the firewall is turned on, unless an ineffective rule explains it better.
         incoming.retain(|rule| rule.action != FirewallAction::DenyRest || !rule.is_certain);
-        incoming.extend(lost);
-        incoming.push(FirewallRule::for_all(FirewallAction::DenyRest, started));
+        incoming.extend(ineffective);
+        incoming.push(FirewallRule::for_all(FirewallAction::DenyRest, started_at));
         Some(Firewall { manager, incoming, outgoing })
     }
 }
 
-/// The order of two files is unknown, and one of them may be for a drill or take the cluster down.
-fn surely_follows(step: &FirewallStep, rule: &FirewallRule) -> bool {
+/// Sorts entries by kind. Among those that were prepended, the newest comes first.
+fn sort_for_matching(entries: Vec<FirewallEntry>) -> Vec<FirewallEntry> {
+    let (mut sorted, others): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|entry| entry.kind == FirewallEntryKind::First);
+    sorted.reverse();
+    sorted.extend(others);
+    sorted.order_by_key(|entry| entry.kind);
+    sorted
+}
+
+/// Returns `true` if `step` always runs, and is in the same file as the earlier `rule`.
+///
+/// The order of two files is unknown, and one of them may only be for a failure test or for removing the cluster.
+fn certainly_runs_after(step: &FirewallStep, rule: &FirewallRule) -> bool {
     !step.is_conditional && step.place.file == rule.place.file
 }
 
-/// Gives an entry another action. It keeps its position.
-fn replace(old: &mut FirewallEntry, new: Vec<FirewallRule>, step: &FirewallStep) {
-    if old.rules.iter().all(|rule| surely_follows(step, rule)) {
-        old.rules = new;
+/// Replaces the rules of an entry, which keeps its position. If the replacement is not certain, the old rules stay as well.
+fn replace_rules(existing: &mut FirewallEntry, new: Vec<FirewallRule>, step: &FirewallStep) {
+    if existing.rules.iter().all(|rule| certainly_runs_after(step, rule)) {
+        existing.rules = new;
         return;
     }
 
-    // Either may count, so the uncertain ones go first.
+    // Either set of rules may apply, so the uncertain ones go first.
     if new.iter().all(|rule| rule.is_certain) {
-        old.rules = old.rules.iter().map(FirewallRule::uncertain).chain(new).collect();
+        existing.rules = existing.rules.iter().map(FirewallRule::uncertain).chain(new).collect();
     } else {
-        old.rules.splice(..0, new);
+        existing.rules.splice(..0, new);
     }
 }
 
-/// What is left of a range of ports when firewalld removes a part of it.
-fn outside(rule: &FirewallRule, gone: &FirewallRule) -> impl Iterator<Item = FirewallRule> {
-    let below = gone.ports.start().checked_sub(1).map(|last| *rule.ports.start()..=last);
-    let above = gone.ports.end().checked_add(1).map(|first| first..=*rule.ports.end());
+/// Returns the parts of `rule` for the ports below and above those of `removed`.
+fn remaining_rules(rule: &FirewallRule, removed: &FirewallRule) -> impl Iterator<Item = FirewallRule> {
+    let below = removed.ports.start().checked_sub(1).map(|last| *rule.ports.start()..=last);
+    let above = removed.ports.end().checked_add(1).map(|first| first..=*rule.ports.end());
     below
         .into_iter()
         .chain(above)

@@ -1,17 +1,21 @@
-//! Which tasks, commands and files change a firewall.
+//! Recognises the Ansible tasks and shell commands that change a firewall.
 
-use super::changes::{self, FirewallChange, FirewallStep, steps};
-use super::{firewalld, ufw};
+use super::changes::{self, FirewallChange, FirewallStep, to_steps};
+use super::firewalld::{self, FirewalldTool};
+use super::ufw;
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::FirewallManager;
 use kraftlint_reading::jinja::JinjaValue;
 
-/// A command, a path or the name of a role may only concern a firewall if it has one of these.
+/// A command, path or role name is only checked for firewall changes if it contains one of these words.
+// RENAME FIREWALL_WORDS
 pub(crate) const SIGNS: [&str; 3] = ["ufw", "firewall", "iptables"];
 
-/// `name` is the key of the module, and the `options` are filled in.
+/// Returns the firewall steps of an Ansible task. `name` is the key of its module, and the `options` are already evaluated.
+// RENAME task_steps
 pub(crate) fn of_task(name: &JinjaValue, options: &JinjaValue) -> Vec<FirewallStep> {
     let Some(place) = name.place() else { return Vec::new() };
+    // The key `""` holds a free-form argument, which is not split into options.
     if options.get("").is_some() {
         return changes::unknown(place);
     }
@@ -24,54 +28,65 @@ pub(crate) fn of_task(name: &JinjaValue, options: &JinjaValue) -> Vec<FirewallSt
     };
 
     match name.source().rsplit('.').next().unwrap_or_default() {
-        "ufw" => steps(FirewallManager::Ufw, ufw::of_task(&option, place), place),
-        "firewalld" => steps(FirewallManager::Firewalld, firewalld::of_task(&option, place), place),
-        "iptables" => of_iptables(place),
-        _ => of_service(&option(&["name"]), &option(&["state"]), place),
+        "ufw" => to_steps(FirewallManager::Ufw, ufw::task_changes(&option, place), place),
+        "firewalld" => to_steps(FirewallManager::Firewalld, firewalld::task_changes(&option, place), place),
+        "iptables" => packet_filter_steps(place),
+        _ => service_steps(&option(&["name"]), &option(&["state"]), place),
     }
 }
 
-/// Those of all commands in a script. They count as written at `place`.
+/// Returns the firewall steps of all commands in a script, and locates them all at `place`.
+// RENAME script_steps
 pub(crate) fn of_script(script: &Script, place: Span) -> Vec<FirewallStep> {
     script.commands.iter().flat_map(|command| of_command(command, place)).collect()
 }
 
+/// Returns the firewall steps of a shell command, located at `place`.
+// RENAME command_steps
 pub(crate) fn of_command(command: &Command, place: Span) -> Vec<FirewallStep> {
     let arguments = Vec::from_iter(command.texts().skip(1));
-    let mut found = match (command.program(), arguments.as_slice()) {
-        ("ufw", _) => steps(FirewallManager::Ufw, ufw::of_command(&arguments, place), place),
-        (program @ ("firewall-cmd" | "firewall-offline-cmd"), _) => {
-            let is_offline = program != "firewall-cmd";
-            steps(FirewallManager::Firewalld, firewalld::of_command(&arguments, is_offline, place), place)
-        }
-        ("iptables" | "iptables-restore" | "nft", _) => of_iptables(place),
+    let mut steps = match (command.program(), arguments.as_slice()) {
+        ("ufw", _) => to_steps(FirewallManager::Ufw, ufw::command_changes(&arguments, place), place),
+        ("firewall-cmd", _) => firewalld_steps(FirewalldTool::Online, &arguments, place),
+        ("firewall-offline-cmd", _) => firewalld_steps(FirewalldTool::Offline, &arguments, place),
+        ("iptables" | "iptables-restore" | "nft", _) => packet_filter_steps(place),
         ("reboot", _) | ("systemctl", ["reboot"]) | ("shutdown", ["-r", ..]) => {
             changes::in_any(&FirewallChange::Reboot, place)
         }
-        ("systemctl", _) => of_systemctl(&arguments, place),
-        ("service", [name, verb]) => of_service(name, verb, place),
+        ("systemctl", _) => systemctl_steps(&arguments, place),
+        ("service", [name, verb]) => service_steps(name, verb, place),
         _ => Vec::new(),
     };
-    found.iter_mut().for_each(|step| step.is_conditional = command.is_conditional);
-    found
+
+    for step in &mut steps {
+        step.is_conditional = command.is_conditional;
+    }
+    steps
 }
 
-/// What a packet filter may close is a doubt, with or without a firewall.
-fn of_iptables(place: Span) -> Vec<FirewallStep> {
+fn firewalld_steps(tool: FirewalldTool, arguments: &[&str], place: Span) -> Vec<FirewallStep> {
+    to_steps(FirewallManager::Firewalld, firewalld::command_changes(tool, arguments, place), place)
+}
+
+/// Returns the steps for iptables or nft, whose rules are not parsed and may open any port.
+///
+/// That they may also close ports is recorded separately as a doubt, because it applies even without ufw or firewalld.
+fn packet_filter_steps(place: Span) -> Vec<FirewallStep> {
     changes::in_any(&FirewallChange::may_open(place), place)
 }
 
-fn of_systemctl(arguments: &[&str], place: Span) -> Vec<FirewallStep> {
+fn systemctl_steps(arguments: &[&str], place: Span) -> Vec<FirewallStep> {
     let mut words = arguments.iter().copied().filter(|word| !word.starts_with('-'));
     let verb = match (words.next().unwrap_or_default(), arguments.contains(&"--now")) {
         ("enable", true) => "start",
         ("disable" | "mask", true) => "stop",
         (verb, _) => verb,
     };
-    words.flat_map(|name| of_service(name, verb, place)).collect()
+    words.flat_map(|name| service_steps(name, verb, place)).collect()
 }
 
-fn of_service(name: &str, state: &str, place: Span) -> Vec<FirewallStep> {
+/// Returns the steps for changing the system service `name`. `state` is a verb such as `stop`, or an Ansible state such as `stopped`.
+fn service_steps(name: &str, state: &str, place: Span) -> Vec<FirewallStep> {
     let manager = match name.trim_end_matches(".service") {
         "ufw" => FirewallManager::Ufw,
         "firewalld" => FirewallManager::Firewalld,
@@ -80,12 +95,12 @@ fn of_service(name: &str, state: &str, place: Span) -> Vec<FirewallStep> {
     let changes = match state {
         "stop" | "stopped" => vec![FirewallChange::Stop],
         "disable" | "mask" => vec![FirewallChange::Disable],
-        // Starting its unit does not enable it.
+        // Starting ufw's unit does not turn the firewall on. Only `ufw enable` does.
         _ if manager == FirewallManager::Ufw => Vec::new(),
         "start" | "started" => vec![FirewallChange::Start],
         "restart" | "restarted" | "reload-or-restart" => vec![FirewallChange::Start, FirewallChange::Reload],
         "reload" | "reloaded" | "try-restart" => vec![FirewallChange::Reload],
         _ => Vec::new(),
     };
-    steps(manager, changes, place)
+    to_steps(manager, changes, place)
 }

@@ -1,56 +1,63 @@
-//! Makes one list of rules from the zones of firewalld.
+//! Flattens firewalld's zones into a single list of rules.
 //!
-//! A caller gets the zone of its address, else that of the network interface, else the default zone.
+//! A connection gets the zone of its source address, or else that of its network interface, or else the default zone.
 
 use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind};
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::{FirewallAction, FirewallRule};
 
-/// The zones that come with firewalld, and only let a few services in.
-const STRICT: [&str; 8] = ["block", "dmz", "drop", "external", "home", "internal", "public", "work"];
+/// The built-in zones that only allow a few services, or none.
+const STRICT_ZONES: [&str; 8] = ["block", "dmz", "drop", "external", "home", "internal", "public", "work"];
 
-/// Each source repeats the rules of its zone. Beyond this number, the firewall counts as not understood.
-const MOST_RULES: usize = 20_000;
+/// The number of rules above which the firewall is treated as unknown. Each source address repeats the rules of its zone.
+const MAX_RULES: usize = 20_000;
 
-/// The `entries` are sorted by their kind. `started` is where the firewall is turned on.
-pub(super) fn rules(entries: &[FirewallEntry], default_zone: &str, started: Span) -> Vec<FirewallRule> {
-    let (bindings, contents) =
+/// Returns the rules for incoming connections, in the order in which they are tried.
+///
+/// The `entries` must be sorted by kind. `start_place` is where the firewall is turned on.
+pub(super) fn flatten(entries: &[FirewallEntry], default_zone: &str, start_place: Span) -> Vec<FirewallRule> {
+    // A binding assigns a source address or an interface to a zone.
+    let (bindings, zone_entries) =
         entries.split_at(entries.partition_point(|entry| entry.kind < FirewallEntryKind::First));
     let mut zones: HashMap<&str, Vec<FirewallRule>> = HashMap::default();
-    for entry in contents {
+    for entry in zone_entries {
         zones.entry(&entry.zone).or_default().extend_from_slice(&entry.rules);
     }
-    let of_zone =
-        |zone: &str, place| zones.get(zone).into_iter().flatten().cloned().chain(built_in(zone, place));
+    let rules_of_zone =
+        |zone: &str, place| zones.get(zone).into_iter().flatten().cloned().chain(built_in_rule(zone, place));
 
     let mut rules = Vec::new();
     for binding in bindings.iter().filter(|binding| binding.zone != default_zone) {
         for callers in &binding.rules {
-            rules.extend(of_zone(&binding.zone, callers.place).map(|rule| for_callers(rule, callers)));
+            rules.extend(
+                rules_of_zone(&binding.zone, callers.place).map(|rule| limit_to_binding(rule, callers)),
+            );
 
-            // Up to firewalld 0.9, most zones could pass the rest on to the next one.
+            // Up to firewalld 0.9, most zones could pass unmatched connections on to the next zone.
             let is_certain = callers.is_certain && matches!(binding.zone.as_str(), "block" | "drop");
             rules.push(FirewallRule { action: FirewallAction::Deny, is_certain, ..callers.clone() });
-            if rules.len() > MOST_RULES {
+            if rules.len() > MAX_RULES {
                 return FirewallChange::unknown(callers.place).rules().to_vec();
             }
         }
     }
 
-    // The settings of the network may put an interface into any other zone.
-    let bound: HashSet<&str> =
+    // The network configuration may assign an interface to a zone that no command binds.
+    let bound_zones: HashSet<&str> =
         bindings.iter().map(|binding| binding.zone.as_str()).chain([default_zone]).collect();
-    for entry in contents.iter().filter(|entry| !bound.contains(entry.zone.as_str())) {
+    for entry in zone_entries.iter().filter(|entry| !bound_zones.contains(entry.zone.as_str())) {
         rules.extend(entry.rules.iter().map(FirewallRule::uncertain));
     }
 
-    rules.extend(of_zone(default_zone, started));
+    rules.extend(rules_of_zone(default_zone, start_place));
     rules
 }
 
-/// What a zone lets in without any command.
-fn built_in(zone: &str, place: Span) -> Option<FirewallRule> {
-    if STRICT.contains(&zone) {
+/// Returns the rule for what a zone allows by default.
+///
+/// A strict zone allows nothing, `trusted` allows everything, and any other zone may allow anything.
+fn built_in_rule(zone: &str, place: Span) -> Option<FirewallRule> {
+    if STRICT_ZONES.contains(&zone) {
         return None;
     }
     Some(FirewallRule {
@@ -59,10 +66,11 @@ fn built_in(zone: &str, place: Span) -> Option<FirewallRule> {
     })
 }
 
-fn for_callers(rule: FirewallRule, binding: &FirewallRule) -> FirewallRule {
+/// Limits a rule of a zone to the source addresses that `binding` assigns to that zone.
+fn limit_to_binding(rule: FirewallRule, binding: &FirewallRule) -> FirewallRule {
     let callers = match (&rule.callers, &binding.callers) {
-        (Some(own), Some(bound)) => Some(*own.start().max(bound.start())..=*own.end().min(bound.end())),
-        (own, bound) => own.as_ref().or(bound.as_ref()).cloned(),
+        (Some(a), Some(b)) => Some(*a.start().max(b.start())..=*a.end().min(b.end())),
+        (a, b) => a.as_ref().or(b.as_ref()).cloned(),
     };
     FirewallRule { callers, is_certain: rule.is_certain && binding.is_certain, ..rule }
 }
