@@ -1,4 +1,4 @@
-//! What clients, topics and brokers call the limit on the size of a message.
+//! Finds the names that clients, topics and brokers use for the message size limit, in any text and spelling.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -7,37 +7,47 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
 use memchr::memmem::Finder;
 
-/// Java and Python clients use this name, and so do many web servers.
+/// The stem of `max.request.size`. Java and Python clients use this name, and so do many web servers.
+// RENAME REQUEST_SIZE_STEM
 pub(crate) const REQUEST: &str = "maxrequestsize";
 
-/// Topics, brokers and clients all use these.
-const SHARED: [&str; 2] = ["maxmessagebytes", "messagemaxbytes"];
+/// The stems that topics, brokers and clients all use.
+const SHARED_STEMS: [&str; 2] = ["maxmessagebytes", "messagemaxbytes"];
 
-/// Those of Benthos, Fluentd, franz-go and kafka-go.
-const OF_LIBRARIES: [&str; 4] = ["maxmsgbytes", "maxsendlimitbytes", "producerbatchmaxbytes", "batchbytes"];
+/// The stems that Benthos, Fluentd, franz-go and kafka-go use.
+const LIBRARY_STEMS: [&str; 4] = ["maxmsgbytes", "maxsendlimitbytes", "producerbatchmaxbytes", "batchbytes"];
 
-/// Each spelling has one of these.
-static PARTS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| ["ax", "MAX", "BatchBytes"].map(Finder::new));
+/// Fast searchers for candidates. Each recognised spelling contains one of these fragments.
+static FRAGMENTS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| ["ax", "MAX", "BatchBytes"].map(Finder::new));
+
+/// How far a name is followed in each direction from its fragment.
+const MAX_SCAN_BYTES: usize = 120;
 
 /// A key, variable, option or identifier that contains the name of a limit.
 #[derive(Clone)]
 pub(crate) struct LimitName {
     pub(crate) range: Range<usize>,
+    /// The name as it is written, without a leading `-D` or dot.
     pub(crate) written: String,
-    /// The known name inside it, without case, `.`, `-` and `_`.
+    /// The known limit name that it contains, in lower case and without `.`, `-` and `_`.
     pub(crate) stem: &'static str,
+    /// Something precedes the stem, as in `KAFKA_MAX_REQUEST_SIZE`.
     pub(crate) has_prefix: bool,
-    /// The bytes that 1 stands for, as in `MAX_REQUEST_SIZE_MB`. `None` for an ending such as `_ERRORS`.
+    /// The size of the value's unit in bytes, such as 1 MiB for `MAX_REQUEST_SIZE_MB`. `None` for an unknown suffix such as `_ERRORS`.
     pub(crate) unit: Option<i64>,
 }
 
 impl LimitName {
-    fn at(text: &[u8], range: Range<usize>) -> Option<LimitName> {
+    /// Returns `None` if the name at `range` contains no known stem.
+    fn parse(text: &[u8], range: Range<usize>) -> Option<LimitName> {
         let written = std::str::from_utf8(text.get(range.clone())?).ok()?;
-        let plain = bare(written);
-        let stem =
-            [REQUEST].into_iter().chain(SHARED).chain(OF_LIBRARIES).find(|stem| plain.contains(stem))?;
-        let (prefix, ending) = plain.split_once(stem)?;
+        let normalised = bare(written);
+        let stem = [REQUEST]
+            .into_iter()
+            .chain(SHARED_STEMS)
+            .chain(LIBRARY_STEMS)
+            .find(|stem| normalised.contains(stem))?;
+        let (prefix, ending) = normalised.split_once(stem)?;
 
         let unit = match ending {
             "" | "config" | "bytes" | "inbytes" | "default" | "value" | "limit" => Some(1),
@@ -49,59 +59,70 @@ impl LimitName {
         Some(LimitName { range, written, stem, has_prefix: !prefix.is_empty(), unit })
     }
 
+    /// Returns `true` if topics, brokers and clients all use this name, so that it does not show whose limit it is.
+    // RENAME has_shared_stem
     pub(crate) fn is_shared(&self) -> bool {
-        SHARED.contains(&self.stem)
+        SHARED_STEMS.contains(&self.stem)
     }
 
-    /// `MAX_REQUEST_SIZE` for `settings.MAX_REQUEST_SIZE`.
+    /// Returns the part between dots that contains the stem, or else the whole name.
+    ///
+    /// For example, `settings.MAX_REQUEST_SIZE` gives `MAX_REQUEST_SIZE`.
     pub(crate) fn identifier(&self) -> &str {
         self.written.rsplit('.').find(|part| bare(part).contains(self.stem)).unwrap_or(&self.written)
     }
 }
 
+/// Returns `true` if `text` contains the name of a size limit.
+// RENAME contains_limit_name
 pub(crate) fn has_limit(text: &[u8]) -> bool {
-    unordered(text).next().is_some()
+    find_unordered(text).next().is_some()
 }
 
-/// The names in a text, from its start to its end.
+/// Returns the limit names in `text`, in the order in which they appear.
+// RENAME find_all
 pub(crate) fn all(text: &[u8]) -> Vec<LimitName> {
-    let mut all = Vec::from_iter(unordered(text));
-    all.order_by_key(|name| name.range.start);
-    all.dedup_by_key(|name| name.range.start);
-    all
+    let mut names = Vec::from_iter(find_unordered(text));
+    names.order_by_key(|name| name.range.start);
+    names.dedup_by_key(|name| name.range.start);
+    names
 }
 
-fn unordered(text: &[u8]) -> impl Iterator<Item = LimitName> {
-    const LONGEST: usize = 120;
-    let is_inside = |byte: &&u8| is_in_name(char::from(**byte));
-    PARTS.iter().flat_map(move |part| part.find_iter(text)).filter_map(move |at| {
-        let (before, after) = text.split_at(at);
-        let end = at + after.iter().take(LONGEST).take_while(is_inside).count();
-        // The shortest rest is that of `maxBytes`.
-        if end - at < "axBytes".len() {
+/// Returns the limit names in `text` in any order, and possibly more than once.
+fn find_unordered(text: &[u8]) -> impl Iterator<Item = LimitName> {
+    let is_name_byte = |byte: &&u8| is_in_name(char::from(**byte));
+    FRAGMENTS.iter().flat_map(move |finder| finder.find_iter(text)).filter_map(move |offset| {
+        let (before, after) = text.split_at(offset);
+        let end = offset + after.iter().take(MAX_SCAN_BYTES).take_while(is_name_byte).count();
+        // Fast path: no name has less text from its fragment to its end than `messageMaxBytes`.
+        if end - offset < "axBytes".len() {
             return None;
         }
-        let start = at - before.iter().rev().take(LONGEST).take_while(is_inside).count();
-        LimitName::at(text, start..end)
+        let start = offset - before.iter().rev().take(MAX_SCAN_BYTES).take_while(is_name_byte).count();
+        LimitName::parse(text, start..end)
     })
 }
 
-pub(crate) fn is_in_name(sign: char) -> bool {
-    sign.is_ascii_alphanumeric() || matches!(sign, '.' | '_' | '-')
+/// Returns `true` if `character` can be part of a key, variable or option name.
+// RENAME is_name_character
+pub(crate) fn is_in_name(character: char) -> bool {
+    character.is_ascii_alphanumeric() || matches!(character, '.' | '_' | '-')
 }
 
-/// The words of any text in lower case: `new`, `aio`, `kafka` and `producer` for `new AIOKafkaProducer(`.
+/// Splits any text into lower-case words, such as `new`, `aio`, `kafka` and `producer` for `new AIOKafkaProducer(`.
+// RENAME split_into_words
 pub(crate) fn words(text: &str) -> Vec<String> {
     let mut spaced = String::new();
-    let mut last = ' ';
-    let mut signs = text.chars().peekable();
-    while let Some(sign) = signs.next() {
-        let is_beside_lower = last.is_ascii_lowercase() || signs.peek().is_some_and(char::is_ascii_lowercase);
-        if sign.is_ascii_uppercase() && is_beside_lower {
+    let mut previous = ' ';
+    let mut characters = text.chars().peekable();
+    while let Some(character) = characters.next() {
+        let is_beside_lower =
+            previous.is_ascii_lowercase() || characters.peek().is_some_and(char::is_ascii_lowercase);
+        if character.is_ascii_uppercase() && is_beside_lower {
             spaced.push(' ');
         }
-        spaced.push(if sign.is_ascii_alphabetic() { sign.to_ascii_lowercase() } else { ' ' });
-        last = sign;
+        spaced.push(if character.is_ascii_alphabetic() { character.to_ascii_lowercase() } else { ' ' });
+        previous = character;
     }
     spaced.split_whitespace().map(str::to_owned).collect()
 }

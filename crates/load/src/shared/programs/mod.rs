@@ -6,3 +6,4 @@ pub(crate) mod program;
 pub(crate) mod settings_files;
 pub(crate) mod spring_binding;
 pub(crate) mod tool_settings;
+mod yaml_entries;

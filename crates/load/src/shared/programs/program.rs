@@ -1,5 +1,6 @@
-//! What the file or the variables of a program say about the Kafka clients inside it. The facts about programs are in
-//! [`kraftlint_knowledge::neighbour`].
+//! Extracts the settings of the Kafka clients inside a program from its file, variables or options.
+//!
+//! The facts about each program are in [`kraftlint_knowledge::neighbour`].
 
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
@@ -13,99 +14,115 @@ use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
 
-/// A setting as in the file; in YAML, with the keys on its path joined by dots.
+/// A key and value from a program's configuration file. In YAML, the key is the path of keys joined by dots.
 #[derive(Debug, Clone)]
 pub(crate) struct ProgramEntry {
     pub(crate) key: Text,
     pub(crate) value: Text,
 }
 
-/// The entries of a property file.
+/// Returns the entries of a property file.
+// RENAME property_entries
 pub(crate) fn entries(properties: &Properties) -> Vec<ProgramEntry> {
-    let entry = |p: &Property| ProgramEntry { key: p.key.clone(), value: p.value.clone() };
+    let entry =
+        |property: &Property| ProgramEntry { key: property.key.clone(), value: property.value.clone() };
     properties.properties.iter().map(entry).collect()
 }
 
-/// A file's settings for the clients in a program.
+/// The settings that a file has for the Kafka clients inside a program.
 #[derive(Debug)]
 pub(crate) struct EmbeddedClientSettings {
-    /// The values with brokers' addresses, and their keys.
+    /// The key and value of each entry with broker addresses.
     pub(crate) bootstrap: Vec<(Text, Text)>,
-    /// Their settings, by kind of client.
+    /// The settings for each kind of client.
+    // RENAME settings_by_kind
     pub(crate) parts: Vec<(ClientKind, KafkaSettings)>,
 }
 
 impl EmbeddedClientSettings {
-    /// The client settings in `entries`; `None` if there are none.
+    /// Extracts the client settings from `entries`. Returns `None` if there are none.
     pub(crate) fn new(program: &KnownProgram, entries: &[ProgramEntry]) -> Option<EmbeddedClientSettings> {
-        EmbeddedClientSettings { bootstrap: bootstrap(entries), parts: parts(program, entries) }.filled()
+        EmbeddedClientSettings { bootstrap: bootstrap(entries), parts: parts(program, entries) }.non_empty()
     }
 
-    pub(crate) fn filled(self) -> Option<EmbeddedClientSettings> {
-        (!self.bootstrap.is_empty() || !self.parts.is_empty()).then_some(self)
+    /// Returns `None` if there are neither broker addresses nor client settings.
+    pub(super) fn non_empty(self) -> Option<EmbeddedClientSettings> {
+        if self.bootstrap.is_empty() && self.parts.is_empty() { None } else { Some(self) }
     }
 }
 
+/// Returns the key and value of each entry that sets broker addresses, unless the value is blank.
+// RENAME bootstrap_entries
 pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e ProgramEntry>) -> Vec<(Text, Text)> {
-    let named =
-        entries.into_iter().filter(|e| names_servers(e.key.as_str()) && !e.value.as_str().trim().is_empty());
-    named.map(|e| (e.key.clone(), e.value.clone())).collect()
+    entries
+        .into_iter()
+        .filter(|entry| names_servers(entry.key.as_str()) && !entry.value.as_str().trim().is_empty())
+        .map(|entry| (entry.key.clone(), entry.value.clone()))
+        .collect()
 }
 
-/// How the list of files calls a program's file.
+/// Returns the description of a program's configuration file in the list of files.
+// RENAME file_description
 pub(crate) fn title(program: &KnownProgram) -> String {
     format!("settings of {}", program.name)
 }
 
-/// The settings of the clients in a program, by kind.
+/// Returns the settings that `entries` give each kind of client inside `program`.
+// RENAME client_settings_by_kind
 pub(crate) fn parts(program: &KnownProgram, entries: &[ProgramEntry]) -> Vec<(ClientKind, KafkaSettings)> {
-    let mut found = Vec::new();
+    let mut settings = Vec::new();
     for (rank, clients) in program.clients.iter().enumerate() {
         for entry in entries {
             let Some(key) = clients.key(entry.key.as_str(), entry.value.as_str()) else { continue };
             let setting = Setting::new(entry.key.clone(), entry.value.clone(), SettingOrigin::File);
-            found.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
+            settings.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
         }
     }
     if program.name == application::LIBRDKAFKA.name {
-        found.extend(limit_of_librdkafka(entries));
+        settings.extend(librdkafka_producer_limit(entries));
     }
-    by_kind(found)
+    by_kind(settings)
 }
 
-/// The size limit of a librdkafka producer. It has the same name as the broker's limit.
-fn limit_of_librdkafka(entries: &[ProgramEntry]) -> Option<(ClientSetting, Setting)> {
-    let get = |key: &str| entries.iter().rfind(|entry| entry.key.as_str() == key);
-    // Consumers have this setting, too. With compression, the broker gets less.
-    let is_other = |key: &str| {
+/// Returns librdkafka's `message.max.bytes` as a producer's `max.request.size`, unless it may not limit what a broker receives.
+fn librdkafka_producer_limit(entries: &[ProgramEntry]) -> Option<(ClientSetting, Setting)> {
+    // Consumers have this setting, too. With compression, the broker receives less than the limit.
+    let is_consumer_or_compression_key = |key: &str| {
         contains_any(key, &["group.", "offset", "fetch.", "partition.eof", "queued.", "compression."])
     };
-    if entries.iter().any(|entry| is_other(entry.key.as_str())) {
+    if entries.iter().any(|entry| is_consumer_or_compression_key(entry.key.as_str())) {
         return None;
     }
 
-    let ProgramEntry { key: name, value } = get("message.max.bytes")?.clone();
-    let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[ConfigScope::Producer], rank: 0 };
-    Some((of, Setting::new(name, value, SettingOrigin::File)))
+    let ProgramEntry { key: name, value } =
+        entries.iter().rfind(|entry| entry.key.as_str() == "message.max.bytes")?.clone();
+    let target =
+        ClientSetting { key: "max.request.size".to_owned(), kinds: &[ConfigScope::Producer], rank: 0 };
+    Some((target, Setting::new(name, value, SettingOrigin::File)))
 }
 
-/// Gives each kind of client its settings. Those that none of them knows are the program's own.
-pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKind, KafkaSettings)> {
-    found.order_by_key(|(of, _)| of.rank);
-    let kinds = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin].into_iter();
-    let of_kind = kinds.filter_map(|kind| {
-        let scope = kind.scope()?;
-        let own = found
+/// Groups settings by the kinds of clients that they are for. A setting that no client knows belongs to the program, and is dropped.
+// RENAME group_by_client_kind
+pub(crate) fn by_kind(mut settings: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKind, KafkaSettings)> {
+    settings.order_by_key(|(target, _)| target.rank);
+
+    let mut groups = Vec::new();
+    for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
+        let Some(scope) = kind.scope() else { continue };
+        let client_settings: KafkaSettings = settings
             .iter()
-            .filter(|(of, _)| of.kinds.contains(&scope) && EmbeddedClients::knows(scope, &of.key));
-        let settings: KafkaSettings =
-            own.map(|(of, setting)| setting.clone().for_key(of.key.as_str())).collect();
-        (!settings.is_empty()).then_some((kind, settings))
-    });
-    of_kind.collect()
+            .filter(|(target, _)| target.kinds.contains(&scope) && EmbeddedClients::knows(scope, &target.key))
+            .map(|(target, setting)| setting.clone().for_key(target.key.as_str()))
+            .collect();
+        if !client_settings.is_empty() {
+            groups.push((kind, client_settings));
+        }
+    }
+    groups
 }
 
-/// The program that a file configures. Its keys are as written.
+/// Builds the neighbour that `file` configures. The keys keep their case.
+// RENAME neighbour_from_file
 pub(crate) fn of_file(
     program: &'static KnownProgram,
     file: FileId,
@@ -113,15 +130,17 @@ pub(crate) fn of_file(
     folder: &str,
     entries: Vec<ProgramEntry>,
 ) -> Neighbour {
-    let first = entries.first().map(|entry| entry.key.span());
-    let mut settings = entries.into_iter().map(|entry| in_file(entry.key, entry.value, false)).collect();
+    let first_key = entries.first().map(|entry| entry.key.span());
+    let ignores_case = false;
+    let mut settings =
+        entries.into_iter().map(|entry| in_file(entry.key, entry.value, ignores_case)).collect();
     neighbour::burrow::follow_profiles(&mut settings);
     Neighbour {
         program,
         name: name.to_owned(),
         process: None,
         folder: folder.to_owned(),
-        anchor: first.unwrap_or(Span { file, start: 0, end: 0 }),
+        anchor: first_key.unwrap_or(Span { file, start: 0, end: 0 }),
         release: Vec::new(),
         settings,
         is_complete: true,
@@ -136,19 +155,22 @@ pub(crate) fn of_file(
     }
 }
 
-/// A setting from a file. Programs that also read variables ignore the case of their keys.
-pub(crate) fn in_file(key: Text, value: Text, is_folded: bool) -> Setting {
-    let folded = is_folded.then(|| key.as_str().to_lowercase().into());
-    Setting { name: key, mapped: folded, value, origin: SettingOrigin::File, overrides: Vec::new() }
+/// Builds a setting from a file. `ignores_case` maps the key to lower case, as needed for programs that also read it from variables.
+// RENAME file_setting
+pub(crate) fn in_file(key: Text, value: Text, ignores_case: bool) -> Setting {
+    let lower_case_key = ignores_case.then(|| key.as_str().to_lowercase().into());
+    Setting { name: key, mapped: lower_case_key, value, origin: SettingOrigin::File, overrides: Vec::new() }
 }
 
-/// Does this key, variable or option set a part of a login?
+/// Returns `true` if a key, variable or option configures the security protocol or SASL.
+// RENAME is_authentication_setting
 pub(crate) fn is_for_login(name: &str) -> bool {
     let name = bare(name);
     contains_any(&name, &["securityprotocol", "sasl", "jaas"])
 }
 
-/// Adds the options of a command: `--key=value`, `--key value`, and `--key` for a switch.
+/// Adds the long options among `words` to `settings`: `--key=value`, `--key value`, and a bare `--key`, which means `true`.
+// RENAME add_command_options
 pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
     let mut words = words.iter().peekable();
     while let Some(word) = words.next() {
@@ -156,12 +178,12 @@ pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
             continue;
         };
         let start = word.as_str().len() - option.len();
-        let whole = word.slice().range(start..word.as_str().len());
-        let (key, value) = match whole.split_once(b'=') {
+        let without_dashes = word.slice().range(start..word.as_str().len());
+        let (key, value) = match without_dashes.split_once(b'=') {
             Some((key, value)) => (key, value.to_text()),
             None => match words.next_if(|next| !next.as_str().starts_with('-')) {
-                Some(next) => (whole, next.clone()),
-                None => (whole, Text::decoded("true", word.span())),
+                Some(next) => (without_dashes, next.clone()),
+                None => (without_dashes, Text::decoded("true", word.span())),
             },
         };
         let name = Text::decoded(format!("--{key}"), key.span());

@@ -1,64 +1,78 @@
-//! The configuration files of programs beside the brokers, in the format of each program.
+//! Reads the configuration files of programs that run next to the brokers, in YAML, TOML, or the format of Logstash or Fluent Bit.
 
-use super::framework;
 use super::program::{ProgramEntry, in_file};
+use super::yaml_entries::all_entries;
 use crate::shared::prelude::*;
 use kraftlint_reading::source::FileContent;
 use kraftlint_reading::text::ValueEncoding;
 use kraftlint_reading::{fluent_bit, logstash, toml, yaml};
 
-/// Is the file in YAML, by its name?
+/// Returns `true` if a configuration file is read as YAML, which is the default for unknown extensions.
+// RENAME is_read_as_yaml
 pub(crate) fn is_yaml(name: &str) -> bool {
     !name.ends_with(".toml") && !name.ends_with(".conf")
 }
 
-/// The settings in the file `name`; `None` if it is not there.
+/// Returns the settings in the file `name`, or `None` if it cannot be read or is not text.
 pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> {
     let file = reader.open(name).ok()?;
     let content = reader.sources.file(file).content();
     if content.is_binary() || content.is_full_of_nuls() {
         return None;
     }
+
     if !is_yaml(name) {
-        return Some(in_text(&Text::literal(
-            content.body(),
-            Span::new(file, content.mark_len()..content.bytes().len()),
-            ValueEncoding::default(),
-        )));
+        let span = Span::new(file, content.mark_len()..content.bytes().len());
+        return Some(parse_non_yaml(&Text::literal(content.body(), span, ValueEncoding::default())));
     }
-    let entries = framework::settings(&reader.yaml(file));
-    Some(entries.into_iter().map(|entry| in_file(entry.key, entry.value, true)).collect())
+    let entries = all_entries(&reader.yaml(file));
+    Some(entries.into_iter().map(|entry| case_insensitive_setting(entry.key, entry.value)).collect())
 }
 
-/// The settings in the content of the file `name`, which is not a file of its own.
+/// Parses `text`, which is embedded in another file, as the content of a file called `name`.
+// RENAME parse_embedded_file
 pub(crate) fn in_content(name: &str, text: &Text) -> Vec<Setting> {
-    if is_yaml(name) { in_yaml(text) } else { in_text(text) }
+    if is_yaml(name) { in_yaml(text) } else { parse_non_yaml(text) }
 }
 
-/// The settings in a text in YAML, such as a whole file in a variable; none if a part of it is unknown.
+/// Parses embedded YAML, such as a whole file in a variable. Returns no settings if any part of `text` is unknown.
+// RENAME parse_embedded_yaml
 pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
     let Some(known) = text.known() else { return Vec::new() };
     let tree = yaml::parse(text.file(), &FileContent::utf8(known), false);
-    // The tree counts from the start of the text.
-    let at = |span: Span| text.slice().range(span.start as usize..span.end as usize).span();
-    let placed = |own: &Text| Text::decoded(own.as_str(), at(own.span()));
-    let setting = |entry: ProgramEntry| in_file(placed(&entry.key), placed(&entry.value), true);
-    framework::settings(&tree).into_iter().map(setting).collect()
+
+    // The spans in the tree are relative to `text`, and must be mapped back to the enclosing file.
+    let span_in_file = |span: Span| text.slice().range(span.start as usize..span.end as usize).span();
+    let relocate = |parsed: &Text| Text::decoded(parsed.as_str(), span_in_file(parsed.span()));
+    let setting =
+        |entry: ProgramEntry| case_insensitive_setting(relocate(&entry.key), relocate(&entry.value));
+    all_entries(&tree).into_iter().map(setting).collect()
 }
 
-/// The settings in a text that is not YAML.
-fn in_text(text: &Text) -> Vec<Setting> {
-    let folded = |(key, value)| in_file(key, value, true);
+/// Parses a Logstash, Fluent Bit or TOML file. The content decides which format it has.
+fn parse_non_yaml(text: &Text) -> Vec<Setting> {
     if logstash::is_it(text.as_str()) {
-        // Its settings are Kafka's, with underscores.
-        let dotted = |(key, value): (Text, Text)| {
-            let own = key.as_str().replace('_', ".").into();
-            Setting { mapped: Some(own), ..in_file(key, value, false) }
-        };
-        return logstash::settings(text.slice()).into_iter().map(dotted).collect();
+        return logstash::settings(text.slice())
+            .into_iter()
+            .map(|(key, value)| logstash_setting(key, value))
+            .collect();
     }
+
+    let to_setting = |(key, value)| case_insensitive_setting(key, value);
     if fluent_bit::is_it(text.as_str()) {
-        return fluent_bit::settings(text.slice()).into_iter().map(folded).collect();
+        return fluent_bit::settings(text.slice()).into_iter().map(to_setting).collect();
     }
-    toml::settings(text.slice()).into_iter().map(folded).collect()
+    toml::settings(text.slice()).into_iter().map(to_setting).collect()
+}
+
+/// Builds a setting from a Logstash option, which is a Kafka key with underscores, such as `bootstrap_servers`.
+fn logstash_setting(key: Text, value: Text) -> Setting {
+    let kafka_key = key.as_str().replace('_', ".").into();
+    let ignores_case = false;
+    Setting { mapped: Some(kafka_key), ..in_file(key, value, ignores_case) }
+}
+
+fn case_insensitive_setting(key: Text, value: Text) -> Setting {
+    let ignores_case = true;
+    in_file(key, value, ignores_case)
 }

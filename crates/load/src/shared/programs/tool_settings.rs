@@ -1,4 +1,4 @@
-//! The settings that a tool is given: in a file behind `--command-config` or a similar option, or on its command line.
+//! Reads the client settings of a command-line tool, from its own options or from a file such as that of `--command-config`.
 
 use std::sync::Arc;
 
@@ -9,35 +9,52 @@ use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::properties;
 
-/// The settings in the `text` of such a file, if all of its keys are known.
+/// Parses the `text` of a tool's property file. Returns `None` if it has no settings, an unknown key or a Jinja statement.
+// RENAME parse_config_file
 pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {
-    let parsed = (!text.as_str().contains("{%")).then(|| properties::parse_text(text.slice()))?;
+    if text.as_str().contains("{%") {
+        return None;
+    }
+    let parsed = properties::parse_text(text.slice());
     reader.log.comments.extend(&parsed.comments);
-    let is_known = parsed.properties.iter().all(|property| property.key.known().is_some());
+
+    let are_keys_known = parsed.properties.iter().all(|property| property.key.known().is_some());
     let settings = standalone::settings(&parsed, placeholder::unknown);
-    (is_known && !settings.is_empty()).then(|| Arc::new(settings))
+    if !are_keys_known || settings.is_empty() {
+        return None;
+    }
+    Some(Arc::new(settings))
 }
 
-/// The settings on a tool's command line, if they decide its protocol.
+/// Returns the settings on a tool's command line, if they determine its security protocol and SASL mechanism.
+///
+/// Otherwise, a tool such as kcat may read the rest from a configuration file of its own.
+// RENAME from_command_line
 pub(crate) fn of_options(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
     let setting = |(name, value): &(Text, Text)| {
         Setting::new(name.clone(), placeholder::unknown(value), SettingOrigin::Override)
     };
     let settings: KafkaSettings = call.properties.iter().map(setting).collect();
-    // kcat may find the rest in a file of its own.
-    let has_login = match settings.get("security.protocol") {
+
+    let uses_sasl = match settings.get("security.protocol") {
         Some(protocol) => protocol.value.as_str().to_ascii_uppercase().starts_with("SASL"),
-        // Whoever writes the whole login here has no such file.
+        // Someone who passes even the password on the command line is assumed to have no such file.
         None if settings.get("sasl.password").is_some() => true,
         None => return None,
     };
-    (!has_login || settings.iter().any(|s| s.key().starts_with("sasl.mechanism"))).then(|| Arc::new(settings))
+    if uses_sasl && !settings.iter().any(|setting| setting.key().starts_with("sasl.mechanism")) {
+        return None;
+    }
+    Some(Arc::new(settings))
 }
 
-/// The text of the file that is written before a call: in one of the `words` of a container's command, or else in a script.
+/// Returns the text that the script around `call` writes to the tool's property file.
+///
+/// That script is one of the `words` of a container's command, or else the file that contains the call.
+// RENAME written_config_file
 pub(crate) fn written(reader: &mut Reader<'_>, words: &[Text], call: &BrokerToolCall) -> Option<Text> {
-    let inline = words.iter().find(|word| word.place().contains(call.span)).cloned();
+    let inline_script = words.iter().find(|word| word.place().contains(call.span)).cloned();
     let name = reader.sources.name(call.span.file).to_owned();
-    let script = inline.or_else(|| reader.text(&name))?;
+    let script = inline_script.or_else(|| reader.text(&name))?;
     script::written_to(script.slice(), call.file.as_ref()?.as_str())
 }
