@@ -1,17 +1,18 @@
-//! The settings that make a node and say which one it is, as keys or as variables with any prefix.
+//! Recognises the settings that identify a node, whether they are written as keys or as variables with any prefix.
 
 use crate::shared::prelude::*;
 
+/// A setting that identifies a node or its quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum IdentityKey {
     Roles,
-    /// Also the bootstrap servers of a dynamic quorum.
+    /// The voters of a static quorum, or the bootstrap servers of a dynamic one.
     Voters,
     Id,
     Advertised,
 }
 
-const NAMES: [(&str, IdentityKey); 6] = [
+const KEYS: [(&str, IdentityKey); 6] = [
     ("process.roles", IdentityKey::Roles),
     ("controller.quorum.voters", IdentityKey::Voters),
     ("controller.quorum.bootstrap.servers", IdentityKey::Voters),
@@ -21,19 +22,22 @@ const NAMES: [(&str, IdentityKey); 6] = [
 ];
 
 impl IdentityKey {
-    /// The key that a name ends in.
+    /// Returns the key that `name` ends with, ignoring case and treating `_` as `.`. For example, `KAFKA_CFG_NODE_ID` gives `Id`.
+    // RENAME from_name
     pub(crate) fn of(name: &str) -> Option<IdentityKey> {
-        let plain =
-            || name.bytes().rev().map(|byte| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() });
-        NAMES.into_iter().find(|(end, _)| plain().take(end.len()).eq(end.bytes().rev())).map(|(_, key)| key)
+        let normalise = |byte: u8| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() };
+        let ends_with =
+            |suffix: &str| name.bytes().rev().map(normalise).take(suffix.len()).eq(suffix.bytes().rev());
+        KEYS.into_iter().find(|(suffix, _)| ends_with(suffix)).map(|(_, key)| key)
     }
 
-    /// Does nothing but a node of KRaft have it?
+    /// Returns `true` if only a KRaft node has this setting.
+    // RENAME implies_kraft_node
     pub(crate) fn makes_node(self) -> bool {
         matches!(self, IdentityKey::Roles | IdentityKey::Voters)
     }
 
-    /// What these variables give it.
+    /// Returns the value of the first of the `variables` that sets this key.
     pub(crate) fn value_in(self, variables: &[Variable]) -> Option<&str> {
         let variable =
             variables.iter().find(|variable| IdentityKey::of(variable.name.as_str()) == Some(self))?;
@@ -41,7 +45,8 @@ impl IdentityKey {
     }
 }
 
-/// The hosts and ports in a list of voters or listeners, which may still have its quotes.
+/// Returns the hosts and ports in a list of voters or listeners, which may still have its quotes.
+// RENAME hosts_and_ports
 pub(crate) fn addresses(list: &str) -> impl Iterator<Item = (&str, u16)> {
     list.split([',', '@', '/', ' ', '"', '\'', '}']).filter_map(|part| {
         let (host, port) = part.rsplit_once(':')?;

@@ -1,4 +1,4 @@
-//! Property files: which program each is for, and what commands and templates make of it.
+//! Property files: which program each is for, what it configures, and how commands and templates change it.
 
 pub(crate) mod edited;
 pub(crate) mod identity_keys;

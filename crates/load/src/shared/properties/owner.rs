@@ -1,12 +1,15 @@
-//! Which program a property file is for: a server, a client, a topic, another known program, or none. The keys in it
-//! decide; its name only matters if they are ambiguous.
+//! Determines which program a property file is for: a server, a client, a topic, another known program, or none.
+//!
+//! The keys decide. The name of the file mostly matters when they are ambiguous.
+
+use std::cmp::Ordering;
 
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, application};
 use kraftlint_model::ClientKind;
 use kraftlint_reading::by_name;
-use kraftlint_reading::properties::Properties;
+use kraftlint_reading::properties::{Properties, Property};
 use kraftlint_reading::source::path;
 
 /// The program that a property file is for.
@@ -22,15 +25,15 @@ pub(crate) enum PropertyFileOwner {
     Topic,
     /// A formatted log directory.
     Directory,
-    /// A template in which another program decides by conditions which lines to include: `{% if … %}`.
+    /// A template whose lines depend on conditions, such as `{% if … %}`.
     Template,
 }
 
-/// The start of a line that only occurs in templates.
-const TEMPLATE: [&str; 5] = ["{%", "{{", "{#", "<%", "<#"];
+/// The prefixes of lines that only occur in templates.
+const TEMPLATE_MARKERS: [&str; 5] = ["{%", "{{", "{#", "<%", "<#"];
 
 /// Keys that only servers have.
-const SERVER: [&str; 5] = [
+const SERVER_ONLY_KEYS: [&str; 5] = [
     "process.roles",
     "controller.quorum.voters",
     "controller.quorum.bootstrap.servers",
@@ -39,155 +42,214 @@ const SERVER: [&str; 5] = [
 ];
 
 /// Keys that servers have, but other programs as well.
-const PERHAPS_SERVER: [&str; 3] = ["node.id", "broker.id", "advertised.listeners"];
+const LIKELY_SERVER_KEYS: [&str; 3] = ["node.id", "broker.id", "advertised.listeners"];
 
 /// The size limits of a broker, a topic and a producer. People write all three into a server's file.
-const LIMITS: [&str; 3] = ["message.max.bytes", "max.message.bytes", "max.request.size"];
+const SIZE_LIMIT_KEYS: [&str; 3] = ["message.max.bytes", "max.message.bytes", "max.request.size"];
 
-/// Keys that name the topic in its file.
+/// Keys that give the name of the topic in a topic's file.
+// RENAME TOPIC_NAME_KEYS
 pub(crate) const TOPIC_NAMES: [&str; 3] = ["topic.name", "topic", "name"];
 
 /// Keys for the other options of `kafka-topics`.
-const TOPIC_OPTIONS: [&str; 5] =
+const TOPIC_OPTION_KEYS: [&str; 5] =
     ["partitions", "num.partitions", "replicas", "replication.factor", "replication-factor"];
 
-/// The program that the file `name` with these `properties` is for; `None` if nothing in it is for Kafka.
+/// How many keys that no producer or consumer knows are needed to treat a file without a decisive key as a server's.
+const MIN_SERVER_KEYS: usize = 3;
+
+/// Returns the program that the file `name` with these `properties` is for, or `None` if nothing in it is for Kafka.
+// RENAME detect_owner
 pub(crate) fn of(name: &str, properties: &Properties) -> Option<PropertyFileOwner> {
     let name = path::file_name(name).to_lowercase();
-    // Even an empty one makes its directory count as formatted.
+    // Even an empty `meta.properties` makes Kafka treat its directory as formatted.
     if name == "meta.properties" {
         return Some(PropertyFileOwner::Directory);
     }
-    let keys: Vec<&str> = properties.properties.iter().map(|p| p.key.as_str()).collect();
-    let has = |key: &str| keys.contains(&key);
-    if keys.iter().any(|key| TEMPLATE.iter().any(|start| key.starts_with(start))) {
+
+    let keys: Vec<&str> = properties.properties.iter().map(|property| property.key.as_str()).collect();
+    if keys.iter().any(|key| TEMPLATE_MARKERS.iter().any(|marker| key.starts_with(marker))) {
         return Some(PropertyFileOwner::Template);
     }
-    if is_meta(&keys) && !by_name::is_of_backup(&name) {
+    if are_meta_keys(&keys) && !by_name::is_of_backup(&name) {
         return Some(PropertyFileOwner::Directory);
     }
-    if SERVER.iter().any(|key| has(key)) {
+    if SERVER_ONLY_KEYS.iter().any(|key| keys.contains(key)) {
         return Some(PropertyFileOwner::Server);
     }
-    let is_ini = properties.properties.iter().any(|p| {
-        let end = if p.value.as_str().is_empty() { &p.key } else { &p.value };
-        p.key.as_str().starts_with('[') && end.as_str().trim_end().ends_with(']')
-    });
+
     let names_brokers = keys.iter().any(|key| names_servers(key));
-    if is_ini {
+    if properties.properties.iter().any(is_ini_section) {
         return names_brokers.then_some(PropertyFileOwner::Program(&application::INI));
     }
-    // Its file may have no key that only it knows.
-    let is_rest_proxy = name.starts_with("kafka-rest") && names_brokers | has("zookeeper.connect");
-    if let Some(program) = neighbour::of_keys(&keys).or(is_rest_proxy.then_some(neighbour::REST_PROXY)) {
+    if let Some(program) = neighbour::of_keys(&keys) {
         return Some(PropertyFileOwner::Program(program));
     }
-    // Kafka ignores `cluster.id`, but people write it down. With `version`, it is a copy of `meta.properties`.
-    let is_noted = |key: &str| key == "cluster.id" && !has("version");
-    let is_compared = has("message.max.bytes") || has("max.message.bytes") || has("cluster.id");
-    let may_be_server =
-        PERHAPS_SERVER.iter().any(|key| has(key)) || is_compared && !names_brokers && is_named_server(&name);
-    let is_of_server = |key: &str| {
-        is_in(ConfigScope::Server, key) || catalog::is_extra(key) || LIMITS.contains(&key) || is_noted(key)
-    };
-    if may_be_server && are_most(&keys, is_of_server) {
+    // The file of the REST Proxy may have no key that is specific to it.
+    if name.starts_with("kafka-rest") && (names_brokers || keys.contains(&"zookeeper.connect")) {
+        return Some(PropertyFileOwner::Program(neighbour::REST_PROXY));
+    }
+
+    let has_server_sign = LIKELY_SERVER_KEYS.iter().any(|key| keys.contains(key))
+        || (has_size_limit_or_cluster_id(&keys) && !names_brokers && has_server_name(&name));
+    if has_server_sign && has_mostly_server_keys(&keys) {
         return Some(PropertyFileOwner::Server);
     }
     if is_topic(&name, &keys) {
         return Some(PropertyFileOwner::Topic);
     }
-    by_counting(&name, &keys)
+    guess_from_key_counts(&name, &keys)
         .or_else(|| names_brokers.then_some(PropertyFileOwner::Program(&application::OTHER)))
 }
 
-/// Are these the keys that formatting writes? People rename `meta.properties` when they collect it from several hosts.
-fn is_meta(keys: &[&str]) -> bool {
+/// Returns `true` for a line such as `[kafka]`. With a space in it, as in `[my kafka]`, the closing bracket is parsed as the value.
+fn is_ini_section(property: &Property) -> bool {
+    let end = if property.value.as_str().is_empty() { &property.key } else { &property.value };
+    property.key.as_str().starts_with('[') && end.as_str().trim_end().ends_with(']')
+}
+
+fn has_size_limit_or_cluster_id(keys: &[&str]) -> bool {
+    ["message.max.bytes", "max.message.bytes", "cluster.id"].iter().any(|key| keys.contains(key))
+}
+
+fn has_mostly_server_keys(keys: &[&str]) -> bool {
+    most_keys_match(keys, |key| {
+        // Kafka ignores `cluster.id`, but people note it in the server's file. With `version`, it is from a copy of `meta.properties`.
+        let is_noted_cluster_id = key == "cluster.id" && !keys.contains(&"version");
+        is_known_key(ConfigScope::Server, key)
+            || catalog::is_extra(key)
+            || SIZE_LIMIT_KEYS.contains(&key)
+            || is_noted_cluster_id
+    })
+}
+
+/// Returns `true` if the `keys` are those of a `meta.properties`. People rename that file when they collect it from several hosts.
+fn are_meta_keys(keys: &[&str]) -> bool {
     const KEYS: [&str; 5] = ["version", "cluster.id", "node.id", "broker.id", "directory.id"];
     keys.contains(&"version") && keys.contains(&"cluster.id") && keys.iter().all(|key| KEYS.contains(key))
 }
 
-fn is_in(scope: ConfigScope, key: &str) -> bool {
+fn is_known_key(scope: ConfigScope, key: &str) -> bool {
     !catalog::defs(scope, key).is_empty()
 }
 
-fn are_most(keys: &[&str], fits: impl Fn(&str) -> bool) -> bool {
-    2 * keys.iter().filter(|key| fits(key)).count() > keys.len()
+fn most_keys_match(keys: &[&str], matches: impl Fn(&str) -> bool) -> bool {
+    2 * keys.iter().filter(|key| matches(key)).count() > keys.len()
 }
 
-/// `server.properties`, `broker-2.properties`
-fn is_named_server(name: &str) -> bool {
+/// Returns `true` for a file name such as `server.properties` or `broker-2.properties`.
+fn has_server_name(name: &str) -> bool {
     let stem = name.split('.').next().unwrap_or_default();
     matches!(stem.trim_end_matches(|c: char| !c.is_alphabetic()), "server" | "broker" | "kafka" | "node")
 }
 
+/// Returns `true` if most keys are for a topic, at least one of them is unknown to servers, and nothing suggests a client.
 fn is_topic(name: &str, keys: &[&str]) -> bool {
     let is_for_client = ["producer", "consumer"].iter().any(|word| name.contains(word))
         || keys.iter().any(|key| matches!(*key, "max.request.size" | "bootstrap.servers"));
-    let is_of_topic = |key: &str| {
-        is_in(ConfigScope::Topic, key) || TOPIC_NAMES.contains(&key) || TOPIC_OPTIONS.contains(&key)
+    let is_topic_key = |key: &str| {
+        is_known_key(ConfigScope::Topic, key)
+            || TOPIC_NAMES.contains(&key)
+            || TOPIC_OPTION_KEYS.contains(&key)
     };
 
     !is_for_client
-        && keys.iter().any(|key| is_in(ConfigScope::Topic, key) && !is_in(ConfigScope::Server, key))
-        && are_most(keys, is_of_topic)
+        && keys
+            .iter()
+            .any(|key| is_known_key(ConfigScope::Topic, key) && !is_known_key(ConfigScope::Server, key))
+        && most_keys_match(keys, is_topic_key)
 }
 
-/// Are these the settings of a server, whatever their file is called?
+/// Returns `true` if `properties` are the settings of a server, whatever their file is called.
 pub(crate) fn is_server(properties: &Properties) -> bool {
-    let is_of_server = |key: &str| {
-        SERVER.contains(&key)
-            || PERHAPS_SERVER.contains(&key)
-            || !catalog::defs(ConfigScope::Server, key).is_empty()
+    let is_server_key = |key: &str| {
+        SERVER_ONLY_KEYS.contains(&key)
+            || LIKELY_SERVER_KEYS.contains(&key)
+            || is_known_key(ConfigScope::Server, key)
     };
-    properties.properties.iter().any(|line| is_of_server(line.key.as_str()))
+    properties.properties.iter().any(|property| is_server_key(property.key.as_str()))
         && matches!(of("", properties), Some(PropertyFileOwner::Server))
 }
 
-/// For a file without a decisive key, counts the keys that only one kind of program has.
-fn by_counting(name: &str, keys: &[&str]) -> Option<PropertyFileOwner> {
-    // Kafka's own file names, which tell what the file is for.
-    let called = match name {
-        "producer.properties" => Some((ClientKind::Producer, ConfigScope::Producer)),
-        "consumer.properties" => Some((ClientKind::Consumer, ConfigScope::Consumer)),
-        "admin.properties" => Some((ClientKind::Admin, ConfigScope::Admin)),
-        _ => None,
-    };
-    if let Some((kind, scope)) = called
-        && (keys.is_empty() || keys.iter().any(|key| !catalog::defs(scope, key).is_empty()))
-    {
+/// Guesses the owner of a file without a decisive key, from its name and from the keys that only one kind of program has.
+fn guess_from_key_counts(name: &str, keys: &[&str]) -> Option<PropertyFileOwner> {
+    if let Some(kind) = client_with_standard_name(name, keys) {
         return Some(PropertyFileOwner::Client(kind));
     }
-    let (mut server, mut producer, mut consumer) = (0, 0, 0);
-    for key in keys {
-        let known = |scope| !catalog::defs(scope, key).is_empty();
-        let (s, p, c) =
-            (known(ConfigScope::Server), known(ConfigScope::Producer), known(ConfigScope::Consumer));
-        server += usize::from(s && !p && !c);
-        producer += usize::from(p && !c && !s);
-        consumer += usize::from(c && !p && !s);
-    }
-    let has_servers = keys.contains(&"bootstrap.servers");
-    if server >= 3 && !has_servers && server > producer + consumer {
+
+    let counts = ExclusiveKeyCounts::new(keys);
+    let has_bootstrap_servers = keys.contains(&"bootstrap.servers");
+    if counts.server >= MIN_SERVER_KEYS
+        && !has_bootstrap_servers
+        && counts.server > counts.producer + counts.consumer
+    {
         return Some(PropertyFileOwner::Server);
     }
-    let named = |part: &str| name.contains(part);
-    let is_named_so = named("producer") && producer > 0 || named("consumer") && consumer > 0;
-    let is_of_client = |key: &str| {
-        is_in(ConfigScope::Producer, key) || is_in(ConfigScope::Consumer, key) || TOPIC_NAMES.contains(&key)
+
+    let name_matches_keys = (name.contains("producer") && counts.producer > 0)
+        || (name.contains("consumer") && counts.consumer > 0);
+    let is_client_key = |key: &str| {
+        is_known_key(ConfigScope::Producer, key)
+            || is_known_key(ConfigScope::Consumer, key)
+            || TOPIC_NAMES.contains(&key)
     };
-    let limits_requests = keys.contains(&"max.request.size") && are_most(keys, is_of_client);
-    if !has_servers && !is_named_so && !limits_requests {
+    let limits_requests = keys.contains(&"max.request.size") && most_keys_match(keys, is_client_key);
+    if !has_bootstrap_servers && !name_matches_keys && !limits_requests {
         return None;
     }
-    // A file for both programs is not specific to either.
-    let both = producer > 0 && consumer > 0 && !named("producer") && !named("consumer");
-    Some(PropertyFileOwner::Client(if both {
-        ClientKind::Admin
-    } else if producer > consumer || producer == consumer && named("producer") {
-        ClientKind::Producer
-    } else if consumer > producer || named("consumer") {
-        ClientKind::Consumer
-    } else {
-        ClientKind::Admin
-    }))
+    Some(PropertyFileOwner::Client(counts.client_kind(name)))
+}
+
+/// Returns the kind of client for a standard name such as `producer.properties`, if the file is empty or has a key of that client.
+fn client_with_standard_name(name: &str, keys: &[&str]) -> Option<ClientKind> {
+    let (kind, scope) = match name {
+        "producer.properties" => (ClientKind::Producer, ConfigScope::Producer),
+        "consumer.properties" => (ClientKind::Consumer, ConfigScope::Consumer),
+        "admin.properties" => (ClientKind::Admin, ConfigScope::Admin),
+        _ => return None,
+    };
+    let has_matching_keys = keys.is_empty() || keys.iter().any(|key| is_known_key(scope, key));
+    has_matching_keys.then_some(kind)
+}
+
+/// The number of keys in a file that only servers, only producers or only consumers know.
+#[derive(Default)]
+struct ExclusiveKeyCounts {
+    server: usize,
+    producer: usize,
+    consumer: usize,
+}
+
+impl ExclusiveKeyCounts {
+    fn new(keys: &[&str]) -> Self {
+        let mut counts = Self::default();
+        for key in keys {
+            match [ConfigScope::Server, ConfigScope::Producer, ConfigScope::Consumer]
+                .map(|scope| is_known_key(scope, key))
+            {
+                [true, false, false] => counts.server += 1,
+                [false, true, false] => counts.producer += 1,
+                [false, false, true] => counts.consumer += 1,
+                _ => {}
+            }
+        }
+        counts
+    }
+
+    /// Returns the kind of client with the most keys, and lets the file `name` break a tie. `Admin` stands for neither kind.
+    fn client_kind(&self, name: &str) -> ClientKind {
+        let (is_named_producer, is_named_consumer) = (name.contains("producer"), name.contains("consumer"));
+        let is_for_both = self.producer > 0 && self.consumer > 0 && !is_named_producer && !is_named_consumer;
+        if is_for_both {
+            return ClientKind::Admin;
+        }
+
+        match self.producer.cmp(&self.consumer) {
+            Ordering::Greater => ClientKind::Producer,
+            Ordering::Less => ClientKind::Consumer,
+            Ordering::Equal if is_named_producer => ClientKind::Producer,
+            Ordering::Equal if is_named_consumer => ClientKind::Consumer,
+            Ordering::Equal => ClientKind::Admin,
+        }
+    }
 }

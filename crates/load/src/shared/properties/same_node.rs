@@ -1,4 +1,4 @@
-//! What the settings of two nodes say about each other: are they two nodes, or one node twice?
+//! Compares the settings of two nodes, to tell whether they are separate nodes or two variants of the same one.
 
 use std::borrow::Cow;
 
@@ -6,18 +6,20 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::text::HOLE;
 
-/// What leads a node to the others: its controllers, or ZooKeeper.
+/// Returns the addresses through which a node finds the others: its controllers, or else `zookeeper.connect`.
+// RENAME coordinator_addresses
 pub(crate) fn coordinator(node: &Node) -> Option<&str> {
     node.quorum_list().map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
 }
 
+// RENAME zookeeper_connect
 pub(crate) fn zookeeper(node: &Node) -> Option<&str> {
     node.settings.get("zookeeper.connect").map(|setting| setting.value.as_str().trim())
 }
 
-/// Do they have a controller or ZooKeeper in common? Two nodes that name neither count, too.
+/// Returns `true` if two nodes have a controller or ZooKeeper in common, or if both have neither.
 pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
-    if coordinator(a) == coordinator(b) || zookeeper(a).is_some_and(|own| zookeeper(b) == Some(own)) {
+    if coordinator(a) == coordinator(b) || zookeeper(a).is_some_and(|connect| zookeeper(b) == Some(connect)) {
         return true;
     }
     let Some((ours, theirs)) = a.quorum_addresses().zip(b.quorum_addresses()) else { return false };
@@ -25,16 +27,18 @@ pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
         return true;
     }
 
-    // The ports may be the fault. But every example has one controller on localhost.
-    let is_telling = ours.len() > 1 || ours.iter().any(|entry| entry.host != "localhost");
-    is_telling
+    // Lists that only differ in their ports are probably one quorum with a wrong port. A single controller on localhost is no evidence,
+    // because every example has one.
+    let is_distinctive = ours.len() > 1 || ours.iter().any(|entry| entry.host != "localhost");
+    is_distinctive
         && ours
             .iter()
             .map(|entry| (&entry.host, entry.id))
             .eq(theirs.iter().map(|entry| (&entry.host, entry.id)))
 }
 
-/// The hosts in its listeners that say where it is, in lower case.
+/// Returns the lower-case hosts in a node's listeners and advertised listeners, except wildcard and loopback addresses.
+// RENAME listener_hosts
 pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
     let known = listeners.filter_map(|listener| listener.host().map(address::lower));
@@ -44,40 +48,48 @@ pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
 /// A host in lower case, and a port.
 pub(crate) type HostAndPort<'n> = (Cow<'n, str>, u16);
 
-/// The addresses that it advertises, as far as they are known.
+/// Returns the known addresses that a node advertises, except wildcard addresses.
+// RENAME advertised_addresses
 pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
     let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
     let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
     known.filter(|(host, _)| !address::is_wildcard(host))
 }
 
-/// The ports that it opens, if they are written down.
+/// Returns the ports of a node's listeners, or `None` unless all of them are known.
+// RENAME listener_ports
 pub(crate) fn ports(node: &Node) -> Option<Vec<u16>> {
     let (_, listeners) = node.listeners()?;
     listeners.iter().map(|listener| listener.port()).collect()
 }
 
+/// Returns `true` if the listener ports of both nodes are known, and none of them is shared.
+// RENAME have_disjoint_ports
 pub(crate) fn have_own_ports(a: &Node, b: &Node) -> bool {
     let Some((ours, theirs)) = ports(a).zip(ports(b)) else { return false };
     HashSet::from_iter(ours).is_disjoint(&HashSet::from_iter(theirs))
 }
 
+// RENAME have_different_log_dirs
 pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
     a.lookup("log.dirs").known() != b.lookup("log.dirs").known()
 }
 
-/// Whether both nodes name hosts in their listeners, and have none of them in common.
+/// Returns `true` if both nodes have hosts in their listeners, and none of them is shared.
+// RENAME have_disjoint_hosts
 pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
     let ours = HashSet::from_iter(hosts(a));
     !ours.is_empty() && hosts(b).next().is_some() && !hosts(b).any(|host| ours.contains(&host))
 }
 
-/// Could both run at the same time, apart from their ids?
+/// Returns `true` if both nodes could run at the same time, ignoring their ids.
+// RENAME can_run_side_by_side
 pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
-    have_own_hosts(a, b) || have_own_ports(a, b) && have_own_data(a, b)
+    have_own_hosts(a, b) || (have_own_ports(a, b) && have_own_data(a, b))
 }
 
-/// The voters or bootstrap servers of a node that mean the same machine in every file, by host and port.
+/// Returns the addresses of a node's voters or bootstrap servers that refer to the same machine in every file.
+// RENAME unambiguous_voters
 pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
     let mut named = Vec::new();
     for voter in node.quorum_addresses().unwrap_or_default() {
@@ -88,6 +100,7 @@ pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
     named
 }
 
+/// Returns `true` if `host` is the same machine wherever it is used, unlike `localhost` or a placeholder.
 fn names_one_machine(host: &str) -> bool {
     let is_placeholder = host.contains(HOLE) || placeholder::is_in(host) || placeholder::is_blanked(host);
     !address::stays_on_machine(host)
@@ -100,48 +113,57 @@ pub(crate) fn have_same_host(a: &Node, b: &Node) -> bool {
     hosts(a).any(|host| hosts(b).any(|other| other == host))
 }
 
-/// Whether two files with one id may be meant for two voters, as `a.properties` and `b.properties` may. Variants of one node
-/// have the same host, other listeners, or names like `server` and `server-tuned`.
+/// Returns `true` if two files with the same node id may be meant for two voters, as `a.properties` and `b.properties` may be.
+///
+/// Variants of one node, in contrast, have the same host, different listeners, or names such as `server` and `server-tuned`.
 pub(crate) fn may_be_two_voters(a: &Node, b: &Node) -> bool {
     let [ours, theirs] = [a, b].map(|node| path::file_name(&node.name).trim_end_matches(".properties"));
-    let extends = |long: &str, short: &str| {
+    let is_variant_of = |long: &str, short: &str| {
         long.split(['-', '_', '.']).any(|word| word == short) || long.starts_with(&format!("{short}-"))
     };
     a.is_meant_as_controller()
         && a.roles() == b.roles()
         && !have_same_host(a, b)
-        && !extends(ours, theirs)
-        && !extends(theirs, ours)
+        && !is_variant_of(ours, theirs)
+        && !is_variant_of(theirs, ours)
         && !by_name::are_alternatives(ours, theirs)
         && a.lookup("listeners").known() == b.lookup("listeners").known()
         && have_like_keys(a, b)
 }
 
-/// A copy for another host gets other values. A variant, as for TLS, also needs other keys.
+/// Returns `true` if both nodes set exactly the same keys.
+///
+/// A copy for another host only has different values, whereas a variant, such as one for TLS, also needs other keys.
 pub(crate) fn have_same_keys(a: &Node, b: &Node) -> bool {
-    let shared = shared_keys(a, b);
+    let shared = count_shared_keys(a, b);
     shared == a.settings.iter().count() && shared == b.settings.iter().count()
 }
 
-/// Are their settings the same, apart from those that say where a node is?
+/// Returns `true` if both nodes have the same settings, except for the values of their addresses, directories and rack.
 pub(crate) fn have_same_tuning(a: &Node, b: &Node) -> bool {
-    const OF_PLACE: [&str; 5] =
+    const LOCATION_KEYS: [&str; 5] =
         ["listeners", "advertised.listeners", "log.dirs", "metadata.log.dir", "broker.rack"];
-    let mut tuning = a.settings.iter().filter(|setting| !OF_PLACE.contains(&setting.key()));
+    let mut tuning = a.settings.iter().filter(|setting| !LOCATION_KEYS.contains(&setting.key()));
     have_same_keys(a, b)
         && tuning.all(|setting| a.lookup(setting.key()).known() == b.lookup(setting.key()).known())
 }
 
-/// Do they share at least half of the keys of each? A few lines that override a whole file do not.
+/// Returns `true` if at least half of the keys of each node are shared. This fails for a few lines that override a whole file.
+// RENAME have_similar_keys
 pub(crate) fn have_like_keys(a: &Node, b: &Node) -> bool {
-    2 * shared_keys(a, b) >= a.settings.iter().count().max(b.settings.iter().count())
+    2 * count_shared_keys(a, b) >= a.settings.iter().count().max(b.settings.iter().count())
 }
 
-fn shared_keys(a: &Node, b: &Node) -> usize {
+fn count_shared_keys(a: &Node, b: &Node) -> usize {
     a.settings.iter().filter(|setting| b.settings.get(setting.key()).is_some()).count()
 }
 
-/// How many parts at the end of two paths may be the same.
-pub(crate) fn shared_end(config: &str, file: &str) -> usize {
-    config.rsplit('/').zip(file.rsplit('/')).take_while(|(written, own)| script::fits(written, own)).count()
+/// Counts the trailing components of the path `written` that match those of `file`. Unknown parts of `written` act as wildcards.
+// RENAME count_matching_path_suffix
+pub(crate) fn shared_end(written: &str, file: &str) -> usize {
+    written
+        .rsplit('/')
+        .zip(file.rsplit('/'))
+        .take_while(|(pattern, name)| script::fits(pattern, name))
+        .count()
 }

@@ -1,5 +1,6 @@
-//! What property files outside containers configure: nodes, clients, formatted directories. [`super::owner`]
-//! determines which program a file is for.
+//! Builds nodes, clients and formatted directories from property files outside containers.
+//!
+//! [`super::owner`] determines which program a file is for.
 
 use std::sync::Arc;
 
@@ -15,19 +16,20 @@ use kraftlint_reading::properties::Properties;
 use kraftlint_reading::source::{FileId, Span, path};
 use kraftlint_reading::text::Text;
 
-/// The settings of a file, each with the `value` that its text stands for.
-pub(crate) fn settings(properties: &Properties, value: impl Fn(&Text) -> Text) -> KafkaSettings {
+/// Converts `properties` to settings, passing each value through `map_value`.
+// RENAME to_settings
+pub(crate) fn settings(properties: &Properties, map_value: impl Fn(&Text) -> Text) -> KafkaSettings {
     properties
         .properties
         .iter()
-        .map(|p| Setting::new(p.key.clone(), value(&p.value), SettingOrigin::File))
+        .map(|property| Setting::new(property.key.clone(), map_value(&property.value), SettingOrigin::File))
         .collect()
 }
 
-/// Why there may be more settings than in the file. A server needs its listeners or its quorum: a file without
-/// any of these is only part of its configuration.
-fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<InputGap> {
-    const NEEDED: [&str; 7] = [
+/// Returns the reason why a node may have more settings than its file: the file is a template, or only a part of the configuration.
+fn missing_settings_gap(properties: &Properties, template_value: Option<Span>) -> Option<InputGap> {
+    // A complete server configuration has at least one of these keys.
+    const ESSENTIAL_KEYS: [&str; 7] = [
         "process.roles",
         "listeners",
         "advertised.listeners",
@@ -36,64 +38,76 @@ fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<InputGap
         "controller.listener.names",
         "zookeeper.connect",
     ];
-    if let Some(span) = to_fill {
+    if let Some(span) = template_value {
         return Some(InputGap::unfilled_template(span));
     }
     let first = properties.properties.first()?;
-    let is_part = !properties.properties.iter().any(|p| NEEDED.contains(&p.key.as_str()));
-    is_part.then(|| {
-        InputGap::new(
-            first.key.span(),
-            GapCause::PartialFile,
-            "its file sets no roles, listeners or controllers",
-        )
-    })
+    if properties.properties.iter().any(|property| ESSENTIAL_KEYS.contains(&property.key.as_str())) {
+        return None;
+    }
+    Some(InputGap::new(
+        first.key.span(),
+        GapCause::PartialFile,
+        "its file sets no roles, listeners or controllers",
+    ))
 }
 
-/// The first part that another program replaces before Kafka reads the file. If there are only property files
-/// (`is_alone`), a single `${x}` does not make it a template: people write that because they expect Kafka to
+/// Returns the first value with a placeholder, if the file is a template that another program fills in before Kafka reads it.
+///
+/// If the file seems to be used verbatim, a single `${x}` does not make it a template: people write that because they expect Kafka to
 /// replace it.
-fn to_fill(properties: &Properties, is_alone: bool) -> Option<Span> {
-    // Kafka's providers may have any name.
+fn first_template_value(properties: &Properties, is_used_verbatim: bool) -> Option<Span> {
+    // Kafka resolves `${provider:path:key}` itself, and a config provider may have any name.
     let has_providers = properties.properties.iter().any(|p| p.key.as_str() == "config.providers");
     let is_provided = |value: &Text| has_providers && provider::references(value.slice()).next().is_some();
-    // A password can have any form.
+    // A password may look like a placeholder by chance.
     let is_secret = |key: &str| ["password", "secret", "jaas"].iter().any(|word| key.contains(word));
     let values = properties.properties.iter().filter(|p| !is_secret(p.key.as_str())).map(|p| &p.value);
-    let mut places = values.filter(|value| placeholder::is_in(value.as_str()) && !is_provided(value));
-    let first = places.next()?;
-    (!is_alone || first.as_str().contains("{{") || places.next().is_some()).then(|| first.span())
+
+    let mut with_placeholder =
+        values.filter(|value| placeholder::is_in(value.as_str()) && !is_provided(value));
+    let first = with_placeholder.next()?;
+    let is_template = !is_used_verbatim || first.as_str().contains("{{") || with_placeholder.next().is_some();
+    is_template.then(|| first.span())
 }
 
-/// The place of the first setting, for findings about missing settings.
+/// Returns the location for findings about missing settings: `process.roles`, or else `node.id`, or else the first key.
 fn anchor(file: FileId, properties: &Properties) -> Span {
-    let first = |key: &str| properties.properties.iter().find(|p| p.key.as_str() == key);
-    let at = first("process.roles").or_else(|| first("node.id")).or_else(|| properties.properties.first());
-    at.map_or(Span { file, start: 0, end: 0 }, |p| p.key.span())
+    let find = |key: &str| properties.properties.iter().find(|property| property.key.as_str() == key);
+    let property =
+        find("process.roles").or_else(|| find("node.id")).or_else(|| properties.properties.first());
+    property.map_or(Span { file, start: 0, end: 0 }, |property| property.key.span())
 }
 
-/// The node that a server file configures.
+/// Builds the node that a server file configures.
+///
+/// `is_used_verbatim` means that nothing is known to fill in placeholders in the file, such as a script or a build.
+// RENAME build_node
 pub(crate) fn node(
     file: FileId,
     name: &str,
     folder: &str,
     properties: &Properties,
     versions: VersionSet,
-    is_alone: bool,
+    is_used_verbatim: bool,
 ) -> Node {
-    let to_fill = to_fill(properties, is_alone);
+    let template_value = first_template_value(properties, is_used_verbatim);
     Node {
         files: vec![file],
-        settings: settings(properties, if to_fill.is_some() { placeholder::unknown } else { Text::clone }),
-        incomplete: incomplete(properties, to_fill),
+        settings: settings(
+            properties,
+            if template_value.is_some() { placeholder::unknown } else { Text::clone },
+        ),
+        incomplete: missing_settings_gap(properties, template_value),
         ..Node::new(name, anchor(file, properties), folder, versions)
     }
 }
 
-/// The node of a template as one on `host`, after which it is named. `own` is its name among several there.
-pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, own: Option<&str>) -> Node {
+/// Places a node from a rendered template on `host`, and names it after the host. `name_on_host` tells several nodes there apart.
+// RENAME place_on_host
+pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, name_on_host: Option<&str>) -> Node {
     let (names, template) = (reader.names, reader.sources.template_of(node.anchor.file));
-    let name = own.map_or_else(|| host.folder.clone(), |own| path::child(&host.folder, own));
+    let name = name_on_host.map_or_else(|| host.folder.clone(), |name| path::child(&host.folder, name));
     Node {
         name: names.below_root(&name).to_owned(),
         template: Some(names.of_file(reader.sources.name(template))),
@@ -105,7 +119,8 @@ pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, own: Op
     }
 }
 
-/// The client that a file configures.
+/// Builds the client that a property file configures.
+// RENAME build_client
 pub(crate) fn client(
     file: FileId,
     name: &str,
@@ -115,7 +130,8 @@ pub(crate) fn client(
 ) -> Client {
     let settings = settings(properties, Text::clone);
     let servers = settings.get("bootstrap.servers");
-    let bootstrap = servers.map(|s| vec![(s.name.clone(), s.value.clone())]).unwrap_or_default();
+    let bootstrap =
+        servers.map(|setting| vec![(setting.name.clone(), setting.value.clone())]).unwrap_or_default();
     Client {
         kind,
         anchor: anchor(file, properties),
@@ -124,9 +140,10 @@ pub(crate) fn client(
     }
 }
 
-/// A program whose file has the brokers' addresses and other settings for its clients.
-pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: EmbeddedClientSettings) -> Client {
-    let EmbeddedClientSettings { bootstrap, parts } = inside;
+/// Builds the client for a program whose file has broker addresses and other settings for its embedded clients.
+// RENAME build_program_client
+pub(crate) fn program(file: FileId, name: &str, folder: &str, embedded: EmbeddedClientSettings) -> Client {
+    let EmbeddedClientSettings { bootstrap, parts } = embedded;
     let first = bootstrap.first().map(|(key, _)| key.span());
     Client {
         name: name.to_owned(),
@@ -149,7 +166,8 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: EmbeddedCl
     }
 }
 
-/// The formatted directory that a `meta.properties` describes.
+/// Reads the `meta.properties` of a formatted directory.
+// RENAME read_meta_properties
 pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> MetaProperties {
     let get = |key: &str| -> Option<Text> {
         properties.properties.iter().rev().find(|p| p.key.as_str() == key).map(|p| p.value.clone())
@@ -165,14 +183,14 @@ pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> MetaP
     }
 }
 
-/// Gives a node a formatted directory, with its cluster id.
+/// Adds a formatted directory and its cluster id to `node`.
 pub(crate) fn add_meta(node: &mut Node, meta: MetaProperties) {
-    let id = |id: &Text| NodeClusterId {
+    let to_cluster_id = |id: &Text| NodeClusterId {
         value: IdValue::Known(id.clone()),
         source: IdSource::Meta,
         span: id.span(),
     };
     node.files.push(meta.file);
-    node.cluster_ids.extend(meta.cluster_id.as_ref().map(id));
+    node.cluster_ids.extend(meta.cluster_id.as_ref().map(to_cluster_id));
     node.metas.push(meta);
 }
