@@ -1,4 +1,6 @@
-//! Finds the Dockerfile of an image that no file builds. It fits if it copies the property files that the containers start Kafka with.
+//! Guesses the Dockerfile of an image that is built by hand, so that no file has its build command.
+//!
+//! A Dockerfile matches if it copies the property files with which the image's containers start Kafka.
 
 use super::recipes;
 use crate::shared::image::dockerfiles;
@@ -10,53 +12,65 @@ use kraftlint_model::storage::mounts::is_at_or_below;
 use kraftlint_reading::compose::ServiceBuild;
 
 /// A Dockerfile that nothing builds, and what it copies into its image.
-struct Unbuilt {
+struct UnusedDockerfile {
     build: ServiceBuild,
     copies: Vec<Mount>,
     working_directory: String,
 }
 
+impl UnusedDockerfile {
+    /// Returns `true` if the Dockerfile copies an existing file to `path_in_image`.
+    fn copies_file(&self, files: &dyn Files, path_in_image: &str) -> bool {
+        let target = path::join(&self.working_directory, path_in_image);
+        let copies = self.copies.iter().filter(|copy| is_at_or_below(&target, copy.target.as_str()));
+        copies.filter_map(|copy| copy.on_host(&target)).any(|source| files.kind(&source) == Kind::File)
+    }
+}
+
 /// The containers of one deployment that have the same image, and the paths inside that image with which they start Kafka.
-#[derive(Default)]
-struct Users {
+struct ImageUsers<'m> {
+    /// The folder of the deployment.
+    folder: &'m str,
     containers: Vec<ProcessRef>,
     property_files: Vec<String>,
 }
 
-/// The build for each of the `containers` whose image only one Dockerfile fits. `built` has the Dockerfiles of other images.
-pub(super) fn find(
+/// Returns a build for each of the `containers` whose image is matched by a single nearest Dockerfile.
+///
+/// `used_dockerfiles` are skipped, because they belong to other images.
+pub(super) fn guess_builds(
     reader: &mut Reader<'_>,
     model: &Model,
     containers: &[ProcessRef],
-    built: &HashSet<String>,
+    used_dockerfiles: &HashSet<String>,
 ) -> Vec<(ProcessRef, ServiceBuild)> {
     let by_image = users_by_image(reader, model, containers);
     if by_image.is_empty() {
         return Vec::new();
     }
 
-    let dockerfiles = unbuilt_dockerfiles(reader, built);
+    let dockerfiles = unused_dockerfiles(reader, used_dockerfiles);
     let mut links = Vec::new();
-    for (folder, users) in by_image {
-        let fitting = dockerfiles.iter().filter(|dockerfile| {
+    for users in by_image {
+        let matching = dockerfiles.iter().filter(|dockerfile| {
             users.property_files.iter().all(|file| dockerfile.copies_file(reader.files, file))
         });
-        if let Some(build) = only_nearest(fitting.map(|dockerfile| &dockerfile.build), folder) {
-            links.extend(users.containers.iter().map(|at| (*at, build.clone())));
+        if let Some(build) = unique_nearest(matching.map(|dockerfile| &dockerfile.build), users.folder) {
+            links.extend(users.containers.iter().map(|container| (*container, build.clone())));
         }
     }
     links
 }
 
-/// The users of each unknown image with a property file inside, and the folder of their deployment.
+/// Groups the `containers` that start Kafka with a property file from inside an unrecognised image.
 fn users_by_image<'m>(
     reader: &Reader<'_>,
     model: &'m Model,
     containers: &[ProcessRef],
-) -> Vec<(&'m str, Users)> {
-    let mut by_image: HashMap<(DeploymentRef, &str), (&str, Users)> = HashMap::default();
-    for at in containers {
-        let Some(process) = model.process(*at) else { continue };
+) -> Vec<ImageUsers<'m>> {
+    let mut by_image: HashMap<(DeploymentRef, &str), ImageUsers<'m>> = HashMap::default();
+    for &container in containers {
+        let Some(process) = model.process(container) else { continue };
         let Some(name) = &process.image else { continue };
         let files = Vec::from_iter(property_files_in_image(process));
         if files.is_empty()
@@ -66,46 +80,42 @@ fn users_by_image<'m>(
             continue;
         }
 
-        let Some(deployment) = model.deployments.get(at.deployment) else { continue };
-        let entry = by_image.entry((at.deployment, name.as_str()));
-        let (_, users) = entry.or_insert_with(|| (&deployment.folder, Users::default()));
-        users.containers.push(*at);
+        let Some(deployment) = model.deployments.get(container.deployment) else { continue };
+        let entry = by_image.entry((container.deployment, name.as_str()));
+        let users = entry.or_insert_with(|| ImageUsers {
+            folder: &deployment.folder,
+            containers: Vec::new(),
+            property_files: Vec::new(),
+        });
+        users.containers.push(container);
         users.property_files.extend(files);
     }
     by_image.into_values().collect()
 }
 
+/// Returns the paths of the property files with which `process` starts Kafka, apart from mounted ones.
 fn property_files_in_image(process: &Process) -> impl Iterator<Item = String> {
     let files = process.actions().server_starts().into_iter().filter_map(|start| start.config);
-    let known = files.filter_map(|file| file.known().map(str::to_owned));
-    known.filter(|file| process.mount_at(file).is_none())
+    let paths = files.filter_map(|file| file.known().map(str::to_owned));
+    paths.filter(|file| process.mount_at(file).is_none())
 }
 
-fn unbuilt_dockerfiles(reader: &mut Reader<'_>, built: &HashSet<String>) -> Vec<Unbuilt> {
-    let mut found = Vec::new();
+fn unused_dockerfiles(reader: &mut Reader<'_>, used_dockerfiles: &HashSet<String>) -> Vec<UnusedDockerfile> {
+    let mut unused = Vec::new();
     for name in reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some()) {
-        if built.contains(&name) || reader.files.is_ignored(&name) {
+        if used_dockerfiles.contains(&name) || reader.files.is_ignored(&name) {
             continue;
         }
-        let Some(build) = recipes::of_dockerfile(reader, &name) else { continue };
+        let Some(build) = recipes::build_for_dockerfile(reader, &name) else { continue };
         if let Some((image, _)) = dockerfiles::read(reader, &build) {
-            found.push(Unbuilt { build, copies: image.files, working_directory: image.folder });
+            unused.push(UnusedDockerfile { build, copies: image.files, working_directory: image.folder });
         }
     }
-    found
+    unused
 }
 
-impl Unbuilt {
-    /// Whether the image gets the file at `path_in_image` from one of the checked files.
-    fn copies_file(&self, files: &dyn Files, path_in_image: &str) -> bool {
-        let target = path::join(&self.working_directory, path_in_image);
-        let copies = self.copies.iter().filter(|copy| is_at_or_below(&target, copy.target.as_str()));
-        copies.filter_map(|copy| copy.on_host(&target)).any(|source| files.kind(&source) == Kind::File)
-    }
-}
-
-/// The build that is nearest to `folder`. `None` if several are equally near.
-fn only_nearest<'b>(
+/// Returns the build whose context is nearest to `folder`, or `None` if several are equally near.
+fn unique_nearest<'b>(
     builds: impl Iterator<Item = &'b ServiceBuild>,
     folder: &str,
 ) -> Option<&'b ServiceBuild> {

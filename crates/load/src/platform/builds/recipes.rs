@@ -1,4 +1,4 @@
-//! What the files say about how an image is built.
+//! Finds how images are built: by Compose services, `docker build` commands, Skaffold artifacts and GitHub workflows.
 
 use std::rc::Rc;
 
@@ -13,40 +13,42 @@ use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::HOLE;
 
 /// The options of `docker build` that take no value.
-const SWITCHES: [&str; 8] =
-    ["--force-rm", "--load", "--no-cache", "--pull", "--push", "--quiet", "--rm", "-q"];
+const FLAGS: [&str; 8] = ["--force-rm", "--load", "--no-cache", "--pull", "--push", "--quiet", "--rm", "-q"];
 
-/// One image. Until it is placed, the paths in `build` are as written.
+/// The name of an image, and how it is built. The paths in `build` are as written until [`resolve_paths`] is applied.
 #[derive(Clone)]
 pub(super) struct ImageRecipe {
     pub(super) image: String,
     pub(super) build: ServiceBuild,
 }
 
-pub(super) fn of_service(process: &Process) -> Option<ImageRecipe> {
+/// Returns the recipe of a service that has both `build` and `image`.
+pub(super) fn from_service(process: &Process) -> Option<ImageRecipe> {
     let build = process.build.as_deref()?.clone();
     Some(ImageRecipe { image: process.image.as_ref()?.as_str().to_owned(), build })
 }
 
-/// `images/broker/Dockerfile` is for an image called `broker`.
-pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<ImageRecipe> {
+/// Returns a recipe that names the image after the Dockerfile's folder: `broker` for `images/broker/Dockerfile`.
+pub(super) fn from_folder_name(reader: &Reader<'_>, dockerfile: &str) -> Option<ImageRecipe> {
     let folder = reader.names.below_root(dockerfile).strip_suffix(by_name::DOCKERFILE)?.strip_suffix('/')?;
     let image = path::file_name(folder).to_owned();
     let build = ServiceBuild { folder: Some(path::parent(dockerfile).to_owned()), ..ServiceBuild::default() };
     Some(ImageRecipe { image, build })
 }
 
-/// The build for a Dockerfile under `[images]`. Its context is the nearest folder that has something that it copies.
-pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<ServiceBuild> {
+/// Returns a build for the Dockerfile `name` when no command gives its context.
+///
+/// The context is the nearest folder, from the Dockerfile upwards, that contains something that the Dockerfile copies.
+pub(super) fn build_for_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<ServiceBuild> {
     let file = reader.open(name).ok()?;
     let text = script::text_of(file, reader.sources.file(file).as_str());
     let copied = dockerfile::copied_patterns(text.slice());
     let is_context = |folder: &&str| {
-        copied.iter().any(|one| reader.files.kind(&path::join(folder, one.as_str())) != Kind::Missing)
+        copied.iter().any(|source| reader.files.kind(&path::join(folder, source.as_str())) != Kind::Missing)
     };
 
     let folder = path::upwards(path::parent(name)).chain([""]).find(is_context).unwrap_or(path::parent(name));
-    let dockerfile = Text::decoded(seen_from(folder, name)?, Span::new(file, 0..0));
+    let dockerfile = Text::decoded(relative_path(folder, name)?, Span::new(file, 0..0));
     Some(ServiceBuild {
         folder: Some(folder.to_owned()),
         dockerfile: Some(dockerfile),
@@ -54,15 +56,13 @@ pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Servi
     })
 }
 
+/// Returns the recipes in a script, a makefile, a pipeline or a Skaffold file, with their paths resolved.
 pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<ImageRecipe> {
     let name = reader.sources.name(file);
     if is_makefile(name) && reader.mentions(file, &["include "]) {
-        let script = with_included_files(reader, file);
-        return in_routines(
-            reader,
-            role,
-            &routines::targets(&reader.sources, file, &script, &reader.code(file)),
-        );
+        let script = parse_makefile_with_includes(reader, file);
+        let targets = routines::targets(&reader.sources, file, &script, &reader.code(file));
+        return in_routines(reader, role, &targets);
     }
     if !reader.mentions(file, &["build"]) {
         return Vec::new();
@@ -76,148 +76,172 @@ pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Imag
     let artifacts = documents.iter().flat_map(|root| root.items("build.artifacts"));
     let jobs = documents.iter().flat_map(|root| root.get("jobs").entries());
 
-    let of_steps = jobs.flat_map(|(_, job)| job.items("steps")).filter_map(of_step).flatten();
-    let written = artifacts.map(of_artifact).chain(of_steps);
-    recipes.extend(written.filter_map(|recipe| placed(reader, name, "", recipe)));
+    let step_recipes = jobs.flat_map(|(_, job)| job.items("steps")).filter_map(from_workflow_step).flatten();
+    let unresolved = artifacts.map(from_skaffold_artifact).chain(step_recipes);
+    recipes.extend(unresolved.filter_map(|recipe| resolve_paths(reader, name, "", recipe)));
     recipes
 }
 
-/// A makefile often shares the name of an image with Compose, through `include .env`.
-fn with_included_files(reader: &Reader<'_>, makefile: FileId) -> Script {
+/// Parses a makefile with the files that it includes. It often shares the name of an image with Compose through `include .env`.
+fn parse_makefile_with_includes(reader: &Reader<'_>, makefile: FileId) -> Script {
     let source = reader.sources.file(makefile);
     let read = |name: &str| {
-        let file = Some(path::join(path::parent(source.name()), name))
-            .filter(|file| reader.files.kind(file) == Kind::File)?;
+        let file = path::join(path::parent(source.name()), name);
+        if reader.files.kind(&file) != Kind::File {
+            return None;
+        }
         Some(reader.content(&file).ok()?.as_str().to_owned())
     };
     script::parse_makefile(&script::text_of(makefile, source.as_str()), &read)
 }
 
 fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<ImageRecipe> {
-    let (mut recipes, mut seen) = (Vec::new(), HashSet::default());
+    let mut recipes = Vec::new();
+    let mut visited_steps = HashSet::default();
     for routine in routines {
         let file = reader.sources.name(routine.file);
         for shell in &routine.shells {
-            // The aliases of a step share it.
-            let is_new =
-                |step: &&Rc<RoutineStep>| step.mentions(&["build"]) && seen.insert(Rc::as_ptr(*step));
-            if role == Role::Yaml && shell.steps.iter().filter(is_new).count() == 0 {
+            // YAML aliases repeat the same step in several jobs. Reading it once is enough.
+            if role == Role::Yaml && !visit_build_steps(&shell.steps, &mut visited_steps) {
                 continue;
             }
             for command in resolved::commands_of(shell) {
-                let written = of_command(&command).into_iter().flatten();
-                recipes
-                    .extend(written.filter_map(|recipe| placed_in(reader, file, &command.folder, &recipe)));
+                for recipe in from_build_command(&command).unwrap_or_default() {
+                    recipes.extend(resolve_from_shell(reader, file, &command.folder, &recipe));
+                }
             }
         }
     }
     recipes
 }
 
-/// Resolves the paths of a recipe whose command runs in `folder`. If it may also run where `file` begins, both must agree.
-fn placed_in(
+/// Adds the `steps` that mention `build` to `visited`, and returns `true` if any of them is new.
+fn visit_build_steps(steps: &[Rc<RoutineStep>], visited: &mut HashSet<*const RoutineStep>) -> bool {
+    let mut has_new_step = false;
+    for step in steps.iter().filter(|step| step.mentions(&["build"])) {
+        has_new_step |= visited.insert(Rc::as_ptr(step));
+    }
+    has_new_step
+}
+
+/// Resolves the paths of a recipe whose command runs in `directory`.
+///
+/// After a conditional `cd`, or one to a path on a host, the directory in which the shell started is tried as well. Returns `None` if
+/// the two lead to different Dockerfiles.
+fn resolve_from_shell(
     reader: &Reader<'_>,
     file: &str,
-    folder: &ShellDirectory,
+    directory: &ShellDirectory,
     recipe: &ImageRecipe,
 ) -> Option<ImageRecipe> {
-    let start = (folder.is_conditional || is_on_host(&folder.way)).then_some("");
-    let ways = [folder.way.as_str()].into_iter().chain(start);
-    let mut possible = ways.filter_map(|way| placed(reader, file, way, recipe.clone()));
+    let without_cd = (directory.is_conditional || is_on_host(&directory.way)).then_some("");
+    let cd_paths = [directory.way.as_str()].into_iter().chain(without_cd);
+    let mut possible = cd_paths.filter_map(|cd_path| resolve_paths(reader, file, cd_path, recipe.clone()));
     let first = possible.next()?;
     possible.all(|other| other.build.file() == first.build.file()).then_some(first)
 }
 
-/// `$(dirname "$0")/image` or `$ROOT/image`
-fn without_root(written: &str) -> &str {
+/// Removes an unknown first component from a path, so that `$(dirname "$0")/image` and `$ROOT/image` become `image`.
+fn strip_unknown_root(written: &str) -> &str {
     written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(written)
 }
 
-fn for_each_name<'n>(names: impl Iterator<Item = &'n str>, build: &ServiceBuild) -> Vec<ImageRecipe> {
+fn recipe_per_name<'n>(names: impl Iterator<Item = &'n str>, build: &ServiceBuild) -> Vec<ImageRecipe> {
     names.map(|name| ImageRecipe { image: name.trim().to_owned(), build: build.clone() }).collect()
 }
 
-/// `docker build -t IMAGE CONTEXT`
-fn of_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>> {
+/// Returns a recipe for each tag of `docker build -t IMAGE CONTEXT`, or `None` for any other command.
+fn from_build_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>> {
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
     let bare = resolved.bare;
-    let builds = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
-    if !PROGRAMS.contains(&bare.name()) || !builds || resolved.command.delegates {
+    let is_build = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
+    if !PROGRAMS.contains(&bare.name()) || !is_build || resolved.command.delegates {
         return None;
     }
-    let call = DeployToolCall::of_arguments(bare.arguments, |option| !SWITCHES.contains(&option))?;
+
+    let call = DeployToolCall::of_arguments(bare.arguments, |option| !FLAGS.contains(&option))?;
     let build = ServiceBuild {
-        folder: call.arguments.last().map(|folder| without_root(folder.as_str()).to_owned()),
+        folder: call.arguments.last().map(|folder| strip_unknown_root(folder.as_str()).to_owned()),
         dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),
         target: call.all(&["--target"]).last().map(Slice::to_text),
-        args: call.all(&["--build-arg"]).map(argument).collect(),
+        args: call.all(&["--build-arg"]).map(build_argument).collect(),
         ..ServiceBuild::default()
     };
-    Some(for_each_name(call.all(&["-t", "--tag"]).map(|name| name.as_str()), &build))
+    Some(recipe_per_name(call.all(&["-t", "--tag"]).map(|name| name.as_str()), &build))
 }
 
-/// `NAME=value`. The caller's shell or a template may fill in the value.
-fn argument(written: Slice<'_>) -> (Text, Option<Text>) {
+/// Parses the build argument `NAME=value`. A bare `NAME` takes its value from the caller's shell, so that value is unknown.
+fn build_argument(written: Slice<'_>) -> (Text, Option<Text>) {
     match written.trim().split_once(b'=') {
-        Some((name, value)) => (name.to_text(), Some(literal(value))),
+        Some((name, value)) => (name.to_text(), Some(hole_if_templated(value))),
         None => (written.to_text(), Some(Text::hole(written.span()))),
     }
 }
 
-fn literal(value: Slice<'_>) -> Text {
+fn hole_if_templated(value: Slice<'_>) -> Text {
     if value.as_str().contains("{{") { Text::hole(value.span()) } else { value.to_text() }
 }
 
-/// An artifact of Skaffold. The path of its Dockerfile begins at the context.
-fn of_artifact(artifact: &YamlValue) -> ImageRecipe {
+/// Returns the recipe of an entry in Skaffold's `build.artifacts`, whose Dockerfile is relative to its context.
+fn from_skaffold_artifact(artifact: &YamlValue) -> ImageRecipe {
     let context = artifact.str("context");
     let in_context = |file: Text| Text::decoded(path::join(context, file.as_str()), file.span());
     let arguments = artifact.pairs("docker.buildArgs").into_iter();
     let build = ServiceBuild {
         folder: Some(context.to_owned()),
         dockerfile: artifact.text("docker.dockerfile").map(in_context),
-        args: arguments.map(|(name, value)| (name, Some(literal(value.slice())))).collect(),
+        args: arguments.map(|(name, value)| (name, Some(hole_if_templated(value.slice())))).collect(),
         target: artifact.text("docker.target"),
         inline: None,
     };
     ImageRecipe { image: artifact.str("image").to_owned(), build }
 }
 
-/// A step of a GitHub workflow.
-fn of_step(step: &YamlValue) -> Option<Vec<ImageRecipe>> {
-    step.str("uses").strip_prefix("docker/build-push-action")?;
+/// Returns a recipe for each tag of a GitHub workflow step, or `None` unless the step uses `docker/build-push-action`.
+fn from_workflow_step(step: &YamlValue) -> Option<Vec<ImageRecipe>> {
+    if !step.str("uses").starts_with("docker/build-push-action") {
+        return None;
+    }
+
     let arguments = step.at("with.build-args").scalar().into_iter();
     let build = ServiceBuild {
         folder: Some(step.str("with.context").to_owned()),
         dockerfile: step.text("with.file"),
-        args: arguments.flat_map(|lines| lines.slice().trim().split(b'\n')).map(argument).collect(),
+        args: arguments.flat_map(|lines| lines.slice().trim().split(b'\n')).map(build_argument).collect(),
         target: step.text("with.target"),
         inline: None,
     };
-    Some(for_each_name(step.str("with.tags").trim().split([',', '\n']), &build))
+    Some(recipe_per_name(step.str("with.tags").trim().split([',', '\n']), &build))
 }
 
-/// Resolves the paths of a recipe in `file`. It starts in the folder of that file or in one above, and goes this `way`.
-fn placed(reader: &Reader<'_>, file: &str, way: &str, mut recipe: ImageRecipe) -> Option<ImageRecipe> {
+/// Resolves the context and the Dockerfile of a recipe in `file`. Returns `None` if the Dockerfile is not found.
+///
+/// The command may start in the folder of `file` or in any above it, and then changes to `cd_path`. The nearest start wins.
+fn resolve_paths(
+    reader: &Reader<'_>,
+    file: &str,
+    cd_path: &str,
+    mut recipe: ImageRecipe,
+) -> Option<ImageRecipe> {
     let build = &mut recipe.build;
     let context = build.folder.take()?;
-    let written = match &build.dockerfile {
-        Some(name) => without_root(name.as_str()).to_owned(),
+    let dockerfile = match &build.dockerfile {
+        Some(name) => strip_unknown_root(name.as_str()).to_owned(),
         None => path::join(&context, by_name::DOCKERFILE),
     };
-    let mut folders = path::upwards(path::parent(file)).chain([""]).map(|folder| path::join(folder, way));
-    let start = folders.find(|folder| reader.files.kind(&path::join(folder, &written)) == Kind::File)?;
+    let mut folders = path::upwards(path::parent(file)).chain([""]).map(|folder| path::join(folder, cd_path));
+    let start = folders.find(|folder| reader.files.kind(&path::join(folder, &dockerfile)) == Kind::File)?;
 
     let folder = path::join(&start, &context);
     if let Some(name) = &mut build.dockerfile {
-        *name = Text::decoded(seen_from(&folder, &path::join(&start, &written))?, name.span());
+        *name = Text::decoded(relative_path(&folder, &path::join(&start, &dockerfile))?, name.span());
     }
     build.folder = Some(folder);
     Some(recipe)
 }
 
-/// The relative path from `folder` to `file`.
-fn seen_from(folder: &str, file: &str) -> Option<String> {
+/// Returns the relative path from `folder` to `file`.
+fn relative_path(folder: &str, file: &str) -> Option<String> {
     let shared = path::common(folder, path::parent(file)).len();
     let steps_up = folder.get(shared..)?.split('/').filter(|name| !matches!(*name, "" | ".")).count();
     Some("../".repeat(steps_up) + file.get(shared..)?.trim_start_matches('/'))
