@@ -1,4 +1,4 @@
-//! A property file with `${NAME}`, which `envsubst` or a script fills in for each host.
+//! Builds a node from a property file with `${NAME}` references, which `envsubst` or a script fills in for each host.
 
 use std::sync::Arc;
 
@@ -10,69 +10,123 @@ use kraftlint_knowledge::script::PossibleEdits;
 use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue, interpolate};
 use kraftlint_reading::{dotenv, properties};
 
-/// The node that `template` gives a host. `scripts` are those that name the template.
-pub(super) fn node(
+/// Returns the node and the properties that `template` gives to `target`. `scripts` are those that mention the template.
+///
+/// Returns `None` if an env file cannot be read, or if the template does not configure a server.
+pub(super) fn render_node(
     reader: &mut Reader<'_>,
     template: FileId,
     target: EnvTarget,
     scripts: &[FileId],
 ) -> Option<(Node, Arc<Properties>)> {
-    let (mut variables, mut files) = (HashMap::<String, Text>::default(), Vec::new());
-    for name in &target.env_files {
-        let file = reader.open(name).ok()?;
-        let parse = if by_name::is_sh(name) { dotenv::parse_sourced } else { dotenv::parse };
-        let parsed = parse(file, reader.sources.file(file).content());
-        let resolved = dotenv::resolve(
-            &parsed,
-            &|_| VariableValue::Unset,
-            &|name| lookup(&variables, name),
-            UnsetReplacement::Hole,
-        );
-        variables.extend(
-            resolved
-                .variables
-                .into_iter()
-                .filter_map(|(name, value)| Some((name.as_str().to_owned(), value?))),
-        );
-        files.push(file);
-    }
+    let environment = Environment::read(reader, &target.env_files)?;
     let text = script::text_with_mark(template, reader.sources.file(template).as_str());
-    let mut parsed = Some(properties::parse_text(text.slice())).filter(owner::is_server)?;
-    for line in parsed.properties.iter_mut().filter(|line| line.value.as_str().contains('$')) {
-        line.value =
-            interpolate(line.value.slice(), &|name| lookup(&variables, name), UnsetReplacement::Hole).text;
+    let mut properties = properties::parse_text(text.slice());
+    if !owner::is_server(&properties) {
+        return None;
     }
-    let open =
-        parsed.properties.iter().find(|line| line.key.as_str().contains('$')).map(|line| line.key.span());
-    parsed.properties.retain(|line| !line.key.as_str().contains('$'));
-    let node = standalone::node(template, "", "", &parsed, reader.options_in(template).versions(), false);
-    let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
-    node.files.append(&mut files);
-    node.incomplete =
-        node.incomplete.or(open.map(|place| {
-            InputGap::new(place, GapCause::Placeholder, "this line may expand to any settings")
-        }));
+    environment.substitute_values(&mut properties);
+    let variable_key = remove_variable_keys(&mut properties);
 
-    let name = path::file_name(reader.sources.name(template));
-    for script in scripts.iter().map(|file| reader.script(*file)) {
-        let mut edits = script.possible_edits();
-        let names_template = |text: &Text| text.as_str().ends_with(name);
-        edits.retain(|edit| edit.is_evident && !edit.source.iter().chain(&edit.words).any(names_template));
-        node.mark_edited_unknown(&PossibleEdits::about(
-            |file| file.as_str().ends_with(".properties"),
-            &edits,
-        ));
-        server_starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
-        let id = script.formats().iter().find_map(command_kinds::cluster_id);
-        let name = id
-            .and_then(|id| command_kinds::id_variable(&reader.sources, &id))
-            .filter(|name| !script.may_assign(name));
-        node.cluster_ids.extend(name.and_then(|name| command_kinds::id_with_value(variables.get(&name)?)));
+    // The name and the folder are left empty, because `on_host` places the node.
+    let (name, folder, is_alone) = ("", "", false);
+    let node = standalone::node(
+        template,
+        name,
+        folder,
+        &properties,
+        reader.options_in(template).versions(),
+        is_alone,
+    );
+    let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
+    node.files.extend(&environment.files);
+    if let Some(key) = variable_key {
+        let message = "this line may expand to any settings";
+        node.incomplete.get_or_insert_with(|| InputGap::new(key, GapCause::Placeholder, message));
     }
-    Some((node, Arc::new(parsed)))
+
+    let template_name = path::file_name(reader.sources.name(template));
+    for file in scripts {
+        let script = reader.script(*file);
+        mark_edited_settings(&mut node, &script, template_name);
+        server_starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
+        if let Some(value) = cluster_id_value(&reader.sources, &script, &environment) {
+            node.cluster_ids.extend(command_kinds::id_with_value(value));
+        }
+    }
+    Some((node, Arc::new(properties)))
 }
 
-/// A script may set what the env files do not.
-fn lookup<'v>(variables: &'v HashMap<String, Text>, name: &str) -> VariableValue<'v> {
-    variables.get(name).map_or(VariableValue::Unknown, VariableValue::Set)
+/// The env files of a host or stage, and the variables that they set.
+#[derive(Default)]
+struct Environment {
+    files: Vec<FileId>,
+    variables: HashMap<String, Text>,
+}
+
+impl Environment {
+    /// Reads the env files at `paths`, of which later ones override earlier ones. Returns `None` if one cannot be opened.
+    fn read(reader: &mut Reader<'_>, paths: &[String]) -> Option<Environment> {
+        let mut environment = Environment::default();
+        for path in paths {
+            let file = reader.open(path).ok()?;
+            let parse = if by_name::is_sh(path) { dotenv::parse_sourced } else { dotenv::parse };
+            let parsed = parse(file, reader.sources.file(file).content());
+            let resolved = dotenv::resolve(
+                &parsed,
+                &|_| VariableValue::Unset,
+                &|name| environment.lookup(name),
+                UnsetReplacement::Hole,
+            );
+            for (name, value) in resolved.variables {
+                let Some(value) = value else { continue };
+                environment.variables.insert(name.as_str().to_owned(), value);
+            }
+            environment.files.push(file);
+        }
+        Some(environment)
+    }
+
+    /// Returns the value of a variable. One that no env file sets is unknown rather than unset, because a script may set it.
+    fn lookup(&self, name: &str) -> VariableValue<'_> {
+        self.variables.get(name).map_or(VariableValue::Unknown, VariableValue::Set)
+    }
+
+    fn substitute_values(&self, properties: &mut Properties) {
+        for property in
+            properties.properties.iter_mut().filter(|property| property.value.as_str().contains('$'))
+        {
+            property.value =
+                interpolate(property.value.slice(), &|name| self.lookup(name), UnsetReplacement::Hole).text;
+        }
+    }
+}
+
+/// Removes the lines with a variable in their key, such as `${EXTRA_SETTINGS}`, and returns the span of the first such key.
+fn remove_variable_keys(properties: &mut Properties) -> Option<Span> {
+    let first = properties.properties.iter().find(|property| property.key.as_str().contains('$'))?.key.span();
+    properties.properties.retain(|property| !property.key.as_str().contains('$'));
+    Some(first)
+}
+
+/// Marks the settings of `node` that `script` edits as unknown. Commands that name the template are assumed to fill it in.
+fn mark_edited_settings(node: &mut Node, script: &Script, template_name: &str) {
+    let names_template = |text: &Text| text.as_str().ends_with(template_name);
+    let mut edits = script.possible_edits();
+    edits.retain(|edit| edit.is_evident && !edit.source.iter().chain(&edit.words).any(names_template));
+    node.mark_edited_unknown(&PossibleEdits::about(|file| file.as_str().ends_with(".properties"), &edits));
+}
+
+/// Returns the value of the variable that `script` passes as the cluster id when it formats storage, unless the script may assign it.
+fn cluster_id_value<'e>(
+    sources: &Sources,
+    script: &Script,
+    environment: &'e Environment,
+) -> Option<&'e Text> {
+    let id = script.formats().iter().find_map(command_kinds::cluster_id)?;
+    let variable = command_kinds::id_variable(sources, &id)?;
+    if script.may_assign(&variable) {
+        return None;
+    }
+    environment.variables.get(&variable)
 }

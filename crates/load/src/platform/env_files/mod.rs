@@ -1,272 +1,214 @@
-//! One compose file or property file for all hosts, with an env file for each: `hosts/heron1.env`, `.env.node1`. Env files for stages
-//! are further ways to start a project, if no command names them.
+//! Reads a compose file or property file once for each of its env files, such as `hosts/heron1.env` or `.env.node1`.
+//!
+//! The shared file is called a *template*, and a host or stage with its own env file is a *target*. Each host gets its own deployment
+//! or node. Each stage is a further way to start a project, unless a command already names its env file.
 
+mod assign;
+mod discover;
 mod envsubst;
+mod jobs;
 mod projects;
 mod sourced;
 mod targets;
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
 use super::compose::StartedProject;
 use super::machines::TemplatedMachines;
-use super::{copies, docker};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs;
-use kraftlint_model::Platform;
-use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
-use kraftlint_reading::compose::{self, ComposeProblem, ComposeProject, ComposeStarts};
+use jobs::{EnvTemplateSource, TargetJob};
+use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::compose::ComposeStarts;
 use kraftlint_reading::{dotenv, jinja};
 use targets::{EnvTarget, EnvTemplate, TargetEnvFile};
 
-/// How many folders are searched for the template of an env file, beginning with its own.
-const MAX_DEPTH: usize = 4;
-const TOO_DEEP: BudgetLimit = "they are beyond the limit of 3 folders below it";
-
-/// More templates in one place are a collection of examples.
-const MAX_NEAR: usize = 8;
-
-/// Reads the `projects` and property files again for each of their hosts or stages. A project that only works that way is taken out.
+/// Reads the `projects` and property files again for each of their hosts and stages, and returns what runs on the hosts.
+///
+/// Stages are added to `projects`. A project that only works with the env file of a host or stage is removed.
+// RENAME read_per_target
 pub(super) fn read(
     reader: &mut Reader<'_>,
     projects: &mut Vec<StartedProject>,
     candidates: &[(Candidate, FileId)],
 ) -> TemplatedMachines {
-    let (options, mut found) = (reader.options.compose, TemplatedMachines::default());
-    // The user has said how Compose is started.
-    let nested = reader.options.nested.values();
-    let is_said_everywhere = reader.options.top.has_projects && nested.iter().all(|local| local.has_projects);
-    if !options.env_files.is_empty() || is_said_everywhere {
-        return found;
+    if is_start_configured_by_user(reader) {
+        return TemplatedMachines::default();
     }
-    let fillers = sourced::fillers(reader, candidates);
-    let mut files = env_files(reader, projects);
-    files.extend(sourced::env_files(reader, candidates, &fillers));
-    if files.is_empty() {
-        return found;
+    let envsubst_scripts = sourced::envsubst_scripts(reader, candidates);
+    let mut env_files = discover::unassigned_env_files(reader, projects);
+    env_files.extend(sourced::env_files(reader, candidates, &envsubst_scripts));
+    if env_files.is_empty() {
+        return TemplatedMachines::default();
     }
 
-    // A template does not run as it is.
-    let finished = projects.len();
-    let unfinished = sourced::compose_templates(reader, projects, &fillers);
-    projects
-        .extend(unfinished.into_iter().map(|project| StartedProject::new(project, ComposeStarts::default())));
-    let bases = projects::by_base(projects);
-    let is_template = |(candidate, file): &&(Candidate, FileId)| {
-        matches!(candidate.role, Role::Properties | Role::Lookalike)
+    let runnable_projects = projects.len();
+    for project in sourced::compose_templates(reader, projects, &envsubst_scripts) {
+        projects.push(StartedProject::new(project, ComposeStarts::default()));
+    }
+    let groups = projects::group_by_base(projects);
+    let templates = find_templates(reader, projects, &groups, candidates);
+    let files_by_template = assign::env_files_by_template(reader, &templates, &env_files);
+
+    let mut expansion = Expansion {
+        candidates,
+        runnable_projects,
+        // A file such as `compose.yml.tpl` never runs as it is.
+        replaced: HashSet::from_iter(runnable_projects..projects.len()),
+        projects,
+        budget: Budget::shared_by(files_by_template.len()),
+        machines: TemplatedMachines::default(),
+    };
+    for (index, env_files) in files_by_template {
+        if let Some(Some(template)) = templates.get(index)
+            && !is_in_user_project(reader, template)
+        {
+            expansion.expand(reader, template, groups.get(index).map(Vec::as_slice), &env_files);
+        }
+    }
+    expansion.finish()
+}
+
+/// Returns `true` if the user has given env files to kraftlint, or has configured the projects of every folder.
+fn is_start_configured_by_user(reader: &Reader<'_>) -> bool {
+    let options = reader.options;
+    let has_projects_everywhere =
+        options.top.has_projects && options.nested.values().iter().all(|folder| folder.has_projects);
+    !options.compose.env_files.is_empty() || has_projects_everywhere
+}
+
+/// Returns `true` if the user has named `template` as part of a project, or has configured the projects of its folder.
+fn is_in_user_project(reader: &Reader<'_>, template: &EnvTemplate) -> bool {
+    let is_named =
+        reader.options.compose.projects.iter().any(|project| project.files.contains(&template.path));
+    is_named || reader.options_in(template.file).has_projects
+}
+
+/// Returns an entry for each of the `groups` of projects, followed by one for each property file that contains a `$`.
+///
+/// An entry is `None` if no env file can matter to it. It is kept so that the indices match those of `groups`.
+fn find_templates(
+    reader: &Reader<'_>,
+    projects: &[StartedProject],
+    groups: &[Vec<usize>],
+    candidates: &[(Candidate, FileId)],
+) -> Vec<Option<EnvTemplate>> {
+    let mut templates =
+        Vec::from_iter(groups.iter().map(|group| projects::template(&reader.sources, projects, group)));
+    for (candidate, file) in candidates {
+        if matches!(candidate.role, Role::Properties | Role::Lookalike)
             && !jinja::is_template(&candidate.path)
             && reader.mentions(*file, &["$"])
-    };
-    let properties = Vec::from_iter(candidates.iter().filter(is_template).map(|(_, file)| *file));
-    let of_projects = bases.iter().map(|base| projects::template(&reader.sources, projects, base));
-    let templates = Vec::from_iter(
-        of_projects.chain(properties.iter().map(|file| EnvTemplate::new(&reader.sources, &[*file], false))),
-    );
-
-    let shares = share_out(reader, &templates, &files);
-    let (budget, mut replaced) =
-        (Budget::shared_by(shares.len()), HashSet::from_iter(finished..projects.len()));
-    for (number, files) in shares {
-        let Some(Some(template)) = templates.get(number) else { continue };
-        let is_named = options.projects.iter().any(|project| project.files.contains(&template.name));
-        if is_named || reader.options_in(template.file).has_projects {
-            continue;
+        {
+            templates.push(EnvTemplate::for_property_file(&reader.sources, *file));
         }
-        let name = path::file_name(&template.name);
-        let scripts = candidates
+    }
+    templates
+}
+
+/// The state while the templates are read for their targets.
+struct Expansion<'a> {
+    candidates: &'a [(Candidate, FileId)],
+    projects: &'a mut Vec<StartedProject>,
+    /// The number of projects before those from files such as `compose.yml.tpl` were appended.
+    runnable_projects: usize,
+    /// The indices of the projects that their hosts or stages replace.
+    replaced: HashSet<usize>,
+    budget: Budget,
+    machines: TemplatedMachines,
+}
+
+impl Expansion<'_> {
+    /// Reads `template` for each target among `env_files`. `group` has the indices of its projects, and is `None` for a property file.
+    fn expand(
+        &mut self,
+        reader: &mut Reader<'_>,
+        template: &EnvTemplate,
+        group: Option<&[usize]>,
+        env_files: &[&TargetEnvFile],
+    ) {
+        let Some(group) = group else {
+            let scripts = self.scripts_naming(reader, template);
+            let source = EnvTemplateSource::Properties { file: template.file, scripts: &scripts };
+            let targets = open_targets(reader, template, env_files);
+            let jobs = targets.into_iter().map(|target| TargetJob { source, target }).collect();
+            return run_jobs(reader, template, jobs, &self.budget, &mut self.machines);
+        };
+
+        let targets = open_targets(reader, template, env_files);
+        if group.iter().any(|index| *index >= self.runnable_projects) && !targets.is_empty() {
+            reader.log.note(&template.path, true, "a template, filled in for each host");
+        }
+
+        let target_variables =
+            env_files.iter().flat_map(|file| &file.variables).map(String::as_str).collect();
+        let mut jobs = Vec::new();
+        for (index, target) in
+            projects::apply_targets(reader, self.projects, group, targets, &mut self.replaced)
+        {
+            let Some(StartedProject { project, .. }) = self.projects.get(index) else { continue };
+            let source = EnvTemplateSource::Project { project, target_variables: &target_variables };
+            jobs.push(TargetJob { source, target });
+        }
+        run_jobs(reader, template, jobs, &self.budget, &mut self.machines);
+    }
+
+    /// Returns the scripts that mention the file name of `template`.
+    fn scripts_naming(&self, reader: &Reader<'_>, template: &EnvTemplate) -> Vec<FileId> {
+        let name = path::file_name(&template.path);
+        self.candidates
             .iter()
-            .filter(|(c, file)| c.role == Role::Script && reader.script_mentions(*file, &[name]));
-        let scripts =
-            if number < bases.len() { Vec::new() } else { Vec::from_iter(scripts.map(|(_, file)| *file)) };
-        let targets = template.targets(&files);
-        targets.iter().flat_map(|target| &target.env_files).for_each(|name| note(reader, name));
-
-        let names: HashSet<&str> = files.iter().flat_map(|file| &file.names).map(String::as_str).collect();
-        let jobs = match bases.get(number) {
-            Some(base) => {
-                if base.iter().any(|at| *at >= finished) && !targets.is_empty() {
-                    reader.log.note(&template.name, true, "a template, filled in for each host");
-                }
-                let hosts = projects::share_out(reader, projects, base, targets, &mut replaced);
-                Vec::from_iter(hosts.into_iter().filter_map(|(at, host)| {
-                    Some((Source::Project(&projects.get(at)?.project, &names), host))
-                }))
-            }
-            None => targets
-                .into_iter()
-                .map(|target| (Source::Properties(template.file, &scripts), target))
-                .collect(),
-        };
-        match budget.part(|| read_for_each(reader, jobs, &budget)) {
-            Ok((machines, _)) => found.append(machines),
-            Err(limit) => {
-                let what = "this file was not checked with the env file of each host";
-                reader.log.left_out.push(beyond(limit, Span::new(template.file, 0..0), what));
-            }
-        }
+            .filter(|(candidate, file)| {
+                candidate.role == Role::Script && reader.script_mentions(*file, &[name])
+            })
+            .map(|(_, file)| *file)
+            .collect()
     }
-    let mut numbers = 0..;
-    projects.retain(|_| numbers.next().is_some_and(|number| !replaced.contains(&number)));
-    found
+
+    /// Removes the replaced projects, and returns what runs on the hosts.
+    fn finish(self) -> TemplatedMachines {
+        let mut indices = 0..;
+        self.projects.retain(|_| indices.next().is_some_and(|index| !self.replaced.contains(&index)));
+        self.machines
+    }
 }
 
-/// What is read again for each host or stage.
-enum Source<'s> {
-    /// With the variables that any of its env files sets.
-    Project(&'s ComposeProject, &'s HashSet<&'s str>),
-    /// With the scripts that name it.
-    Properties(FileId, &'s [FileId]),
-}
-
-fn read_for_each(
+/// Returns the hosts and stages of `template`, and records that their env files are used.
+fn open_targets(
     reader: &mut Reader<'_>,
-    jobs: Vec<(Source<'_>, EnvTarget)>,
-    budget: &Budget,
-) -> TemplatedMachines {
-    let (are_few, mut all) = (jobs.len() <= copies::FEW, TemplatedMachines::default());
-    for (source, target) in jobs {
-        let steps = source.steps(&reader.sources, &target);
-        let one = source.read(reader, target);
-        if !(are_few || budget.spend(steps) && budget.keep(one.bytes())) {
-            break;
-        }
-        all.append(one);
+    template: &EnvTemplate,
+    env_files: &[&TargetEnvFile],
+) -> Vec<EnvTarget> {
+    let targets = template.targets(env_files);
+    for path in targets.iter().flat_map(|target| &target.env_files) {
+        record_env_file(reader, path);
     }
-    all
+    targets
 }
 
-impl Source<'_> {
-    fn read(&self, reader: &mut Reader<'_>, target: EnvTarget) -> TemplatedMachines {
-        let mut found = TemplatedMachines::default();
-        match self {
-            Source::Project(project, set) => add_host(&mut found, reader, project, target, set),
-            Source::Properties(file, scripts) => {
-                let node = envsubst::node(reader, *file, target, scripts);
-                found.nodes.extend(node.map(|(node, parsed)| (node, Some(parsed))));
-            }
-        }
-        found
-    }
-
-    /// What it takes to read the files for one target.
-    fn steps(&self, sources: &Sources, target: &EnvTarget) -> usize {
-        let mut files = match self {
-            Source::Project(project, _) => project.files.clone(),
-            Source::Properties(file, scripts) => [&[*file], *scripts].concat(),
-        };
-        files.extend(target.env_files.iter().filter_map(|name| sources.find(name)));
-        files.iter().map(|file| sources.file(*file).bytes().len() / 4).sum()
-    }
-}
-
-/// Records an env file with its comments, unless that is done.
-fn note(reader: &mut Reader<'_>, name: &str) {
-    let is_new = match reader.sources.find(name) {
-        Some(file) => by_name::is_sh(name) && reader.sourced.insert(file),
+/// Records that an env file is used, along with its comments. Does nothing if the file is already recorded.
+fn record_env_file(reader: &mut Reader<'_>, path: &str) {
+    let is_new = match reader.sources.find(path) {
+        // A shell file is loaded as a script before it is recognised as an env file.
+        Some(file) => by_name::is_sh(path) && reader.sourced.insert(file),
         None => true,
     };
-    if is_new && let Ok(file) = reader.open(name) {
-        reader.log.note(name, true, "the variables of a host or a stage");
+    if is_new && let Ok(file) = reader.open(path) {
+        reader.log.note(path, true, "the variables of a host or a stage");
         reader.log.comments.extend(dotenv::parse(file, reader.sources.file(file).content()).comments);
     }
 }
 
-/// Adds the `project` on one host. `set` has the variables of all of them.
-fn add_host(
-    found: &mut TemplatedMachines,
+/// Adds the results of all `jobs` to `machines`. If the `budget` runs out, adds none, and reports that at `template`.
+fn run_jobs(
     reader: &mut Reader<'_>,
-    project: &ComposeProject,
-    target: EnvTarget,
-    set: &HashSet<&str>,
+    template: &EnvTemplate,
+    jobs: Vec<TargetJob<'_>>,
+    budget: &Budget,
+    machines: &mut TemplatedMachines,
 ) {
-    let options = reader.options.compose;
-    let (mut own, profiles) = compose::project_with_profiles(
-        reader.files,
-        &mut reader.sources,
-        options,
-        &project.folder,
-        &project.files,
-        &target.env_files,
-    );
-    // A variable that no host sets comes from elsewhere.
-    own.problems.retain(|problem| match problem {
-        ComposeProblem::Unset { name, .. } | ComposeProblem::Required { name, .. } => {
-            set.contains(name.as_str())
+    match budget.part(|| jobs::run_all(reader, jobs, budget)) {
+        Ok((results, _)) => machines.append(results),
+        Err(limit) => {
+            let message = "this file was not checked with the env file of each host";
+            reader.log.left_out.push(beyond(limit, Span::new(template.file, 0..0), message));
         }
-        _ => true,
-    });
-    (own.home, own.fragment) = (Some(target.host.folder.clone()), project.fragment);
-    found.select_profiles(&own, profiles);
-    let host = Some(Arc::new(target.host));
-    found.deployments.push(Deployment { host, ..docker::deployment(Platform::Compose, own) });
-}
-
-/// The env files that no service reads. Empty if all of them are in use already.
-fn env_files(reader: &Reader<'_>, projects: &[StartedProject]) -> Vec<TargetEnvFile> {
-    let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
-    names.retain(|name| by_name::is_env_file(name) && !by_name::is_sample(name));
-    let is_a_choice = |one: &StartedProject| {
-        !one.starts.needs_env_files && one.starts.all.iter().any(|start| !start.env_files.is_empty())
-    };
-    if !projects.iter().any(is_a_choice) && names.iter().all(|name| reader.sources.find(name).is_some()) {
-        return Vec::new();
     }
-
-    let mut of_projects: HashSet<FileId> =
-        projects.iter().flat_map(|one| one.project.env_files.iter().copied()).collect();
-    let variables = projects.iter().flat_map(|one| &one.starts.all).flat_map(|start| &start.variables);
-    of_projects.extend(variables.map(|(name, _)| name.file()));
-    let read = |path: String| {
-        let is_wanted = match reader.sources.find(&path) {
-            Some(file) => of_projects.contains(&file),
-            None => !reader.files.is_ignored(&path),
-        };
-        if !is_wanted {
-            return None;
-        }
-
-        let content = reader.content(&path).ok()?;
-        let names = kafka_signs::lines(content.bytes())
-            .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));
-        Some(TargetEnvFile { names: names.collect(), path })
-    };
-    names.into_iter().filter_map(read).collect()
-}
-
-/// The env files of each template, by its number. An env file is for the nearest one: in its own folder, above it, or beside these.
-fn share_out<'f>(
-    reader: &mut Reader<'_>,
-    templates: &[Option<EnvTemplate>],
-    files: &'f [TargetEnvFile],
-) -> BTreeMap<usize, Vec<&'f TargetEnvFile>> {
-    let (mut inside, mut beside) = <(HashMap<&str, Vec<_>>, HashMap<&str, Vec<_>>)>::default();
-    for (number, template) in
-        templates.iter().enumerate().filter_map(|(number, one)| Some((number, one.as_ref()?)))
-    {
-        let folder = path::parent(&template.name);
-        inside.entry(folder).or_default().push((number, template));
-        beside.entry(path::parent(folder)).or_default().push((number, template));
-    }
-    let mut shares = BTreeMap::<_, Vec<_>>::new();
-    for file in files {
-        let above = || path::folders_above(&file.path).take(MAX_DEPTH);
-        let nearest = above()
-            .find_map(|folder| inside.get(folder))
-            .or_else(|| above().take(2).find_map(|folder| beside.get(folder)));
-        let far = path::folders_above(&file.path)
-            .find_map(|folder| inside.get(folder))
-            .filter(|_| nearest.is_none());
-        for (_, template) in far.into_iter().flatten().filter(|(_, template)| template.gets_id(file)) {
-            let what = "this file was not checked with some of its env files";
-            reader.log.left_out.push(beyond(TOO_DEEP, Span::new(template.file, 0..0), what));
-        }
-        let near = nearest.filter(|near| near.len() <= MAX_NEAR).map_or(&[][..], Vec::as_slice);
-        let owners = match targets::is_shared(file) {
-            true => Vec::from_iter(near.iter().map(|(number, _)| *number)),
-            false => Vec::from_iter(targets::owner(file, near)),
-        };
-        owners.into_iter().for_each(|number| shares.entry(number).or_default().push(file));
-    }
-    shares
 }

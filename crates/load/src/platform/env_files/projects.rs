@@ -1,4 +1,6 @@
-//! Which of the projects on one base an env file is for: that whose command names it, else that of its stage.
+//! Applies the env file of a host or stage to the right ones among the Compose projects that share a base file.
+//!
+//! Such projects form a *group*, for example `compose.yml` alone and with each of its overlays. A group is a list of indices.
 
 use super::targets::{EnvTarget, EnvTemplate};
 use crate::platform::compose::{StartedProject, word_for};
@@ -8,185 +10,244 @@ use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
 use kraftlint_reading::compose::{ComposeProblem, ComposeProject, ComposeStart, StartEvidence, stage_in};
 
-/// The positions of the projects that have the same first file.
-pub(super) fn by_base(projects: &[StartedProject]) -> Vec<Vec<usize>> {
-    let mut bases = Groups::default();
-    for (at, StartedProject { project, .. }) in projects.iter().enumerate() {
-        bases.add((project.files.first(), project.home.as_ref().unwrap_or(&project.folder)), at);
+/// Groups the indices of the projects that have the same first file, and are started in the same folder.
+pub(super) fn group_by_base(projects: &[StartedProject]) -> Vec<Vec<usize>> {
+    let mut groups = Groups::default();
+    for (index, StartedProject { project, .. }) in projects.iter().enumerate() {
+        groups.add((project.files.first(), project.home.as_ref().unwrap_or(&project.folder)), index);
     }
-    bases.into_values().collect()
+    groups.into_values().collect()
 }
 
+/// Returns one template for the files of all projects in `group`, or `None` if no env file can change their servers.
 pub(super) fn template(
     sources: &Sources,
     projects: &[StartedProject],
-    base: &[usize],
+    group: &[usize],
 ) -> Option<EnvTemplate> {
-    let own = || base.iter().filter_map(|at| projects.get(*at)).map(|one| &one.project);
-    let mut seen = HashSet::default();
-    let files =
-        Vec::from_iter(own().flat_map(|project| &project.files).copied().filter(|file| seen.insert(*file)));
-    let lacks_env_file =
-        own().flat_map(|project| &project.services).any(|service| service.environment_incomplete.is_some());
+    let mut visited = HashSet::default();
+    let mut files = Vec::new();
+    let mut lacks_env_file = false;
+    for StartedProject { project, .. } in group.iter().filter_map(|index| projects.get(*index)) {
+        files.extend(project.files.iter().copied().filter(|file| visited.insert(*file)));
+        lacks_env_file |= project.services.iter().any(|service| service.environment_incomplete.is_some());
+    }
     EnvTemplate::new(sources, &files, lacks_env_file)
 }
 
-/// Adds a project for each stage, and returns each host with its project. Projects that only run with one of these env files are `replaced`.
-pub(super) fn share_out(
+/// Appends a project for each stage among `targets`, and returns each host with the index of a project that it runs.
+///
+/// The indices of the projects that only run with one of these env files are added to `replaced`.
+pub(super) fn apply_targets(
     reader: &mut Reader<'_>,
     projects: &mut Vec<StartedProject>,
-    base: &[usize],
+    group: &[usize],
     targets: Vec<EnvTarget>,
     replaced: &mut HashSet<usize>,
 ) -> Vec<(usize, EnvTarget)> {
-    let users = Vec::from_iter(targets.iter().map(|target| users(reader, projects, base, target)));
+    // Adding a stage changes the projects, so all targets are matched first.
+    let matches =
+        Vec::from_iter(targets.iter().map(|target| matching_projects(reader, projects, group, target)));
+
     let mut hosts = Vec::new();
-    for (target, users) in targets.into_iter().zip(users) {
-        for (number, at) in users.into_iter().enumerate() {
-            let Some(one) = projects.get_mut(at) else { continue };
-            if target.is_stage {
-                let stage = stage(reader, one, &target, number == 0);
-                replaced.extend((stage.is_some() && !runs_without(reader, one, &target)).then_some(at));
-                projects.extend(stage);
+    for (target, indices) in targets.into_iter().zip(matches) {
+        for (position, index) in indices.into_iter().enumerate() {
+            let Some(started) = projects.get_mut(index) else { continue };
+            let is_first_match = position == 0;
+            if !target.is_stage {
+                let host = if is_first_match {
+                    target.clone()
+                } else {
+                    with_own_inventory(reader, &target, &started.project)
+                };
+                hosts.push((index, host));
                 continue;
             }
 
-            let mut target = target.clone();
-            if let Some(overlay) = one.project.files.last().filter(|_| number > 0) {
-                let word = word_for(reader.sources.name(*overlay), &one.project.folder);
-                target.host = Host::new(&target.host.name, &path::child(&target.host.inventory, &word));
+            let name = is_first_match.then(|| stage_name(&target, &started.project).to_owned());
+            let Some(stage) = read_stage(reader, started, &target, name) else { continue };
+            if !also_runs_without_stage(reader, started, &target) {
+                replaced.insert(index);
             }
-            hosts.push((at, target));
+            projects.push(stage);
         }
     }
 
-    let of_hosts: HashSet<&[FileId]> =
-        hosts.iter().filter_map(|(at, _)| Some(&*projects.get(*at)?.project.files)).collect();
-    let is_template = |one: &StartedProject| {
-        let is_bare_base = one.starts.basis() == StartEvidence::BaseAlone || one.starts.is_assumed();
-        of_hosts.contains(&*one.project.files) || !hosts.is_empty() && is_bare_base
-    };
-    replaced.extend(base.iter().filter(|at| projects.get(**at).is_some_and(is_template)));
+    replace_projects_of_hosts(projects, group, &hosts, replaced);
     hosts
 }
 
-fn users(reader: &Reader<'_>, projects: &[StartedProject], base: &[usize], target: &EnvTarget) -> Vec<usize> {
-    let (sources, own) = (&reader.sources, target.env_files.last());
-    let chosen = own.and_then(|own| chosen_files(reader, own)).unwrap_or_default();
-    // If it is only assumed that the base runs by itself, the hosts may just as well run it with an overlay.
-    let is_for_all =
-        !target.is_stage && base.iter().filter_map(|at| projects.get(*at)).any(|one| one.starts.is_assumed());
-    let has_no_stage = |one: &StartedProject| stages_of(sources, &one.project).next().is_none();
-    let tests: [&dyn Fn(&StartedProject) -> bool; 5] = [
-        &|one| one.starts.all.iter().any(|start| own.is_some_and(|own| is_started_with(sources, start, own))),
-        &|one| {
-            let names = one.project.files.iter().map(|file| path::file_name(sources.name(*file)));
-            names.eq(chosen.split(':').map(path::file_name))
-        },
-        &|one| has_overlay_for(sources, &one.project, target),
-        &|one| one.starts.basis() != StartEvidence::BaseAlone && (is_for_all || has_no_stage(one)),
-        &|one| one.starts.basis() != StartEvidence::BaseAlone || base.len() == 1,
-    ];
+/// Returns `target` in an inventory that is named after the last file of `project`, to keep it apart from the host's other projects.
+fn with_own_inventory(reader: &Reader<'_>, target: &EnvTarget, project: &ComposeProject) -> EnvTarget {
+    let mut target = target.clone();
+    if let Some(overlay) = project.files.last() {
+        let overlay_name = word_for(reader.sources.name(*overlay), &project.folder);
+        target.host = Host::new(&target.host.name, &path::child(&target.host.inventory, &overlay_name));
+    }
+    target
+}
 
-    for is_user in tests {
-        let mut seen = HashSet::default();
-        let mut found = base.to_vec();
-        found.retain(|at| {
-            projects.get(*at).is_some_and(|one| is_user(one) && seen.insert(&one.project.files))
+/// If there are `hosts`, adds to `replaced` the projects with the same files as theirs, and those that are only the bare base.
+fn replace_projects_of_hosts(
+    projects: &[StartedProject],
+    group: &[usize],
+    hosts: &[(usize, EnvTarget)],
+    replaced: &mut HashSet<usize>,
+) {
+    if hosts.is_empty() {
+        return;
+    }
+    let files_on_hosts: HashSet<&[FileId]> =
+        hosts.iter().filter_map(|(index, _)| Some(projects.get(*index)?.project.files.as_slice())).collect();
+    for &index in group {
+        let Some(StartedProject { project, starts, .. }) = projects.get(index) else { continue };
+        let is_bare_base = starts.basis() == StartEvidence::BaseAlone || starts.is_assumed();
+        if is_bare_base || files_on_hosts.contains(project.files.as_slice()) {
+            replaced.insert(index);
+        }
+    }
+}
+
+/// Returns the indices of the projects in `group` that the env file of `target` is for, with one project for each list of files.
+fn matching_projects(
+    reader: &Reader<'_>,
+    projects: &[StartedProject],
+    group: &[usize],
+    target: &EnvTarget,
+) -> Vec<usize> {
+    let sources = &reader.sources;
+    let env_file = target.env_files.last();
+    let compose_files = env_file.and_then(|file| compose_file_variable(reader, file)).unwrap_or_default();
+    // If it is only assumed that the base runs by itself, the hosts may just as well run it with an overlay.
+    let may_use_any_overlay = !target.is_stage
+        && group.iter().filter_map(|index| projects.get(*index)).any(|started| started.starts.is_assumed());
+    let is_base_alone = |started: &StartedProject| started.starts.basis() == StartEvidence::BaseAlone;
+    let has_no_stage = |started: &StartedProject| overlay_stages(sources, &started.project).next().is_none();
+
+    // The strongest evidence comes first, and the first criterion that any project meets decides.
+    let criteria: [&dyn Fn(&StartedProject) -> bool; 5] = [
+        &|started| env_file.is_some_and(|file| is_started_with(sources, started, file)),
+        &|started| has_file_names(sources, &started.project, &compose_files),
+        &|started| has_overlay_for(sources, &started.project, target),
+        &|started| !is_base_alone(started) && (may_use_any_overlay || has_no_stage(started)),
+        &|started| !is_base_alone(started) || group.len() == 1,
+    ];
+    for meets_criterion in criteria {
+        let mut file_lists = HashSet::default();
+        let mut indices = group.to_vec();
+        indices.retain(|index| {
+            projects
+                .get(*index)
+                .is_some_and(|started| meets_criterion(started) && file_lists.insert(&started.project.files))
         });
-        if !found.is_empty() {
-            return found;
+        if !indices.is_empty() {
+            return indices;
         }
     }
     Vec::new()
 }
 
-/// The value of `COMPOSE_FILE` in an env file.
-fn chosen_files(reader: &Reader<'_>, env_file: &str) -> Option<String> {
+/// Returns the value of `COMPOSE_FILE` in an env file.
+fn compose_file_variable(reader: &Reader<'_>, env_file: &str) -> Option<String> {
     let content = reader.content(env_file).ok()?;
-    let text = content.as_str();
-    let list = text.lines().rev().find_map(|line| line.strip_prefix("COMPOSE_FILE="))?;
+    let list = content.as_str().lines().rev().find_map(|line| line.strip_prefix("COMPOSE_FILE="))?;
     Some(list.trim().trim_matches(['"', '\'']).to_owned())
 }
 
-/// Is this the env file that decides the values of a start? Of several in its options, the last one does.
-fn is_started_with(sources: &Sources, start: &ComposeStart, file: &str) -> bool {
-    start.reads(file, sources) && start.env_files.iter().rev().skip(1).all(|shared| shared != file)
+/// Returns `true` if the files of `project` have the names in a list such as `compose.yml:compose.prod.yml`, in that order.
+fn has_file_names(sources: &Sources, project: &ComposeProject, list: &str) -> bool {
+    let names = project.files.iter().map(|file| path::file_name(sources.name(*file)));
+    names.eq(list.split(':').map(path::file_name))
 }
 
-fn stages_of(sources: &Sources, project: &ComposeProject) -> impl Iterator<Item = String> {
+/// Returns `true` if a start of the project reads `env_file`, and no later `--env-file` overrides it.
+fn is_started_with(sources: &Sources, started: &StartedProject, env_file: &str) -> bool {
+    started.starts.all.iter().any(|start| {
+        let mut overridden = start.env_files.iter().rev().skip(1);
+        start.reads(env_file, sources) && overridden.all(|file| file != env_file)
+    })
+}
+
+/// Returns the stages that the overlays of `project` are named after, such as `prod` for `compose.prod.yml`.
+fn overlay_stages(sources: &Sources, project: &ComposeProject) -> impl Iterator<Item = String> {
     project.files.iter().skip(1).filter_map(|file| stage_in(&word_for(sources.name(*file), &project.folder)))
 }
 
-fn name_of<'t>(target: &'t EnvTarget, project: &ComposeProject) -> &'t str {
+/// Returns the inventory of `target`, relative to the folder of `project`.
+fn stage_name<'t>(target: &'t EnvTarget, project: &ComposeProject) -> &'t str {
     let inventory = &target.host.inventory;
     inventory.strip_prefix(&project.folder).unwrap_or(inventory).trim_start_matches('/')
 }
 
+/// Returns `true` if an overlay of `project` is named after the stage of `target`.
 fn has_overlay_for(sources: &Sources, project: &ComposeProject, target: &EnvTarget) -> bool {
-    stage_in(name_of(target, project))
-        .is_some_and(|stage| stages_of(sources, project).any(|own| own == stage))
+    let Some(stage) = stage_in(stage_name(target, project)) else { return false };
+    overlay_stages(sources, project).any(|overlay_stage| overlay_stage == stage)
 }
 
-/// The project with the env file of a stage. `None` if it was read with that file already.
-fn stage(
+/// Reads `original` again with the env file of a stage, and returns the new project, which is called `name`.
+///
+/// If `original` was already read with that file, it gets the name instead, and `None` is returned.
+fn read_stage(
     reader: &mut Reader<'_>,
-    one: &mut StartedProject,
+    original: &mut StartedProject,
     target: &EnvTarget,
-    is_first: bool,
+    name: Option<String>,
 ) -> Option<StartedProject> {
-    let name = is_first.then(|| name_of(target, &one.project).to_owned());
-    let own = target.env_files.last()?;
-    if one.whole().reads(own, &reader.sources) {
-        one.name = name;
+    let env_file = target.env_files.last()?;
+    if original.whole().reads(env_file, &reader.sources) {
+        original.name = name;
         return None;
     }
 
     let mut start = ComposeStart {
         env_files: target.env_files.clone(),
-        ..ComposeStart::of(&one.project, StartEvidence::StageName)
+        is_copied: true,
+        ..ComposeStart::of(&original.project, StartEvidence::StageName)
     };
-    // Such a command probably loads this file, so its options count for the stage.
-    if let Some(command) = one.starts.all.iter().find(|start| start.has_open_variables) {
-        (start.routine, start.place) = (command.routine.clone(), command.place);
+    // A command that gets variables from an unread source probably loads this file, so its options apply to the stage.
+    if let Some(command) = original.starts.all.iter().find(|start| start.has_open_variables) {
+        start.routine = command.routine.clone();
+        start.place = command.place;
     }
-    let mut stage = one.again(reader, ComposeStart { is_copied: true, ..start });
-    // What the file lacks may come from the shell.
-    stage
-        .project
-        .problems
-        .retain(|problem| !matches!(problem, ComposeProblem::Unset { .. } | ComposeProblem::Required { .. }));
+    let mut stage = original.again(reader, start);
     stage.name = name;
+    // A variable that the file lacks may come from the shell.
+    let problems = &mut stage.project.problems;
+    problems
+        .retain(|problem| !matches!(problem, ComposeProblem::Unset { .. } | ComposeProblem::Required { .. }));
 
-    if one.starts.all.is_empty() {
-        let has_dotenv = !one.project.env_files.is_empty();
-        one.starts.all.push(ComposeStart::of(
-            &one.project,
-            if has_dotenv { StartEvidence::Stacked } else { StartEvidence::BaseAlone },
-        ));
+    if original.starts.all.is_empty() {
+        let has_dotenv = !original.project.env_files.is_empty();
+        let evidence = if has_dotenv { StartEvidence::Stacked } else { StartEvidence::BaseAlone };
+        original.starts.all.push(ComposeStart::of(&original.project, evidence));
     }
     Some(stage)
 }
 
-fn runs_without(reader: &Reader<'_>, one: &StartedProject, target: &EnvTarget) -> bool {
+/// Returns `true` if `original` is also started without the env file of the stage `target`.
+fn also_runs_without_stage(reader: &Reader<'_>, original: &StartedProject, target: &EnvTarget) -> bool {
     let is_same_stage =
-        one.starts.basis().is_guess() && has_overlay_for(&reader.sources, &one.project, target);
-    let start = one.whole();
-    let loads_file =
+        original.starts.basis().is_guess() && has_overlay_for(&reader.sources, &original.project, target);
+    let start = original.whole();
+    let sources_env_file =
         start.variables.iter().any(|(name, _)| by_name::is_env_file(reader.sources.name(name.file())));
-    !start.env_files.is_empty() || loads_file || !is_same_stage && has_own_values(reader, &one.project)
+    if !start.env_files.is_empty() || sources_env_file {
+        return true;
+    }
+    !is_same_stage && has_default_values(reader, &original.project)
 }
 
-/// Does the project also work without the env file of a stage?
-fn has_own_values(reader: &Reader<'_>, project: &ComposeProject) -> bool {
-    let mut variables = project.services.iter().flat_map(|service| &service.environment);
-    match project.env_files.first() {
-        Some(file) => {
-            path::file_name(reader.sources.name(*file)) == ".env"
-                || as_dotenv_example(reader, *file).is_some()
-        }
-        None => variables.all(|one| {
-            !has_prefix(one.name.as_str()) || one.value.iter().all(|value| value.known().is_some())
-        }),
+/// Returns `true` if `project` gets its values from `.env` or its example, or needs no env file for its Kafka variables.
+fn has_default_values(reader: &Reader<'_>, project: &ComposeProject) -> bool {
+    if let Some(&file) = project.env_files.first() {
+        return path::file_name(reader.sources.name(file)) == ".env"
+            || as_dotenv_example(reader, file).is_some();
     }
+    project
+        .services
+        .iter()
+        .flat_map(|service| &service.environment)
+        .filter(|variable| has_prefix(variable.name.as_str()))
+        .all(|variable| variable.value.iter().all(|value| value.known().is_some()))
 }

@@ -1,172 +1,231 @@
-//! Which env files belong to a file with variables, and whether each of them is for a host or for a stage.
-//!
-//! A file that lacks the id still counts if it sets the other variables. That of a host also serves as
-//! `env_file: hosts/${HOST}.env`, or as `env_file: .env`.
+//! Sorts the env files of a compose file or property file into those of hosts, those of stages, and those that hosts share.
 
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs;
+use crate::shared::search::kafka_signs::{self, BareLine};
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
 
-/// A compose project or a property file, with the variables that it uses for a server.
-pub(super) struct EnvTemplate {
-    /// Its first file, and the path of that.
-    pub(super) file: FileId,
-    pub(super) name: String,
-    of_id: HashSet<String>,
-    of_server: HashSet<String>,
-    /// A service of it has an env file that was not found.
-    lacks_env_file: bool,
-}
-
-/// A host or a stage.
+/// A host or a stage for which a template is read.
 #[derive(Clone)]
 pub(super) struct EnvTarget {
     pub(super) host: Host,
     pub(super) is_stage: bool,
-    /// Its own env file comes last.
+    /// The paths of the shared env files, followed by the target's own.
     pub(super) env_files: Vec<String>,
 }
 
-/// An env file, with the names of the variables that it sets.
+/// An env file that may belong to a host or a stage.
 pub(super) struct TargetEnvFile {
     pub(super) path: String,
-    pub(super) names: Vec<String>,
+    /// The names of the variables that the file sets.
+    pub(super) variables: Vec<String>,
+}
+
+impl TargetEnvFile {
+    /// Returns `true` if the file is not named after a single host, as with `common.env` or `prod.env`.
+    pub(super) fn is_shared_by_hosts(&self) -> bool {
+        let name = target_name(path::file_name(&self.path));
+        by_name::is_for_all_hosts(&name) || by_name::is_stage(&name)
+    }
+
+    fn is_in_hosts_folder(&self) -> bool {
+        by_name::is_for_hosts(path::file_name(path::parent(&self.path)))
+    }
+}
+
+/// A Compose project or a property file that takes settings of a Kafka server from variables.
+pub(super) struct EnvTemplate {
+    /// The property file, or the first compose file.
+    pub(super) file: FileId,
+    /// The path of `file`.
+    pub(super) path: String,
+    /// The variables that set the node id.
+    id_variables: HashSet<String>,
+    /// The variables that any setting of a server refers to.
+    server_variables: HashSet<String>,
+    /// Whether the env file of a service was not found. For `env_file: hosts/${HOST}.env`, the file of a host takes its place.
+    lacks_env_file: bool,
 }
 
 impl EnvTemplate {
+    /// Collects the variables in `files`. Returns `None` if no env file can change the settings of a server.
     pub(super) fn new(sources: &Sources, files: &[FileId], lacks_env_file: bool) -> Option<EnvTemplate> {
-        let (of_id, of_server) = Default::default();
         let file = *files.first()?;
-        let mut template =
-            EnvTemplate { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
+        let mut template = EnvTemplate {
+            file,
+            path: sources.name(file).to_owned(),
+            id_variables: HashSet::default(),
+            server_variables: HashSet::default(),
+            lacks_env_file,
+        };
         for line in files.iter().flat_map(|file| kafka_signs::lines(sources.file(*file).bytes())) {
-            // `- KAFKA_NODE_ID` passes on the variable with that name.
-            let passed =
-                Some(line.text.trim_matches(['-', ' ', ':'])).filter(|name| has_prefix(name) && is_id(name));
-            template.of_id.extend(passed.map(str::to_owned));
-            for name in line.variables_for_server() {
-                template
-                    .of_id
-                    .extend(line.pair().is_some_and(|(key, _)| is_id(key)).then(|| name.to_owned()));
-                template.of_server.insert(name.to_owned());
-            }
+            template.add_variables(line);
         }
-        (lacks_env_file || !template.of_server.is_empty() || !template.of_id.is_empty()).then_some(template)
+
+        let has_variables = !template.server_variables.is_empty() || !template.id_variables.is_empty();
+        (lacks_env_file || has_variables).then_some(template)
     }
 
-    pub(super) fn gets_id(&self, file: &TargetEnvFile) -> bool {
-        file.names
-            .iter()
-            .any(|name| self.of_id.contains(name) || self.lacks_env_file && has_prefix(name) && is_id(name))
+    /// Like [`EnvTemplate::new`], for a property file, which has no `env_file` that could be missing.
+    pub(super) fn for_property_file(sources: &Sources, file: FileId) -> Option<EnvTemplate> {
+        EnvTemplate::new(sources, &[file], false)
     }
 
-    fn uses(&self, file: &TargetEnvFile) -> bool {
-        self.gets_id(file) || file.names.iter().any(|name| self.of_server.contains(name))
+    fn add_variables(&mut self, line: BareLine<'_>) {
+        // `- KAFKA_NODE_ID` without a value passes on the variable of that name.
+        let bare_name = line.text.trim_matches(['-', ' ', ':']);
+        if is_node_id_variable(bare_name) {
+            self.id_variables.insert(bare_name.to_owned());
+        }
+        for name in line.variables_for_server() {
+            if line.pair().is_some_and(|(key, _)| is_node_id_key(key)) {
+                self.id_variables.insert(name.to_owned());
+            }
+            self.server_variables.insert(name.to_owned());
+        }
     }
 
-    /// Its hosts and stages among `files`. One host alone is more likely a sample, unless its folder is
-    /// for hosts.
+    pub(super) fn gets_node_id_from(&self, file: &TargetEnvFile) -> bool {
+        file.variables.iter().any(|name| {
+            self.id_variables.contains(name) || (self.lacks_env_file && is_node_id_variable(name))
+        })
+    }
+
+    pub(super) fn uses_variables_of(&self, file: &TargetEnvFile) -> bool {
+        self.gets_node_id_from(file) || file.variables.iter().any(|name| self.server_variables.contains(name))
+    }
+
+    /// Returns the hosts among `files` or, if there are none, the stages.
     pub(super) fn targets(&self, files: &[&TargetEnvFile]) -> Vec<EnvTarget> {
-        let folder = path::parent(&self.name);
-        let mut hosts: BTreeMap<String, Vec<(&TargetEnvFile, String)>> = BTreeMap::new();
-        let (mut shared, mut stages) = (Vec::new(), Vec::new());
+        let SortedEnvFiles { mut hosts, mut stages, mut shared } = self.sort_by_name(files);
+        for files in hosts.values_mut() {
+            self.retain_nodes(files);
+        }
+        // A single host is more likely a sample, unless it is in a folder such as `hosts/`.
+        hosts.retain(|_, files| files.len() > 1 || files.iter().any(|host| host.file.is_in_hosts_folder()));
+
+        if hosts.is_empty() {
+            stages.retain(|stage| self.uses_variables_of(stage.file));
+            return stages.into_iter().map(stage_target).collect();
+        }
+
+        // `prod.env` next to `prod/kafka1.env` has the values that the hosts of that stage share.
+        shared.extend(stages.into_iter().filter(|stage| hosts.contains_key(&stage.inventory)));
+        shared.order_by_key(|file| file.inventory.len());
+        hosts.values().flatten().map(|host| host_target(host, &shared)).collect()
+    }
+
+    fn sort_by_name<'f>(&self, files: &[&'f TargetEnvFile]) -> SortedEnvFiles<'f> {
+        let mut sorted = SortedEnvFiles::default();
         for file in files {
-            let (inventory, name) = place(folder, &file.path);
-            match () {
-                () if by_name::is_stage(&name) => stages.push((path::child(&inventory, &name), name, *file)),
-                () if by_name::is_for_all_hosts(&name) => {
-                    shared.extend((!self.gets_id(file)).then_some((inventory, *file)))
-                }
-                () => hosts.entry(inventory).or_default().push((file, name)),
+            let mut named = NamedEnvFile::new(path::parent(&self.path), file);
+            if by_name::is_stage(&named.name) {
+                named.inventory = path::child(&named.inventory, &named.name);
+                sorted.stages.push(named);
+            } else if !by_name::is_for_all_hosts(&named.name) {
+                sorted.hosts.entry(named.inventory.clone()).or_default().push(named);
+            } else if !self.gets_node_id_from(file) {
+                sorted.shared.push(named);
             }
         }
-        for all in hosts.values_mut() {
-            // The file of `node3` may lack the id that those of `node1` and `node2` have.
-            let stem = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
-            let stems: HashSet<String> =
-                all.iter().filter(|(file, _)| self.gets_id(file)).map(|(_, name)| stem(name)).collect();
-            all.retain(|(_, name)| stems.contains(&stem(name)));
-        }
-        let is_host = |file: &TargetEnvFile| by_name::is_for_hosts(path::file_name(path::parent(&file.path)));
-        hosts.retain(|_, all| all.len() > 1 || all.iter().any(|(file, _)| is_host(file)));
-        // `prod.env` beside `prod/kafka1.env`
-        shared.extend(
-            stages.extract_if(.., |(own, ..)| hosts.contains_key(own)).map(|(own, _, file)| (own, file)),
-        );
-        shared.order_by_key(|(own, _)| own.len());
-        let mut targets = Vec::new();
-        for (inventory, all) in &hosts {
-            let above =
-                shared.iter().filter(|(own, _)| path::is_below(inventory, own)).map(|(_, file)| *file);
-            targets.extend(all.iter().map(|(file, name)| EnvTarget {
-                host: Host::new(name, inventory),
-                is_stage: false,
-                env_files: above.clone().chain([*file]).map(|file| file.path.clone()).collect(),
-            }));
-        }
-        let stages = stages.into_iter().filter(|(.., file)| hosts.is_empty() && self.uses(file));
-        targets.extend(stages.map(|(inventory, name, file)| EnvTarget {
-            host: Host { inventory: inventory.clone(), ..Host::new(&name, path::parent(&inventory)) },
-            is_stage: true,
-            env_files: vec![file.path.clone()],
-        }));
-        targets
+        sorted
+    }
+
+    /// Keeps the hosts that set a node id, and those whose names only differ from theirs in digits.
+    ///
+    /// The file of `node3` may lack the id that those of `node1` and `node2` have.
+    fn retain_nodes(&self, hosts: &mut Vec<NamedEnvFile<'_>>) {
+        let stem = |host: &NamedEnvFile<'_>| host.name.replace(|c: char| c.is_ascii_digit(), "");
+        let node_stems: HashSet<String> =
+            hosts.iter().filter(|host| self.gets_node_id_from(host.file)).map(stem).collect();
+        hosts.retain(|host| node_stems.contains(&stem(host)));
     }
 }
 
-fn is_id(key: &str) -> bool {
+#[derive(Default)]
+struct SortedEnvFiles<'f> {
+    /// The files of hosts, by inventory.
+    hosts: BTreeMap<String, Vec<NamedEnvFile<'f>>>,
+    stages: Vec<NamedEnvFile<'f>>,
+    /// Files such as `common.env`, which apply to all hosts in or below their inventory.
+    shared: Vec<NamedEnvFile<'f>>,
+}
+
+/// An env file, with the host or stage that its path names.
+struct NamedEnvFile<'f> {
+    file: &'f TargetEnvFile,
+    name: String,
+    /// A folder, which need not exist, that is the same for all hosts of one stage. See [`Host::inventory`].
+    inventory: String,
+}
+
+impl<'f> NamedEnvFile<'f> {
+    fn new(template_folder: &str, file: &'f TargetEnvFile) -> Self {
+        let common_length = path::common(template_folder, &file.path).len();
+        let relative_folder = path::parent(&file.path).get(common_length..).unwrap_or_default();
+        let mut folders = Vec::from_iter(relative_folder.split('/'));
+        folders.retain(|name| {
+            !name.is_empty() && !by_name::is_for_variables(name) && !by_name::is_for_hosts(name)
+        });
+
+        // In `kafka1/.env` and `kafka1/node.env`, the folder names the host.
+        let mut name = target_name(path::file_name(&file.path));
+        let is_in_host_folder = folders.last().is_some_and(|folder| by_name::host_number(folder).is_some());
+        let is_generic_name = matches!(name.as_str(), "host" | "kafka" | "node" | "server");
+        if name.is_empty() || (is_in_host_folder && is_generic_name) {
+            name = folders.pop().unwrap_or_default().to_owned();
+        }
+
+        // In `prod-1.env` and `.env.prod.node1`, the file name also has the stage.
+        let stage = name
+            .split(['.', '-', '_'])
+            .find(|word| by_name::is_stage(word))
+            .filter(|stage| *stage != name && !folders.contains(stage));
+        let mut inventory = template_folder.to_owned();
+        for folder in folders.into_iter().chain(stage) {
+            inventory = path::child(&inventory, folder);
+        }
+        NamedEnvFile { file, name, inventory }
+    }
+}
+
+fn host_target(host: &NamedEnvFile<'_>, shared: &[NamedEnvFile<'_>]) -> EnvTarget {
+    let inherited = shared.iter().filter(|file| path::is_below(&host.inventory, &file.inventory));
+    EnvTarget {
+        host: Host::new(&host.name, &host.inventory),
+        is_stage: false,
+        env_files: inherited.chain([host]).map(|named| named.file.path.clone()).collect(),
+    }
+}
+
+fn stage_target(stage: NamedEnvFile<'_>) -> EnvTarget {
+    let host = Host::new(&stage.name, path::parent(&stage.inventory));
+    EnvTarget {
+        host: Host { inventory: stage.inventory, ..host },
+        is_stage: true,
+        env_files: vec![stage.file.path.clone()],
+    }
+}
+
+/// Returns `node1` for `.env.node1` and `node1.env`, and an empty string for `.env`.
+fn target_name(file_name: &str) -> String {
+    let name = by_name::without_sh(file_name.trim_start_matches('.'));
+    if name == "env" {
+        return String::new();
+    }
+    let without_prefix = ["env.", "env-", "env_"].iter().find_map(|prefix| name.strip_prefix(prefix));
+    without_prefix.or(name.strip_suffix(".env")).unwrap_or(name).to_owned()
+}
+
+/// Returns `true` for a variable from which an image reads the node id, such as `KAFKA_NODE_ID`.
+fn is_node_id_variable(name: &str) -> bool {
+    has_prefix(name) && is_node_id_key(name)
+}
+
+/// Returns `true` if `key` ends in `node.id` or `broker.id`, written as a setting or as a variable.
+fn is_node_id_key(key: &str) -> bool {
     let key = key.to_ascii_lowercase().replace('_', ".");
     key.ends_with("node.id") || key.ends_with("broker.id")
-}
-
-/// The number of the template among `near` that an env file is for. Of several, the names decide.
-pub(super) fn owner(file: &TargetEnvFile, near: &[(usize, &EnvTemplate)]) -> Option<usize> {
-    let users = Vec::from_iter(near.iter().filter(|(_, template)| template.uses(file)));
-    let role = |name: &str| ["broker", "controller"].into_iter().find(|role| name.contains(role));
-    let own = path::upwards(&file.path).take(2).find_map(|part| role(path::file_name(part)));
-    let is_main = |name: &str| {
-        name.split('.').count() == 2 && (name.starts_with("compose.") || name.starts_with("docker-compose."))
-    };
-    let only = |is_it: &dyn Fn(&str) -> bool| match *Vec::from_iter(
-        users.iter().filter(|(_, one)| is_it(path::file_name(&one.name))),
-    ) {
-        [(number, _)] => Some(*number),
-        _ => None,
-    };
-    only(&|_| true).or_else(|| only(&|name| own.is_some() && role(name) == own)).or_else(|| only(&is_main))
-}
-
-/// Does it have values for all hosts, by its name?
-pub(super) fn is_shared(file: &TargetEnvFile) -> bool {
-    let name = own_name(path::file_name(&file.path));
-    by_name::is_for_all_hosts(&name) || by_name::is_stage(&name)
-}
-
-/// `node1` for `.env.node1` and `node1.env`.
-fn own_name(file: &str) -> String {
-    let name = by_name::without_sh(file.trim_start_matches('.'));
-    let bare = ["env.", "env-", "env_"].iter().find_map(|start| name.strip_prefix(start));
-    bare.or(name.strip_suffix(".env")).unwrap_or(if name == "env" { "" } else { name }).to_owned()
-}
-
-/// The folder that stands for the stage of an env file, and its name there. `folder` is that of the template.
-fn place(folder: &str, file: &str) -> (String, String) {
-    let below = path::parent(file).get(path::common(folder, file).len()..).unwrap_or_default();
-    let mut parts = Vec::from_iter(below.split('/'));
-    parts.retain(|part| !part.is_empty() && !by_name::is_for_variables(part) && !by_name::is_for_hosts(part));
-    let mut name = own_name(path::file_name(file));
-    // `kafka1/node.env`
-    let is_in_host = parts.last().is_some_and(|part| by_name::host_number(part).is_some());
-    if name.is_empty() || is_in_host && matches!(name.as_str(), "host" | "kafka" | "node" | "server") {
-        name = parts.pop().unwrap_or_default().to_owned();
-    }
-    // `prod-1.env` and `.env.prod.node1`
-    let stage = name
-        .split(['.', '-', '_'])
-        .find(|word| by_name::is_stage(word))
-        .filter(|stage| *stage != name && !parts.contains(stage));
-    (parts.into_iter().chain(stage).fold(folder.to_owned(), |above, part| path::child(&above, part)), name)
 }
