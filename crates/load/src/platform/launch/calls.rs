@@ -6,23 +6,25 @@ use kraftlint_model::Platform;
 use kraftlint_model::compose::launch::StartOptions;
 use kraftlint_reading::compose;
 
-/// A project is known by its first file.
+/// An index for finding the Compose project that a command refers to. A project is identified by its first compose file.
 #[derive(Default)]
 pub(crate) struct LaunchedProjects {
+    /// The first file of each project, by its path.
     by_file: HashMap<String, FileId>,
-    /// Those that Compose finds by itself.
+    /// The projects that Compose finds without `-f`, by the folder in which it finds them.
     by_folder: HashMap<String, FileId>,
 }
 
-/// One call of Compose, for one project.
+/// A `docker compose up` or `down` for a known project.
 pub(super) struct ProjectCall {
-    pub(super) project: FileId,
+    /// The first compose file of the project.
+    pub(super) first_file: FileId,
     pub(super) verb: ComposeVerb,
-    /// The verb.
+    /// The span of the verb.
     pub(super) place: Span,
     pub(super) options: StartOptions,
-    /// These options, as the command has them.
-    pub(super) written: String,
+    /// The `options` in command-line form, such as `-p prod --env-file prod.env`.
+    pub(super) options_text: String,
     pub(super) is_conditional: bool,
 }
 
@@ -33,10 +35,15 @@ pub(super) enum ComposeVerb {
 }
 
 impl LaunchedProjects {
+    // RENAME new
     pub(crate) fn of(sources: &Sources, model: &Model) -> LaunchedProjects {
         let mut projects = LaunchedProjects::default();
-        for project in model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose)) {
-            project.files.first().into_iter().for_each(|first| projects.add(sources, project, *first));
+        for project in
+            model.deployments.iter().filter(|project| matches!(project.platform, Platform::Compose))
+        {
+            if let Some(first) = project.files.first() {
+                projects.add(sources, project, *first);
+            }
         }
         projects
     }
@@ -52,20 +59,24 @@ impl LaunchedProjects {
         }
     }
 
-    /// The call for the project in whose folder it runs, or whose files it names.
-    pub(super) fn call(&self, call: &ComposeCall) -> Option<ProjectCall> {
-        let (project, folder) = self.locate(call)?;
-        ProjectCall::new(call, project, folder)
+    /// Matches `call` with its project. Returns `None` if the project is not known, or the verb is neither `up` nor `down`.
+    pub(super) fn project_call(&self, call: &ComposeCall) -> Option<ProjectCall> {
+        let (first_file, folder) = self.locate(call)?;
+        ProjectCall::new(call, first_file, folder)
     }
 
-    /// The first file of the project of a call, and the folder of the repository in which the call runs.
+    /// Returns the first file of the project that `call` refers to, and the folder of the repository in which the call runs.
     pub(crate) fn locate<'c>(&self, call: &'c ComposeCall) -> Option<(FileId, &'c str)> {
-        call.command.folders.iter().find_map(|folder| Some((self.find(folder, call)?, folder.as_str())))
+        call.command
+            .folders
+            .iter()
+            .find_map(|folder| Some((self.find_from_folder(folder, call)?, folder.as_str())))
     }
 
-    fn find(&self, folder: &str, call: &ComposeCall) -> Option<FileId> {
+    /// Returns the first file of the project that `call` refers to if it runs in `folder`.
+    fn find_from_folder(&self, folder: &str, call: &ComposeCall) -> Option<FileId> {
         let mut files = call.command.files.iter();
-        let named = files.find_map(|file| self.by_file.get(&self.file_in(folder, file)));
+        let named = files.find_map(|file| self.by_file.get(&self.resolve_file_option(folder, file)));
         if named.is_some() || call.values("-f").next().is_some() {
             return named.copied();
         }
@@ -73,37 +84,39 @@ impl LaunchedProjects {
         self.by_folder.get(&path_in(folder, directory)).copied()
     }
 
-    /// The path that `-f` leads to. A file on a server is a copy of the one whose path ends in the same way.
-    fn file_in(&self, folder: &str, written: &str) -> String {
-        let ends = written.match_indices('/').filter_map(|(at, _)| written.get(at + 1..));
+    /// Returns the path in the repository that `-f written` refers to.
+    ///
+    /// An absolute path such as `/srv/app/kafka/compose.yml` is taken for a copy of a known file with the same suffix, `kafka/compose.yml`.
+    fn resolve_file_option(&self, folder: &str, written: &str) -> String {
+        let suffixes = written.match_indices('/').filter_map(|(slash, _)| written.get(slash + 1..));
         if written.starts_with('/')
-            && let Some(known) =
-                ends.map(|end| path::join(folder, end)).find(|file| self.by_file.contains_key(file))
+            && let Some(original) =
+                suffixes.map(|suffix| path::join(folder, suffix)).find(|file| self.by_file.contains_key(file))
         {
-            return known;
+            return original;
         }
         path_in(folder, written)
     }
 }
 
 impl ProjectCall {
-    /// `None` unless it is `up` or `down`. It runs in `folder`.
-    fn new(call: &ComposeCall, project: FileId, folder: &str) -> Option<ProjectCall> {
+    /// Returns `None` unless `call` is `up` or `down`. Its env files are resolved against `folder`.
+    fn new(call: &ComposeCall, first_file: FileId, folder: &str) -> Option<ProjectCall> {
         let verb = match call.verb.as_str() {
             "up" => ComposeVerb::Up,
             "down" => ComposeVerb::Down,
             _ => return None,
         };
-        let mut written = Vec::from_iter(call.project_name.iter().map(|name| format!("-p {name}")));
-        written.extend(call.values("--env-file").map(|file| format!("--env-file {file}")));
+        let mut options = Vec::from_iter(call.project_name.iter().map(|name| format!("-p {name}")));
+        options.extend(call.values("--env-file").map(|file| format!("--env-file {file}")));
         let env_files = call.values("--env-file").map(|file| path_in(folder, file)).collect();
 
         Some(ProjectCall {
-            project,
+            first_file,
             verb,
             place: call.handover.place,
             options: StartOptions { name: call.project_name.clone(), env_files },
-            written: written.join(" "),
+            options_text: options.join(" "),
             is_conditional: call.handover.is_conditional,
         })
     }

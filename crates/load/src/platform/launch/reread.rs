@@ -1,4 +1,4 @@
-//! A project as it is with the options of a command.
+//! Reads a Compose project again with the `-p` and `--env-file` options of a command.
 
 use std::sync::Arc;
 
@@ -10,73 +10,78 @@ use kraftlint_model::compose::launch::{MountedDisks, StartOptions};
 use kraftlint_reading::compose::ComposeStart;
 use kraftlint_reading::text::Holes as _;
 
-/// The env files of a command that are not in the repository.
-pub(super) fn unread(reader: &Reader<'_>, options: &StartOptions) -> Vec<String> {
+/// Returns the env files in `options` that are not in the repository.
+pub(super) fn missing_env_files(reader: &Reader<'_>, options: &StartOptions) -> Vec<String> {
     options.env_files.iter().filter(|file| reader.files.kind(file) != Kind::File).cloned().collect()
 }
 
-/// Gives `project` the `name` of `-p`, also where its files use that. It was read with the values of `first`.
-pub(super) fn rename(
+/// Gives `project` the `name` from `-p`. If its files use `COMPOSE_PROJECT_NAME`, they are read again with that name.
+///
+/// `first_start` has the values with which the project was read before.
+pub(super) fn rename_project(
     reader: &mut Reader<'_>,
     project: &mut Deployment,
-    first: Option<&ComposeStart>,
+    first_start: Option<&ComposeStart>,
     name: &str,
 ) {
-    if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]))
-        && !is_settled(reader, project)
-    {
-        let (mut again, _) = compose::read(reader, &start_of(project, first), Some(name));
+    let uses_name = project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]));
+    if uses_name && !has_fixed_start(reader, project) {
+        let (mut renamed, _) = compose::read(reader, &start_for_project(project, first_start), Some(name));
         let templates = project.processes.iter().filter(|process| process.workload().is_template);
-        compose::keep_context(
-            &mut again,
-            &project.problems,
-            &templates.map(|one| one.name.as_str()).collect(),
-        );
-        again.fragment = project.fragment;
-        *project = docker::deployment(Platform::Compose, again);
+        let template_names = templates.map(|process| process.name.as_str()).collect();
+        compose::keep_context(&mut renamed, &project.problems, &template_names);
+        renamed.fragment = project.fragment;
+        *project = docker::deployment(Platform::Compose, renamed);
     }
     project.name = Some(name.to_owned());
 }
 
-fn is_settled(reader: &Reader<'_>, project: &Deployment) -> bool {
+/// Returns `true` if `project` was read for one host, or with env files or project settings that the user gave to kraftlint.
+fn has_fixed_start(reader: &Reader<'_>, project: &Deployment) -> bool {
     project.host.is_some()
         || !reader.options.compose.env_files.is_empty()
         || project.files.iter().any(|file| reader.options_in(*file).has_projects)
 }
 
-/// What the services mount with these options, apart from the env files that are not there.
-pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> Arc<MountedDisks> {
+/// Returns the disks that the services of `project` mount with these `options`. Missing env files are ignored.
+pub(super) fn mounted_disks(
+    reader: &Reader<'_>,
+    project: &Deployment,
+    options: &StartOptions,
+) -> Arc<MountedDisks> {
     if options.name.as_ref().is_some_and(|name| name.has_hole()) {
         return Arc::default();
     }
 
-    // The env files of other commands must not count as files of the run.
+    // Separate sources keep the env files of this command from being treated as files that the run has used.
     let mut sources = Sources::default();
     let copy =
         |file: &FileId| sources.add(reader.sources.name(*file), reader.sources.file(*file).bytes().to_vec());
     let files = Vec::from_iter(project.files.iter().map(copy));
-    let start = ComposeStart { files, env_files: options.env_files.clone(), ..start_of(project, None) };
+    let start =
+        ComposeStart { files, env_files: options.env_files.clone(), ..start_for_project(project, None) };
+
+    let (reread, _) = start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose);
 
     let mut disks = MountedDisks::default();
-    for again in
-        start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).0.projects
-    {
-        let again = docker::deployment(Platform::Compose, again);
-        for process in &again.processes {
+    for project in reread.projects {
+        let deployment = docker::deployment(Platform::Compose, project);
+        for process in &deployment.processes {
             for mount in &process.mounts {
                 let key = (process.name.to_string(), mount.path().to_owned());
-                disks.extend(again.behind_mount(mount).map(|disk| (key, disk)));
+                disks.extend(deployment.behind_mount(mount).map(|disk| (key, disk)));
             }
         }
     }
     Arc::new(disks)
 }
 
-fn start_of(project: &Deployment, first: Option<&ComposeStart>) -> ComposeStart {
+/// Returns a start with the folder and files of `project`, and all other fields from `first_start`.
+fn start_for_project(project: &Deployment, first_start: Option<&ComposeStart>) -> ComposeStart {
     ComposeStart {
         folder: project.folder.clone(),
         home: project.home.clone().filter(|_| project.host.is_none()),
         files: project.files.clone(),
-        ..first.cloned().unwrap_or_default()
+        ..first_start.cloned().unwrap_or_default()
     }
 }
