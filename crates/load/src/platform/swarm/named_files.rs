@@ -3,28 +3,29 @@
 use crate::shared::prelude::*;
 use kraftlint_model::{DeploymentRef, Platform};
 
-/// The Compose projects all of whose files are among `paths`.
+/// Returns the Compose projects whose files are all among `paths`.
 pub(super) fn projects_with_files(
     reader: &Reader<'_>,
     model: &Model,
     paths: &HashSet<String>,
 ) -> Vec<DeploymentRef> {
     let is_named = |file: &FileId| paths.contains(reader.sources.name(*file));
-    let mut found = Vec::new();
-    for (at, project) in model.deployments.entries() {
+    let mut projects = Vec::new();
+    for (deployment, project) in model.deployments.entries() {
         let is_compose = matches!(project.platform, Platform::Compose) && !project.files.is_empty();
         if is_compose && project.files.iter().all(is_named) {
-            found.push(at);
+            projects.push(deployment);
         }
     }
-    found
+    projects
 }
 
+/// Splits shell text into words that may be paths, at white space, quotes, `<` and parentheses.
 pub(super) fn words_in(text: &str) -> Vec<&str> {
     text.split(|c: char| c.is_whitespace() || "\"'<()".contains(c)).collect()
 }
 
-/// The files that the `written` paths lead to, from the first of the `folders` in which any of them exists.
+/// Resolves the `written` paths against the first of the `folders` in which any of them is a loaded file, and returns those files.
 pub(super) fn existing_paths<'f>(
     reader: &Reader<'_>,
     folders: impl Iterator<Item = &'f str>,

@@ -50,6 +50,7 @@ pub(super) fn drop_ignored_options(project: &mut Deployment) {
     });
 }
 
+/// Removes the effect of `network_mode`, which Swarm ignores.
 fn drop_network_mode(instance: &mut Instance) {
     // The addresses of such a service are meant for the host's network. KL638 reports that cause, instead of each address.
     if matches!(instance.networking, Networking::Host(_)) {
@@ -71,7 +72,7 @@ pub(super) fn join_host_network(project: &mut Deployment) {
     }
 }
 
-/// A service of Compose never shares its instance.
+/// Returns the instance of each service. Compose services never share an instance, so `Arc::get_mut` skips none.
 fn instances(processes: &mut [Process]) -> impl Iterator<Item = &mut Instance> {
     processes.iter_mut().filter_map(|process| Arc::get_mut(&mut process.instance))
 }
