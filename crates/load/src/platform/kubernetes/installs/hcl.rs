@@ -1,98 +1,114 @@
-//! Reads the literals of a Terraform file. Whatever would have to be computed is unknown.
+//! Parses the literals of a Terraform file into YAML values. Anything that would have to be computed is unknown.
 //!
-//! A block is a mapping below its type and its first label, such as `resource helm_release`. A call of one of
-//! the [`FUNCTIONS`] is a mapping with one key, such as `file()`, for its first argument.
+//! A block becomes a mapping whose key is the block's type and first label, such as `resource helm_release`. A call of one of the
+//! [`VALUE_FUNCTIONS`] becomes a mapping with a single key, such as `file()`, whose value is the first argument.
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema::KubernetesType;
 
-/// The functions that give the values of a release.
-const FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsonencode"];
+/// The functions that are used to pass values to a release.
+const VALUE_FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsonencode"];
 
-/// Anything that is nested deeper is unknown.
+/// The deepest nesting that is parsed. Anything deeper is unknown.
 const MAX_DEPTH: usize = 32;
 
 pub(super) fn parse(text: &Text) -> YamlValue {
-    Parser { text: text.slice(), at: 0, depth: 0 }.body()
+    Parser { text: text.slice(), offset: 0, depth: 0 }.body()
 }
 
 struct Parser<'t> {
     text: Slice<'t>,
-    at: usize,
+    /// The byte offset of the next character in `text`.
+    offset: usize,
     depth: usize,
 }
 
 impl<'t> Parser<'t> {
     fn rest(&self) -> &'t str {
-        self.text.as_str().get(self.at..).unwrap_or("")
+        self.text.as_str().get(self.offset..).unwrap_or("")
     }
 
-    fn since(&self, start: usize) -> Slice<'t> {
-        self.text.range(start..self.at)
+    fn consumed_since(&self, start: usize) -> Slice<'t> {
+        self.text.range(start..self.offset)
     }
 
-    fn eat(&mut self, sign: &str) -> bool {
-        let is_there = self.rest().starts_with(sign);
-        self.at += if is_there { sign.len() } else { 0 };
-        is_there
+    /// Consumes `token` and returns `true` if it comes next.
+    fn eat(&mut self, token: &str) -> bool {
+        let is_next = self.rest().starts_with(token);
+        if is_next {
+            self.offset += token.len();
+        }
+        is_next
     }
 
-    fn step(&mut self) -> Option<char> {
+    /// Consumes and returns the next character.
+    fn bump(&mut self) -> Option<char> {
         let next = self.rest().chars().next()?;
-        self.at += next.len_utf8();
+        self.offset += next.len_utf8();
         Some(next)
     }
 
-    fn take(&mut self, belongs: impl Fn(char) -> bool) -> Slice<'t> {
-        let start = self.at;
-        self.at += self.rest().find(|c| !belongs(c)).unwrap_or(self.rest().len());
-        self.since(start)
+    fn take_while(&mut self, predicate: impl Fn(char) -> bool) -> Slice<'t> {
+        let start = self.offset;
+        self.offset += self.rest().find(|c| !predicate(c)).unwrap_or(self.rest().len());
+        self.consumed_since(start)
     }
 
-    /// Skips blanks, comments and these `signs`.
-    fn skip(&mut self, signs: &str) {
+    /// Skips blanks and comments, but not line breaks.
+    fn skip_trivia(&mut self) {
+        self.skip_trivia_and("");
+    }
+
+    /// Skips blanks, comments and the characters in `separators`.
+    fn skip_trivia_and(&mut self, separators: &str) {
         loop {
-            self.take(|c| " \t\r\u{feff}".contains(c) || signs.contains(c));
+            self.take_while(|c| " \t\r\u{feff}".contains(c) || separators.contains(c));
             if self.eat("#") || self.eat("//") {
-                self.take(|c| c != '\n');
+                self.take_while(|c| c != '\n');
             } else if self.eat("/*") {
-                self.at += self.rest().find("*/").map_or(self.rest().len(), |end| end + 2);
+                self.offset += self.rest().find("*/").map_or(self.rest().len(), |end| end + "*/".len());
             } else {
                 return;
             }
         }
     }
 
-    /// Goes to the next item, or else behind the closing bracket.
-    fn has_item(&mut self) -> bool {
-        self.skip(",\n");
+    /// Moves to the next item and returns `true`. If there is none, consumes the closing bracket and returns `false`.
+    fn advance_to_item(&mut self) -> bool {
+        self.skip_trivia_and(",\n");
         !(self.eat("}") || self.eat("]") || self.eat(")") || self.rest().is_empty())
     }
 
-    /// The entries of a file, a block or an object.
+    /// Parses the entries of a file, a block or an object. The result is unknown if any key is computed.
     fn body(&mut self) -> YamlValue {
-        let (start, mut entries) = (self.at, Vec::new());
-        while self.has_item() {
-            entries.push(self.entry());
+        let start = self.offset;
+        let mut entries = Vec::new();
+        let mut has_computed_key = false;
+        while self.advance_to_item() {
+            match self.entry() {
+                Some(entry) => entries.push(entry),
+                None => has_computed_key = true,
+            }
         }
-        let place = self.since(start).span();
-        let entries: Option<Vec<_>> = entries.into_iter().collect();
-        entries.map_or(YamlValue::Unknown(place), |entries| YamlValue::Map(entries, place))
+
+        let span = self.consumed_since(start).span();
+        if has_computed_key { YamlValue::Unknown(span) } else { YamlValue::Map(entries, span) }
     }
 
-    /// `None` if its key is computed.
+    /// Parses `key = value` or a block such as `resource "helm_release" "kafka" { … }`. Returns `None` if the key is computed.
     fn entry(&mut self) -> Option<(Text, YamlValue)> {
         let mut names = Vec::new();
         while let Some(name) = self.name() {
             names.push(name);
-            self.skip("");
+            self.skip_trivia();
         }
         let is_assigned = self.eat("=") || self.eat(":");
         let value = self.expression();
 
         match names.as_slice() {
             [key] => key.known().is_some().then(|| (key.clone(), value)),
+            // `{ for key, value in … }` also starts with several names.
             [kind, label, ..] if !is_assigned && kind.as_str() != "for" => {
                 Some((Text::decoded(format!("{kind} {label}"), kind.span()), value))
             }
@@ -100,6 +116,7 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// Parses a key or a label, with or without quotes.
     fn name(&mut self) -> Option<Text> {
         if self.rest().starts_with('"') {
             return self.term().scalar().cloned();
@@ -108,64 +125,60 @@ impl<'t> Parser<'t> {
     }
 
     fn word(&mut self) -> Slice<'t> {
-        self.take(|c| c.is_alphanumeric() || "_-.".contains(c))
+        self.take_while(|c| c.is_alphanumeric() || "_-.".contains(c))
     }
 
+    /// Parses expressions up to and including the closing bracket.
     fn items(&mut self) -> Vec<YamlValue> {
-        std::iter::from_fn(|| self.has_item().then(|| self.expression())).collect()
+        std::iter::from_fn(|| self.advance_to_item().then(|| self.expression())).collect()
     }
 
-    /// It is only known if it is a single term.
+    /// Parses an expression. It is unknown unless it is a single term.
     fn expression(&mut self) -> YamlValue {
-        self.skip("");
-        let (start, mut terms) = (self.at, Vec::new());
+        self.skip_trivia();
+        let (start, mut terms) = (self.offset, Vec::new());
         while self.rest().starts_with(|c| !",\n}])".contains(c)) {
             terms.push(self.term());
-            self.skip("");
+            self.skip_trivia();
         }
         match terms.pop() {
             Some(only) if terms.is_empty() => only,
-            _ => YamlValue::Unknown(self.since(start).trim().span()),
+            _ => YamlValue::Unknown(self.consumed_since(start).trim().span()),
         }
     }
 
-    /// It takes at least one character.
+    /// Parses one term. It consumes at least one character, so that callers always make progress.
     fn term(&mut self) -> YamlValue {
-        let start = self.at;
+        let start = self.offset;
         self.depth += 1;
-        let value = if self.depth > MAX_DEPTH { None } else { self.known_term() };
+        let value = if self.depth > MAX_DEPTH { None } else { self.literal() };
         self.depth -= 1;
 
-        if self.at == start {
-            self.step();
+        if self.offset == start {
+            self.bump();
         }
-        value.unwrap_or_else(|| YamlValue::Unknown(self.since(start).span()))
+        value.unwrap_or_else(|| YamlValue::Unknown(self.consumed_since(start).span()))
     }
 
-    fn known_term(&mut self) -> Option<YamlValue> {
-        let start = self.at;
+    /// Parses a string, an object, a list, a call or a constant. Returns `None` if its value would have to be computed.
+    fn literal(&mut self) -> Option<YamlValue> {
+        let start = self.offset;
         if self.eat("\"") {
             return self.string();
         }
         if self.eat("<<") {
-            return self.here_document();
+            return self.heredoc();
         }
         if self.eat("{") {
             return Some(self.body());
         }
         if self.eat("[") {
-            self.skip("\n");
-            let (is_loop, items) = (self.rest().starts_with("for "), self.items());
-            return (!is_loop).then(|| YamlValue::List(items, self.since(start).span()));
+            return self.list(start);
         }
 
         let word = self.word();
         if self.eat("(") {
-            let call = (
-                Text::decoded(format!("{}()", word.as_str()), word.span()),
-                self.items().into_iter().next()?,
-            );
-            return FUNCTIONS.contains(&word.as_str()).then(|| YamlValue::Map(vec![call], word.span()));
+            return self.call(word);
         }
         let kind = match word.as_str() {
             "true" | "false" => Some(KubernetesType::Boolean),
@@ -176,14 +189,36 @@ impl<'t> Parser<'t> {
         Some(YamlValue::Scalar(word.to_text(), kind))
     }
 
+    /// Parses the rest of a list whose `[` is at `start`. Returns `None` for `[for … in …]`.
+    fn list(&mut self, start: usize) -> Option<YamlValue> {
+        self.skip_trivia_and("\n");
+        let is_loop = self.rest().starts_with("for ");
+        let items = self.items();
+        (!is_loop).then(|| YamlValue::List(items, self.consumed_since(start).span()))
+    }
+
+    /// Parses the arguments of `function` after the `(`. Returns `None` unless it is one of the [`VALUE_FUNCTIONS`].
+    fn call(&mut self, function: Slice<'t>) -> Option<YamlValue> {
+        let first_argument = self.items().into_iter().next()?;
+        if !VALUE_FUNCTIONS.contains(&function.as_str()) {
+            return None;
+        }
+        let key = Text::decoded(format!("{}()", function.as_str()), function.span());
+        Some(YamlValue::Map(vec![(key, first_argument)], function.span()))
+    }
+
+    /// Parses a string after its opening quote, with a hole for each `${…}`.
+    ///
+    /// Returns `None` if the string is not closed, or has a `%{…}` directive or an escape other than `\n`, `\"` and `\\`.
     fn string(&mut self) -> Option<YamlValue> {
-        let mut text = Text::at(self.since(self.at).span());
-        let (first, mut is_known) = (self.at, true);
+        let mut text = Text::at(self.consumed_since(self.offset).span());
+        let content_start = self.offset;
+        let mut is_known = true;
         loop {
-            text.push(self.take(|c| !"\"\\$%".contains(c)));
-            let start = self.at;
+            text.push(self.take_while(|c| !"\"\\$%".contains(c)));
+            let start = self.offset;
             if self.eat("\"") {
-                let place = self.text.range(first..start).span();
+                let place = self.text.range(content_start..start).span();
                 return is_known.then(|| YamlValue::Scalar(text.placed(place), Some(KubernetesType::Text)));
             }
 
@@ -191,37 +226,39 @@ impl<'t> Parser<'t> {
             if self.eat("${") || self.eat("%{") {
                 let inner = self.items().pop();
                 // `"${file("values.yaml")}"` is the old way to write the call.
-                if start == first && matches!(inner, Some(YamlValue::Map(..))) && self.eat("\"") {
+                if start == content_start && matches!(inner, Some(YamlValue::Map(..))) && self.eat("\"") {
                     return inner;
                 }
-                text.push_hole(self.since(start).span());
+                text.push_hole(self.consumed_since(start).span());
             } else if self.eat("\\") {
-                let escaped = self.step()?;
+                let escaped = self.bump()?;
                 is_known &= "n\"\\".contains(escaped);
-                text.push_decoded(&escaped.to_string().replace('n', "\n"), self.since(start).span());
+                text.push_decoded(&escaped.to_string().replace('n', "\n"), self.consumed_since(start).span());
             } else {
-                self.step()?;
-                text.push(self.since(start));
+                self.bump()?;
+                text.push(self.consumed_since(start));
             }
         }
     }
 
-    /// Its `${…}` stay as they are.
-    fn here_document(&mut self) -> Option<YamlValue> {
+    /// Parses a heredoc after its `<<`, without its blank lines. Any `${…}` stays as it is, and a `%{…}` directive gives `None`.
+    fn heredoc(&mut self) -> Option<YamlValue> {
         let is_indented = self.eat("-");
-        let mark = self.take(|c| c != '\n').as_str().trim();
-        let (start, mut lines) = (self.at, Vec::new());
+        let delimiter = self.take_while(|c| c != '\n').as_str().trim();
+        let (start, mut lines) = (self.offset, Vec::new());
         while self.eat("\n") {
-            let line = self.take(|c| c != '\n');
-            if line.as_str().trim() == mark {
+            let line = self.take_while(|c| c != '\n');
+            if line.as_str().trim() == delimiter {
                 break;
             }
-            lines.extend((!line.trim().is_empty()).then_some(line));
+            if !line.trim().is_empty() {
+                lines.push(line);
+            }
         }
 
         let indents = lines.iter().filter_map(|line| line.as_str().find(|c| c != ' ' && c != '\t'));
         let indent = if is_indented { indents.min().unwrap_or(0) } else { 0 };
-        let mut text = Text::at(self.since(start).span());
+        let mut text = Text::at(self.consumed_since(start).span());
         for line in lines {
             let end = line.as_str().len();
             text.push(line.range(indent..end));

@@ -11,77 +11,96 @@ use kraftlint_reading::text::HOLE;
 /// Which chart is installed.
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) enum InstalledChart {
+    /// Bitnami's chart for Kafka.
     Bitnami,
-    /// The one at this path, seen from the folder of the file that names it, or from one above.
+    /// A chart at this path, relative to the folder of the file that names it, or to a folder above that.
     Local(String),
-    /// A variable names it or its repository.
+    /// The name of the chart or of its repository contains a variable.
     Unknown,
 }
 
 impl InstalledChart {
-    /// The chart `name` of a repository, if it is Bitnami's for Kafka. The address may also end with the name.
+    /// Returns [`InstalledChart::Bitnami`] if the chart `name` in `repository` is Bitnami's chart for Kafka.
+    ///
+    /// `name` may be empty if the address ends with it, as `oci://registry-1.docker.io/bitnamicharts/kafka` does.
+    // RENAME from_repository
     pub(crate) fn remote(repository: &str, name: &str) -> Option<InstalledChart> {
         let address = format!("{repository}/{name}");
         let (repository, name) = address.trim_end_matches(['/', '.']).rsplit_once('/')?;
         (name == "kafka" && is_repository(repository)).then_some(InstalledChart::Bitnami)
     }
 
-    /// The chart that Helm takes for a name. Without a repository, that may be a path.
-    pub(crate) fn named(repository: &str, name: &str) -> Option<InstalledChart> {
-        if repository.contains([HOLE, '{']) || path::file_name(name).contains([HOLE, '{']) {
+    /// Returns the chart that Helm installs for `name`, or `None` for a chart in `repository` that is not Bitnami's chart for Kafka.
+    ///
+    /// If `repository` is empty, `name` is either a full reference such as `bitnami/kafka`, or a path.
+    pub(crate) fn resolve(repository: &str, name: &str) -> Option<InstalledChart> {
+        let has_variable = repository.contains([HOLE, '{']) || path::file_name(name).contains([HOLE, '{']);
+        if has_variable {
             return InstalledChart::remote(repository, name).or(Some(InstalledChart::Unknown));
         }
         if !repository.is_empty() {
             return InstalledChart::remote(repository, name);
         }
         match InstalledChart::remote(name, "") {
+            // `./bitnami/kafka` is a local copy.
             Some(chart) if !name.starts_with('.') => Some(chart),
             _ => Some(InstalledChart::Local(name.to_owned())),
         }
     }
 }
 
+/// One release of a chart, with the values that it gets from files and from the command or resource that installs it.
 #[derive(Clone)]
 pub(crate) struct ChartInstall {
     pub(crate) chart: InstalledChart,
     /// Where the chart is named.
     pub(crate) place: Span,
     pub(crate) version: Option<Text>,
-    /// The name of the release and its namespace, if they are known.
+    /// The name of the release, if it is known.
     pub(crate) name: Option<String>,
+    /// The namespace of the release, if it is known.
     pub(crate) namespace: Option<String>,
-    /// Where a resource or a command installs it, or the umbrella chart around it.
+    /// Where a resource or a command installs the chart, or the umbrella chart that contains it.
     pub(crate) installed_at: Option<Span>,
     pub(crate) deployer: Option<Deployer>,
-    /// It goes to the namespace to which that resource is applied.
+    /// Whether the release goes to the namespace to which the installing resource is applied.
+    // RENAME inherits_namespace
     pub(crate) follows_its_file: bool,
     /// The key below which an umbrella chart has these values.
     pub(crate) parent_key: Option<String>,
+    /// The merged values, without nulls, and with holes for the parts that a template or a variable fills in.
     pub(crate) values: YamlValue,
-    /// The same for Helm itself: those from files keep their nulls, and the actions that a chart fills in.
+    /// The merged values to pass to Helm. Those from files keep their nulls, and the template actions that a chart may expand.
+    // RENAME raw_values
     pub(crate) written: YamlValue,
-    /// Some of them are not in a values file.
+    /// Whether some values do not come straight from a values file.
     pub(crate) has_inline_values: bool,
-    /// Each mapping or text with values that is written where the chart is installed.
+    /// Each mapping or YAML string with values that is written where the chart is installed.
     pub(crate) inline_parts: Vec<YamlValue>,
-    /// Findings about defaults point here.
+    /// The location of findings about the chart's defaults.
     pub(crate) anchor: Span,
-    /// Where more values come from that cannot be read.
+    /// A source of values that cannot be read, such as a missing or encrypted file.
+    // RENAME unreadable_values
     pub(crate) hidden: Option<Span>,
-    /// Where there may be more, such as `--reuse-values` or `"$@"`.
+    /// An argument that may add further values, such as `--reuse-values` or `"$@"`.
+    // RENAME possible_extra_values
     pub(crate) open_end: Option<Span>,
-    /// No file installs it; its values were recognised by their keys.
+    /// Whether no file installs the chart, and its values file was only recognised by its keys.
+    // RENAME is_installed_manually
     pub(crate) is_by_hand: bool,
-    /// It names the deployment.
+    /// The folder that the deployment is named after.
     pub(crate) folder: String,
+    /// All files that contribute to the installation.
     pub(crate) files: Vec<FileId>,
-    /// Those of them that only have values.
+    /// The values files among `files`.
     pub(crate) value_files: Vec<FileId>,
-    /// Argo CD renders it at each sync, and cannot look up what the chart has drawn at random before.
+    /// Whether Argo CD renders the chart at each sync, so that the chart cannot look up the random values that it generated before.
+    // RENAME is_synced_by_argo
     pub(crate) is_synced: bool,
-    /// Helm has made objects of it.
+    /// Whether Helm has rendered the chart to objects.
     pub(crate) is_rendered: bool,
-    /// Its passwords count. They only do in a comparison, since a pipeline often replaces them.
+    /// Whether the passwords in the values are used. They only are in a comparison, since a pipeline often replaces them.
+    // RENAME uses_passwords
     pub(crate) has_passwords: bool,
 }
 
@@ -114,17 +133,15 @@ impl ChartInstall {
         }
     }
 
-    /// Sets the name and the namespace, unless they are empty or left to a variable.
+    /// Sets the name and the namespace of the release, unless they are empty or contain a variable.
+    // RENAME with_release_name
     pub(crate) fn named(mut self, name: &str, namespace: &str) -> ChartInstall {
-        let is_name = |text: &&str| {
-            !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-.".contains(&b))
-        };
-        self.name = Some(name).filter(is_name).map(str::to_owned);
-        self.namespace = Some(namespace).filter(is_name).map(str::to_owned);
+        self.name = literal_name(name);
+        self.namespace = literal_name(namespace);
         self
     }
 
-    /// `None` if no file installs it.
+    /// Returns what installs the chart, or `None` if no file does.
     pub(crate) fn installer(&self) -> Option<ChartInstaller> {
         Some(ChartInstaller {
             place: self.installed_at?,
@@ -134,26 +151,29 @@ impl ChartInstall {
         })
     }
 
-    /// The folders in which its chart may be, the nearest first.
+    /// Returns the folders in which a local chart may be, the nearest first.
     pub(crate) fn chart_folders(&self) -> Vec<String> {
         let InstalledChart::Local(chart) = &self.chart else { return Vec::new() };
-        path::upwards(&self.folder).chain([""]).map(|above| path::join(above, known_part(chart))).collect()
+        path::upwards(&self.folder)
+            .chain([""])
+            .map(|above| path::join(above, strip_leading_variable(chart)))
+            .collect()
     }
 
-    /// Lays values on top: a mapping, or a text with YAML.
-    pub(crate) fn add(&mut self, values: &YamlValue) {
+    /// Merges `values` over the current ones. They may be a mapping, or a string that contains YAML.
+    pub(crate) fn add_values(&mut self, values: &YamlValue) {
         self.inline_parts.push(values.clone());
         match values {
             YamlValue::Missing => {}
             YamlValue::Scalar(text, _) if text.as_str().is_empty() => {}
             YamlValue::Scalar(text, _) => {
-                match tree::inside(text).filter(|values| values.place().is_some()) {
-                    Some(values) => self.add(&values),
+                match tree::values_in_string(text).filter(|values| values.place().is_some()) {
+                    Some(values) => self.add_values(&values),
                     None => self.hidden = Some(text.span()),
                 }
             }
             YamlValue::Map(entries, _) => {
-                let values = tree::as_received(values);
+                let values = tree::with_placeholder_holes(values);
                 tree::merge(&mut self.written, values.clone());
                 tree::merge(&mut self.values, values);
                 self.has_inline_values |= !entries.is_empty();
@@ -162,66 +182,54 @@ impl ChartInstall {
         }
     }
 
-    /// The same with the file that `name` refers to, seen from `folder` or from one above it.
-    pub(crate) fn add_named(&mut self, reader: &mut Reader<'_>, folder: &str, name: &Text) {
-        let known = known_part(name.as_str());
-        match path::upwards(folder).chain([""]).find_map(|above| reader.open(&path::join(above, known)).ok())
-        {
+    /// Merges the values file at the path `name`, which is relative to `folder` or to a folder above it.
+    pub(crate) fn add_file_by_path(&mut self, reader: &mut Reader<'_>, folder: &str, name: &Text) {
+        let relative_path = strip_leading_variable(name.as_str());
+        let mut folders = path::upwards(folder).chain([""]);
+        match folders.find_map(|above| reader.open(&path::join(above, relative_path)).ok()) {
             Some(file) => self.add_file(reader, file),
             None => self.hidden = Some(name.span()),
         }
     }
 
+    /// Merges the values in `file` over the current ones.
     pub(crate) fn add_file(&mut self, reader: &Reader<'_>, file: FileId) {
         self.files.push(file);
         self.value_files.push(file);
-        let start = Span::new(file, 0..0);
-        // SOPS has encrypted each of the values.
+        // A top-level `sops` key means that SOPS has encrypted each value.
         match tree::document(&reader.yaml(file)).filter(|values| !values.has("sops")) {
             Some(values) => {
-                tree::merge(&mut self.values, tree::as_received(&values));
+                tree::merge(&mut self.values, tree::with_placeholder_holes(&values));
                 tree::merge(&mut self.written, values);
             }
-            None => self.hidden = Some(start),
+            None => self.hidden = Some(Span::new(file, 0..0)),
         }
     }
 
     /// Sets one value, as `--set` does.
     pub(crate) fn set(&mut self, path: Slice<'_>, value: Slice<'_>) {
-        let scalar = |text: Slice<'_>| tree::typed(tree::unescaped(text));
-        let length = value.as_str().len();
-        let value = match value.as_str().starts_with('{')
-            && value.as_str().ends_with('}')
-            && !value.as_str().starts_with("{{")
-        {
-            true => YamlValue::List(
-                tree::split(value.range(1..length - 1), b',').into_iter().map(scalar).collect(),
-                value.span(),
-            ),
-            false if value.as_str() == "null" => YamlValue::Missing,
-            false => scalar(value),
-        };
-        self.set_value(path, &value);
+        self.set_value(path, &parse_set_value(value));
     }
 
-    /// The same as `--set-string` does.
-    pub(crate) fn set_text(&mut self, path: Slice<'_>, value: Slice<'_>) {
-        match value.as_str().starts_with('{') {
-            true => self.set(path, value),
-            false => self.set_value(path, &tree::scalar(tree::unescaped(value))),
+    /// Sets one value as `--set-string` does. A value in braces is handled as by `--set`.
+    pub(crate) fn set_string(&mut self, path: Slice<'_>, value: Slice<'_>) {
+        if value.as_str().starts_with('{') {
+            self.set(path, value);
+        } else {
+            self.set_value(path, &tree::scalar(tree::unescaped(value)));
         }
     }
 
-    /// The same for a value of any kind. Each key of a mapping is set on its own.
-    pub(crate) fn set_any(&mut self, path: Slice<'_>, value: &YamlValue) {
+    /// Sets a value of any YAML type. Scalars are parsed as by `--set`, and each key of a mapping is set on its own.
+    pub(crate) fn set_yaml(&mut self, path: Slice<'_>, value: &YamlValue) {
         match value {
             YamlValue::Scalar(text, _) => self.set(path, text.slice()),
             YamlValue::Map(entries, _) => {
                 for (key, value) in entries {
-                    let mut below = path.to_text();
-                    below.push_decoded(".", key.span());
-                    below.push(key.slice());
-                    self.set_any(below.slice(), value);
+                    let mut child_path = path.to_text();
+                    child_path.push_decoded(".", key.span());
+                    child_path.push(key.slice());
+                    self.set_yaml(child_path.slice(), value);
                 }
             }
             _ => self.set_value(path, value),
@@ -233,30 +241,49 @@ impl ChartInstall {
             self.hidden = Some(path.span());
             return;
         }
-        tree::set(&mut self.values, path, tree::as_received(value));
-        tree::set(&mut self.written, path, tree::as_received(value));
+        tree::set(&mut self.values, path, tree::with_placeholder_holes(value));
+        tree::set(&mut self.written, path, tree::with_placeholder_holes(value));
         self.has_inline_values = true;
     }
 
-    /// The same for each entry with `name` and `value`.
-    pub(crate) fn set_all(&mut self, entries: &[YamlValue]) {
+    /// Sets a value for each mapping with `name` and `value`, as Argo CD, Helmfile and Terraform list them.
+    pub(crate) fn set_entries(&mut self, entries: &[YamlValue]) {
         for entry in entries {
             let Some(name) = entry.text("name") else {
                 self.hidden = entry.place();
                 continue;
             };
-            let is_text = entry.is_true("forceString") || entry.str("type") == "string";
+            let is_string = entry.is_true("forceString") || entry.str("type") == "string";
             match entry.at("value") {
-                YamlValue::Scalar(text, _) if is_text => self.set_text(name.slice(), text.slice()),
-                YamlValue::Missing => self.set_any(name.slice(), &YamlValue::Unknown(name.span())),
-                value => self.set_any(name.slice(), value),
+                YamlValue::Scalar(text, _) if is_string => self.set_string(name.slice(), text.slice()),
+                YamlValue::Missing => self.set_yaml(name.slice(), &YamlValue::Unknown(name.span())),
+                value => self.set_yaml(name.slice(), value),
             }
         }
     }
 }
 
-/// A path without the variable before it: `$DIR/values.yaml`, or `$values/kafka.yaml` of Argo CD.
-fn known_part(name: &str) -> &str {
+/// Returns `text` if it is not empty and only has the characters of a Kubernetes name.
+fn literal_name(text: &str) -> Option<String> {
+    let is_name = !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-.".contains(&b));
+    is_name.then(|| text.to_owned())
+}
+
+/// Parses the value of a `--set` option: `null`, a list such as `{a,b}`, or a scalar.
+fn parse_set_value(value: Slice<'_>) -> YamlValue {
+    let parse_scalar = |text: Slice<'_>| tree::typed_scalar(tree::unescaped(text));
+    let text = value.as_str();
+    // `{{ … }}` is a template action.
+    let is_list = text.starts_with('{') && text.ends_with('}') && !text.starts_with("{{");
+    if is_list {
+        let items = tree::split(value.range(1..text.len() - 1), b',');
+        return YamlValue::List(items.into_iter().map(parse_scalar).collect(), value.span());
+    }
+    if text == "null" { YamlValue::Missing } else { parse_scalar(value) }
+}
+
+/// Removes a leading variable from a path such as `$DIR/values.yaml`, or Argo CD's `$values/kafka.yaml`.
+fn strip_leading_variable(name: &str) -> &str {
     match name.split_once('/') {
         Some((first, rest)) if first.starts_with(['$', '{', HOLE]) && rest.is_ascii() => rest,
         _ => name,

@@ -1,6 +1,8 @@
-//! Finds where charts are installed, and with which values. Bitnami's chart and `--render` both start here.
+//! Finds where Helm charts are installed, and with which values. The model of Bitnami's chart and `--render` both use the result.
 
+mod flux;
 mod hcl;
+mod helmfile;
 mod install;
 mod resources;
 mod scripts;
@@ -15,26 +17,27 @@ use super::kustomize::KustomizeOverlays;
 use super::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 
-/// The installations of Bitnami's chart, and of those that may be among the files.
+/// Returns the installations of Bitnami's Kafka chart, and of charts that may be in the repository.
 pub(super) fn find(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     overlays: &KustomizeOverlays,
     objects: &KubernetesObjects,
 ) -> Vec<ChartInstall> {
-    let mut found = scripts::find(reader, candidates);
-    found.extend(resources::find(reader, overlays, objects));
+    let mut installs = scripts::find(reader, candidates);
+    installs.extend(resources::find(reader, overlays, objects));
     for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
         if candidate.path.contains("helmfile") {
-            found.extend(resources::of_helmfile(reader, *file));
+            installs.extend(helmfile::find(reader, *file));
         } else if candidate.path.contains("skaffold") || reader.mentions(*file, &["chart_ref"]) {
-            found.extend(tasks::find(reader, *file));
+            // `chart_ref` is an option of Ansible's `helm` module.
+            installs.extend(tasks::find(reader, *file));
         }
     }
-    found.extend(terraform::find(reader));
+    installs.extend(terraform::find(reader));
 
-    for install in &mut found {
+    for install in &mut installs {
         install.installed_at = Some(install.place);
     }
-    found
+    installs
 }

@@ -1,4 +1,4 @@
-//! `helm install` and `helm upgrade` in scripts, pipelines and task runners.
+//! Finds `helm install` and `helm upgrade` in scripts, pipelines and task runners.
 
 use super::super::commands::DeployToolCall;
 use super::install::{ChartInstall, InstalledChart};
@@ -6,8 +6,8 @@ use super::tree::{self, scalar};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::CommandInput;
 
-/// The options that take no value. Any other does.
-const SWITCHES: [&str; 22] = [
+/// The options of Helm that take no value. All others are assumed to take one.
+const FLAGS: [&str; 22] = [
     "--atomic",
     "--cleanup-on-fail",
     "--create-namespace",
@@ -32,69 +32,108 @@ const SWITCHES: [&str; 22] = [
     "-i",
 ];
 
-fn helm(command: &Command) -> Option<DeployToolCall<'_>> {
-    DeployToolCall::with(command, &["helm", "helm3"], |option| !SWITCHES.contains(&option))
+/// A command that runs Helm.
+struct HelmCall<'s> {
+    /// The folder of the file that contains the command.
+    folder: &'s str,
+    command: &'s Command,
+    parsed: DeployToolCall<'s>,
 }
 
+/// The address of each repository, by the alias that `helm repo add` gives it.
+type Repositories<'s> = HashMap<&'s str, &'s str>;
+
+/// Returns the installations that the commands in `candidates` make.
 pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<ChartInstall> {
     let mut scripts = Vec::new();
     for (candidate, file) in candidates {
-        // Many manifests have a label with `helm.sh`.
-        let sign = if candidate.role == Role::Yaml { "helm " } else { "helm" };
-        let found = reader.scripts_with(candidate.role, *file, &[sign]);
-        scripts.extend(found.into_iter().map(|script| (path::parent(&candidate.path), script)));
-    }
-    let calls = || {
-        scripts.iter().flat_map(|(folder, script)| {
-            script.commands.iter().filter_map(move |command| Some((*folder, command, helm(command)?)))
-        })
-    };
-    let mut repositories = HashMap::default();
-    for (.., call) in calls() {
-        if let ("repo", [_, alias, address]) = (call.verb, call.arguments.as_slice()) {
-            repositories.insert(alias.as_str(), address.as_str());
+        // The space keeps out the many manifests that have a label with `helm.sh`.
+        let keyword = if candidate.role == Role::Yaml { "helm " } else { "helm" };
+        for script in reader.scripts_with(candidate.role, *file, &[keyword]) {
+            scripts.push((path::parent(&candidate.path), script));
         }
     }
-    calls()
-        .filter_map(|(folder, command, call)| install(reader, folder, command, &call, &repositories))
-        .collect()
+
+    let mut calls = Vec::new();
+    let mut repositories = Repositories::default();
+    for (folder, script) in &scripts {
+        for command in &script.commands {
+            let Some(parsed) = parse_helm_command(command) else { continue };
+            // `helm repo add ALIAS ADDRESS`
+            if let ("repo", [_, alias, address]) = (parsed.verb, parsed.arguments.as_slice()) {
+                repositories.insert(alias.as_str(), address.as_str());
+            }
+            calls.push(HelmCall { folder, command, parsed });
+        }
+    }
+    calls.iter().filter_map(|call| read_install(reader, call, &repositories)).collect()
 }
 
-fn install(
+fn parse_helm_command(command: &Command) -> Option<DeployToolCall<'_>> {
+    DeployToolCall::with(command, &["helm", "helm3"], |option| !FLAGS.contains(&option))
+}
+
+/// Reads `helm install NAME CHART` or `helm upgrade NAME CHART`. Returns `None` for other commands, and for irrelevant charts.
+fn read_install(
     reader: &mut Reader<'_>,
-    folder: &str,
-    command: &Command,
-    call: &DeployToolCall<'_>,
-    repositories: &HashMap<&str, &str>,
+    call: &HelmCall<'_>,
+    repositories: &Repositories<'_>,
 ) -> Option<ChartInstall> {
-    let is_unnamed = call.all(&["--generate-name", "-g"]).next().is_some();
-    let (name, chart, rest) = match call.arguments.as_slice() {
-        [chart, rest @ ..] if is_unnamed => ("", chart, rest),
+    let parsed = &call.parsed;
+    if !matches!(parsed.verb, "install" | "upgrade") {
+        return None;
+    }
+    let has_generated_name = parsed.all(&["--generate-name", "-g"]).next().is_some();
+    let (name, reference, extra_arguments) = match parsed.arguments.as_slice() {
+        [chart, rest @ ..] if has_generated_name => ("", chart, rest),
         [name, chart, rest @ ..] => (name.as_str(), chart, rest),
         _ => return None,
     };
-    if !matches!(call.verb, "install" | "upgrade") {
-        return None;
-    }
 
-    let which = match (call.all(&["--repo"]).last(), chart.as_str().split_once('/')) {
-        (Some(address), _) => InstalledChart::remote(address.as_str(), chart.as_str())?,
-        (None, Some((alias, name))) if repositories.contains_key(alias) => {
-            InstalledChart::remote(repositories.get(alias)?, name)?
-        }
-        _ => InstalledChart::named("", chart.as_str())?,
-    };
-    let namespace = call.all(&["-n", "--namespace"]).last();
-    let mut install =
-        ChartInstall::new(which, chart.span(), folder).named(name, namespace.map_or("", Slice::as_str));
-    install.version = call.all(&["--version"]).last().map(Slice::to_text);
+    let chart = resolve_chart(parsed, reference.as_str(), repositories)?;
+    let namespace = parsed.all(&["-n", "--namespace"]).last().map_or("", Slice::as_str);
+    let mut install = ChartInstall::new(chart, reference.span(), call.folder).named(name, namespace);
+    install.version = parsed.all(&["--version"]).last().map(Slice::to_text);
+    add_values_files(reader, &mut install, call);
+    apply_set_options(&mut install, parsed);
 
-    for file in call.all(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
-        match &command.input {
-            Some(CommandInput::Text(text)) if file.as_str() == "-" => install.add(&scalar(text.clone())),
-            _ => install.add_named(reader, folder, &file.to_text()),
+    // Further values may come from the running release, or from options in a variable.
+    let reuse_flag = parsed.all(&["--reuse-values", "--reset-then-reuse-values"]).next();
+    install.open_end = reuse_flag.or(extra_arguments.first().copied()).map(Slice::span);
+    Some(install)
+}
+
+/// Resolves the chart argument of `call`, such as `bitnami/kafka`, `./chart`, or `kafka` with `--repo`.
+fn resolve_chart(
+    call: &DeployToolCall<'_>,
+    reference: &str,
+    repositories: &Repositories<'_>,
+) -> Option<InstalledChart> {
+    if let Some(address) = call.all(&["--repo"]).last() {
+        return InstalledChart::remote(address.as_str(), reference);
+    }
+    if let Some((alias, name)) = reference.split_once('/')
+        && let Some(address) = repositories.get(alias)
+    {
+        return InstalledChart::remote(address, name);
+    }
+    InstalledChart::resolve("", reference)
+}
+
+fn add_values_files(reader: &mut Reader<'_>, install: &mut ChartInstall, call: &HelmCall<'_>) {
+    for file in call.parsed.all(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
+        match &call.command.input {
+            // `helm install -f - <<EOF`
+            Some(CommandInput::Text(text)) if file.as_str() == "-" => {
+                install.add_values(&scalar(text.clone()))
+            }
+            _ => install.add_file_by_path(reader, call.folder, &file.to_text()),
         }
     }
+}
+
+/// Applies `--set` and its variants. The values of `--set-file`, `--set-json` and `--set-literal` are left unknown.
+fn apply_set_options(install: &mut ChartInstall, call: &DeployToolCall<'_>) {
     for pair in call.all(&["--set"]).flat_map(|pairs| tree::split(pairs, b',')) {
         match pair.split_once(b'=') {
             Some((key, value)) => install.set(key, value),
@@ -103,18 +142,13 @@ fn install(
     }
     for pair in call.all(&["--set-string"]).flat_map(|pairs| tree::split(pairs, b',')) {
         match pair.split_once(b'=') {
-            Some((key, value)) => install.set_text(key, value),
+            Some((key, value)) => install.set_string(key, value),
             None => install.hidden = Some(pair.span()),
         }
     }
-    for (key, value) in
-        call.all(&["--set-file", "--set-json", "--set-literal"]).filter_map(|pair| pair.split_once(b'='))
-    {
-        install.set(key, Text::hole(value.span()).slice());
+    for pair in call.all(&["--set-file", "--set-json", "--set-literal"]) {
+        if let Some((key, value)) = pair.split_once(b'=') {
+            install.set(key, Text::hole(value.span()).slice());
+        }
     }
-
-    // Unseen values may come from the running release, or from more options in a variable.
-    let more = call.all(&["--reuse-values", "--reset-then-reuse-values"]).chain(rest.iter().copied()).next();
-    install.open_end = more.map(Slice::span);
-    Some(install)
 }

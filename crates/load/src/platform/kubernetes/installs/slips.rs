@@ -1,32 +1,34 @@
-//! Values that Helm cannot parse, or that have a key twice.
+//! Finds mistakes in Helm values: YAML that does not parse, and duplicate keys.
 
 use super::install::ChartInstall;
+use super::tree;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_model::deployments::template_mistakes::{
     TemplateMistake, TemplateMistakeKind, TemplateMistakes,
 };
-use kraftlint_reading::source::{FileContent, role_of};
-use kraftlint_reading::yaml;
+use kraftlint_reading::source::role_of;
 
-/// Another program fills in a text with one of these, before Helm reads it.
-const TAGS: [&str; 5] = ["{{", "{%", "${", "%{", "<%"];
+/// The opening tags of template languages. Another program fills in a text with one of these before Helm reads it.
+const TEMPLATE_TAGS: [&str; 5] = ["{{", "{%", "${", "%{", "<%"];
 
-/// Notes the slips in all values of an installation.
+/// Records the mistakes in the values files and the inline values of `install`.
+// RENAME record_for_install
 pub(crate) fn of_install(reader: &mut Reader<'_>, install: &ChartInstall) {
     of_files(reader, &install.value_files);
-    let found = install.inline_parts.iter().flat_map(|values| inline(reader, values)).collect();
-    note(reader, found);
+    let mistakes = install.inline_parts.iter().flat_map(|values| in_inline_values(reader, values)).collect();
+    record(reader, mistakes);
 }
 
-/// The same for some values files.
+/// Records the mistakes in the values `files`.
+// RENAME record_for_files
 pub(crate) fn of_files(reader: &mut Reader<'_>, files: &[FileId]) {
-    let found = files.iter().flat_map(|file| in_file(reader, *file)).collect();
-    note(reader, found);
+    let mistakes = files.iter().flat_map(|file| in_file(reader, *file)).collect();
+    record(reader, mistakes);
 }
 
-fn note(reader: &mut Reader<'_>, all: Vec<TemplateMistake>) {
+fn record(reader: &mut Reader<'_>, all: Vec<TemplateMistake>) {
     if !all.is_empty() {
         reader.log.slips.push(TemplateMistakes { program: "Helm", inventory: None, all });
     }
@@ -35,7 +37,7 @@ fn note(reader: &mut Reader<'_>, all: Vec<TemplateMistake>) {
 fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
     let content = reader.sources.file(file).content();
     match content.first_invalid() {
-        // git-crypt has encrypted it.
+        // A binary file is probably encrypted, for example by git-crypt.
         Some(_) if content.is_binary() => Vec::new(),
         Some(invalid) => {
             let mistake = TemplateMistakeKind::Yaml("this is not UTF-8 text; save it as UTF-8".to_owned());
@@ -45,41 +47,48 @@ fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
     }
 }
 
+/// Returns the syntax error of `tree` or, if it has none, its duplicate keys. Mistakes that a template may explain are left out.
 fn in_tree(tree: &YamlTree) -> Vec<TemplateMistake> {
-    let Some(error) = yaml_mistakes::syntax_error(tree) else {
-        return if tree.source().contains("{%") { Vec::new() } else { yaml_mistakes::repeated_keys(tree) };
-    };
-
-    // A tag may break its own line, and the next one.
-    let (source, at) = (tree.source(), error.span.range().start);
-    let end = source.get(at..).and_then(|rest| rest.find('\n')).map_or(source.len(), |length| at + length);
-    let before = source.get(..end).unwrap_or(source);
-    let mut near = before.rsplit('\n').take(2);
-    let has_tag = |line: &str| contains_any(line, &TAGS);
-    let starts_with_tag = |line: &str| starts_with_any(line.trim_start(), &TAGS);
-    if near.any(has_tag) || before.lines().any(starts_with_tag) { Vec::new() } else { vec![error] }
+    match yaml_mistakes::syntax_error(tree) {
+        Some(error) if may_be_caused_by_template(tree.source(), error.span.range().start) => Vec::new(),
+        Some(error) => vec![error],
+        // The branches of `{% if %}` may each have the same key.
+        None if tree.source().contains("{%") => Vec::new(),
+        None => yaml_mistakes::repeated_keys(tree),
+    }
 }
 
-/// `values` is a mapping in a resource, or a text with YAML.
-fn inline(reader: &Reader<'_>, values: &YamlValue) -> Vec<TemplateMistake> {
+/// Returns `true` if a template tag is on the line of the error, is on the line before it, or starts any earlier line.
+fn may_be_caused_by_template(source: &str, error_offset: usize) -> bool {
+    let rest_of_line = source.get(error_offset..).and_then(|rest| rest.find('\n'));
+    let line_end = rest_of_line.map_or(source.len(), |length| error_offset + length);
+    let up_to_error = source.get(..line_end).unwrap_or(source);
+
+    let has_tag_nearby = up_to_error.rsplit('\n').take(2).any(|line| contains_any(line, &TEMPLATE_TAGS));
+    has_tag_nearby || up_to_error.lines().any(|line| starts_with_any(line.trim_start(), &TEMPLATE_TAGS))
+}
+
+/// Returns the mistakes in `values`, which is a mapping in a resource, or a string that contains YAML.
+fn in_inline_values(reader: &Reader<'_>, values: &YamlValue) -> Vec<TemplateMistake> {
     match values {
         YamlValue::Map(_, place) if role_of(reader.sources.name(place.file)) == Some(Role::Yaml) => {
-            let all = yaml_mistakes::repeated_keys(&reader.yaml(place.file));
-            all.into_iter().filter(|slip| place.contains(slip.span)).collect()
+            let in_whole_file = yaml_mistakes::repeated_keys(&reader.yaml(place.file));
+            in_whole_file.into_iter().filter(|mistake| place.contains(mistake.span)).collect()
         }
         YamlValue::Scalar(text, _) if text.known().is_some() => in_text(text),
         _ => Vec::new(),
     }
 }
 
+/// Returns the mistakes in a string that contains YAML, with spans that point into the file around it.
 fn in_text(text: &Text) -> Vec<TemplateMistake> {
-    let mut found = in_tree(&yaml::parse(text.file(), &FileContent::utf8(text.as_str()), false));
-    let outside = |span: Span| text.slice().range(span.range()).span();
-    for slip in &mut found {
-        slip.span = outside(slip.span);
-        if let TemplateMistakeKind::Repeated { first, .. } = &mut slip.mistake {
-            *first = outside(*first);
+    let mut mistakes = in_tree(&tree::parse_string(text));
+    let span_in_file = |span: Span| text.slice().range(span.range()).span();
+    for mistake in &mut mistakes {
+        mistake.span = span_in_file(mistake.span);
+        if let TemplateMistakeKind::Repeated { first, .. } = &mut mistake.mistake {
+            *first = span_in_file(*first);
         }
     }
-    found
+    mistakes
 }

@@ -1,4 +1,4 @@
-//! Builds and merges values, as Helm does.
+//! Builds, parses and merges trees of Helm values.
 
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::without_references;
@@ -7,57 +7,69 @@ use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{jinja, yaml};
 
-/// Lists that `--set` makes are not longer.
-const MAX_INDEX: usize = 256;
+/// The highest index to which `--set` extends a list.
+const MAX_LIST_INDEX: usize = 256;
 
-/// Paths of `--set` are not longer.
-const MAX_STEPS: usize = 32;
+/// The number of segments of a `--set` path that are followed.
+const MAX_PATH_SEGMENTS: usize = 32;
 
+/// From this number on, Helm prints a number from a values file in exponent form, such as `1e+06`.
+const EXPONENT_THRESHOLD: u32 = 1_000_000;
+
+/// Returns `text` as a YAML string.
 pub(crate) fn scalar(text: Text) -> YamlValue {
     YamlValue::Scalar(text, Some(KubernetesType::Text))
 }
 
-/// A value of `--set`. A large number stays a text: unlike one from a file, Helm prints it as it is.
-pub(crate) fn typed(text: Text) -> YamlValue {
+/// Returns a value of `--set` with its type. A large number stays a string: unlike one from a file, Helm prints it unchanged.
+pub(crate) fn typed_scalar(text: Text) -> YamlValue {
     let kind = match text.as_str() {
         "true" | "false" => KubernetesType::Boolean,
-        _ if text.number::<u32>().is_some_and(|number| number < 1_000_000) => KubernetesType::Number,
+        _ if text.number::<u32>().is_some_and(|number| number < EXPONENT_THRESHOLD) => KubernetesType::Number,
         _ => KubernetesType::Text,
     };
     YamlValue::Scalar(text, Some(kind))
 }
 
-/// Lays `over` on top of `base`: mappings are merged, and anything else replaces what was there.
-pub(crate) fn merge(base: &mut YamlValue, over: YamlValue) {
-    match (base, over) {
-        (YamlValue::Map(entries, _), YamlValue::Map(more, _)) => {
-            let known: HashMap<String, usize> =
-                entries.iter().zip(0..).map(|((key, _), at)| (key.as_str().to_owned(), at)).collect();
-            for (key, value) in more {
-                match known.get(key.as_str()).and_then(|at| entries.get_mut(*at)) {
-                    Some(entry) => {
-                        entry.0 = key;
-                        merge(&mut entry.1, value);
-                    }
-                    None => entries.push((key, value)),
-                }
-            }
+/// Merges `overlay` into `base`. Mappings are merged key by key, and any other value that is present replaces that of `base`.
+pub(crate) fn merge(base: &mut YamlValue, overlay: YamlValue) {
+    match (base, overlay) {
+        (YamlValue::Map(entries, _), YamlValue::Map(overlay_entries, _)) => {
+            merge_entries(entries, overlay_entries)
         }
         (_, YamlValue::Missing) => {}
-        (base, over) => *base = over,
+        (base, overlay) => *base = overlay,
     }
 }
 
-/// The parts of a text between the separators that are neither escaped nor in braces.
+fn merge_entries(entries: &mut Vec<(Text, YamlValue)>, overlay: Vec<(Text, YamlValue)>) {
+    let indices: HashMap<String, usize> =
+        entries.iter().enumerate().map(|(index, (key, _))| (key.as_str().to_owned(), index)).collect();
+    for (key, value) in overlay {
+        match indices.get(key.as_str()).and_then(|index| entries.get_mut(*index)) {
+            Some((base_key, base_value)) => {
+                // The key is replaced for its span, so that findings point at the overlay.
+                *base_key = key;
+                merge(base_value, value);
+            }
+            None => entries.push((key, value)),
+        }
+    }
+}
+
+/// Splits an argument of `--set` at each `separator` that is neither escaped nor in braces.
 pub(crate) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
-    let (mut parts, mut start, mut is_escaped, mut is_in_braces) = (Vec::new(), 0, false, false);
-    for (at, byte) in text.as_str().bytes().enumerate() {
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut is_escaped = false;
+    let mut is_in_braces = false;
+    for (offset, byte) in text.as_str().bytes().enumerate() {
         match byte {
             _ if is_escaped => {}
             b'{' | b'}' => is_in_braces = byte == b'{',
             _ if byte == separator && !is_in_braces => {
-                parts.push(text.range(start..at));
-                start = at + 1;
+                parts.push(text.range(start..offset));
+                start = offset + 1;
             }
             _ => {}
         }
@@ -67,7 +79,7 @@ pub(crate) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
     parts
 }
 
-/// Without the backslashes of `--set`.
+/// Returns a part of a `--set` argument without its backslashes.
 pub(crate) fn unescaped(text: Slice<'_>) -> Text {
     let mut out = Text::at(text.span());
     text.split(b'\\').for_each(|part| out.push(part));
@@ -76,36 +88,57 @@ pub(crate) fn unescaped(text: Slice<'_>) -> Text {
 
 /// Sets the value at a path such as `sasl.client.users[0]` or `data.server\.properties`.
 pub(crate) fn set(mut tree: &mut YamlValue, path: Slice<'_>, value: YamlValue) {
-    for step in split(path, b'.').into_iter().take(MAX_STEPS) {
-        let (key, index) = step.split_once(b'[').map_or((step, None), |(key, index)| (key, Some(index)));
-        let key = unescaped(key);
-        if !matches!(tree, YamlValue::Map(..)) {
-            *tree = YamlValue::Map(Vec::new(), step.span());
-        }
-        let YamlValue::Map(entries, _) = tree else { return };
-        let at = entries.iter().position(|(own, _)| own.as_str() == key.as_str()).unwrap_or(entries.len());
-        if at == entries.len() {
-            entries.push((key.clone(), YamlValue::Missing));
-        }
-        let Some(entry) = entries.get_mut(at) else { return };
-        entry.0 = key;
-        tree = &mut entry.1;
-        if let Some(index) =
-            index.and_then(|index| index.as_str().trim_end_matches(']').parse::<usize>().ok())
-        {
-            if !matches!(tree, YamlValue::List(..)) {
-                *tree = YamlValue::List(Vec::new(), step.span());
-            }
-            let YamlValue::List(items, _) = tree else { return };
-            items.resize(items.len().max(index.min(MAX_INDEX) + 1), YamlValue::Missing);
-            let Some(item) = items.get_mut(index) else { return };
+    for segment in split(path, b'.').into_iter().take(MAX_PATH_SEGMENTS) {
+        let (key, index) = match segment.split_once(b'[') {
+            Some((key, rest)) => (key, rest.as_str().trim_end_matches(']').parse::<usize>().ok()),
+            None => (segment, None),
+        };
+        let Some(child) = ensure_entry(tree, unescaped(key), segment.span()) else { return };
+        tree = child;
+
+        if let Some(index) = index {
+            let Some(item) = ensure_item(tree, index, segment.span()) else { return };
             tree = item;
         }
     }
     *tree = value;
 }
 
-/// A mapping at `place`, with a value at each path.
+/// Returns the value at `key`, which is added if needed. If `tree` is not a mapping, it first becomes an empty one at `span`.
+fn ensure_entry(tree: &mut YamlValue, key: Text, span: Span) -> Option<&mut YamlValue> {
+    if !matches!(tree, YamlValue::Map(..)) {
+        *tree = YamlValue::Map(Vec::new(), span);
+    }
+    let YamlValue::Map(entries, _) = tree else { return None };
+    let Some(index) = entries.iter().position(|(entry_key, _)| entry_key.as_str() == key.as_str()) else {
+        entries.push((key, YamlValue::Missing));
+        return entries.last_mut().map(|(_, value)| value);
+    };
+
+    let (entry_key, value) = entries.get_mut(index)?;
+    *entry_key = key;
+    Some(value)
+}
+
+/// Returns the item at `index`, extending the list up to [`MAX_LIST_INDEX`]. If `tree` is not a list, it first becomes one at `span`.
+fn ensure_item(tree: &mut YamlValue, index: usize, span: Span) -> Option<&mut YamlValue> {
+    if !matches!(tree, YamlValue::List(..)) {
+        *tree = YamlValue::List(Vec::new(), span);
+    }
+    let YamlValue::List(items, _) = tree else { return None };
+    items.resize(items.len().max(index.min(MAX_LIST_INDEX) + 1), YamlValue::Missing);
+    items.get_mut(index)
+}
+
+/// Returns the span of `key` itself in `map`, rather than that of its value.
+pub(super) fn key_span(map: &YamlValue, key: &str) -> Option<Span> {
+    map.entries()
+        .iter()
+        .find(|(entry_key, _)| entry_key.as_str() == key)
+        .map(|(entry_key, _)| entry_key.span())
+}
+
+/// Returns a mapping at `place` with each value at its dotted path. Missing values are left out.
 pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, YamlValue); N]) -> YamlValue {
     let mut tree = YamlValue::Map(Vec::new(), place);
     for (path, value) in entries.into_iter().filter(|(_, value)| value.place().is_some()) {
@@ -114,54 +147,73 @@ pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, YamlValue); N]) 
     tree
 }
 
-/// The same tree with other texts and places, and without nulls.
-fn changed(value: &YamlValue, text: &dyn Fn(&Text) -> Text, span: &dyn Fn(Span) -> Span) -> YamlValue {
+/// Returns a copy of `value` with all texts and spans mapped. Nulls become missing values, and unknown values become holes.
+fn map_tree(
+    value: &YamlValue,
+    map_text: &dyn Fn(&Text) -> Text,
+    map_span: &dyn Fn(Span) -> Span,
+) -> YamlValue {
+    let map_child = |child: &YamlValue| map_tree(child, map_text, map_span);
     match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => YamlValue::Missing,
-        YamlValue::Unknown(place) => scalar(Text::hole(span(*place))),
-        YamlValue::Scalar(own, kind) => YamlValue::Scalar(text(own), *kind),
-        YamlValue::List(items, place) => {
-            YamlValue::List(items.iter().map(|item| changed(item, text, span)).collect(), span(*place))
+        YamlValue::Unknown(span) => scalar(Text::hole(map_span(*span))),
+        YamlValue::Scalar(text, kind) => YamlValue::Scalar(map_text(text), *kind),
+        YamlValue::List(items, span) => {
+            YamlValue::List(items.iter().map(map_child).collect(), map_span(*span))
         }
-        YamlValue::Map(entries, place) => {
-            let entry = |(key, value): &(Text, YamlValue)| (text(key), changed(value, text, span));
-            YamlValue::Map(entries.iter().map(entry).collect(), span(*place))
+        YamlValue::Map(entries, span) => {
+            let entries = entries.iter().map(|(key, value)| (map_text(key), map_child(value)));
+            YamlValue::Map(entries.collect(), map_span(*span))
         }
     }
 }
 
-/// With a hole for what Helm, Flux or a pipeline fills in.
-pub(crate) fn as_received(values: &YamlValue) -> YamlValue {
-    let text = |text: &Text| match jinja::with_holes(text) {
-        known if known.as_str().contains("${") => without_references(&known, "${", "}"),
-        known => known,
+/// Returns `values` without nulls, and with a hole for each `{{ … }}` and `${…}` that Helm, Flux or a pipeline fills in.
+pub(crate) fn with_placeholder_holes(values: &YamlValue) -> YamlValue {
+    let replace_placeholders = |text: &Text| {
+        let text = jinja::with_holes(text);
+        if text.as_str().contains("${") { without_references(&text, "${", "}") } else { text }
     };
-    changed(values, &text, &|span| span)
+    map_tree(values, &replace_placeholders, &|span| span)
 }
 
-/// The first document of YAML that is itself a scalar in a file; `None` if it is not valid.
-pub(crate) fn inside(outer: &Text) -> Option<YamlValue> {
-    let tree = yaml::parse(outer.file(), &FileContent::utf8(outer.as_str()), false);
-    let part = |span: Span| outer.slice().range(span.range());
-    let text = |inner: &Text| {
-        let mut out = Text::at(part(inner.place()).span());
-        for (line, number) in inner.slice().split(b'\n').zip(0..) {
-            let written = part(line.span());
-            out.push_decoded(if number > 0 { "\n" } else { "" }, written.range(0..0).span());
-            match written.as_str() == line.as_str() {
-                true => out.push(written),
-                false => out.push_decoded(line.as_str(), written.span()),
-            }
+/// Returns the values in a string that contains YAML, with spans that point into the file. Returns `None` if the YAML is not valid.
+pub(crate) fn values_in_string(string: &Text) -> Option<YamlValue> {
+    let values = document(&parse_string(string))?;
+    let span_in_file = |span: Span| string.slice().range(span.range()).span();
+    Some(map_tree(&values, &|text| locate_in_string(text, string), &span_in_file))
+}
+
+/// Parses the YAML in `string`. The spans of the tree are offsets into the string, not into its file.
+pub(super) fn parse_string(string: &Text) -> YamlTree {
+    let may_have_directive = false;
+    yaml::parse(string.file(), &FileContent::utf8(string.as_str()), may_have_directive)
+}
+
+/// Returns `text`, which was parsed from `string`, with the spans that its lines have in the file.
+fn locate_in_string(text: &Text, string: &Text) -> Text {
+    let source_at = |span: Span| string.slice().range(span.range());
+    let mut located = Text::at(source_at(text.place()).span());
+    for (index, line) in text.slice().split(b'\n').enumerate() {
+        let source = source_at(line.span());
+        let line_break = if index > 0 { "\n" } else { "" };
+        located.push_decoded(line_break, source.range(0..0).span());
+        if source.as_str() == line.as_str() {
+            located.push(source);
+        } else {
+            located.push_decoded(line.as_str(), source.span());
         }
-        out
-    };
-    Some(changed(&document(&tree)?, &text, &|span| part(span).span()))
+    }
+    located
 }
 
-/// The values in a file; `None` if it is not valid YAML.
+/// Returns the first mapping among the documents of a values file, or `None` if the file is not valid YAML.
+// RENAME read_values
 pub(crate) fn document(tree: &YamlTree) -> Option<YamlValue> {
-    let is_broken = tree.problems().iter().any(|problem| matches!(problem, yaml::YamlProblem::Syntax { .. }));
+    if tree.problems().iter().any(|problem| matches!(problem, yaml::YamlProblem::Syntax { .. })) {
+        return None;
+    }
     let first =
         YamlValue::documents(tree).into_iter().find(|document| matches!(document, YamlValue::Map(..)));
-    (!is_broken).then(|| first.unwrap_or(YamlValue::Missing))
+    Some(first.unwrap_or(YamlValue::Missing))
 }
