@@ -1,4 +1,4 @@
-//! The images that a node's own image is built from, as far as their Dockerfiles are here.
+//! Finds the base images of the images that nodes run, if the Dockerfiles of those base images are among the checked files.
 
 use super::builds::{ByFolder, ImageBuilds, own_images};
 use crate::shared::image::dockerfiles;
@@ -6,35 +6,39 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
 use kraftlint_reading::compose::ServiceBuild;
 
+/// Sets [`Node::base_images`] for each node whose image is built from a Dockerfile. Base images of base images are included.
 pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let mut found = Vec::new();
-    let (mut open, mut seen) = (Vec::new(), HashSet::default());
+    let mut pending = Vec::new();
+    let mut visited = HashSet::default();
     for node in &model.nodes {
         let Some(build) = model.process_of(node).and_then(|process| process.build.as_deref()) else {
             continue;
         };
-        seen.insert((node.at, build.file()));
-        open.extend(used_by(reader, build).into_iter().map(|image| (node.at, image)));
+        visited.insert((node.at, build.file()));
+        pending.extend(images_used_by(reader, build).into_iter().map(|image| (node.at, image)));
     }
 
-    while !open.is_empty() {
-        let wanted = own_images(open.iter().map(|(_, image)| image.as_str()));
-        let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::Yes);
-        for (node, image) in std::mem::take(&mut open) {
+    // Each round follows one more level of `FROM`.
+    let mut base_images = Vec::new();
+    while !pending.is_empty() {
+        let image_names = own_images(pending.iter().map(|(_, image)| image.as_str()));
+        let builds = ImageBuilds::find(reader, model, candidates, &image_names, ByFolder::Yes);
+        for (node, image) in std::mem::take(&mut pending) {
             let folder = path::parent(reader.sources.name(image.file()));
             let Some(build) = builds.of_base(image.as_str(), folder, reader.options.at(Some(folder))) else {
                 continue;
             };
-            if seen.insert((node, build.file())) {
-                open.extend(used_by(reader, build).into_iter().map(|image| (node, image)));
-                found.push((node, (image, build.clone())));
+            if visited.insert((node, build.file())) {
+                pending.extend(images_used_by(reader, build).into_iter().map(|image| (node, image)));
+                base_images.push((node, (image, build.clone())));
             }
         }
     }
-    model.update_nodes(found, |node, base| node.base_images.push(base));
+    model.update_nodes(base_images, |node, base| node.base_images.push(base));
 }
 
-fn used_by(reader: &mut Reader<'_>, build: &ServiceBuild) -> Vec<Text> {
+/// Returns the base image of `build`, and all images that its Dockerfile names after `FROM` or `COPY --from`.
+fn images_used_by(reader: &mut Reader<'_>, build: &ServiceBuild) -> Vec<Text> {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return Vec::new() };
     let mut images = vec![built.base];
     if let Some(file) = file {

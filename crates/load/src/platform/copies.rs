@@ -1,46 +1,58 @@
-//! What it costs to read one description many times: for each pod of a set, or for each host.
+//! Estimates the memory needed to read one definition many times, such as for each pod of a StatefulSet or each host of an inventory.
 
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::{Budget, BudgetLimit};
 
-/// So few copies are always read. Their cost grows with the input, and no large project beside them can use
-/// up their budget.
+/// Up to this many copies are read without charging the budget.
+///
+/// Their cost only grows in proportion to the input, and a large project in the same run must not keep them from being read.
+// RENAME MAX_FREE_COPIES
 pub(super) const FEW: usize = 10;
 
-/// About the memory that a node or a container takes until the end of the checks, without its settings.
+/// The approximate memory that a node or container takes until the checks end, without its settings.
 pub(super) const BYTES_OF_NODE: usize = 8 * 1024;
 
-/// The same for a setting, or for an entry of a list such as the voters.
+/// The approximate memory for one setting, or for one entry of a list such as the voters.
 const BYTES_OF_ENTRY: usize = 400;
 
-/// Pays for `count` copies of which each takes `bytes`.
+/// The approximate memory for each byte of a setting's value.
+const BYTES_PER_TEXT_BYTE: usize = 4;
+
+/// The approximate memory for each byte of a parsed shell command.
+const BYTES_PER_SCRIPT_BYTE: usize = 32;
+
+/// Charges `budget` for `count` copies. Returns the limit that was reached if there is not enough left.
+// RENAME charge_for_copies
 pub(super) fn afford(
     budget: &Budget,
     count: usize,
-    bytes: impl FnOnce() -> usize,
+    bytes_per_copy: impl FnOnce() -> usize,
 ) -> Result<(), BudgetLimit> {
     if count <= FEW {
         return Ok(());
     }
-    budget.part(|| budget.keep(count.saturating_mul(bytes()))).map(drop)
+    budget.part(|| budget.keep(count.saturating_mul(bytes_per_copy()))).map(drop)
 }
 
-/// What a value takes, or a whole file with settings.
+/// Estimates the memory for a value, or for a whole file with settings.
 pub(super) fn bytes_of_text(text: &str) -> usize {
     let entries = 1 + memchr::memchr3_iter(b',', b';', b'\n', text.as_bytes()).count();
-    entries * BYTES_OF_ENTRY + 4 * text.len()
+    entries * BYTES_OF_ENTRY + BYTES_PER_TEXT_BYTE * text.len()
 }
 
-/// What a command takes once it is parsed.
+/// Estimates the memory for a shell command once it is parsed.
 pub(super) fn bytes_of_script(text: &str) -> usize {
-    text.len() * 32
+    text.len() * BYTES_PER_SCRIPT_BYTE
 }
 
+/// Estimates the memory for a node with these settings.
 pub(super) fn bytes_of_node(settings: &KafkaSettings) -> usize {
-    let each = settings.iter().map(|setting| setting.key().len() + bytes_of_text(setting.value.as_str()));
-    BYTES_OF_NODE + each.sum::<usize>()
+    let setting_sizes =
+        settings.iter().map(|setting| setting.key().len() + bytes_of_text(setting.value.as_str()));
+    BYTES_OF_NODE + setting_sizes.sum::<usize>()
 }
 
+/// Estimates the memory for a container, including its init containers.
 pub(super) fn bytes_of_process(process: &Process) -> usize {
     let mut bytes = BYTES_OF_NODE;
     for variable in &process.environment {

@@ -1,5 +1,6 @@
-//! Containers of Docker as a deployment. Compose has a word for each option of `docker run`, so all platforms that start such containers
-//! describe them as services.
+//! Converts a Compose project into a [`Deployment`].
+//!
+//! Compose has a key for each option of `docker run`. So all platforms that start Docker containers first describe them as services.
 
 use std::sync::Arc;
 
@@ -10,6 +11,7 @@ use kraftlint_model::{
 };
 use kraftlint_reading::compose::{ComposeProject, ComposeService, NetworkAttachment};
 
+/// Converts `project` into a deployment on `platform`, with one process for each service.
 pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deployment {
     let ComposeProject {
         name,
@@ -24,7 +26,7 @@ pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deploym
         fragment,
         problems,
     } = project;
-    let processes = services.into_iter().map(process).collect();
+    let processes = services.into_iter().map(process_of_service).collect();
     Deployment {
         is_made: false,
         host: None,
@@ -47,7 +49,7 @@ pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deploym
     }
 }
 
-fn process(service: ComposeService) -> Process {
+fn process_of_service(service: ComposeService) -> Process {
     let workload = Workload {
         name: service.name.clone(),
         count: service.replicas,
@@ -55,24 +57,22 @@ fn process(service: ComposeService) -> Process {
         swarm: service.swarm,
         is_template: service.template,
     };
-    let (mut networks, mut endpoints) = (Vec::with_capacity(service.networks.len()), Vec::new());
-    for NetworkAttachment { name, aliases, address } in service.networks {
-        let on_it = |kind, host| Endpoint { host, kind, network: Some(name.clone()) };
-        endpoints.extend(aliases.into_iter().map(|alias| on_it(EndpointKind::Alias, alias)));
-        endpoints.extend(address.map(|address| on_it(EndpointKind::Address, address)));
-        networks.push(name);
-    }
+
+    let (networks, mut endpoints) = networks_and_endpoints(service.networks);
     let names = [
         (EndpointKind::Workload, Some(service.name.clone())),
         (EndpointKind::Container, service.container_name),
         (EndpointKind::Hostname, service.hostname),
     ];
     endpoints.reserve_exact(names.iter().filter(|(_, host)| host.is_some()).count());
-    endpoints.extend(
-        names.into_iter().filter_map(|(kind, host)| Some(Endpoint { host: host?, kind, network: None })),
-    );
+    for (kind, host) in names {
+        if let Some(host) = host {
+            endpoints.push(Endpoint { host, kind, network: None });
+        }
+    }
+
     let instance = Instance {
-        networking: service.network_mode.map_or(Networking::Own, networking),
+        networking: service.network_mode.map_or(Networking::Own, parse_network_mode),
         networks,
         endpoints,
         ports: service.ports,
@@ -82,6 +82,7 @@ fn process(service: ComposeService) -> Process {
         links: service.links,
         ..Instance::of(workload)
     };
+
     Process {
         instance: Arc::new(instance),
         phase: ProcessPhase::Main,
@@ -121,7 +122,21 @@ fn process(service: ComposeService) -> Process {
     }
 }
 
-fn networking(mode: Text) -> Networking {
+/// Returns the names of a service's networks, and an endpoint for each alias and fixed address that the service has on them.
+fn networks_and_endpoints(attachments: Vec<NetworkAttachment>) -> (Vec<String>, Vec<Endpoint>) {
+    let mut networks = Vec::with_capacity(attachments.len());
+    let mut endpoints = Vec::new();
+    for NetworkAttachment { name, aliases, address } in attachments {
+        let endpoint = |kind, host| Endpoint { host, kind, network: Some(name.clone()) };
+        endpoints.extend(aliases.into_iter().map(|alias| endpoint(EndpointKind::Alias, alias)));
+        endpoints.extend(address.map(|address| endpoint(EndpointKind::Address, address)));
+        networks.push(name);
+    }
+    (networks, endpoints)
+}
+
+/// Parses a `network_mode` such as `host` or `service:kafka`.
+fn parse_network_mode(mode: Text) -> Networking {
     let Some(written) = mode.known().map(str::trim) else { return Networking::Unknown };
     match written.split_once(':').unwrap_or((written, "")) {
         ("host", "") => Networking::Host(mode),

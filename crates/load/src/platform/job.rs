@@ -1,15 +1,51 @@
-//! What the jobs of GitHub and GitLab have in common.
+//! Describes a CI job as a Compose project. GitHub Actions and GitLab CI both put the service containers of a job on one network.
 
 use crate::shared::prelude::*;
-use kraftlint_reading::compose::NetworkAttachment;
+use kraftlint_knowledge::image;
+use kraftlint_reading::compose::{ComposeNetwork, ComposeProject, ComposeService, NetworkAttachment};
 
-/// The network of the services of a job.
-pub(super) const NETWORK: &str = "job";
+/// The name of the network that the containers of a job share.
+const NETWORK: &str = "job";
 
-pub(super) fn network() -> Vec<NetworkAttachment> {
-    vec![NetworkAttachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }]
+/// A GitHub workflow or a GitLab pipeline.
+pub(super) struct WorkflowFile<'w, 'r> {
+    pub(super) reader: &'w Reader<'r>,
+    pub(super) tree: &'w YamlTree,
+    pub(super) file: FileId,
+    pub(super) path: &'w str,
 }
 
-pub(super) fn variable(name: Text, value: Text) -> Variable {
-    Variable::new(name, Some(value))
+impl WorkflowFile<'_, '_> {
+    /// Returns the project of a job in this file, or `None` if none of its `services` runs Kafka.
+    pub(super) fn project(&self, job_name: &str, services: Vec<ComposeService>) -> Option<ComposeProject> {
+        let kafka = self.find_kafka(&services)?;
+        let network = ComposeNetwork {
+            name: Text::decoded(NETWORK, kafka.name.span()),
+            shared: false,
+            fixed_name: None,
+            maps_ports: Some(true),
+            is_overlay: false,
+            subnets: Vec::new(),
+        };
+        Some(ComposeProject {
+            folder: path::parent(self.path).to_owned(),
+            home: Some(path::join(self.path, job_name)),
+            files: vec![self.file],
+            services,
+            networks: vec![network],
+            ..ComposeProject::default()
+        })
+    }
+
+    /// Returns the first of `services` that has a Kafka image.
+    pub(super) fn find_kafka<'s>(&self, services: &'s [ComposeService]) -> Option<&'s ComposeService> {
+        let is_kafka =
+            |image: &Text| image::identify(image, self.reader.options_in(self.file).images).is_kafka();
+        services.iter().find(|service| service.image.as_ref().is_some_and(is_kafka))
+    }
+}
+
+/// Returns the attachment of a container to the network of its job.
+pub(super) fn job_network(aliases: Vec<Text>) -> NetworkAttachment {
+    NetworkAttachment { name: NETWORK.to_owned(), aliases, address: None }
 }

@@ -1,4 +1,4 @@
-//! What templates give to the hosts of an inventory, or to those with an env file.
+//! Collects the results of rendering templates for hosts, which come from an Ansible inventory or from one env file per host.
 
 use std::sync::Arc;
 
@@ -6,6 +6,7 @@ use super::copies;
 use crate::shared::files::ansible_delivery::AnsibleDelivery;
 use crate::shared::files::rendered::RenderedFiles;
 use crate::shared::prelude::*;
+use kraftlint_knowledge::image::variable::names_server;
 use kraftlint_knowledge::kafka::jaas;
 use kraftlint_model::PropertyFile;
 use kraftlint_model::compose::stage::ProfileSelection;
@@ -13,28 +14,32 @@ use kraftlint_model::diff::ansible_handlers::TaskOutcome;
 use kraftlint_model::network::firewall::Firewall;
 use kraftlint_reading::compose::ComposeProject;
 
+/// The deployments, nodes, clients and files of templated hosts, before they are added to the model.
 #[derive(Default)]
 pub(crate) struct TemplatedMachines {
     pub(crate) deployments: Vec<Deployment>,
-    /// The profiles that are switched on in each of those, by its compose files and env files.
+    /// The enabled Compose profiles of the deployments, by [`profiles_key`].
     profiles: HashMap<Vec<FileId>, Vec<String>>,
-    /// The nodes outside containers, each with its property file if that is the user's own.
+    /// The nodes that run outside containers, each with its property file if the user wrote that file.
     pub(crate) nodes: Vec<(Node, Option<Arc<Properties>>)>,
-    /// The rendered units that start them.
+    /// The rendered systemd units that start the nodes.
     pub(crate) units: Vec<FileId>,
     pub(crate) clients: Vec<Client>,
+    /// The rendered client configurations and scripts.
     pub(crate) rendered: RenderedFiles,
-    /// The templates of `rendered` that have nothing else to read.
+    /// The templates behind `rendered` that no later phase needs to read.
+    // RENAME consumed_templates
     pub(crate) used_up: Vec<FileId>,
-    /// The folders of the hosts that stand for all hosts of a play.
+    /// The folders of the hosts that represent all hosts of a play, because no inventory lists the real ones.
+    // RENAME unlisted_host_folders
     pub(crate) unlisted: HashSet<String>,
-    /// By machine.
+    /// The firewalls, by machine.
     pub(crate) firewalls: HashMap<String, Vec<Firewall>>,
-    /// By the folder of the host.
+    /// Where an installer puts Kafka's tools, by the folder of the host.
     pub(crate) tool_folders: HashMap<String, String>,
-    /// All that a host gets, with its folder.
+    /// The folder of each host, and what Ansible delivers to that host.
     pub(crate) deliveries: Vec<(String, Vec<AnsibleDelivery>)>,
-    /// The same for what its handlers depend on.
+    /// The folder of each host, and the outcomes of the tasks that its handlers depend on.
     pub(crate) outcomes: Vec<(String, Vec<TaskOutcome>)>,
 }
 
@@ -55,63 +60,48 @@ impl TemplatedMachines {
         self.outcomes.append(&mut other.outcomes);
     }
 
-    /// Records the profiles that the variables of a project switch on.
+    /// Records the Compose profiles that the variables of `project` enable.
     pub(crate) fn select_profiles(&mut self, project: &ComposeProject, profiles: Vec<String>) {
         if !profiles.is_empty() {
-            self.profiles.insert([&project.files[..], &project.env_files].concat(), profiles);
+            self.profiles.insert(profiles_key(&project.files, &project.env_files), profiles);
         }
     }
 
-    /// About the memory that they take until the end of the checks.
+    /// Estimates the memory that the nodes and containers take until the checks end.
+    // RENAME estimated_bytes
     pub(crate) fn bytes(&self) -> usize {
-        let of_nodes = self.nodes.iter().map(|(node, _)| copies::bytes_of_node(&node.settings));
-        let processes = self.deployments.iter().flat_map(|deployment| &deployment.processes);
-        of_nodes.chain(processes.map(copies::bytes_of_process)).sum()
+        let node_sizes = self.nodes.iter().map(|(node, _)| copies::bytes_of_node(&node.settings));
+        node_sizes.chain(self.containers().map(copies::bytes_of_process)).sum()
     }
 
-    /// For each node, and each container that looks like one, the text of its roles.
+    /// Returns the value of `process.roles` for each node, and for each container that looks like one. It is empty if it is not set.
+    // RENAME server_roles
     pub(crate) fn servers(&self) -> impl Iterator<Item = &str> {
-        let of_nodes = self
+        let node_roles = self
             .nodes
             .iter()
             .map(|(node, _)| node.settings.get("process.roles").map_or("", |roles| roles.value.as_str()));
-        let of_containers =
-            self.deployments.iter().flat_map(|deployment| &deployment.processes).filter_map(|process| {
-                let roles = process
-                    .environment
-                    .iter()
-                    .find(|variable| variable.name.as_str().ends_with("PROCESS_ROLES"));
-                let has_file = || process.mounts.iter().any(is_property_file);
-                let is_server = || {
-                    process.variable_names().any(kraftlint_knowledge::image::variable::names_server)
-                        || has_file()
-                };
-                roles
-                    .and_then(|roles| roles.value.as_ref())
-                    .map(Text::as_str)
-                    .or_else(|| is_server().then_some(""))
-            });
-        of_nodes.chain(of_containers)
+        node_roles.chain(self.containers().filter_map(roles_of_container))
     }
 
-    /// The files that were filled in to make them.
+    /// Returns the templates that were rendered for these hosts.
     pub(crate) fn templates(&self, sources: &Sources) -> HashSet<FileId> {
-        let mounts = self
-            .deployments
-            .iter()
-            .flat_map(|deployment| &deployment.processes)
-            .flat_map(|process| &process.mounts);
-        let mounted = mounts.filter_map(|mount| {
-            if let MountSource::Content(text) = &mount.source { Some(text.file()) } else { None }
-        });
-        let of_containers = self.deployments.iter().flat_map(|deployment| deployment.files.iter().copied());
-        let files = self.nodes.iter().map(|(node, _)| node.anchor.file).chain(mounted).chain(of_containers);
-        files
-            .chain(self.units.iter().chain(&self.used_up).copied())
-            .map(|file| sources.template_of(file))
-            .collect()
+        let node_files = self.nodes.iter().map(|(node, _)| node.anchor.file);
+        let mounts = self.containers().flat_map(|process| &process.mounts);
+        let mounted_files = mounts.filter_map(|mount| rendered_content(mount).map(Text::file));
+        let deployment_files =
+            self.deployments.iter().flat_map(|deployment| deployment.files.iter().copied());
+        let other_files = self.units.iter().chain(&self.used_up).copied();
+
+        let files = node_files.chain(mounted_files).chain(deployment_files).chain(other_files);
+        files.map(|file| sources.template_of(file)).collect()
     }
 
+    fn containers(&self) -> impl Iterator<Item = &Process> {
+        self.deployments.iter().flat_map(|deployment| &deployment.processes)
+    }
+
+    /// Moves everything into `model`, except for the rendered files and deliveries, which `reader` keeps for later phases.
     pub(crate) fn add_to(self, reader: &mut Reader<'_>, model: &mut Model) {
         reader.rendered_units = self.units;
         reader.rendered = self.rendered;
@@ -127,22 +117,45 @@ impl TemplatedMachines {
         }
 
         for deployment in self.deployments {
-            let profiles = self.profiles.get(&[&deployment.files[..], &deployment.env_files].concat());
-            let at = model.deployments.push(deployment);
-            let selection =
-                profiles.map(|profiles| (at, vec![ProfileSelection::of_profiles(profiles.clone())]));
-            model.compose.stages.selections.extend(selection);
+            let profiles = self.profiles.get(&profiles_key(&deployment.files, &deployment.env_files));
+            let deployment_ref = model.deployments.push(deployment);
+            if let Some(profiles) = profiles {
+                let selection = ProfileSelection::of_profiles(profiles.clone());
+                model.compose.stages.selections.insert(deployment_ref, vec![selection]);
+            }
         }
+
         for (node, properties) in self.nodes {
-            let (file, node) = (node.anchor.file, model.add(node));
-            model
-                .documents
-                .extend(properties.map(|properties| PropertyFile::of_node(file, properties, node)));
+            let file = node.anchor.file;
+            let node_ref = model.add(node);
+            if let Some(properties) = properties {
+                model.documents.push(PropertyFile::of_node(file, properties, node_ref));
+            }
         }
     }
 }
 
-/// The other files that are filled in for a container are JAAS files.
+/// Identifies a Compose project by its compose files and env files.
+fn profiles_key(files: &[FileId], env_files: &[FileId]) -> Vec<FileId> {
+    [files, env_files].concat()
+}
+
+/// Returns the roles in a container's environment, `""` for a Kafka server without them, and `None` for any other container.
+fn roles_of_container(process: &Process) -> Option<&str> {
+    let variable =
+        process.environment.iter().find(|variable| variable.name.as_str().ends_with("PROCESS_ROLES"));
+    if let Some(roles) = variable.and_then(|variable| variable.value.as_ref()) {
+        return Some(roles.as_str());
+    }
+    let is_server = process.variable_names().any(names_server) || process.mounts.iter().any(is_property_file);
+    is_server.then_some("")
+}
+
+/// Returns `true` if `mount` provides a rendered property file. The only other files that are rendered for containers are JAAS files.
 fn is_property_file(mount: &Mount) -> bool {
-    matches!(&mount.source, MountSource::Content(text) if jaas::sections(text.as_str()).is_none())
+    rendered_content(mount).is_some_and(|text| jaas::sections(text.as_str()).is_none())
+}
+
+fn rendered_content(mount: &Mount) -> Option<&Text> {
+    if let MountSource::Content(text) = &mount.source { Some(text) } else { None }
 }

@@ -8,6 +8,7 @@ mod copies;
 mod docker;
 mod docker_run;
 mod env_files;
+mod github;
 mod gitlab;
 mod host_paths;
 mod job;
@@ -24,80 +25,106 @@ use crate::shared::prelude::*;
 use ansible::AnsibleResults;
 use kraftlint_reading::source::role_of;
 use kubernetes::Manifests;
+use machines::TemplatedMachines;
 
-/// What the platforms have found, apart from the model.
+/// The results of [`read`] that later phases need, but that are not part of the model.
 pub(crate) struct PlatformResults {
-    /// The objects of Kubernetes, and their overlays.
+    /// The Kubernetes objects and their overlays.
     pub(crate) manifests: Manifests,
-    /// The files that are not for Compose.
+    /// The files that are not templates, and that no Compose project or templated host uses.
     pub(crate) other_files: Vec<(Candidate, FileId)>,
-    /// The files that were filled in for hosts.
+    /// The templates that were rendered for hosts.
     pub(crate) templates: HashSet<FileId>,
-    /// The inventories that gave no node.
+    /// The Ansible inventories that resulted in no node.
     pub(crate) unused_inventories: Vec<Span>,
 }
 
-/// Reads the deployments in `files`. The model only has those yet, and the nodes of operators and hosts.
+/// Reads the deployments in `files` into a new model.
+///
+/// The only nodes in that model are those of Kubernetes operators and templated hosts. Later phases add the others.
 pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> (Model, PlatformResults) {
     let mut model = Model::default();
-    // Ansible comes first: its templates may have the names of finished files.
-    let AnsibleResults { mut machines, used: of_ansible, unused: unused_inventories, variants } =
+
+    // Ansible comes first, because a template may be named like an ordinary file, such as `compose.yml`.
+    let AnsibleResults { machines, used: ansible_files, unused: unused_inventories, variants } =
         ansible::read(reader, files);
     model.variants.inventories = variants;
-    let mut templates = machines.templates(&reader.sources);
-    let rest = Vec::from_iter(
-        files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
-    );
-    let commands = launch::list_calls(reader, &rest);
-    let mut projects = compose::projects(reader, &rest, commands);
-    let of_env_files = env_files::read(reader, &mut projects, &rest);
-    templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
-    machines.append(of_env_files);
-    let filled = templates.iter().map(|file| (*file, "a template, filled in for each host"));
-    BTreeMap::from_iter(of_ansible.into_iter().chain(filled))
-        .into_iter()
-        .for_each(|(file, what)| note(reader, file, what));
-    compose::add(reader, &mut model, projects);
-    machines.add_to(reader, &mut model);
+    let templates = add_compose_projects_and_hosts(reader, &mut model, files, machines, ansible_files);
     launch::read(reader, &mut model);
     swarm::find_stacks(reader, &mut model);
 
-    let mut used = model.files_of_deployments();
-    used.extend(&templates);
-    used.extend(&reader.sourced);
-    let other_files: Vec<_> = files.iter().filter(|(_, file)| !used.contains(file)).cloned().collect();
-    let of_workflows = workflows::deployments(reader, files);
-    let of_tasks = ansible::containers::deployments(reader, &other_files);
-    for deployment in
-        docker_run::deployments(reader, &model, &other_files).into_iter().chain(of_workflows).chain(of_tasks)
-    {
+    let mut used_files = model.files_of_deployments();
+    used_files.extend(&templates);
+    used_files.extend(&reader.sourced);
+    let other_files: Vec<_> = files.iter().filter(|(_, file)| !used_files.contains(file)).cloned().collect();
+
+    let from_workflows = workflows::deployments(reader, files);
+    let from_ansible_tasks = ansible::containers::deployments(reader, &other_files);
+    let from_scripts = docker_run::deployments(reader, &model, &other_files);
+    for deployment in from_scripts.into_iter().chain(from_workflows).chain(from_ansible_tasks) {
         model.deployments.push(deployment);
     }
     let manifests = kubernetes::read(reader, &mut model, &other_files);
+
     builds::link(reader, &mut model, &other_files);
-    host_paths::follow(reader, &mut model);
+    host_paths::redirect_mounts(reader, &mut model);
     (model, PlatformResults { manifests, other_files, templates, unused_inventories })
 }
 
-/// Records that a template or a file of Ansible was used, with its comments if one of them may be for kraftlint.
-fn note(reader: &mut Reader<'_>, file: FileId, what: &str) {
+/// Adds the Compose projects, Ansible's `machines` and the hosts that have their own env file. Returns the templates that were rendered.
+///
+/// `ansible_files` maps each file that Ansible has used to a description of its purpose.
+fn add_compose_projects_and_hosts(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    files: &[(Candidate, FileId)],
+    mut machines: TemplatedMachines,
+    ansible_files: HashMap<FileId, &'static str>,
+) -> HashSet<FileId> {
+    let mut templates = machines.templates(&reader.sources);
+    let is_for_ansible = |file: &FileId| templates.contains(file) || ansible_files.contains_key(file);
+    let remaining_files = Vec::from_iter(files.iter().filter(|(_, file)| !is_for_ansible(file)).cloned());
+
+    let commands = launch::list_calls(reader, &remaining_files);
+    let mut projects = compose::find_projects(reader, &remaining_files, commands);
+    let env_file_hosts = env_files::read(reader, &mut projects, &remaining_files);
+    templates.extend(env_file_hosts.nodes.iter().map(|(node, _)| node.anchor.file));
+    machines.append(env_file_hosts);
+
+    let template_purposes = templates.iter().map(|file| (*file, "a template, filled in for each host"));
+    for (file, purpose) in BTreeMap::from_iter(ansible_files.into_iter().chain(template_purposes)) {
+        log_used_file(reader, file, purpose);
+    }
+
+    compose::add_deployments(reader, model, projects);
+    machines.add_to(reader, model);
+    templates
+}
+
+/// Logs that a template or an Ansible file was used, and collects the comments in it that may be directives for kraftlint.
+fn log_used_file(reader: &mut Reader<'_>, file: FileId, purpose: &str) {
     let source = reader.sources.file(file);
     let comments = match role_of(source.name()) {
         _ if !source.may_have_directive() => Vec::new(),
         Some(Role::Yaml) => reader.yaml(file).comments().to_vec(),
         _ => script::comment_lines(file, source.as_str()),
     };
-    reader.log.note(source.name(), true, what);
+    reader.log.note(source.name(), true, purpose);
     reader.log.comments.extend(comments);
     reader.log.comments.extend(kraftlint_reading::comments::template::find(file, source));
 }
 
-/// Adds the images that no deployment builds and no node may run, and returns the number of the first one. `named`: the Dockerfiles that the
-/// user has named.
-pub(crate) fn add_lone_images(reader: &mut Reader<'_>, model: &mut Model, named: &[String]) -> usize {
-    let first = model.deployments.len();
-    for deployment in lone_dockerfiles::deployments(reader, model, named) {
+/// Adds a deployment for each Kafka Dockerfile that no deployment builds and no node may run. Returns the index at which they start.
+///
+/// `named_dockerfiles` are the Dockerfiles that the user has passed explicitly.
+pub(crate) fn add_lone_images(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    named_dockerfiles: &[String],
+) -> usize {
+    let first_index = model.deployments.len();
+    for deployment in lone_dockerfiles::deployments(reader, model, named_dockerfiles) {
         model.deployments.push(deployment);
     }
-    first
+    first_index
 }

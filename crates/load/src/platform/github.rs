@@ -1,0 +1,161 @@
+//! Reads the jobs of a GitHub Actions workflow as Compose projects, with a service for each service container and one for the steps.
+
+use super::docker_run::apply_options;
+use super::job::{WorkflowFile, job_network};
+use crate::shared::prelude::*;
+use crate::shared::search::variable_references::without_references;
+use crate::shared::yaml::yaml_fields::{at, items};
+use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::script::DockerRun;
+use kraftlint_model::STEPS;
+use kraftlint_reading::compose::{self, ComposeProject, ComposeService};
+use kraftlint_reading::yaml::NodeId;
+
+/// Returns a project for each job that has Kafka among its `services`. `root` is the workflow's top-level mapping.
+pub(super) fn projects(workflow: &WorkflowFile<'_, '_>, root: NodeId) -> Vec<ComposeProject> {
+    let tree = workflow.tree;
+    let Some(jobs) = at(tree, root, &["jobs"]) else { return Vec::new() };
+    tree.entries(jobs)
+        .iter()
+        .filter_map(|job| read_job(workflow, root, &tree.text(job.key)?, job.value))
+        .collect()
+}
+
+fn read_job(
+    workflow: &WorkflowFile<'_, '_>,
+    root: NodeId,
+    name: &Text,
+    job: NodeId,
+) -> Option<ComposeProject> {
+    let tree = workflow.tree;
+    let entries = tree.entries(at(tree, job, &["services"])?);
+    let mut services: Vec<ComposeService> = entries
+        .iter()
+        .filter_map(|entry| read_service(workflow, tree.text(entry.key)?, entry.value))
+        .collect();
+
+    let container = at(tree, job, &["container"]);
+    let mut steps = service_for_steps(workflow, name, container);
+    let step_nodes = items(tree, at(tree, job, &["steps"]));
+    let scopes = step_nodes.into_iter().chain(container).chain([job, root]);
+    for variable in scopes.flat_map(|scope| env_variables(tree, scope)) {
+        // Steps may set the same variable to different values. The first one is kept.
+        if !steps.environment.iter().any(|existing| existing.name.as_str() == variable.name.as_str()) {
+            steps.environment.push(variable);
+        }
+    }
+
+    // With `docker run --network ${{ job.container.network }}`, a step does not need the published port.
+    let joins_job_network = steps_contain_any(tree, job, &[".network }}", ".network}}"]);
+    let connects_from_host = container.is_none() && !joins_job_network;
+    if connects_from_host && !steps.environment.iter().any(|variable| names_servers(variable.name.as_str())) {
+        steps.environment.extend(workflow.find_kafka(&services).and_then(assumed_bootstrap_variable));
+    }
+
+    // Steps that edit `/etc/hosts` may resolve the names of the services, so their connections cannot be checked.
+    if !steps_contain_any(tree, job, &["/etc/hosts"]) {
+        services.push(steps);
+    }
+    workflow.project(name.as_str(), services)
+}
+
+/// Reads one entry of a job's `services`. Returns `None` if it has no image.
+fn read_service(workflow: &WorkflowFile<'_, '_>, name: Text, node: NodeId) -> Option<ComposeService> {
+    let tree = workflow.tree;
+    let mut service = ComposeService::named(name, workflow.file);
+    service.image = Some(text_at(tree, node, &["image"])?);
+    service.environment = env_variables(tree, node);
+
+    let ports = at(tree, node, &["ports"]);
+    service.ports_key = ports.map(|ports| tree.span(ports));
+    for entry in items(tree, ports) {
+        match text_at(tree, entry, &[]).and_then(|entry| compose::ports(&entry)) {
+            Some(ports) => service.ports.extend(ports),
+            None => service.ports_incomplete = true,
+        }
+    }
+
+    let volumes = items(tree, at(tree, node, &["volumes"]));
+    service.mounts =
+        volumes.into_iter().filter_map(|entry| compose::mount(&text_at(tree, entry, &[])?, "")).collect();
+
+    let mut aliases = Vec::new();
+    if let Some(options) = docker_options(tree, node) {
+        apply_options(&mut service, &options);
+        aliases = options.aliases;
+    }
+    service.networks = vec![job_network(aliases)];
+    Some(service)
+}
+
+/// Returns the service that represents the steps of a job. They run in the job's `container`, or else on the host.
+fn service_for_steps(
+    workflow: &WorkflowFile<'_, '_>,
+    job_name: &Text,
+    container: Option<NodeId>,
+) -> ComposeService {
+    let tree = workflow.tree;
+    let mut steps = ComposeService::named(Text::decoded(STEPS, job_name.span()), workflow.file);
+    let Some(container) = container else {
+        steps.network_mode = Some(Text::decoded("host", job_name.span()));
+        return steps;
+    };
+
+    // `container: IMAGE` is short for `container: { image: IMAGE }`.
+    steps.image = text_at(tree, container, &["image"]).or_else(|| text_at(tree, container, &[]));
+    steps.networks = vec![job_network(Vec::new())];
+    if let Some(options) = docker_options(tree, container) {
+        apply_options(&mut steps, &options);
+    }
+    steps
+}
+
+/// Returns `true` if the `run`, `with` or `env` of one of the job's steps contains one of `words`, outside of comment lines.
+fn steps_contain_any(tree: &YamlTree, job: NodeId, words: &[&str]) -> bool {
+    for step in items(tree, at(tree, job, &["steps"])) {
+        let mappings = ["with", "env"].into_iter().filter_map(|key| at(tree, step, &[key]));
+        let inputs = mappings.flat_map(|mapping| tree.entries(mapping)).map(|entry| entry.value);
+        let texts = inputs.chain(at(tree, step, &["run"])).filter_map(|value| tree.str(value));
+        for line in texts.flat_map(str::lines) {
+            if !line.trim_start().starts_with('#') && words.iter().any(|word| line.contains(word)) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+/// Returns `KAFKA_BOOTSTRAP_SERVERS=localhost:PORT` for the first port of `kafka`, if that is published as a single port.
+///
+/// A job only publishes a port for its steps, so they are assumed to connect to it.
+fn assumed_bootstrap_variable(kafka: &ComposeService) -> Option<Variable> {
+    let port = kafka.ports.first()?;
+    let number = port.published.filter(|range| range.start == range.end)?.start;
+    let name = Text::decoded("KAFKA_BOOTSTRAP_SERVERS", kafka.ports_key?);
+    let address = Text::decoded(format!("localhost:{number}"), port.text.span());
+    Some(Variable::new(name, Some(address)))
+}
+
+/// Returns the variables in the `env` of a workflow, job, step or container.
+fn env_variables(tree: &YamlTree, scope: NodeId) -> Vec<Variable> {
+    let Some(env) = at(tree, scope, &["env"]) else { return Vec::new() };
+    let mut variables = Vec::new();
+    for entry in tree.entries(env) {
+        if let Some(name) = tree.text(entry.key)
+            && let Some(value) = text_at(tree, entry.value, &[])
+        {
+            variables.push(Variable::new(name, Some(value)));
+        }
+    }
+    variables
+}
+
+/// Parses the `options` of a container, which are those of `docker create`.
+fn docker_options(tree: &YamlTree, container: NodeId) -> Option<DockerRun> {
+    script::docker_options(&text_at(tree, container, &["options"])?)
+}
+
+/// Returns the scalar at a path of keys below `node`, with a hole for each `${{ … }}` expression.
+fn text_at(tree: &YamlTree, node: NodeId, keys: &[&str]) -> Option<Text> {
+    Some(without_references(&tree.text(at(tree, node, keys)?)?, "${{", "}}"))
+}
