@@ -1,7 +1,8 @@
-//! Chooses the examples that stand in for missing `.env` files, and which of their values to use.
+//! Chooses the examples, such as `.env.example`, that stand in for missing `.env` files. Also decides which of their values to use, and
+//! records the lines of compose files that they can affect.
 
 use super::example_values::is_left_to_fill_in;
-use super::host_identities::{HostProject, is_host, shared_identities};
+use super::host_identities::{ExampleVariable, HostProject, may_be_one_host, shared_identity_variables};
 use crate::shared::files::examples::{example_of, lacks_env_file};
 use crate::shared::prelude::*;
 use kraftlint_model::{DeploymentRef, LoadedModel};
@@ -9,140 +10,181 @@ use kraftlint_reading::compose::DotenvExample;
 use kraftlint_reading::dotenv::{self, Dotenv};
 use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue};
 
-/// An example of `.env`.
-struct Example {
-    used: DotenvExample,
-    /// The values that are not left for the user to fill in.
-    values: HashMap<String, String>,
-}
-
-/// The examples that set a variable of their project, by their folders. `loaded` was read without them.
+/// Returns the examples that stand in for a missing `.env`, by folder. An example is only used if its project names one of its variables.
+///
+/// `loaded` is the model that was loaded without examples.
 pub(crate) fn find(files: &dyn Files, loaded: &LoadedModel) -> HashMap<String, DotenvExample> {
     let LoadedModel { model, sources, .. } = loaded;
-    let mut projects = Groups::default();
-    for (at, project) in model.deployments.entries() {
+    let mut projects_by_folder = Groups::default();
+    for (project_ref, project) in model.deployments.entries() {
         // `docker stack deploy` does not read `.env`.
         if lacks_env_file(project) && project.stack_deploy.is_none() {
-            projects.add(project.folder.as_str(), (at, project));
+            projects_by_folder.add(project.folder.as_str(), (project_ref, project));
         }
     }
 
     let mut examples = HashMap::default();
-    let mut users = Vec::new();
-    for (folder, own) in projects {
-        let is_missing = || files.kind(&path::child(folder, ".env")) == Kind::Missing;
-        let Some(example) = Example::read(files, folder).filter(|_| is_missing()) else { continue };
-        if own.iter().any(|(_, project)| example.is_used_by(project, sources)) {
-            examples.insert(folder, example);
-            users.extend(own.into_iter().filter(|(at, _)| is_host(model, *at)).map(|(at, _)| (folder, at)));
+    let mut hosts = Vec::new();
+    for (folder, projects) in projects_by_folder {
+        let Some(example) = Example::read(files, folder) else { continue };
+        let is_dotenv_missing = files.kind(&path::child(folder, ".env")) == Kind::Missing;
+        if !is_dotenv_missing || !projects.iter().any(|(_, project)| example.is_used_by(project, sources)) {
+            continue;
+        }
+
+        examples.insert(folder, example);
+        for (project, _) in projects {
+            if may_be_one_host(model, project) {
+                hosts.push(HostWithExample { folder, project });
+            }
         }
     }
     if examples.is_empty() {
         return HashMap::default();
     }
 
-    let deployed = DeployedHost::all(files, loaded);
-    let hosts = users
-        .iter()
-        .filter_map(|(folder, at)| Some(HostProject { project: *at, values: &examples.get(folder)?.values }));
-    let others = deployed.iter().map(|host| HostProject { project: host.project, values: &host.example });
-    let mut unknown = shared_identities(loaded, hosts.chain(others));
-    for name in deployed.iter().flat_map(DeployedHost::changed_variables) {
-        unknown.extend(users.iter().map(|(folder, _)| (*folder, name.clone())));
-    }
-    for (folder, name) in unknown {
-        if let Some(example) = examples.get_mut(folder).filter(|example| example.values.contains_key(&name)) {
-            example.used.unknown.insert(name);
+    for ExampleVariable { folder, name } in host_specific_variables(files, loaded, &examples, &hosts) {
+        if let Some(example) = examples.get_mut(folder)
+            && example.values.contains_key(&name)
+        {
+            example.usage.unknown.insert(name);
         }
     }
-    examples.into_iter().map(|(folder, example)| (folder.to_owned(), example.used)).collect()
+    examples.into_iter().map(|(folder, example)| (folder.to_owned(), example.usage)).collect()
 }
 
-/// A host that has both a real env file and an example, with the values of each.
-struct DeployedHost {
-    project: DeploymentRef,
-    real: HashMap<String, String>,
-    example: HashMap<String, String>,
-}
-
-impl DeployedHost {
-    fn all(files: &dyn Files, loaded: &LoadedModel) -> Vec<DeployedHost> {
-        let mut hosts = Vec::new();
-        for (at, project) in loaded.model.deployments.entries() {
-            let Some(file) = project.env_files.last().filter(|_| is_host(&loaded.model, at)) else {
-                continue;
-            };
-            let Some(example) = Example::read(files, &project.folder) else { continue };
-            let real = values_of(&dotenv::parse(*file, loaded.sources.file(*file).content()));
-            hosts.push(DeployedHost { project: at, real, example: example.values });
-        }
-        hosts
-    }
-
-    /// The variables in which the real file differs from the example. The other hosts will have changed them too.
-    fn changed_variables(&self) -> impl Iterator<Item = &String> {
-        self.example.iter().filter(|(name, value)| self.real.get(*name) != Some(value)).map(|(name, _)| name)
-    }
-}
-
-/// Records which lines of the compose files have a variable. An example can only correct those.
+/// Records the lines of the deployments' files that contain a `$`. The values of an example can only affect those lines.
 pub(crate) fn mark_lines_with_variables(loaded: &mut LoadedModel) {
     let LoadedModel { model, sources, .. } = loaded;
     let mut lines = HashSet::default();
     for file in distinct(model.deployments.iter().flat_map(|project| &project.files).copied()) {
-        for at in memchr::memchr_iter(b'$', sources.file(file).bytes()) {
-            lines.insert(sources.line(Span::new(file, at..at)));
+        for offset in memchr::memchr_iter(b'$', sources.file(file).bytes()) {
+            lines.insert(sources.line(Span::new(file, offset..offset)));
         }
     }
     model.compose.lines_with_variables = lines;
 }
 
-fn values_of(parsed: &Dotenv) -> HashMap<String, String> {
-    let resolved =
-        dotenv::resolve(parsed, &|_| VariableValue::Unset, &|_| VariableValue::Unset, UnsetReplacement::Hole);
-    let values = resolved.variables.into_iter().filter_map(|(name, value)| Some((name, value?)));
-    values.map(|(name, value)| (name.to_string(), value.as_str().to_owned())).collect()
+/// The project of a host that only has an example in place of its `.env`.
+struct HostWithExample<'m> {
+    folder: &'m str,
+    project: DeploymentRef,
+}
+
+/// Returns the variables for which `hosts` probably have other values in their real `.env` than in their `examples`.
+fn host_specific_variables<'m>(
+    files: &dyn Files,
+    loaded: &'m LoadedModel,
+    examples: &HashMap<&str, Example>,
+    hosts: &[HostWithExample<'m>],
+) -> Vec<ExampleVariable<'m>> {
+    let deployed_hosts = DeployedHost::find_all(files, loaded);
+    let without_real_file = hosts.iter().filter_map(|host| {
+        Some(HostProject { project: host.project, values: &examples.get(host.folder)?.values })
+    });
+    let with_real_file =
+        deployed_hosts.iter().map(|host| HostProject { project: host.project, values: &host.example_values });
+    let mut variables = shared_identity_variables(loaded, without_real_file.chain(with_real_file));
+
+    // If one host has changed a variable of its example, the other hosts have probably changed it too.
+    for name in deployed_hosts.iter().flat_map(DeployedHost::changed_variables) {
+        variables
+            .extend(hosts.iter().map(|host| ExampleVariable { folder: host.folder, name: name.clone() }));
+    }
+    variables
+}
+
+/// A host that has both a real env file and an example.
+struct DeployedHost {
+    project: DeploymentRef,
+    real_values: HashMap<String, String>,
+    example_values: HashMap<String, String>,
+}
+
+impl DeployedHost {
+    fn find_all(files: &dyn Files, loaded: &LoadedModel) -> Vec<DeployedHost> {
+        let mut hosts = Vec::new();
+        for (project_ref, project) in loaded.model.deployments.entries() {
+            if let Some(&env_file) = project.env_files.last()
+                && may_be_one_host(&loaded.model, project_ref)
+                && let Some(example) = Example::read(files, &project.folder)
+            {
+                let real_values =
+                    resolved_values(&dotenv::parse(env_file, loaded.sources.file(env_file).content()));
+                hosts.push(DeployedHost {
+                    project: project_ref,
+                    real_values,
+                    example_values: example.values,
+                });
+            }
+        }
+        hosts
+    }
+
+    /// Returns the variables of the example that are absent from the real file, or have another value there.
+    fn changed_variables(&self) -> impl Iterator<Item = &String> {
+        self.example_values
+            .iter()
+            .filter(|(name, value)| self.real_values.get(*name) != Some(value))
+            .map(|(name, _)| name)
+    }
+}
+
+/// A parsed example of `.env`.
+struct Example {
+    /// The example's path, and the variables that are treated as unset or unknown.
+    usage: DotenvExample,
+    /// The values of the variables that are not treated as unset.
+    values: HashMap<String, String>,
 }
 
 impl Example {
+    /// Reads the example for the `.env` in `folder`, if there is one.
     fn read(files: &dyn Files, folder: &str) -> Option<Example> {
         let path = example_of(files, &path::child(folder, ".env"))?;
         let mut sources = Sources::default();
         let file = sources.add(&path, files.read(&path).ok()?);
         let mut parsed = dotenv::parse(file, sources.file(file).content());
 
-        let unset = unset_variables(&parsed);
+        let unset = variables_to_skip(&parsed);
         parsed.entries.retain(|entry| !unset.contains(entry.key.as_str()));
         Some(Example {
-            used: DotenvExample { path, unset, unknown: HashSet::default() },
-            values: values_of(&parsed),
+            usage: DotenvExample { path, unset, unknown: HashSet::default() },
+            values: resolved_values(&parsed),
         })
     }
 
+    /// Returns `true` if a compose file of `project` names a variable that has a value in this example.
     fn is_used_by(&self, project: &Deployment, sources: &Sources) -> bool {
-        let texts = project.files.iter().map(|file| sources.file(*file).as_str());
-        for text in texts {
-            // A name without `$` counts too, since `environment` may pass it on as it is.
-            let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-            if words.any(|word| self.values.contains_key(word)) {
-                return true;
-            }
-        }
-        false
+        project.files.iter().any(|file| {
+            // A name without `$` counts too, since `environment: [NAME]` passes the variable on.
+            let mut words =
+                sources.file(*file).as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+            words.any(|word| self.values.contains_key(word))
+        })
     }
 }
 
-/// The variables that the user still has to fill in, and those for Compose itself, which would change the project's name and files.
-fn unset_variables(example: &Dotenv) -> HashSet<String> {
-    let mut unset = HashSet::default();
+/// Returns the variables that the user still has to fill in, and those for Compose itself, which would change the project's name and files.
+fn variables_to_skip(example: &Dotenv) -> HashSet<String> {
+    let mut skipped = HashSet::default();
     for entry in &example.entries {
         let name = entry.key.as_str();
         let is_usable = entry.value.as_ref().is_some_and(|value| !is_left_to_fill_in(name, &value.text));
         if is_usable && !name.starts_with("COMPOSE_") {
-            unset.remove(name);
+            // The last line for a name wins.
+            skipped.remove(name);
         } else {
-            unset.insert(name.to_owned());
+            skipped.insert(name.to_owned());
         }
     }
-    unset
+    skipped
+}
+
+/// Returns the values in an env file by name. A reference to a variable from outside the file becomes a hole.
+fn resolved_values(parsed: &Dotenv) -> HashMap<String, String> {
+    let resolved =
+        dotenv::resolve(parsed, &|_| VariableValue::Unset, &|_| VariableValue::Unset, UnsetReplacement::Hole);
+    let values = resolved.variables.into_iter().filter_map(|(name, value)| Some((name, value?)));
+    values.map(|(name, value)| (name.to_string(), value.as_str().to_owned())).collect()
 }

@@ -1,4 +1,4 @@
-//! What an example of an env file leaves for each user to fill in.
+//! Recognises the placeholders in an example of an env file, such as `changeme` or `192.168.x.x`, which each user has to replace.
 
 use std::ops::Range;
 
@@ -7,81 +7,102 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::{cluster_id, placeholder};
 use kraftlint_knowledge::secret::is_secret_key;
 
-/// The value of a variable in an example, with a hole for each placeholder.
+/// Returns the `value` of the variable `name` in an example, with a hole for each placeholder.
 pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
     if is_placeholder(name, value.as_str().trim()) {
         return Text::hole(value.place());
     }
+
     let value = placeholder::unknown(value);
-    let (mut known, mut end) = (Text::at(value.place()), 0);
+    let mut result = Text::at(value.place());
+    let mut copied_until = 0;
     for host in made_up_hosts(value.as_str()) {
-        known.push(value.slice().range(end..host.start));
-        end = host.end;
-        known.push_hole(value.slice().range(host).span());
+        result.push(value.slice().range(copied_until..host.start));
+        copied_until = host.end;
+        result.push_hole(value.slice().range(host).span());
     }
-    known.push(value.slice().range(end..value.as_str().len()));
-    known
+    result.push(value.slice().range(copied_until..value.as_str().len()));
+    result
 }
 
-/// Whether the value of a variable in an example of `.env` is empty, a comment, or has a placeholder.
+/// Returns `true` if the `value` of the variable `name` in an example of `.env` is empty, is a comment, or has a placeholder.
 pub(super) fn is_left_to_fill_in(name: &str, value: &Text) -> bool {
     let value = value.as_str().trim();
-    // A reference to another variable is no placeholder in this file.
-    let literal = value.replace("${", "$");
-    let is_host = ends_with_any(name, &["HOST", "HOSTNAME", "IP", "ADDR", "ADDRESS"]) || value.contains('.');
-    let mut hosts = made_up_hosts(value).into_iter().filter_map(|host| value.get(host));
+    // A reference such as `${OTHER}` is not a placeholder in a `.env`.
+    let without_braced_references = value.replace("${", "$");
+    let is_reference = value.starts_with('$');
 
     value.starts_with('#')
-        || placeholder::is_in(&literal)
-        || is_placeholder(name, value) && !value.starts_with('$')
-        || is_host && is_blank_host(value)
-        || hosts.any(is_blank_host)
-        || ends_with_any(name, &["VOTERS"]) && !value.contains('$') && !value.split(',').all(is_voter)
+        || placeholder::is_in(&without_braced_references)
+        || (!is_reference && is_placeholder(name, value))
+        || has_placeholder_host(name, value)
+        || is_sketch_of_voters(name, value)
 }
 
-/// Whether an entry has the form `1@host:9093`, unlike `id@host:port` or `...`.
-fn is_voter(entry: &str) -> bool {
-    let id = entry.split_once('@').map(|(id, _)| id);
-    let port = entry.rsplit_once(':').map(|(_, port)| port);
-    [id, port].iter().all(|part| part.is_some_and(|part| part.trim().parse::<u32>().is_ok()))
+/// Returns `true` if `value` is a placeholder for a host, or is a list of addresses with such a host.
+fn has_placeholder_host(name: &str, value: &str) -> bool {
+    let may_be_host =
+        ends_with_any(name, &["HOST", "HOSTNAME", "IP", "ADDR", "ADDRESS"]) || value.contains('.');
+    if may_be_host && is_placeholder_host(value) {
+        return true;
+    }
+    made_up_hosts(value).into_iter().filter_map(|range| value.get(range)).any(is_placeholder_host)
 }
 
-/// `192.168.x.x` or `SERVER_IP`. Findings are the same for `kafka1.example.com` as for any other name, so that counts as a value.
-fn is_blank_host(host: &str) -> bool {
-    !host.contains(['$', ':']) && is_made_up(&host.replace("example", "domain"))
+/// Returns `true` for a host such as `192.168.x.x` or `SERVER_IP`.
+///
+/// `kafka1.example.com` counts as a real value, because it gives the same findings as any other name.
+fn is_placeholder_host(host: &str) -> bool {
+    !host.contains(['$', ':']) && is_made_up_host(&host.replace("example", "domain"))
 }
 
+/// Returns `true` for a voter list that only shows the format, such as `id@host:port,...`.
+fn is_sketch_of_voters(name: &str, value: &str) -> bool {
+    name.ends_with("VOTERS") && !value.contains('$') && !value.split(',').all(has_numeric_id_and_port)
+}
+
+/// Returns `true` if `voter` has the form `1@host:9093`.
+fn has_numeric_id_and_port(voter: &str) -> bool {
+    let is_number = |text: &str| text.trim().parse::<u32>().is_ok();
+    voter.split_once('@').is_some_and(|(id, _)| is_number(id))
+        && voter.rsplit_once(':').is_some_and(|(_, port)| is_number(port))
+}
+
+/// Returns `true` if the whole `value` of the variable `name` is a placeholder. A secret in an example always is.
 fn is_placeholder(name: &str, value: &str) -> bool {
-    if value.parse::<i64>().is_ok() && !is_secret_key(name) && !name.ends_with("CLUSTER_ID") {
+    let is_cluster_id = name.ends_with("CLUSTER_ID");
+    if value.parse::<i64>().is_ok() && !is_secret_key(name) && !is_cluster_id {
         return false;
     }
     value.is_empty()
         || is_secret_key(name)
         || placeholder::is_blanked(value)
         || contains_any(value, &["/path/to", "path/to/", "/your/"])
-        || ends_with_any(name, &nodes::IDS)
-        || name.ends_with("CLUSTER_ID") && cluster_id::canonical(value).is_err()
+        // A node id is not a number if it gets here.
+        || ends_with_any(name, &nodes::ID_SUFFIXES)
+        || (is_cluster_id && cluster_id::canonical(value).is_err())
 }
 
-/// Where a list of listeners or controllers has a host that only shows what to write.
+/// Returns the byte ranges of the [made-up hosts](is_made_up_host) in a list of listeners or voters.
 fn made_up_hosts(list: &str) -> Vec<Range<usize>> {
-    let (mut found, mut offset) = (Vec::new(), 0);
+    let mut ranges = Vec::new();
+    let mut offset = 0;
     for entry in list.split(',') {
         if let Some((before_port, _)) = entry.rsplit_once(':') {
-            let start = before_port.rfind(['/', '@', ' ']).map_or(0, |at| at + 1);
-            // `QUORUM:PLAINTEXT` is an entry of the protocol map.
+            let host_start = before_port.rfind(['/', '@', ' ']).map_or(0, |separator| separator + 1);
+            // `QUORUM:PLAINTEXT` is not an address, but an entry of the protocol map.
             let is_address = before_port.contains(['/', '@', '.']);
-            if is_address && before_port.get(start..).is_some_and(is_made_up) {
-                found.push(offset + start..offset + before_port.len());
+            if is_address && before_port.get(host_start..).is_some_and(is_made_up_host) {
+                ranges.push(offset + host_start..offset + before_port.len());
             }
         }
         offset += entry.len() + 1;
     }
-    found
+    ranges
 }
 
-/// `192.168.x.x`, `SERVER_IP`, `1.2.3.4` or `kafka.example.com`.
-fn is_made_up(host: &str) -> bool {
+/// Returns `true` for a host that only shows what to write, such as `192.168.x.x`, `SERVER_IP`, `1.2.3.4` or `kafka.example.com`.
+fn is_made_up_host(host: &str) -> bool {
     let is_crossed_out = |label: &str| !label.is_empty() && label.chars().all(|c| matches!(c, 'x' | 'X'));
     let is_in_capitals = host.contains(char::is_uppercase) && !host.contains(char::is_lowercase);
     host.split('.').any(|label| is_crossed_out(label) || label == "example")

@@ -1,214 +1,141 @@
-//! Projects that each have only a part of a cluster: an overlay for each host, or a host with more ways to start than its peers.
+//! Recognises Compose projects that share a base file but are the hosts of one cluster, and not its stages.
+//!
+//! For example, `compose.node1.yml` and `compose.node2.yml` may give the same service different ids from one voter list.
 
-use std::collections::BTreeSet;
-
-use super::stages::{self, SharedProjectFiles};
-use super::{StartedProject, nodes};
-use crate::platform::copies;
+use super::families::SharedProjectFiles;
+use super::quorum_share::QuorumShare;
+use super::started_project::StartedProject;
+use super::{nodes, stages};
 use crate::shared::prelude::*;
-use kraftlint_model::compose::stage::{Stage, StageKind};
-use kraftlint_model::{DeploymentRef, Host};
-use kraftlint_reading::budget::Budget;
-use kraftlint_reading::compose::{ComposeProject, StartEvidence, stage_in};
+use kraftlint_model::Host;
+use kraftlint_reading::compose::{ComposeProject, ComposeStart, StartEvidence, stage_in};
 
-/// Where the nodes of a project are in their cluster.
-struct Seat {
-    ids: BTreeSet<String>,
-    /// The entries of their voter lists.
-    voters: BTreeSet<String>,
-    /// The hosts among these that they advertise.
-    addresses: BTreeSet<String>,
-    /// Some of the voters are in other projects.
-    is_partial: bool,
-}
-
-impl Seat {
-    fn of(project: &ComposeProject) -> Seat {
-        let entries =
-            |ends| nodes::values(project, ends).flat_map(|list| list.as_str().split(',')).map(str::trim);
-        let host =
-            |entry: &str| address::host_of(entry.rsplit(['@', '/']).next().unwrap_or(entry)).to_owned();
-
-        let voters: BTreeSet<String> = entries(&nodes::VOTERS).map(str::to_owned).collect();
-        let hosts: BTreeSet<String> = voters.iter().map(|entry| host(entry)).collect();
-        let names: HashSet<&str> = nodes::of(project).flat_map(|node| node.names()).collect();
-        let is_elsewhere = |host: &String| !address::stays_on_machine(host) && !names.contains(host.as_str());
-        // A machine has at most a controller and a broker, unless it has the whole cluster.
-        let is_partial = hosts.iter().any(is_elsewhere) && nodes::of(project).count() < hosts.len().max(3);
-
-        let addresses = entries(&nodes::ADVERTISED).map(host).filter(|own| hosts.contains(own)).collect();
-        Seat { ids: entries(&nodes::IDS).map(str::to_owned).collect(), voters, addresses, is_partial }
-    }
-
-    /// Are these other nodes of the same cluster?
-    fn is_beside(&self, other: &Seat) -> bool {
-        let differ = |own: &BTreeSet<String>, theirs: &BTreeSet<String>| {
-            !own.is_empty() && !theirs.is_empty() && own.is_disjoint(theirs)
-        };
-        let has_same_address = !self.addresses.is_empty() && self.addresses == other.addresses;
-        (self.is_partial || other.is_partial)
-            && !self.voters.is_disjoint(&other.voters)
-            && (differ(&self.ids, &other.ids) && !has_same_address
-                || differ(&self.addresses, &other.addresses))
-    }
-}
-
-/// One project of a family that may be a host.
-struct Member {
-    at: usize,
-    seat: Seat,
-    /// After the file that gives it its id.
+/// A project that may be one host of a cluster.
+struct HostCandidate {
+    /// The index of the project.
+    index: usize,
+    share: QuorumShare,
+    /// The host's name: the word for the file that sets its id or address, or else `node` followed by its id.
     name: String,
-    /// After its other files.
-    rest: String,
+    /// The words for the project's other distinguishing files and for its command, such as `prod`. May be empty.
+    variant: String,
 }
 
-/// Makes hosts of the alternatives that have different ids or addresses in one voter list.
-pub(super) fn find(sources: &Sources, all: &mut [StartedProject], family: &[usize]) {
-    let shared = SharedProjectFiles::of(sources, family.iter().filter_map(|at| all.get(*at)));
-    let mut by_stage = Groups::default();
-    for one in family.iter().filter_map(|at| member(sources, &shared, *at, all.get(*at)?)) {
-        by_stage.add(stage_in(&format!("{}-{}", one.rest, one.name)).unwrap_or_default(), one);
+/// Sets the `host` of the projects in `family` that have different ids or addresses from one voter list.
+///
+/// `family` has the indices of the `projects` that start the same services in different ways.
+pub(super) fn assign_hosts(sources: &Sources, projects: &mut [StartedProject], family: &[usize]) {
+    let shared_files =
+        SharedProjectFiles::new(sources, family.iter().filter_map(|index| projects.get(*index)));
+    let mut candidates_by_stage = Groups::default();
+    for &index in family {
+        if let Some(started) = projects.get(index)
+            && let Some(candidate) = host_candidate(sources, &shared_files, index, started)
+        {
+            let stage = stage_in(&format!("{}-{}", candidate.variant, candidate.name)).unwrap_or_default();
+            candidates_by_stage.add(stage, candidate);
+        }
     }
 
-    for (stage, mut group) in by_stage {
-        drop_base_of_placeholders(all, &mut group);
-        let mut partial = group.iter().filter(|one| one.seat.is_partial);
-        if !partial.any(|one| group.iter().any(|other| one.seat.is_beside(&other.seat))) {
-            continue;
-        }
-
-        let mut taken = HashSet::default();
-        for one in &group {
-            let Some(started) = all.get_mut(one.at) else { continue };
-            // A further way to start the same host.
-            let is_again = !taken.insert(one.name.clone());
-            let (stage, name) = match is_again {
-                true if !one.rest.is_empty() && one.rest != stage => (&one.rest, one.name.clone()),
-                true => (&stage, stages::first_free(vec![one.name.clone()], &mut taken)),
-                false => (&stage, one.name.clone()),
-            };
-            started.host = Some(Host::new(&name, &path::join(&started.project.folder, stage)));
+    for (stage, mut candidates) in candidates_by_stage {
+        remove_base_with_placeholders(projects, &mut candidates);
+        if contains_peers(&candidates) {
+            name_hosts(projects, &candidates, &stage);
         }
     }
 }
 
-fn member(sources: &Sources, shared: &SharedProjectFiles, at: usize, one: &StartedProject) -> Option<Member> {
-    let (seat, start) = (Seat::of(&one.project), stages::surest(one));
-    if start.basis == StartEvidence::User || one.name.is_some() || seat.voters.is_empty() {
+/// Returns `None` if the project has no voters, or if the user or an env file has already said what it is.
+fn host_candidate(
+    sources: &Sources,
+    shared_files: &SharedProjectFiles,
+    index: usize,
+    started: &StartedProject,
+) -> Option<HostCandidate> {
+    let share = QuorumShare::new(&started.project);
+    let start = started.main_start();
+    if start.basis == StartEvidence::User || started.name.is_some() || share.voters.is_empty() {
         return None;
     }
 
-    let mut own = shared.own_files(sources, &start);
-    let values =
-        nodes::values(&one.project, &nodes::IDS).chain(nodes::values(&one.project, &nodes::ADVERTISED));
-    let mut places = values.flat_map(|value| value.slice().spans());
-    let file =
-        places.find_map(|place| own.iter().position(|file| *file == place.file)).map(|at| own.remove(at));
+    let word_for_file = |file: FileId| stages::word_for(sources.name(file), &start.folder);
+    let mut own_files = shared_files.distinguishing_files(sources, &start);
+    let name = match take_identity_file(&started.project, &mut own_files).map(word_for_file) {
+        Some(word) if !word.is_empty() => word,
+        _ => {
+            let id = share.node_ids.first().and_then(|id| id.parse::<u32>().ok());
+            format!("node{}", id.unwrap_or_default())
+        }
+    };
 
-    let word = |file: &FileId| stages::word_for(sources.name(*file), &start.folder);
-    let id = seat.ids.first().and_then(|id| id.parse::<u32>().ok());
-    let name = file
-        .as_ref()
-        .map(word)
-        .filter(|name| !name.is_empty())
-        .unwrap_or_else(|| format!("node{}", id.unwrap_or_default()));
-    let of_command = start.routine.iter().filter(|_| !start.variables.is_empty());
-    let stage =
-        of_command.filter_map(|(file, routine)| stage_in(&format!("{} {routine}", path::file_name(file))));
-    Some(Member { at, seat, name, rest: Vec::from_iter(own.iter().map(word).chain(stage)).join("-") })
+    let variant_words = own_files.into_iter().map(word_for_file).chain(stage_of_command(&start));
+    Some(HostCandidate { index, share, name, variant: Vec::from_iter(variant_words).join("-") })
 }
 
-/// A base that is started without an overlay or a variable is only a host if it has a voter's id to itself.
-fn drop_base_of_placeholders(all: &[StartedProject], group: &mut Vec<Member>) {
-    let size = |one: &Member| {
-        all.get(one.at).map(stages::surest).map(|start| (start.has_values(), start.files.len()))
+/// Removes and returns the one of `files` that sets a node's id, or else its advertised listeners.
+fn take_identity_file(project: &ComposeProject, files: &mut Vec<FileId>) -> Option<FileId> {
+    let ids = nodes::variable_values(project, &nodes::ID_SUFFIXES);
+    let listeners = nodes::variable_values(project, &nodes::ADVERTISED_SUFFIXES);
+    let mut spans = ids.chain(listeners).flat_map(|value| value.slice().spans());
+    let position = spans.find_map(|span| files.iter().position(|file| *file == span.file))?;
+    Some(files.remove(position))
+}
+
+/// Returns the stage in the name of the script, target or job that sets the variables of `start`: `prod` for `deploy-prod.sh`.
+fn stage_of_command(start: &ComposeStart) -> Option<String> {
+    if start.variables.is_empty() {
+        return None;
+    }
+    let (file, routine) = start.routine.as_ref()?;
+    stage_in(&format!("{} {routine}", path::file_name(file)))
+}
+
+/// Removes the *base*, the one candidate with the simplest start, unless it has a voter's id and all other candidates are its peers.
+///
+/// Otherwise the values in the base are only placeholders, which each real host overrides.
+fn remove_base_with_placeholders(projects: &[StartedProject], candidates: &mut Vec<HostCandidate>) {
+    let complexity = |candidate: &HostCandidate| {
+        let start = projects.get(candidate.index)?.main_start();
+        Some((start.has_values(), start.files.len()))
     };
-    let Some((position, base)) = group.iter().enumerate().min_by_key(|(_, one)| size(one)) else { return };
-    let mut others = group.iter().filter(|one| one.at != base.at);
-    if others.clone().any(|one| size(one) == size(base)) {
+    let Some((position, base)) =
+        candidates.iter().enumerate().min_by_key(|(_, candidate)| complexity(candidate))
+    else {
+        return;
+    };
+    let others = || candidates.iter().filter(|candidate| candidate.index != base.index);
+    if others().any(|other| complexity(other) == complexity(base)) {
         return;
     }
 
-    let is_voter = |id: &String| base.seat.voters.iter().any(|entry| entry.starts_with(&format!("{id}@")));
-    if !base.seat.ids.iter().any(is_voter) || !others.all(|one| one.seat.is_beside(&base.seat)) {
-        group.remove(position);
+    let is_voter = |id: &String| base.share.voters.iter().any(|voter| voter.starts_with(&format!("{id}@")));
+    let is_real_host =
+        base.share.node_ids.iter().any(is_voter) && others().all(|other| other.share.is_peer_of(&base.share));
+    if !is_real_host {
+        candidates.remove(position);
     }
 }
 
-/// A stage of one host runs with the other hosts as they are. So those that lack the stage are read once more for it.
-pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<StartedProject>) {
-    let budget = Budget::default();
-    for MissingPeer { at, name, basis, kind } in missing_peers(all, &budget) {
-        let Some(peer) = all.get_mut(at) else { continue };
-        if !budget.keep(peer.project.services.len() * 4 * copies::BYTES_OF_NODE) {
-            continue;
-        }
-        if peer.stage.is_none() {
-            let (title, first) = (stages::title(&reader.sources, &peer.whole()), DeploymentRef::default());
-            let (basis, kind) = (peer.starts.basis(), StageKind::Ordinary);
-            peer.stage = Some(Stage { name: String::new(), title, own_file: None, first, basis, kind });
-            peer.family = at;
-        }
-
-        let mut copy = peer.again(reader, peer.whole());
-        copy.starts.all.clear();
-        copy.earlier = peer.earlier.map(|was| earlier_copy(reader, was, &name).unwrap_or(was));
-        (copy.stage, copy.family) =
-            (peer.stage.clone().map(|own| Stage { name, basis, kind, ..own }), peer.family);
-        all.push(copy);
-    }
+/// Returns `true` if one candidate runs a part of a cluster, and another candidate runs other nodes of it.
+fn contains_peers(candidates: &[HostCandidate]) -> bool {
+    let has_peer = |share: &QuorumShare| candidates.iter().any(|other| share.is_peer_of(&other.share));
+    candidates.iter().any(|candidate| candidate.share.is_partial && has_peer(&candidate.share))
 }
 
-pub(super) fn earlier_copy(
-    reader: &Reader<'_>,
-    original: DeploymentRef,
-    name: &str,
-) -> Option<DeploymentRef> {
-    let stages = &reader.options.earlier?.model.compose.stages.all;
-    let first = stages.get(&original)?.first;
-    stages.iter().find(|(_, stage)| stage.first == first && stage.name == name).map(|(at, _)| *at)
-}
-
-/// The position of a host, and the stage that it lacks.
-struct MissingPeer {
-    at: usize,
-    name: String,
-    basis: StartEvidence,
-    kind: StageKind,
-}
-
-fn missing_peers(all: &[StartedProject], budget: &Budget) -> Vec<MissingPeer> {
-    if all.iter().all(|one| one.stage.is_none()) {
-        return Vec::new();
+/// Makes each candidate a host in `stage`.
+fn name_hosts(projects: &mut [StartedProject], candidates: &[HostCandidate], stage: &str) {
+    let mut taken_names = HashSet::default();
+    for HostCandidate { index, name, variant, .. } in candidates {
+        let Some(started) = projects.get_mut(*index) else { continue };
+        let is_new_name = taken_names.insert(name.clone());
+        let (stage, name) = if is_new_name {
+            (stage, name.clone())
+        } else if !variant.is_empty() && variant != stage {
+            // The same host is also started another way, such as with `compose.debug.yml` on top.
+            (variant.as_str(), name.clone())
+        } else {
+            (stage, stages::claim_free_name(vec![name.clone()], &mut taken_names))
+        };
+        started.host = Some(Host::new(&name, &path::join(&started.project.folder, stage)));
     }
-    let is_open = |one: &StartedProject| one.host.is_none() && one.starts.basis() != StartEvidence::User;
-    let members = all.iter().enumerate().filter(|(_, one)| is_open(one));
-    let members = Vec::from_iter(members.map(|(at, one)| (at, one, Seat::of(&one.project))));
-    let family = |at: usize, one: &StartedProject| if one.stage.is_some() { one.family } else { at };
-    let name = |one: &StartedProject| one.stage.as_ref().map(|stage| stage.name.clone()).unwrap_or_default();
-
-    let mut present: HashSet<_> = members.iter().map(|(at, one, _)| (family(*at, one), name(one))).collect();
-    let mut missing = Vec::new();
-    for (at, one, seat) in members.iter().filter(|(.., seat)| seat.is_partial && budget.spend(members.len()))
-    {
-        for (other_at, other, other_seat) in &members {
-            let is_near = path::parent(&one.project.folder) == path::parent(&other.project.folder);
-            if !is_near || !seat.is_beside(other_seat) {
-                continue;
-            }
-            for (peer_at, peer, needy) in [(*other_at, other, one), (*at, one, other)] {
-                if present.insert((family(peer_at, peer), name(needy))) {
-                    let kind = needy.stage.as_ref().map(|stage| stage.kind).unwrap_or_default();
-                    missing.push(MissingPeer {
-                        at: peer_at,
-                        name: name(needy),
-                        basis: needy.starts.basis(),
-                        kind,
-                    });
-                }
-            }
-        }
-    }
-    missing
 }

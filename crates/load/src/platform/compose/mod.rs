@@ -1,19 +1,25 @@
-//! A deployment for each way in which compose files are started. `kraftlint_reading::compose` lists those ways; here they become stages and
-//! hosts.
+//! Makes a deployment for each way in which compose files are started.
+//!
+//! `kraftlint_reading::compose` lists those ways. This module decides which of them are stages, and which are hosts of one cluster.
 
 pub(crate) mod dotenv_examples;
 mod earlier;
 mod env_examples;
 mod example_values;
 mod extended;
+mod families;
 mod host_identities;
 mod hosts;
 mod nodes;
+mod peers;
 mod plain_starts;
+mod quorum_share;
 mod selections;
 mod stages;
+mod started_project;
 
 pub(super) use stages::word_for;
+pub(super) use started_project::{StartedProject, keep_context, read};
 
 use std::sync::Arc;
 
@@ -21,58 +27,45 @@ use super::docker;
 use crate::shared::prelude::*;
 use env_examples::EnvExamples;
 use kraftlint_model::compose::stage::Stage;
-use kraftlint_model::{DeploymentRef, Host, Platform};
+use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{
-    self, ComposeCommand, ComposeProblem, ComposeProject, ComposeStart, ComposeStarts, StartEvidence,
-    StartKnowledge,
+    self, ComposeCommand, ComposeProblem, ComposeProject, ComposeStarts, StartKnowledge,
 };
 use kraftlint_reading::source::ReadError;
 use kraftlint_reading::text::HOLE;
 
-/// A project, and how it is started.
-#[derive(Default)]
-pub(super) struct StartedProject {
-    pub(super) project: ComposeProject,
-    pub(super) starts: ComposeStarts,
-    /// The name of its stage, if an env file gives it one.
-    pub(super) name: Option<String>,
-    stage: Option<Stage>,
-    /// It is the same for all stages of the same nodes.
-    family: usize,
-    host: Option<Host>,
-    earlier: Option<DeploymentRef>,
-}
-
-pub(super) fn projects(
+/// Reads the Compose projects in `files`. `commands` are the calls of Compose that were parsed from scripts and pipelines.
+pub(super) fn find_projects(
     reader: &mut Reader<'_>,
     files: &[(Candidate, FileId)],
     commands: Vec<ComposeCommand>,
 ) -> Vec<StartedProject> {
-    let yaml =
-        Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
-    let known = StartKnowledge { commands, is_node: nodes::is_node, purpose: nodes::purpose };
-    let (mut found, starts) = compose::projects_with_starts(
+    let yaml_files = files.iter().filter(|(candidate, _)| candidate.role == Role::Yaml);
+    let candidates = Vec::from_iter(yaml_files.map(|(candidate, file)| (*file, candidate.named)));
+    let knowledge =
+        StartKnowledge { commands, is_node: nodes::looks_like_node, purpose: nodes::variable_purpose };
+    let (mut results, starts) = compose::projects_with_starts(
         reader.files,
         &mut reader.sources,
-        &yaml,
+        &candidates,
         reader.options.compose,
-        &known,
+        &knowledge,
     );
+    extended::unmark_running_nodes(&mut results.projects);
 
-    extended::keep_nodes(&mut found.projects);
-
-    for (file, why) in found.skipped {
-        reader.log.note(reader.sources.name(file), false, why);
+    for (file, reason) in results.skipped {
+        reader.log.note(reader.sources.name(file), false, reason);
     }
-    for (file, what) in found.used {
-        reader.log.note(reader.sources.name(file), true, what);
+    for (file, purpose) in results.used {
+        reader.log.note(reader.sources.name(file), true, purpose);
     }
     let variables = starts.iter().flat_map(|starts| &starts.all).flat_map(|start| &start.variables);
     for file in distinct(variables.map(|(name, _)| name.file())) {
         reader.log.note(reader.sources.name(file), true, "sets variables for Compose");
     }
-    reader.log.comments.extend(found.comments);
-    found
+    reader.log.comments.extend(results.comments);
+
+    results
         .projects
         .into_iter()
         .zip(starts)
@@ -80,131 +73,88 @@ pub(super) fn projects(
         .collect()
 }
 
-pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<StartedProject>) {
-    for family in stages::families(&all) {
-        hosts::find(&reader.sources, &mut all, &family);
+/// Divides `projects` into hosts and stages, and adds a deployment for each of them to `model`.
+pub(super) fn add_deployments(reader: &mut Reader<'_>, model: &mut Model, mut projects: Vec<StartedProject>) {
+    for family in families::find(&projects) {
+        hosts::assign_hosts(&reader.sources, &mut projects, &family);
     }
-    model.compose.stages.superseded = earlier::follow(reader, &mut all);
-    for family in stages::families(&all) {
-        stages::name(&reader.sources, &mut all, &family);
+    model.compose.stages.superseded = earlier::link_projects(reader, &mut projects);
+    // The families have changed: hosts belong to none, and linking may add or remove projects.
+    for family in families::find(&projects) {
+        stages::assign_stages(&reader.sources, &mut projects, &family);
     }
-    model.compose.stages.replaced_values = plain_starts::add_plain_starts(reader, &mut all);
-    hosts::add_peers(reader, &mut all);
+    model.compose.stages.replaced_values = plain_starts::add_plain_starts(reader, &mut projects);
+    peers::add_missing_stages(reader, &mut projects);
 
-    let examples = EnvExamples::for_projects(reader, all.iter().map(|one| &one.project));
-    let dotenv_examples = reader.options.compose.run.dotenv_examples.values();
-    for example in dotenv_examples {
-        let file = reader.sources.find(&example.path);
-        model.compose.dotenv_examples.extend(file);
+    let examples = EnvExamples::for_projects(reader, projects.iter().map(|started| &started.project));
+    for example in reader.options.compose.run.dotenv_examples.values() {
+        model.compose.dotenv_examples.extend(reader.sources.find(&example.path));
         model.compose.has_unknown_example_values |= !example.unknown.is_empty();
     }
-    let mut firsts = HashMap::default();
-    model.deployments.reserve(all.len());
-    for one in all {
-        let at = model.deployments.next();
-        let stages = &mut model.compose.stages;
-        if reader.options.is_compared {
-            stages
-                .recorded
-                .extend(earlier::record(&reader.sources, &one).into_iter().map(|start| (at, start)));
-        }
 
-        let StartedProject { mut project, starts, stage, family, host, earlier, .. } = one;
-        examples.add_to_project(reader, &mut project, at);
-        note_missing_env_file(&mut project, &starts);
-        stages
-            .all
-            .extend(stage.map(|stage| (at, Stage { first: *firsts.entry(family).or_insert(at), ..stage })));
-        stages.earlier.extend(earlier.map(|earlier| (at, earlier)));
-        let selections = selections::selections(&project, &starts);
-        stages.selections.extend((!selections.is_empty()).then_some((at, selections)));
-        stages.starts.extend((!starts.all.is_empty()).then_some((at, starts)));
-
-        project.home = host.as_ref().map(|host| host.folder.clone()).or(project.home);
-        model
-            .deployments
-            .push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
+    let mut first_by_family = HashMap::default();
+    model.deployments.reserve(projects.len());
+    for started in projects {
+        add_deployment(reader, model, started, &examples, &mut first_by_family);
     }
 }
 
-/// A variable without a value may be in an `--env-file` that is missing.
-fn note_missing_env_file(project: &mut ComposeProject, starts: &ComposeStarts) {
+/// Adds one project to `model`, with its stage and starts. `first_by_family` has the first deployment of each family added so far.
+fn add_deployment(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    started: StartedProject,
+    examples: &EnvExamples,
+    first_by_family: &mut HashMap<usize, DeploymentRef>,
+) {
+    let deployment = model.deployments.next();
+    let stages = &mut model.compose.stages;
+    if reader.options.is_compared {
+        let recorded = earlier::record_starts(&reader.sources, &started);
+        stages.recorded.extend(recorded.into_iter().map(|start| (deployment, start)));
+    }
+
+    let StartedProject { mut project, starts, stage, family, host, earlier, .. } = started;
+    examples.add_to_project(reader, &mut project, deployment);
+    blame_missing_env_file(&mut project, &starts);
+
+    if let Some(stage) = stage {
+        let first = *first_by_family.entry(family).or_insert(deployment);
+        stages.all.insert(deployment, Stage { first, ..stage });
+    }
+    if let Some(earlier) = earlier {
+        stages.earlier.insert(deployment, earlier);
+    }
+    let selections = selections::profile_selections(&project, &starts);
+    if !selections.is_empty() {
+        stages.selections.insert(deployment, selections);
+    }
+    if !starts.all.is_empty() {
+        stages.starts.insert(deployment, starts);
+    }
+
+    if let Some(host) = &host {
+        project.home = Some(host.folder.clone());
+    }
+    model
+        .deployments
+        .push(Deployment { host: host.map(Arc::new), ..docker::deployment(Platform::Compose, project) });
+}
+
+/// If each start has an `--env-file` that is missing, reports that file in place of the unset variables, which it may well set.
+fn blame_missing_env_file(project: &mut ComposeProject, starts: &ComposeStarts) {
     let Some(start) = starts.without_an_env_file() else { return };
-    let Some((missing, _)) = start.missing_env_file() else { return };
+    let Some((missing_file, _)) = start.missing_env_file() else { return };
     project
         .problems
         .retain(|problem| !matches!(problem, ComposeProblem::Unset { .. } | ComposeProblem::Required { .. }));
-    let path = missing.replace(HOLE, "*");
-    let why = format!("env file {path} could not be read: {}", ReadError::Missing);
-    project.problems.extend(
-        start
-            .place
-            .map(|place| ComposeProblem::NotSeen(InputGap::new(place, GapCause::MissingEnvFile(path), why))),
-    );
-}
 
-impl StartedProject {
-    pub(super) fn new(project: ComposeProject, starts: ComposeStarts) -> StartedProject {
-        StartedProject { project, starts, ..StartedProject::default() }
-    }
-
-    /// All of its files, with the values that it was read with.
-    pub(super) fn whole(&self) -> ComposeStart {
-        match self.starts.all.first() {
-            Some(first) => ComposeStart {
-                files: self.project.files.clone(),
-                basis: self.starts.basis(),
-                ..first.clone()
-            },
-            None => ComposeStart::of(&self.project, StartEvidence::Stacked),
-        }
-    }
-
-    /// The project of a `start` that is much like its own.
-    pub(super) fn again(&self, reader: &mut Reader<'_>, start: ComposeStart) -> StartedProject {
-        let (mut project, selected_profiles) = read(reader, &start, None);
-        let templates = self.project.services.iter().filter(|service| service.template);
-        keep_context(
-            &mut project,
-            &self.project.problems,
-            &templates.map(|service| service.name.as_str()).collect(),
-        );
-        project.fragment = self.project.fragment;
-        StartedProject::new(
-            project,
-            ComposeStarts { all: vec![start], selected_profiles, ..self.starts.clone() },
-        )
-    }
-}
-
-/// The project of one start, with `-p name`, and the profiles that its variables select.
-pub(super) fn read(
-    reader: &mut Reader<'_>,
-    start: &ComposeStart,
-    name: Option<&str>,
-) -> (ComposeProject, Vec<String>) {
-    let last_known = reader.sources.ids().last();
-    let (mut found, profiles) = start.read(name, reader.files, &mut reader.sources, reader.options.compose);
-
-    let is_new = |file: FileId| Some(file) > last_known;
-    for (file, what) in found.used.into_iter().filter(|(file, _)| is_new(*file)) {
-        reader.log.note(reader.sources.name(file), true, what);
-    }
-    reader.log.comments.extend(found.comments.into_iter().filter(|comment| is_new(comment.file)));
-    (found.projects.pop().unwrap_or_default(), profiles)
-}
-
-/// Gives a project that was read again what only the other files of the repository have shown about it.
-pub(super) fn keep_context(new: &mut ComposeProject, problems: &[ComposeProblem], templates: &HashSet<&str>) {
-    let unset = |problem: &ComposeProblem| {
-        if let ComposeProblem::Unset { span, .. } = problem { Some(*span) } else { None }
-    };
-    let set_nowhere: HashSet<Span> = problems.iter().filter_map(unset).collect();
-    new.problems.retain(|problem| unset(problem).is_none_or(|span| set_nowhere.contains(&span)));
-    new.problems
-        .extend(problems.iter().filter(|one| matches!(one, ComposeProblem::Undeclared { .. })).cloned());
-
-    for service in &mut new.services {
-        service.template |= templates.contains(service.name.as_str());
-    }
+    let Some(place) = start.place else { return };
+    let path = missing_file.replace(HOLE, "*");
+    let reason = format!("env file {path} could not be read: {}", ReadError::Missing);
+    project.problems.push(ComposeProblem::NotSeen(InputGap::new(
+        place,
+        GapCause::MissingEnvFile(path),
+        reason,
+    )));
 }

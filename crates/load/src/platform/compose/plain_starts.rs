@@ -1,79 +1,111 @@
-//! The start that no command shows: a project with the [plain values](crate::shared::compose::plain_values) that each known start replaces.
+//! Finds *plain starts*: a `docker compose up` with the [values](crate::shared::compose::plain_values) that all known commands override.
 //!
-//! People may well type `docker compose up` themselves. So it becomes a further stage, if the caller asks for that.
+//! If every script runs `PORT=9094 docker compose up`, no command uses the `PORT` in `.env`. But people may well type `docker compose up`
+//! themselves, so that start becomes a further stage if the options ask for it.
 
-use super::{StartedProject, hosts, nodes, stages};
+use super::started_project::StartedProject;
+use super::{earlier, nodes, stages};
 use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, PlainValueSource};
 use crate::shared::prelude::*;
-use kraftlint_model::DeploymentRef;
-use kraftlint_model::compose::stage::{ReplacedValues, Stage, StageKind};
+use kraftlint_model::compose::stage::ReplacedValues;
 use kraftlint_model::uncertainty::doubts::DoubtedClaim;
 use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 
-/// The name of its stage, or the end of that name if its files have several.
-const NAME: &str = "plain";
+/// The name of the stage of a plain start. If a family has several, the later ones use it as a suffix.
+const STAGE_NAME: &str = "plain";
 
-/// Adds the plain starts if the options ask for them, and says whether there are any.
-pub(super) fn add_plain_starts(reader: &mut Reader<'_>, all: &mut Vec<StartedProject>) -> ReplacedValues {
+struct PlainStart {
+    /// The index of the project that the start is derived from.
+    origin: usize,
+    start: ComposeStart,
+    /// The kind of values that the known starts override.
+    replaced: ReplacedValues,
+}
+
+/// Appends a project for each plain start, if the options ask for that. In any case, returns the kind of values that only they use.
+pub(super) fn add_plain_starts(
+    reader: &mut Reader<'_>,
+    projects: &mut Vec<StartedProject>,
+) -> ReplacedValues {
     let mut replaced = ReplacedValues::None;
-    let mut families = HashSet::default();
-    for (at, start, own) in find(reader, all) {
-        replaced = replaced.max(own);
-        if let Some(known) = all.get_mut(at).filter(|_| reader.options.assumes_plain_starts) {
-            let is_first = known.stage.is_none() || families.insert(known.family);
-            let plain = stage_beside(reader, known, at, start, is_first);
-            all.push(plain);
+    let mut seen_families = HashSet::default();
+    for plain in find_plain_starts(reader, projects) {
+        replaced = replaced.max(plain.replaced);
+        if !reader.options.assumes_plain_starts {
+            continue;
         }
+        let Some(origin) = projects.get_mut(plain.origin) else { continue };
+
+        let name = match &origin.stage {
+            Some(stage) if !seen_families.insert(origin.family) => format!("{}-{STAGE_NAME}", stage.name),
+            Some(_) => STAGE_NAME.to_owned(),
+            None => {
+                // With an empty stage name, the nodes keep their names, so that baselines and settings still find them.
+                origin.stage =
+                    Some(stages::ordinary_stage(&reader.sources, String::new(), &origin.main_start()));
+                origin.family = plain.origin;
+                STAGE_NAME.to_owned()
+            }
+        };
+        let project = read_as_stage(reader, origin, plain.start, name);
+        projects.push(project);
     }
     replaced
 }
 
-/// Each plain start, with the position of the project that it is made from.
-fn find(reader: &Reader<'_>, all: &[StartedProject]) -> Vec<(usize, ComposeStart, ReplacedValues)> {
-    if all.iter().flat_map(|one| &one.starts.all).all(|start| start.variables.is_empty()) {
+/// Returns at most one plain start for each combination of compose files and env files that has nodes.
+fn find_plain_starts(reader: &Reader<'_>, projects: &[StartedProject]) -> Vec<PlainStart> {
+    if projects.iter().flat_map(|started| &started.starts.all).all(|start| start.variables.is_empty()) {
         return Vec::new();
     }
-    let mut by_files = Groups::default();
-    for (at, one) in all.iter().enumerate().filter(|(_, one)| nodes::of(&one.project).next().is_some()) {
-        by_files.add((&one.project.files, &one.project.env_files), (at, one));
-    }
 
-    let index = CallIndex::new(reader);
-    let mut found = Vec::new();
-    for group in by_files.into_values() {
-        let (positions, projects): (Vec<_>, Vec<_>) = group.into_iter().unzip();
-        if let Some((at, (start, replaced))) = positions.first().zip(plain_start(reader, &projects, &index)) {
-            found.push((*at, start, replaced));
+    let mut projects_by_files = Groups::default();
+    for (index, started) in projects.iter().enumerate() {
+        if nodes::in_project(&started.project).next().is_some() {
+            projects_by_files.add((&started.project.files, &started.project.env_files), (index, started));
         }
     }
-    found
+
+    let calls = CallIndex::new(reader);
+    projects_by_files.into_values().filter_map(|group| plain_start(reader, &group, &calls)).collect()
 }
 
-/// The first start of these projects, without the variables that all of them replace. `None` if there are none.
+/// Returns the start of the first project in `group`, without the variables that all projects in it override. Returns `None` if there
+/// are no such variables. `group` has the index of each project, too.
 fn plain_start(
     reader: &Reader<'_>,
-    projects: &[&StartedProject],
-    index: &CallIndex<'_>,
-) -> Option<(ComposeStart, ReplacedValues)> {
-    // The variables of a host say which node it is.
-    if projects.iter().any(|one| one.host.is_some()) {
+    group: &[(usize, &StartedProject)],
+    calls: &CallIndex<'_>,
+) -> Option<PlainStart> {
+    let projects = || group.iter().map(|(_, started)| *started);
+    // The variables of a host decide which node it is, so it cannot be started without them.
+    if projects().any(|started| started.host.is_some()) {
         return None;
     }
-    let (first, mut starts) = (projects.first()?, KnownStarts::default());
-    projects.iter().flat_map(|one| &one.starts.all).for_each(|start| starts.add(start, index));
-    let mut in_all = names(first);
-    for other in projects.iter().skip(1).map(|one| names(one)) {
-        in_all.retain(|name| other.contains(name));
+    let &(origin, first) = group.first()?;
+
+    let mut known_starts = KnownStarts::default();
+    for start in projects().flat_map(|started| &started.starts.all) {
+        known_starts.add(start, calls);
     }
-    if in_all.is_empty() {
+    let mut always_set = variable_names(first);
+    for names in projects().skip(1).map(variable_names) {
+        always_set.retain(|name| names.contains(name));
+    }
+    if always_set.is_empty() {
         return None;
     }
 
-    let mut usages = plain_values::usages(reader, &first.project.files, &first.project.env_files);
-    usages.retain(|usage| usage.source != PlainValueSource::Nowhere && in_all.remove(usage.name.as_str()));
-    let mut doubts =
-        usages.iter().filter_map(|usage| starts.doubt(reader, index, usage, &first.project.env_files));
-    let is_suspect = doubts.any(|doubt| doubt.about == DoubtedClaim::Replaced);
+    let env_files = &first.project.env_files;
+    let mut usages = plain_values::usages(reader, &first.project.files, env_files);
+    usages
+        .retain(|usage| usage.source != PlainValueSource::Nowhere && always_set.remove(usage.name.as_str()));
+    if usages.is_empty() {
+        return None;
+    }
+    let mut doubts = usages.iter().filter_map(|usage| known_starts.doubt(reader, calls, usage, env_files));
+    let is_probably_used = doubts.any(|doubt| doubt.about == DoubtedClaim::Replaced);
+    let replaced = if is_probably_used { ReplacedValues::ProbablyUsed } else { ReplacedValues::OnlyDefaults };
 
     let mut start = ComposeStart {
         basis: StartEvidence::Plain,
@@ -82,42 +114,26 @@ fn plain_start(
         series: None,
         ..first.whole()
     };
-    let dropped: HashSet<&str> = usages.iter().map(|usage| usage.name.as_str()).collect();
-    start.variables.retain(|(name, _)| !dropped.contains(name.as_str()));
-    let replaced = if is_suspect { ReplacedValues::ProbablyUsed } else { ReplacedValues::OnlyDefaults };
-    (!dropped.is_empty()).then_some((start, replaced))
+    let overridden: HashSet<&str> = usages.iter().map(|usage| usage.name.as_str()).collect();
+    start.variables.retain(|(name, _)| !overridden.contains(name.as_str()));
+    Some(PlainStart { origin, start, replaced })
 }
 
-/// The variables that a project was read with.
-fn names(one: &StartedProject) -> HashSet<&str> {
-    one.starts.all.iter().take(1).flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
+/// Returns the names of the shell variables that a project was read with, which are those of its first start.
+fn variable_names(started: &StartedProject) -> HashSet<&str> {
+    let Some(start) = started.starts.all.first() else { return HashSet::default() };
+    start.variables.iter().map(|(name, _)| name.as_str()).collect()
 }
 
-/// The `known` project keeps its names, so that baselines and settings still find its nodes.
-fn stage_beside(
+/// Reads the project of a plain `start`, as the stage `name` in the family of `origin`.
+fn read_as_stage(
     reader: &mut Reader<'_>,
-    known: &mut StartedProject,
-    position: usize,
+    origin: &StartedProject,
     start: ComposeStart,
-    is_first: bool,
+    name: String,
 ) -> StartedProject {
-    let stage = |name, start: &ComposeStart| Stage {
-        name,
-        title: stages::title(&reader.sources, start),
-        own_file: None,
-        first: DeploymentRef::default(),
-        basis: start.basis,
-        kind: StageKind::Ordinary,
-    };
-    if known.stage.is_none() {
-        (known.stage, known.family) = (Some(stage(String::new(), &stages::surest(known))), position);
-    }
-    let name = match known.stage.as_ref().map(|own| own.name.as_str()) {
-        Some(own) if !is_first => format!("{own}-{NAME}"),
-        _ => NAME.to_owned(),
-    };
-    let earlier = known.earlier.and_then(|was| hosts::earlier_copy(reader, was, &name));
-    let stage = stage(name, &start);
-    let stage = Some(Stage { title: format!("{} ({NAME})", stage.title), ..stage });
-    StartedProject { stage, earlier, family: known.family, ..known.again(reader, start) }
+    let earlier = origin.earlier.and_then(|project| earlier::sibling_stage(reader, project, &name));
+    let mut stage = stages::ordinary_stage(&reader.sources, name, &start);
+    stage.title = format!("{} ({STAGE_NAME})", stage.title);
+    StartedProject { stage: Some(stage), earlier, family: origin.family, ..origin.again(reader, start) }
 }

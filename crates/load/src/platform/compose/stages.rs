@@ -1,175 +1,162 @@
-//! Names the projects that share the lines of their nodes, by what each has to itself.
+//! Gives each project of a [family](super::families) a stage, with a name and a title made from the files that set it apart.
 
-use super::{StartedProject, nodes};
+use super::families::{SharedProjectFiles, input_files};
+use super::started_project::StartedProject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::{BASE_ALONE, Stage, StageKind};
 use kraftlint_reading::compose::{ComposeStart, StartEvidence, is_default_file, stage_in};
-use kraftlint_reading::sort::DisjointSets;
 
-/// With more files, a title only has the first and the last two.
-const MAX_IN_TITLE: usize = 4;
+/// A title with more files than this only lists the first one and the last two.
+const MAX_FILES_IN_TITLE: usize = 4;
 
-/// The positions of the projects that are stages of each other.
-pub(super) fn families(all: &[StartedProject]) -> Vec<Vec<usize>> {
-    let mut by_node = Groups::default();
-    for (at, StartedProject { project, .. }) in
-        all.iter().enumerate().filter(|(_, one)| !one.starts.all.is_empty() && one.host.is_none())
-    {
-        for node in nodes::of(project).filter(|node| project.files.contains(&node.file)) {
-            by_node.add(node.name.span(), (at, project.home.as_ref()));
-        }
-    }
+/// The parts of file names that say nothing about a stage.
+const GENERIC_WORDS: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", "yml"];
 
-    let (mut related, mut members) = (DisjointSets::new(all.len()), Vec::new());
-    for users in by_node.into_values() {
-        // The `.env` in the folder of each host may name the same files.
-        let has_homes = distinct(users.iter().filter_map(|(_, home)| *home)).len() > 1;
-        let mut firsts = HashMap::default();
-        for (at, home) in users {
-            related.join(at, *firsts.entry(home.filter(|_| has_homes)).or_insert(at));
-            members.push(at);
-        }
-    }
-    members.extend(all.iter().enumerate().filter(|(_, one)| one.name.is_some()).map(|(at, _)| at));
+/// Sets the stage of each project in `family`, which is a list of indices into `projects`.
+///
+/// A stage with an empty name adds no prefix to the names of its nodes.
+pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], family: &[usize]) {
+    let members = || family.iter().filter_map(|index| projects.get(*index));
+    let shared_files = SharedProjectFiles::new(sources, members());
+    let is_base_and_one_overlay = family.len() == 2
+        && members().any(|member| member.starts.basis() == StartEvidence::BaseAlone)
+        && members().all(|member| !member.whole().has_values());
+    let has_assumed_member = members().any(|member| member.starts.is_assumed());
 
-    let mut families = Groups::default();
-    distinct(members).into_iter().for_each(|at| families.add(related.find(at), at));
-    let has_name = |at: &usize| all.get(*at).is_some_and(|one| one.name.is_some());
-    families.into_values().filter(|family| family.len() > 1 || family.iter().any(has_name)).collect()
-}
+    let mut taken_names: HashSet<String> = members().filter_map(|member| member.name.clone()).collect();
+    for index in family {
+        let Some(member) = projects.get_mut(*index) else { continue };
+        let start = member.main_start();
+        let basis = member.starts.basis();
+        let own_files = shared_files.distinguishing_files(sources, &start);
 
-pub(super) fn name(sources: &Sources, all: &mut [StartedProject], family: &[usize]) {
-    let members = || family.iter().filter_map(|at| all.get(*at));
-    let shared = SharedProjectFiles::of(sources, members());
-    let has_one_overlay = family.len() == 2
-        && members().any(|one| one.starts.basis() == StartEvidence::BaseAlone)
-        && members().all(|one| !one.whole().has_values());
-    let has_assumed = members().any(|one| one.starts.is_assumed());
-
-    let mut taken: HashSet<String> = members().filter_map(|one| one.name.clone()).collect();
-    for at in family {
-        let Some(one) = all.get_mut(*at) else { continue };
-        let (start, basis) = (surest(one), one.starts.basis());
-        let own = shared.own_files(sources, &start);
-
-        let name = match (&one.name, basis) {
+        let name = match (&member.name, basis) {
             (Some(name), _) => name.clone(),
             (_, StartEvidence::User) => String::new(),
-            (_, StartEvidence::BaseAlone) if has_one_overlay => BASE_ALONE.to_owned(),
-            _ if has_one_overlay => String::new(),
-            _ => first_free(possible_names(sources, &start, &own), &mut taken),
+            (_, StartEvidence::BaseAlone) if is_base_and_one_overlay => BASE_ALONE.to_owned(),
+            _ if is_base_and_one_overlay => String::new(),
+            _ => claim_free_name(candidate_names(sources, &start, &own_files), &mut taken_names),
         };
-        let own_file = own.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
-        one.stage = Some(Stage {
-            name,
-            title: title(sources, &start),
-            own_file,
-            first: DeploymentRef::default(),
-            basis,
-            kind: match () {
-                () if one.starts.is_assumed() => StageKind::Assumed,
-                () if has_assumed && start.has_trial_overlay => StageKind::Trial,
-                () => StageKind::Ordinary,
-            },
-        });
-        one.family = family.first().copied().unwrap_or_default();
+        let kind = if member.starts.is_assumed() {
+            StageKind::Assumed
+        } else if has_assumed_member && start.has_trial_overlay {
+            StageKind::Trial
+        } else {
+            StageKind::Ordinary
+        };
+        let own_file = own_files.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
+
+        member.stage = Some(Stage { own_file, basis, kind, ..ordinary_stage(sources, name, &start) });
+        member.family = family.first().copied().unwrap_or_default();
     }
 }
 
-/// The start by which people know the project.
-pub(super) fn surest(one: &StartedProject) -> ComposeStart {
-    let start =
-        one.starts.all.iter().min_by_key(|start| (start.basis, start.files.len(), start.has_values()));
-    start.cloned().unwrap_or_else(|| one.whole())
-}
-
-/// The compose files and env files that all projects of a family have.
-pub(super) struct SharedProjectFiles(Vec<FileId>);
-
-impl SharedProjectFiles {
-    pub(super) fn of<'s>(
-        sources: &Sources,
-        family: impl Iterator<Item = &'s StartedProject>,
-    ) -> SharedProjectFiles {
-        let mut each = family.map(|one| files_of(sources, &one.whole()));
-        let mut shared = each.next().unwrap_or_default();
-        each.for_each(|files| shared.retain(|file| files.contains(file)));
-        SharedProjectFiles(shared)
-    }
-
-    pub(super) fn own_files(&self, sources: &Sources, start: &ComposeStart) -> Vec<FileId> {
-        files_of(sources, start).into_iter().filter(|file| !self.0.contains(file)).collect()
+/// Returns an ordinary stage for `start`. Its [`Stage::first`] is only filled in when the project is added to the model.
+pub(super) fn ordinary_stage(sources: &Sources, name: String, start: &ComposeStart) -> Stage {
+    Stage {
+        name,
+        title: title(sources, start),
+        own_file: None,
+        first: DeploymentRef::default(),
+        basis: start.basis,
+        kind: StageKind::Ordinary,
     }
 }
 
-fn files_of(sources: &Sources, start: &ComposeStart) -> Vec<FileId> {
-    start.files.iter().copied().chain(start.env_files.iter().filter_map(|name| sources.find(name))).collect()
-}
+/// Returns the possible names for the stage of `start`, the best first. `own_files` are the files that set it apart from its family.
+fn candidate_names(sources: &Sources, start: &ComposeStart, own_files: &[FileId]) -> Vec<String> {
+    let words = distinguishing_words(sources, start, own_files);
+    let stage_word = stage_in(&words.join("-"));
 
-/// The best first.
-fn possible_names(sources: &Sources, start: &ComposeStart, own: &[FileId]) -> Vec<String> {
-    let mut words = Vec::from_iter(own.iter().map(|file| word_for(sources.name(*file), &start.folder)));
-    if let Some((file, routine)) = start.routine.as_ref().filter(|_| !start.variables.is_empty()) {
-        // Any other value may be a secret.
-        let stage =
-            start.variables.iter().map(|(_, value)| value.as_str()).find(|value| by_name::is_stage(value));
-        words.push(word_for(stage.unwrap_or(if routine.is_empty() { file } else { routine }), &start.folder));
-    }
-    words.retain(|word| !word.is_empty());
-    words.dedup();
-
-    let is_default = |file: &FileId| {
+    let is_found_by_compose = |file: &FileId| {
         let name = sources.name(*file);
         is_default_file(path::file_name(name)) && path::parent(name) == start.folder
     };
-    let stage = stage_in(&words.join("-"));
-    let is_plain = start.basis == StartEvidence::Dotenv
-        || start.variables.is_empty() && own.iter().all(is_default)
-        || start.is_assumed && start.basis != StartEvidence::Rival && stage.is_none();
-    let name = match words.as_slice() {
+    let is_plain_up = start.basis == StartEvidence::Dotenv
+        || (start.variables.is_empty() && own_files.iter().all(is_found_by_compose));
+    let is_assumed_base = start.is_assumed && start.basis != StartEvidence::Rival && stage_word.is_none();
+
+    let mut names = Vec::new();
+    if is_plain_up || is_assumed_base {
+        names.push(String::new());
+    }
+    names.extend(stage_word);
+    names.push(match words.as_slice() {
         [] => BASE_ALONE.to_owned(),
         [_, _, .., last] => last.clone(),
-        few => few.join("-"),
-    };
-    is_plain.then(String::new).into_iter().chain(stage).chain([name]).collect()
+        one_or_two => one_or_two.join("-"),
+    });
+    names
 }
 
-/// `prod` for `docker-compose.prod.yml`, `.env.prod` and `prod/compose.yml`.
-pub(crate) fn word_for(file: &str, folder: &str) -> String {
-    const USUAL: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", "yml"];
-    let telling = |name: &str| {
-        Vec::from_iter(name.split(|c: char| !c.is_alphanumeric()).filter(|word| !USUAL.contains(word)))
-            .join("-")
-    };
-    let (own, above) = (telling(path::file_name(file)), telling(path::file_name(path::parent(file))));
-    match own.as_str() {
-        _ if path::is_below(folder, path::parent(file)) => own,
-        "" | "override" => above,
-        _ if by_name::is_stage(&above) => format!("{above}-{own}"),
-        _ => own,
+/// Returns the words in the names of `own_files`, and one for the command of `start` if that sets variables.
+fn distinguishing_words(sources: &Sources, start: &ComposeStart, own_files: &[FileId]) -> Vec<String> {
+    let mut words = Vec::from_iter(own_files.iter().map(|file| word_for(sources.name(*file), &start.folder)));
+    if !start.variables.is_empty()
+        && let Some((file, routine)) = &start.routine
+    {
+        // Only a value such as `prod` may become part of a name. Any other value may be a secret.
+        let stage_value =
+            start.variables.iter().map(|(_, value)| value.as_str()).find(|value| by_name::is_stage(value));
+        let command_name = if routine.is_empty() { file } else { routine };
+        words.push(word_for(stage_value.unwrap_or(command_name), &start.folder));
+    }
+    words.retain(|word| !word.is_empty());
+    words.dedup();
+    words
+}
+
+/// Returns the word that distinguishes `file` within a project: `prod` for `docker-compose.prod.yml`, `.env.prod` and `prod/compose.yml`.
+// RENAME distinguishing_word
+pub(crate) fn word_for(file: &str, project_folder: &str) -> String {
+    let file_word = without_generic_words(path::file_name(file));
+    if path::is_below(project_folder, path::parent(file)) {
+        return file_word;
+    }
+
+    let folder_word = without_generic_words(path::file_name(path::parent(file)));
+    match file_word.as_str() {
+        "" | "override" => folder_word,
+        _ if by_name::is_stage(&folder_word) => format!("{folder_word}-{file_word}"),
+        _ => file_word,
     }
 }
 
-pub(super) fn first_free(names: Vec<String>, taken: &mut HashSet<String>) -> String {
-    let last = names.last().cloned().unwrap_or_default();
+/// Joins the meaningful words of a file name with hyphens: `prod-eu` for `compose.prod.eu.yml`.
+fn without_generic_words(name: &str) -> String {
+    let words = name.split(|c: char| !c.is_alphanumeric()).filter(|word| !GENERIC_WORDS.contains(word));
+    Vec::from_iter(words).join("-")
+}
+
+/// Returns the first of `candidates` that is not `taken`, and adds it there. If all are taken, the last one gets a number, as in `prod-2`.
+pub(super) fn claim_free_name(candidates: Vec<String>, taken: &mut HashSet<String>) -> String {
+    let last = candidates.last().cloned().unwrap_or_default();
     let numbered = (2..=taken.len() + 2).map(|number| format!("{last}-{number}"));
-    names.into_iter().chain(numbered).find(|name| taken.insert(name.clone())).unwrap_or_default()
+    candidates.into_iter().chain(numbered).find(|name| taken.insert(name.clone())).unwrap_or_default()
 }
 
-pub(super) fn title(sources: &Sources, start: &ComposeStart) -> String {
-    let folder = path::child(&start.folder, "");
+/// Describes `start` by its files, and by its command if that sets variables: `mq/compose.yml + compose.prod.yml + Makefile (deploy)`.
+fn title(sources: &Sources, start: &ComposeStart) -> String {
     let mut parts =
-        Vec::from_iter(files_of(sources, start).iter().map(|file| sources.name(*file).to_owned()));
-    match start.routine.as_ref().filter(|_| !start.variables.is_empty()) {
-        Some((file, routine)) if !routine.is_empty() => parts.push(format!("{file} ({routine})")),
-        Some((file, _)) => parts.push(file.clone()),
-        None => {}
+        Vec::from_iter(input_files(sources, start).iter().map(|file| sources.name(*file).to_owned()));
+    if !start.variables.is_empty()
+        && let Some((file, routine)) = &start.routine
+    {
+        parts.push(if routine.is_empty() { file.clone() } else { format!("{file} ({routine})") });
     }
-    if parts.len() > MAX_IN_TITLE {
+    if parts.len() > MAX_FILES_IN_TITLE {
         let middle = 1..parts.len() - 2;
         parts.splice(middle.clone(), [format!("{} other files", middle.len())]);
     }
-    let later = parts.iter().skip(1).map(|part| part.strip_prefix(&folder).unwrap_or(part));
-    Vec::from_iter(parts.first().map(String::as_str).into_iter().chain(later)).join(" + ")
+
+    // Only the first part repeats the folder of the project.
+    let Some((first, rest)) = parts.split_first() else { return String::new() };
+    let folder_prefix = path::child(&start.folder, "");
+    let mut title = first.clone();
+    for part in rest {
+        title.push_str(" + ");
+        title.push_str(part.strip_prefix(&folder_prefix).unwrap_or(part));
+    }
+    title
 }

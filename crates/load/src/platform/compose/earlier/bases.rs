@@ -1,0 +1,101 @@
+//! Takes base files out of the comparison of two revisions if they are only assumed to run without their overlays.
+//!
+//! A *trial overlay*, such as `compose.dev.yml`, does not prove that nobody runs the base alone, so kraftlint assumes that start too.
+//! But when a command gains or loses such an overlay, the data stays with the command.
+
+use super::starts::{EarlierStart, LaterStart};
+use crate::platform::compose::started_project::StartedProject;
+use crate::shared::prelude::*;
+use kraftlint_model::DeploymentRef;
+use kraftlint_model::compose::stage::Stages;
+use kraftlint_reading::compose::StartEvidence;
+
+/// Unlinks the assumed earlier bases of commands that have lost their trial overlay.
+///
+/// Returns those [superseded](Stages::superseded) projects.
+pub(super) fn drop_superseded(
+    earlier_stages: &Stages,
+    later_starts: &mut [LaterStart<'_>],
+) -> HashSet<DeploymentRef> {
+    let mut superseded = HashSet::default();
+    let mut lost_stage_names = HashSet::default();
+    for later in later_starts.iter().filter(|later| !later.recorded.has_trial_overlay) {
+        if let Some(predecessor) = later.predecessor
+            && predecessor.recorded.basis.is_proved()
+            && predecessor.recorded.has_trial_overlay
+        {
+            let assumed_bases = later.related.iter().filter(|earlier| earlier.recorded.is_assumed);
+            superseded.extend(assumed_bases.map(|base| base.project));
+            lost_stage_names.extend(earlier_stages.all.get(&predecessor.project).map(|stage| &stage.name));
+        }
+    }
+
+    // A base that is still assumed, for example on another host, stays in the comparison.
+    for predecessor in
+        later_starts.iter().filter(|later| later.recorded.is_assumed).filter_map(|later| later.predecessor)
+    {
+        superseded.remove(&predecessor.project);
+    }
+
+    // Hosts that never had the overlay were copied for its stage. Those copies have no starts, and go away with the stage.
+    for (project, stage) in &earlier_stages.all {
+        if lost_stage_names.contains(&stage.name)
+            && !stage.name.is_empty()
+            && !earlier_stages.starts.contains_key(project)
+        {
+            superseded.insert(*project);
+        }
+    }
+
+    for later in later_starts {
+        later.related.retain(|earlier| !superseded.contains(&earlier.project));
+        later.predecessor = later.predecessor.filter(|earlier| !superseded.contains(&earlier.project));
+    }
+    superseded
+}
+
+/// Removes the starts of the assumed later bases of commands that have gained a trial overlay. Returns the indices of their projects.
+pub(super) fn drop_abandoned(later_starts: &mut Vec<LaterStart<'_>>) -> Vec<usize> {
+    let mut gained_overlay = HashSet::default();
+    for later in later_starts.iter() {
+        if later.recorded.basis.is_proved()
+            && later.recorded.has_trial_overlay
+            && let Some(predecessor) = later.predecessor
+            && !predecessor.recorded.has_trial_overlay
+        {
+            gained_overlay.insert(predecessor.project);
+        }
+    }
+
+    let has_gained_overlay = |earlier: &EarlierStart<'_>| gained_overlay.contains(&earlier.project);
+    let is_abandoned = |later: &mut LaterStart<'_>| {
+        let continues_assumed_base = later
+            .predecessor
+            .is_some_and(|earlier| earlier.recorded.is_assumed && !has_gained_overlay(&earlier));
+        later.recorded.is_assumed && !continues_assumed_base && later.related.iter().any(has_gained_overlay)
+    };
+    later_starts.extract_if(.., is_abandoned).map(|later| later.project_index).collect()
+}
+
+/// Returns the indices of the projects that start existing files as a base alone, although nothing shows that they ever ran that way.
+pub(super) fn find_never_started(
+    projects: &[StartedProject],
+    later_starts: &[LaterStart<'_>],
+) -> HashSet<usize> {
+    let mut successor_counts: HashMap<DeploymentRef, usize> = HashMap::default();
+    for earlier_project in projects.iter().filter_map(|started| started.earlier) {
+        *successor_counts.entry(earlier_project).or_default() += 1;
+    }
+    let is_continued_elsewhere = |earlier: EarlierStart<'_>| {
+        earlier.recorded.basis != StartEvidence::BaseAlone
+            && successor_counts.get(&earlier.project).is_some_and(|count| *count > 1)
+    };
+
+    let mut never_started = HashSet::default();
+    for later in later_starts.iter().filter(|later| later.start.basis == StartEvidence::BaseAlone) {
+        if !later.related.is_empty() && later.predecessor.is_none_or(is_continued_elsewhere) {
+            never_started.insert(later.project_index);
+        }
+    }
+    never_started
+}
