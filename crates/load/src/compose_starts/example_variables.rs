@@ -1,75 +1,99 @@
-//! The Compose variables that have no value because `.env` is missing, although an example file next to it sets them.
+//! Records which unknown Compose variables of a node are set in an example of the missing `.env`, such as `.env.example`.
 //!
-//! `--strict` and comparisons report on the model without the values of examples. Their summary names the file to copy.
+//! `--strict` and comparisons do not use the values of examples. Their summary names the file to copy.
 
 use crate::shared::files::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
 use crate::shared::prelude::*;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::text::HOLE;
 
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let mut examples = HashMap::default();
-    let mut found = Vec::new();
-    for node in model.nodes.iter() {
-        let left_unknown = uses_of_unknown_values(reader, model, node);
-        if !left_unknown.is_empty() {
-            found.push((node.at, left_unknown));
-        }
-        let Some(project) = model.deployment_of(node.process).filter(|one| lacks_env_file(one)) else {
-            continue;
-        };
-        let unknown = unknown_values(model, node);
-        if unknown.is_empty() {
-            continue;
-        }
-
-        let example =
-            examples.entry(&project.folder).or_insert_with(|| read_example(reader, &project.folder));
-        let Some((file, names)) = example else { continue };
-        let places = unknown
-            .into_iter()
-            .filter(|place| names.contains(variable_at_start(&reader.sources.text(*place))));
-        found.push((node.at, Vec::from_iter(places.map(|place| (place, file.clone())))));
-    }
-    model.update_nodes(found, |node, places| node.set_in_examples = places);
+/// The example for a missing `.env`.
+struct Example {
+    path: String,
+    /// The variables that have a non-empty value.
+    variable_names: HashSet<String>,
 }
 
-/// The values that a node's example leaves to each host, and the places that use them, each with the path of that example.
-fn uses_of_unknown_values(reader: &Reader<'_>, model: &Model, node: &Node) -> Vec<(Span, String)> {
-    let own = model.deployment_of(node.process).and_then(|project| project.env_files.last());
-    let Some((example, process)) =
-        own.and_then(|file| as_dotenv_example(reader, *file)).zip(model.process_of(node))
+/// Sets [`Node::set_in_examples`] for all nodes.
+// RENAME add_example_variables
+pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+    let mut examples_by_folder = HashMap::default();
+    let mut updates = Vec::new();
+    for node in model.nodes.iter() {
+        // The project was read with its example, but some of the example's values were left unknown.
+        let host_specific_uses = uses_of_host_specific_values(reader, model, node);
+        if !host_specific_uses.is_empty() {
+            updates.push((node.at, host_specific_uses));
+        }
+
+        // The project was read without any env file.
+        let Some(project) = model.deployment_of(node.process).filter(|project| lacks_env_file(project))
+        else {
+            continue;
+        };
+        let holes = hole_spans(model, node);
+        if holes.is_empty() {
+            continue;
+        }
+        let example = examples_by_folder
+            .entry(&project.folder)
+            .or_insert_with(|| read_example(reader, &project.folder));
+        let Some(Example { path, variable_names }) = example else { continue };
+
+        let is_set_in_example =
+            |hole: &Span| variable_names.contains(variable_at_start(&reader.sources.text(*hole)));
+        updates.push((
+            node.at,
+            holes.into_iter().filter(is_set_in_example).map(|hole| (hole, path.clone())).collect(),
+        ));
+    }
+    model.update_nodes(updates, |node, places| node.set_in_examples = places);
+}
+
+/// Returns the places where `node` uses a value that its example leaves to each host, each with the path of that example.
+fn uses_of_host_specific_values(reader: &Reader<'_>, model: &Model, node: &Node) -> Vec<(Span, String)> {
+    let Some(&env_file) = model.deployment_of(node.process).and_then(|project| project.env_files.last())
     else {
         return Vec::new();
     };
-    let uses = process.values().flat_map(|value| value.slice().uses());
-    let mut places =
-        Vec::from_iter(uses.filter(|one| example.unknown.contains(&*one.name)).map(|one| one.span));
-    places.extend(unknown_values(model, node).into_iter().filter(|place| Some(&place.file) == own));
-    places.into_iter().map(|place| (place, example.path.clone())).collect()
+    let (Some(example), Some(process)) = (as_dotenv_example(reader, env_file), model.process_of(node)) else {
+        return Vec::new();
+    };
+
+    let references = process.values().flat_map(|value| value.slice().uses());
+    let unknown_references = references.filter(|reference| example.unknown.contains(&*reference.name));
+    let holes_in_example = hole_spans(model, node).into_iter().filter(|hole| hole.file == env_file);
+    let places = unknown_references.map(|reference| reference.span).chain(holes_in_example);
+    places.map(|place| (place, example.path.clone())).collect()
 }
 
-/// The places of the unknown parts of a node's image and environment.
-fn unknown_values(model: &Model, node: &Node) -> Vec<Span> {
+/// Returns the spans of the unknown parts of a node's image and environment.
+fn hole_spans(model: &Model, node: &Node) -> Vec<Span> {
     let mut places = Vec::new();
     let Some(process) = model.process_of(node) else { return places };
     for value in process.values().chain(&process.image) {
-        for (at, hole) in value.as_str().match_indices(HOLE) {
-            places.push(value.slice().range(at..at + hole.len()).span());
+        for (offset, hole) in value.as_str().match_indices(HOLE) {
+            places.push(value.slice().range(offset..offset + hole.len()).span());
         }
     }
     places
 }
 
-/// The path of the example for a missing `.env` in `folder`, and the variables that have a value in it.
-fn read_example(reader: &Reader<'_>, folder: &str) -> Option<(String, HashSet<String>)> {
-    let real = path::child(folder, ".env");
-    let name = example_of(reader.files, &real).filter(|_| reader.files.kind(&real) == Kind::Missing)?;
+/// Reads the example for the `.env` in `folder`. Returns `None` if there is no example, or if the real file exists.
+fn read_example(reader: &Reader<'_>, folder: &str) -> Option<Example> {
+    let real_path = path::child(folder, ".env");
+    let path = example_of(reader.files, &real_path)?;
+    if reader.files.kind(&real_path) != Kind::Missing {
+        return None;
+    }
 
     // The example stays out of the run's sources, so that no rule can see it.
     let mut sources = Sources::default();
-    let file = sources.add(&name, reader.files.read(&name).ok()?);
+    let file = sources.add(&path, reader.files.read(&path).ok()?);
     let mut entries = dotenv::parse(file, sources.file(file).content()).entries;
     entries.retain(|entry| entry.value.as_ref().is_some_and(|value| !value.text.as_str().is_empty()));
-    Some((name, entries.iter().map(|entry| entry.key.as_str().to_owned()).collect()))
+    Some(Example {
+        path,
+        variable_names: entries.iter().map(|entry| entry.key.as_str().to_owned()).collect(),
+    })
 }

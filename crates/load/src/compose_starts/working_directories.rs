@@ -7,58 +7,75 @@ use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::project_name::WorkingDirectory;
 use kraftlint_model::scripts::deploy_routines::DeployRoutine;
 
+/// How a project that used `${PWD}` was deployed in the earlier revision.
+struct EarlierUse<'m> {
+    directory: WorkingDirectory,
+    deploys: &'m [DeployRoutine],
+}
+
+/// Sets the working directory in the project name of each project that uses `${PWD}`.
+// RENAME add_working_directories
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let projects = model.compose.project_names.keys();
-    let directories = Vec::from_iter(projects.filter_map(|at| Some((*at, of_project(reader, model, *at)?))));
-    for (at, directory) in directories {
-        if let Some(name) = model.compose.project_names.get_mut(&at) {
+    let projects = model.compose.project_names.keys().copied();
+    let directories = Vec::from_iter(
+        projects.filter_map(|project| Some((project, working_directory(reader, model, project)?))),
+    );
+    for (project, directory) in directories {
+        if let Some(name) = model.compose.project_names.get_mut(&project) {
             name.working_directory = directory;
         }
     }
 }
 
-/// `None` if the project does not use `${PWD}`.
-fn of_project(reader: &Reader<'_>, model: &Model, at: DeploymentRef) -> Option<WorkingDirectory> {
-    let project = model.deployments.get(at)?;
+/// Returns the directory in which Compose runs for a project, or `None` if the project does not use `${PWD}`.
+fn working_directory(
+    reader: &Reader<'_>,
+    model: &Model,
+    project_ref: DeploymentRef,
+) -> Option<WorkingDirectory> {
+    let project = model.deployments.get(project_ref)?;
     if !project.files.iter().chain(&project.env_files).any(|file| reader.mentions(*file, &["PWD"])) {
         return None;
     }
-    let own_file = reader.sources.name(*project.files.first()?);
-    let names_it =
-        |file: FileId| !project.files.contains(&file) && names_from_outside(reader, file, own_file);
+
+    let compose_file = reader.sources.name(*project.files.first()?);
+    let starts_it_from_outside =
+        |file: FileId| !project.files.contains(&file) && refers_from_other_folder(reader, file, compose_file);
     let may_run_elsewhere = project.home.is_some()
-        || reader.options.compose.files.iter().any(|file| is_in_other_folder(file, own_file))
-        || reader.sources.ids().any(names_it);
-    let now = if may_run_elsewhere { WorkingDirectory::Unknown } else { WorkingDirectory::ProjectFolder };
+        || reader.options.compose.files.iter().any(|file| is_path_from_other_folder(file, compose_file))
+        || reader.sources.ids().any(starts_it_from_outside);
+    let current = if may_run_elsewhere { WorkingDirectory::Unknown } else { WorkingDirectory::ProjectFolder };
 
-    // Only an edit to an existing deploy moves a cluster that runs. A new script or a job for tests does not.
-    let Some((was, old_deploys)) = earlier(reader, model, at) else { return Some(now) };
-    let deploys = deploys(model, at);
+    // Only an edit to an existing deploy routine moves a running cluster. A new script or a test job does not.
+    let Some(earlier) = earlier_use(reader, model, project_ref) else { return Some(current) };
+    let deploys = deploy_routines(model, project_ref);
     let mut starts = deploys.iter().flat_map(|deploy| &deploy.starts);
-    let has_moved = deploys.len() == old_deploys.len()
-        && starts.any(|start| names_it(start.place.file) == may_run_elsewhere);
-    Some(if has_moved { now } else { was })
+    let existing_deploy_agrees = deploys.len() == earlier.deploys.len()
+        && starts.any(|start| starts_it_from_outside(start.place.file) == may_run_elsewhere);
+    Some(if existing_deploy_agrees { current } else { earlier.directory })
 }
 
-/// The working directory and the deploys of the project in the earlier revision, if it used `${PWD}`.
-fn earlier<'r>(
-    reader: &Reader<'r>,
-    model: &Model,
-    at: DeploymentRef,
-) -> Option<(WorkingDirectory, &'r [DeployRoutine])> {
-    let (old_model, key) = (reader.options.earlier?.model, &model.compose.launches.get(&at)?.key);
-    let (launches, project_names) = (&old_model.compose.launches, &old_model.compose.project_names);
-    let (old, _) = launches.iter().find(|(_, launch)| launch.key == *key)?;
-    let directory = project_names.get(old)?.working_directory;
-    (directory != WorkingDirectory::Unused).then(|| (directory, deploys(old_model, *old)))
+/// Looks `project` up in the earlier revision. Returns `None` if it did not exist there, or did not use `${PWD}`.
+fn earlier_use<'r>(reader: &Reader<'r>, model: &Model, project: DeploymentRef) -> Option<EarlierUse<'r>> {
+    let earlier_model = reader.options.earlier?.model;
+    let key = &model.compose.launches.get(&project)?.key;
+    let (earlier_project, _) =
+        earlier_model.compose.launches.iter().find(|(_, launch)| launch.key == *key)?;
+
+    let directory = earlier_model.compose.project_names.get(earlier_project)?.working_directory;
+    if directory == WorkingDirectory::Unused {
+        return None;
+    }
+    Some(EarlierUse { directory, deploys: deploy_routines(earlier_model, *earlier_project) })
 }
 
-fn deploys(model: &Model, project: DeploymentRef) -> &[DeployRoutine] {
+/// Returns the routines that deploy the first node of `project`.
+fn deploy_routines(model: &Model, project: DeploymentRef) -> &[DeployRoutine] {
     model.nodes_of(project).next().map_or(&[], |node| &node.handling.deploys)
 }
 
-/// Whether `file` refers to a compose file as a command in another folder would.
-fn names_from_outside(reader: &Reader<'_>, file: FileId, compose_file: &str) -> bool {
+/// Returns `true` if `file` contains `--project-directory`, or names `compose_file` with a folder, as in `-f ops/compose.yml`.
+fn refers_from_other_folder(reader: &Reader<'_>, file: FileId, compose_file: &str) -> bool {
     if reader.mentions(file, &["--project-directory"]) {
         return true;
     }
@@ -66,11 +83,13 @@ fn names_from_outside(reader: &Reader<'_>, file: FileId, compose_file: &str) -> 
     if !reader.mentions(file, &[name]) {
         return false;
     }
+
     let text = reader.sources.file(file).as_str();
-    let mut paths = text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c));
-    paths.any(|written| written.ends_with(name) && is_in_other_folder(written, compose_file))
+    let mut words = text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c));
+    words.any(|word| word.ends_with(name) && is_path_from_other_folder(word, compose_file))
 }
 
-fn is_in_other_folder(written: &str, compose_file: &str) -> bool {
-    path::normalise(written).contains('/') && script::may_be_same(written, compose_file)
+/// Returns `true` if `written_path` includes a folder and may lead to `compose_file`.
+fn is_path_from_other_folder(written_path: &str, compose_file: &str) -> bool {
+    path::normalise(written_path).contains('/') && script::may_be_same(written_path, compose_file)
 }

@@ -1,4 +1,4 @@
-//! What scripts, units and pipelines copy to hosts, and where they run Compose there.
+//! Collects the files that scripts, units and pipelines copy to hosts, and the Compose commands that they run there.
 
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
@@ -7,21 +7,22 @@ use crate::shared::shell::routines::RoutinePurpose;
 use crate::shared::shell::transfers::{self, FileTransfer};
 use kraftlint_model::compose::project_name::HostLaunch;
 
-/// The commands of all routines.
+/// The Compose calls and file transfers of all routines, except for tests.
 #[derive(Default)]
 pub(super) struct RoutineCommands {
     pub(super) calls: Vec<CallOnHost>,
-    pub(super) copies: Vec<FileTransfer>,
-    /// The files whose commands run in a copy of the repository: units, and those that update one.
-    pub(super) in_checkout: HashSet<FileId>,
+    pub(super) transfers: Vec<FileTransfer>,
+    /// The files whose commands run in a checkout of the repository: systemd units, and files with a command such as `git pull`.
+    pub(super) scripts_in_checkout: HashSet<FileId>,
 }
 
 /// A `docker compose up` or `down` in a folder of a host.
 pub(super) struct CallOnHost {
     pub(super) script: FileId,
-    /// Its verb.
+    /// The span of the verb, `up` or `down`.
     pub(super) place: Span,
     pub(super) is_up: bool,
+    /// The folder and the options of the call.
     pub(super) site: HostLaunch,
 }
 
@@ -31,47 +32,63 @@ impl RoutineCommands {
         model: &Model,
         candidates: &[(Candidate, FileId)],
     ) -> RoutineCommands {
-        let (mut scripts, of_projects) = (RoutineCommands::default(), model.files_of_deployments());
+        let mut commands = RoutineCommands::default();
+        let deployment_files = model.files_of_deployments();
         for (candidate, file) in candidates {
-            if of_projects.contains(file) || !reader.mentions(*file, &["compose", "rsync", "scp"]) {
+            if deployment_files.contains(file) || !reader.mentions(*file, &["compose", "rsync", "scp"]) {
                 continue;
             }
             if candidate.path.ends_with(".service")
                 || reader.says(*file, &["git pull", "git fetch", "scp-action"])
             {
-                scripts.in_checkout.insert(*file);
+                commands.scripts_in_checkout.insert(*file);
             }
+
             let routines = reader.routines(candidate.role, *file);
-            let lasting = routines.iter().filter(|one| !one.is_task() && one.purpose != RoutinePurpose::Test);
-            for command in lasting.flat_map(|routine| &routine.shells).flat_map(resolved::commands_of) {
-                scripts.copies.extend(transfers::made_by(*file, &command));
+            let deploy_routines = routines
+                .iter()
+                .filter(|routine| !routine.is_task() && routine.purpose != RoutinePurpose::Test);
+            for command in deploy_routines.flat_map(|routine| &routine.shells).flat_map(resolved::commands_of)
+            {
+                commands.transfers.extend(transfers::made_by(*file, &command));
             }
         }
-        for one in reader.calls.iter().filter(|one| one.is_lasting()) {
-            scripts.calls.extend(one.compose_calls().filter_map(|call| on_host(one.routine.file, call)));
+
+        for routine_calls in reader.calls.iter().filter(|routine_calls| routine_calls.is_lasting()) {
+            let script = routine_calls.routine.file;
+            commands
+                .calls
+                .extend(routine_calls.compose_calls().filter_map(|call| call_on_host(script, call)));
         }
-        scripts
+        commands
     }
 }
 
-fn on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
+/// Returns `call` as a call on a host, if it is an `up` or `down` whose project directory is on one.
+fn call_on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
     if !matches!(call.verb.as_str(), "up" | "down") || call.is_in_variable {
         return None;
     }
-    let here = &call.folder.path;
-    let folder = match (call.values("--project-directory").last(), call.values("-f").next()) {
-        (Some(folder), _) => path_on_host(here, folder),
-        (None, Some(file)) => path::parent(&path_on_host(here, file)).to_owned(),
-        (None, None) => here.clone(),
+    let shell_folder = &call.folder.path;
+    let project_folder = match (call.values("--project-directory").last(), call.values("-f").next()) {
+        (Some(folder), _) => path_on_host(shell_folder, folder),
+        (None, Some(file)) => path::parent(&path_on_host(shell_folder, file)).to_owned(),
+        (None, None) => shell_folder.clone(),
     };
-    if !is_on_host(&folder) {
+    if !is_on_host(&project_folder) {
         return None;
     }
 
-    let working_directory = if is_on_host(here) { here.clone() } else { folder.clone() };
-    let name = call.project_name.clone().map(|name| ("-p", name));
-    let place = call.folder.place.filter(|_| folder == *here).unwrap_or(call.span);
-    let options = name.into_iter().chain(call.options.clone()).collect();
-    let site = HostLaunch { folder, place, working_directory, options };
+    let working_directory =
+        if is_on_host(shell_folder) { shell_folder.clone() } else { project_folder.clone() };
+    // The project directory is named by a `cd`, or else by the command itself.
+    let folder_place = match call.folder.place {
+        Some(place) if project_folder == *shell_folder => place,
+        _ => call.span,
+    };
+    let name_option = call.project_name.clone().map(|name| ("-p", name));
+    let options = name_option.into_iter().chain(call.options.clone()).collect();
+
+    let site = HostLaunch { folder: project_folder, place: folder_place, working_directory, options };
     Some(CallOnHost { script, place: call.handover.place, is_up: call.is_start(), site })
 }

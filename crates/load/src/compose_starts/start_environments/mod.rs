@@ -5,143 +5,173 @@ mod collector;
 mod routes;
 mod uses;
 
-use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::sourced::SourcedFiles;
-use collector::EnvironmentCollector;
+use collector::{Applies, EnvironmentCollector, StartTool};
 use kraftlint_model::compose::start_environment::StartEnvironment;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use routes::CallsByTarget;
 use uses::UsedVariables;
 
-/// A Compose project with nodes, and what is known about all starts.
-struct Project<'p, 'r> {
-    reader: &'p Reader<'r>,
-    files: &'p SourcedFiles<'p>,
-    model: &'p Model,
-    routes: &'p CallsByTarget<'p>,
-    deployment: &'p Deployment,
-    uses: UsedVariables,
-}
-
+/// Sets [`Deployment::start_environments`] for each Compose project with nodes.
+// RENAME add_start_environments
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let started =
-        Vec::from_iter(model.deployments.refs().filter(|at| may_have_variables(reader, model, *at)));
-    if started.is_empty() {
+    let projects =
+        Vec::from_iter(model.deployments.refs().filter(|project| may_get_variables(reader, model, *project)));
+    if projects.is_empty() {
         return;
     }
-    let (routes, files) = (
-        CallsByTarget::new(&reader.calls),
-        SourcedFiles::new(reader.files, &reader.sources, &reader.full_of_nuls),
-    );
+    let calls = CallsByTarget::new(&reader.calls);
+    let sourced_files = SourcedFiles::new(reader.files, &reader.sources, &reader.full_of_nuls);
 
-    for at in started {
-        let Some(deployment) = model.deployments.get(at) else { continue };
-        let uses = UsedVariables::find(&reader.sources, deployment);
-        let project = Project { reader, files: &files, model, routes: &routes, deployment, uses };
-        let environments = project.environments(original(model, at));
-        let Some(deployment) = model.deployments.get_mut(at) else { continue };
-        deployment.start_environments = environments;
+    for project in projects {
+        let Some(deployment) = model.deployments.get(project) else { continue };
+        let used_variables = UsedVariables::find(&reader.sources, deployment);
+        let context = ProjectContext {
+            reader,
+            sourced_files: &sourced_files,
+            model,
+            calls: &calls,
+            deployment,
+            used_variables,
+        };
+        let environments = context.environments(project_with_starts(model, project));
+        if let Some(deployment) = model.deployments.get_mut(project) {
+            deployment.start_environments = environments;
+        }
     }
 }
 
-fn may_have_variables(reader: &Reader<'_>, model: &Model, at: DeploymentRef) -> bool {
+/// Returns `true` for a Compose project with nodes that has a known start, or for which the user has passed variables or profiles.
+fn may_get_variables(reader: &Reader<'_>, model: &Model, project: DeploymentRef) -> bool {
     let is_compose =
-        model.deployments.get(at).is_some_and(|project| matches!(project.platform, Platform::Compose));
+        model.deployments.get(project).is_some_and(|project| matches!(project.platform, Platform::Compose));
+    if !is_compose || model.nodes_of(project).next().is_none() {
+        return false;
+    }
+
+    let started = project_with_starts(model, project);
+    let has_start = !starts(model, started).is_empty() || !up_commands(model, started).is_empty();
     let options = reader.options.compose;
-    let has_start =
-        !starts(model, original(model, at)).is_empty() || !commands(model, original(model, at)).is_empty();
-    is_compose
-        && model.nodes_of(at).next().is_some()
-        && (has_start || !options.env.is_empty() || !options.profiles.is_empty())
+    has_start || !options.env.is_empty() || !options.profiles.is_empty()
 }
 
-/// The project whose starts count. A host that lacks a stage is read once more for it, and that copy has none.
-fn original(model: &Model, at: DeploymentRef) -> DeploymentRef {
-    let stage = model.compose.stages.all.get(&at).filter(|_| starts(model, at).is_empty());
-    stage.map_or(at, |stage| stage.first)
+/// Returns the project whose starts apply to `project`. That is usually `project` itself.
+///
+/// A host that lacks a stage of its peers is copied for that stage. The copy has no starts, so those of its first stage apply.
+fn project_with_starts(model: &Model, project: DeploymentRef) -> DeploymentRef {
+    match model.compose.stages.all.get(&project) {
+        Some(stage) if starts(model, project).is_empty() => stage.first,
+        _ => project,
+    }
 }
 
-fn starts(model: &Model, at: DeploymentRef) -> &[ComposeStart] {
-    model.compose.stages.starts.get(&at).map_or(&[], |starts| &starts.all)
+fn starts(model: &Model, project: DeploymentRef) -> &[ComposeStart] {
+    model.compose.stages.starts.get(&project).map_or(&[], |starts| &starts.all)
 }
 
-/// The word `up` of each parsed command that starts the project.
-fn commands(model: &Model, at: DeploymentRef) -> Vec<Span> {
-    let of_launch = model.compose.launches.get(&at).into_iter().flat_map(|launch| &launch.own_commands);
-    let of_starts = starts(model, at).iter().filter(|start| start.basis != StartEvidence::Mentioned);
-    distinct(of_starts.filter_map(|start| start.place).chain(of_launch.copied()))
+/// Returns the span of the word `up` in each parsed command that starts `project`.
+fn up_commands(model: &Model, project: DeploymentRef) -> Vec<Span> {
+    let launch_commands =
+        model.compose.launches.get(&project).into_iter().flat_map(|launch| &launch.own_commands);
+    let real_starts = starts(model, project).iter().filter(|start| start.basis != StartEvidence::Mentioned);
+    distinct(real_starts.filter_map(|start| start.place).chain(launch_commands.copied()))
 }
 
-impl Project<'_, '_> {
-    /// One for each start of the project `at`.
-    fn environments(&self, at: DeploymentRef) -> Vec<StartEnvironment> {
-        let mut all =
-            Vec::from_iter(commands(self.model, at).into_iter().filter_map(|up| self.of_command(up)));
-        let has_command = !all.is_empty();
-        for start in starts(self.model, at).iter().filter(|start| start.place.is_none()) {
-            // A guide often shortens the command of a script.
-            let is_described = start.basis == StartEvidence::Described && !has_command;
-            if is_described || start.basis == StartEvidence::User || !start.variables.is_empty() {
-                all.push(self.of_unparsed_start(start));
+/// Everything that is needed to work out the start environments of one project.
+struct ProjectContext<'p, 'r> {
+    reader: &'p Reader<'r>,
+    sourced_files: &'p SourcedFiles<'p>,
+    model: &'p Model,
+    calls: &'p CallsByTarget<'p>,
+    deployment: &'p Deployment,
+    used_variables: UsedVariables,
+}
+
+impl<'r> ProjectContext<'_, 'r> {
+    /// Returns an environment for each way in which `project` is started. There is always at least one.
+    fn environments(&self, project: DeploymentRef) -> Vec<StartEnvironment> {
+        let commands = up_commands(self.model, project);
+        let mut environments =
+            Vec::from_iter(commands.into_iter().filter_map(|up| self.environment_of_command(up)));
+        let has_command = !environments.is_empty();
+
+        for start in starts(self.model, project).iter().filter(|start| start.place.is_none()) {
+            // A guide often shortens the command of a script, so the script takes precedence.
+            let is_only_in_guide = start.basis == StartEvidence::Described && !has_command;
+            if is_only_in_guide || start.basis == StartEvidence::User || !start.variables.is_empty() {
+                environments.push(self.environment_of_unparsed_start(start));
             }
         }
-        if all.is_empty() || self.has_first_command(at) {
+
+        // Without a known command, the project is or was started with a plain `docker compose up`.
+        if environments.is_empty() || self.existed_without_command(project) {
             let profiles = self.reader.options.compose.profiles.clone();
-            all.push(self.of_unparsed_start(&ComposeStart { profiles, ..ComposeStart::default() }));
+            environments.push(
+                self.environment_of_unparsed_start(&ComposeStart { profiles, ..ComposeStart::default() }),
+            );
         }
-        all
+        environments
     }
 
-    /// Did the earlier revision have the project, but no command for it? Then its cluster may run with other variables.
-    fn has_first_command(&self, at: DeploymentRef) -> bool {
-        let (Some(earlier), Some(was)) =
-            (self.reader.options.earlier, self.model.compose.stages.earlier.get(&at))
-        else {
-            return false;
-        };
-        commands(earlier.model, *was).is_empty()
-            && starts(earlier.model, *was).iter().all(|start| start.variables.is_empty())
+    /// Returns `true` if the earlier revision had `project`, but no command or variables for it.
+    fn existed_without_command(&self, project: DeploymentRef) -> bool {
+        let Some(earlier) = self.reader.options.earlier else { return false };
+        let Some(&earlier_project) = self.model.compose.stages.earlier.get(&project) else { return false };
+        up_commands(earlier.model, earlier_project).is_empty()
+            && starts(earlier.model, earlier_project).iter().all(|start| start.variables.is_empty())
     }
 
-    fn of_command(&self, up: Span) -> Option<StartEnvironment> {
-        let (routine, call @ ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
+    /// Returns the environment of the parsed command whose verb is at `up`.
+    fn environment_of_command(&self, up: Span) -> Option<StartEnvironment> {
+        let (routine, call) = self.calls.compose_calls.get(&up)?;
         let mut collector =
-            EnvironmentCollector::new(self.reader, self.files, self.deployment, &self.uses, call.is_stack());
-        collector.add_handover(handover, true);
-        if !handover.exports.is_cut_off {
-            for caller in self.routes.callers(&self.reader.sources, routine) {
-                collector.add_handover(caller, false);
+            self.new_collector(if call.is_stack() { StartTool::Stack } else { StartTool::Compose });
+        collector.add_passed_environment(&call.handover, Applies::Always);
+        // `ssh` and `sudo` drop the variables of the callers. Otherwise the routine may still be run without any caller.
+        if !call.handover.exports.is_cut_off {
+            for passed in self.calls.environments_of_callers(&self.reader.sources, routine) {
+                collector.add_passed_environment(passed, Applies::Sometimes);
             }
         }
 
         let is_service =
-            |word: &&String| self.deployment.processes.iter().any(|one| one.name.as_str() == *word);
-        let services = command.services.iter().filter(is_service).cloned().collect();
+            |word: &&String| self.deployment.processes.iter().any(|process| process.name.as_str() == *word);
+        let services = call.command.services.iter().filter(is_service).cloned().collect();
         Some(StartEnvironment {
-            profiles: command.profiles.clone(),
+            profiles: call.command.profiles.clone(),
             services,
-            ..self.with_options(collector)
+            ..self.finish_with_env_options(collector)
         })
     }
 
-    /// For a start from a guide or from the settings.
-    fn of_unparsed_start(&self, start: &ComposeStart) -> StartEnvironment {
+    /// Returns the environment of a start that has no parsed command, such as one from a guide or from the settings.
+    fn environment_of_unparsed_start(&self, start: &ComposeStart) -> StartEnvironment {
         let mut collector =
-            EnvironmentCollector::new(self.reader, self.files, self.deployment, &self.uses, start.is_stack);
+            self.new_collector(if start.is_stack { StartTool::Stack } else { StartTool::Compose });
         for (name, value) in &start.variables {
-            collector.add_variable(name.as_str(), Some(value), name.span(), true);
+            collector.add_variable(name.as_str(), Some(value), name.span(), Applies::Always);
         }
-        collector.settle();
-        StartEnvironment { profiles: start.profiles.clone(), ..self.with_options(collector) }
+        collector.end_scope();
+        StartEnvironment { profiles: start.profiles.clone(), ..self.finish_with_env_options(collector) }
     }
 
-    /// Adds the names of `--env`. Its values may be stand-ins, or those of one host.
-    fn with_options(&self, mut collector: EnvironmentCollector<'_, '_>) -> StartEnvironment {
+    fn new_collector(&self, tool: StartTool) -> EnvironmentCollector<'_, 'r> {
+        EnvironmentCollector::new(
+            self.reader,
+            self.sourced_files,
+            self.deployment,
+            &self.used_variables,
+            tool,
+        )
+    }
+
+    /// Adds the variables of kraftlint's `--env` option. Their values are left out, since they may be stand-ins or apply to only one host.
+    fn finish_with_env_options(&self, mut collector: EnvironmentCollector<'_, '_>) -> StartEnvironment {
         if let Some(file) = self.reader.sources.find("--env") {
             for (name, _) in &self.reader.options.compose.env {
-                collector.add_variable(name, None, Span::new(file, 0..0), false);
+                collector.add_variable(name, None, Span::new(file, 0..0), Applies::Sometimes);
             }
         }
         collector.finish()
