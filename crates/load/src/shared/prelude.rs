@@ -1,4 +1,4 @@
-//! What nearly every reader needs.
+//! Re-exports the types and helpers that most modules of the loader use.
 
 pub(crate) use super::files::reader::Reader;
 pub(crate) use kraftlint_knowledge::kafka::address;

@@ -1,4 +1,6 @@
-//! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
+//! An owned YAML or JSON value, typed as kubectl and Helm read it.
+//!
+//! Each scalar carries its own span, so one value can combine parts from different files.
 
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_knowledge::schema::{self, KubernetesType};
@@ -7,51 +9,63 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use kraftlint_reading::yaml::{NodeId, ScalarType, YamlKind, YamlStyle, YamlTree};
 
-/// Anything that is nested deeper is unknown.
+/// Lists and mappings that are nested deeper than this become [`YamlValue::Unknown`].
 const MAX_DEPTH: usize = 64;
 
-/// Lookups never fail: what is not there is [`YamlValue::Missing`].
+/// A YAML or JSON value.
+///
+/// Methods with a `path` parameter take dot-separated keys, such as `spec.replicas`. Lookups never fail: a key that does not exist
+/// gives [`YamlValue::Missing`].
 #[derive(Debug, Clone)]
 pub(crate) enum YamlValue {
     Missing,
-    /// Such as `{{ .Values.port }}` without quotes.
+    /// A value that could not be read, such as an unquoted `{{ .Values.port }}`.
     Unknown(Span),
-    /// Without a type, it is null.
+    /// A scalar and its type, which is `None` for null.
     Scalar(Text, Option<KubernetesType>),
     List(Vec<YamlValue>, Span),
     Map(Vec<(Text, YamlValue)>, Span),
 }
 
+/// The result of a lookup that finds nothing.
 pub(crate) static MISSING: YamlValue = YamlValue::Missing;
 
 impl YamlValue {
-    /// The documents of a file.
+    /// Converts each document of a file.
     pub(crate) fn documents(tree: &YamlTree) -> Vec<YamlValue> {
-        tree.documents().iter().map(|root| YamlValue::of(tree, *root, MAX_DEPTH)).collect()
+        tree.documents().iter().map(|root| YamlValue::from_node(tree, *root, MAX_DEPTH)).collect()
     }
 
-    fn of(tree: &YamlTree, node: NodeId, depth: usize) -> YamlValue {
-        let (span, below) = (tree.span(node), |node| YamlValue::of(tree, node, depth - 1));
-        let value = match tree.resolve(node).map(|node| tree.kind(node)) {
-            Some(YamlKind::Sequence(items)) if depth > 0 => {
-                Some(YamlValue::List(items.iter().copied().map(below).collect(), span))
+    fn from_node(tree: &YamlTree, node: NodeId, depth_left: usize) -> YamlValue {
+        let span = tree.span(node);
+        match tree.resolve(node).map(|node| tree.kind(node)) {
+            Some(YamlKind::Sequence(items)) if depth_left > 0 => {
+                let items = items.iter().map(|item| YamlValue::from_node(tree, *item, depth_left - 1));
+                YamlValue::List(items.collect(), span)
             }
-            Some(YamlKind::Mapping(_)) if depth > 0 => {
-                let entries =
-                    tree.entries(node).into_iter().map(|e| Some((tree.text(e.key)?, below(e.value))));
-                entries.collect::<Option<_>>().map(|entries| YamlValue::Map(entries, span))
+            Some(YamlKind::Mapping(_)) if depth_left > 0 => {
+                let mut entries = Vec::new();
+                for entry in tree.entries(node) {
+                    // `{{ .Values.port }}` parses as a mapping whose key is another mapping.
+                    let Some(key) = tree.text(entry.key) else { return YamlValue::Unknown(span) };
+                    entries.push((key, YamlValue::from_node(tree, entry.value, depth_left - 1)));
+                }
+                YamlValue::Map(entries, span)
             }
-            _ => tree.text(node).map(|text| YamlValue::Scalar(text, type_of(tree, node))),
-        };
-        value.unwrap_or(YamlValue::Unknown(span))
+            _ => match tree.text(node) {
+                Some(text) => YamlValue::Scalar(text, scalar_type(tree, node)),
+                None => YamlValue::Unknown(span),
+            },
+        }
     }
 
-    /// The value of one key, which may have dots.
+    /// Returns the value of a single key, which may contain dots.
     pub(crate) fn get(&self, key: &str) -> &YamlValue {
-        self.entries().iter().find(|(own, _)| own.as_str() == key).map_or(&MISSING, |(_, value)| value)
+        self.entries().iter().find(|(name, _)| name.as_str() == key).map_or(&MISSING, |(_, value)| value)
     }
 
-    /// The value at a path such as `spec.replicas`.
+    /// Returns the value at `path`.
+    // RENAME lookup
     pub(crate) fn at(&self, path: &str) -> &YamlValue {
         path.split('.').fold(self, YamlValue::get)
     }
@@ -68,7 +82,7 @@ impl YamlValue {
         self.at(path).scalar().cloned()
     }
 
-    /// Empty unless there is a scalar.
+    /// Returns the scalar at `path`, or an empty string if there is none.
     pub(crate) fn str(&self, path: &str) -> &str {
         self.at(path).as_str()
     }
@@ -77,7 +91,7 @@ impl YamlValue {
         self.str(path).parse().ok()
     }
 
-    /// kubectl reads YAML 1.1, which has several words for it.
+    /// Returns `true` if the scalar at `path` is true in YAML 1.1, which also has `yes` and `on`.
     pub(crate) fn is_true(&self, path: &str) -> bool {
         schema::boolean(self.str(path)) == Some(true)
     }
@@ -86,28 +100,34 @@ impl YamlValue {
         self.at(path).list()
     }
 
-    /// The scalars in a list.
+    /// Returns the scalars in the list at `path`.
     pub(crate) fn texts(&self, path: &str) -> Vec<Text> {
         self.items(path).iter().filter_map(YamlValue::scalar).cloned().collect()
     }
 
-    /// A command.
+    /// Returns the list at `path` as the words of a command, or `None` if it has no scalars.
+    // RENAME command_words
     pub(crate) fn words(&self, path: &str) -> Option<CommandWords> {
-        Some(CommandWords { words: self.texts(path), span: self.span(path)? })
-            .filter(|all| !all.words.is_empty())
+        let words = self.texts(path);
+        if words.is_empty() {
+            return None;
+        }
+        Some(CommandWords { words, span: self.span(path)? })
     }
 
-    /// The scalars in a mapping, with their keys.
+    /// Returns the entries of the mapping at `path` whose values are scalars.
     pub(crate) fn pairs(&self, path: &str) -> Vec<(Text, Text)> {
         let entries = self.at(path).entries().iter();
         entries.filter_map(|(key, value)| Some((key.clone(), value.scalar()?.clone()))).collect()
     }
 
-    /// The same without places.
+    /// Like [`YamlValue::pairs`], but without spans.
+    // RENAME string_pairs
     pub(crate) fn labels(&self, path: &str) -> Vec<(String, String)> {
         self.pairs(path).iter().map(|(key, value)| (key.as_str().into(), value.as_str().into())).collect()
     }
 
+    /// Returns the span of the whole value, including any quotes.
     pub(crate) fn place(&self) -> Option<Span> {
         match self {
             YamlValue::Missing => None,
@@ -116,7 +136,7 @@ impl YamlValue {
         }
     }
 
-    /// `None` if it is missing, null or unknown.
+    /// Returns the value's type, or `None` if the value is missing, null or unknown.
     pub(crate) fn kind(&self) -> Option<KubernetesType> {
         match self {
             YamlValue::Missing | YamlValue::Unknown(_) => None,
@@ -130,20 +150,22 @@ impl YamlValue {
         if let YamlValue::Scalar(text, _) = self { Some(text) } else { None }
     }
 
-    /// A scalar as kubectl and Helm pass it on. They read YAML 1.1: `off` is `false`, and `1_000` is `1000`.
+    /// Returns the scalar as kubectl and Helm pass it on. They read YAML 1.1, so `off` becomes `false`, and `1_000` becomes `1000`.
+    // RENAME canonical_scalar
     pub(crate) fn parsed(&self) -> Option<Text> {
         let text = self.scalar()?;
-        let usual = match self.kind() {
-            Some(KubernetesType::Boolean) => schema::boolean(text.as_str()).map(|is| is.to_string()),
-            Some(KubernetesType::Number) => decimal(text.as_str()),
+        let canonical = match self.kind() {
+            Some(KubernetesType::Boolean) => schema::boolean(text.as_str()).map(|value| value.to_string()),
+            Some(KubernetesType::Number) => to_decimal(text.as_str()),
             _ => None,
         };
-        Some(match usual {
-            Some(usual) if usual != text.as_str() => Text::decoded(usual, text.span()),
+        Some(match canonical {
+            Some(canonical) if canonical != text.as_str() => Text::decoded(canonical, text.span()),
             _ => text.clone(),
         })
     }
 
+    /// Returns the scalar, or an empty string for any other value.
     pub(crate) fn as_str(&self) -> &str {
         self.scalar().map_or("", Text::as_str)
     }
@@ -156,52 +178,72 @@ impl YamlValue {
         if let YamlValue::Map(entries, _) = self { entries } else { &[] }
     }
 
-    /// Itself and all values below it, in their order, each with the nearest key above it.
+    /// Visits this value and all nested values in document order, each with its nearest enclosing key, or `""` if it has none.
     pub(crate) fn walk(&self) -> impl Iterator<Item = (&str, &YamlValue)> {
-        let mut open = vec![("", self)];
+        let mut stack = vec![("", self)];
         std::iter::from_fn(move || {
-            let (key, value) = open.pop()?;
-            open.extend(value.list().iter().rev().map(|item| (key, item)));
-            open.extend(value.entries().iter().rev().map(|(key, value)| (key.as_str(), value)));
+            let (key, value) = stack.pop()?;
+            stack.extend(value.list().iter().rev().map(|item| (key, item)));
+            stack.extend(value.entries().iter().rev().map(|(key, value)| (key.as_str(), value)));
             Some((key, value))
         })
     }
 
-    /// All scalars below it that contain `part`.
+    /// Returns the scalars at any depth that contain `part`.
+    // RENAME scalars_containing
     pub(crate) fn texts_with(&self, part: &str) -> impl Iterator<Item = &Text> {
         self.walk().filter_map(|(_, value)| value.scalar()).filter(move |text| text.as_str().contains(part))
     }
 
-    /// Does a key or a scalar below it speak of Kafka?
+    /// Returns `true` if a key or a scalar at any depth contains "kafka", ignoring case.
+    // RENAME mentions_kafka
     pub(crate) fn says_kafka(&self) -> bool {
         self.walk().any(|(key, value)| says_kafka(key) || says_kafka(value.as_str()))
     }
 }
 
-/// `1_000`, `0x10`, `010` and `1e3` in decimal digits.
-fn decimal(written: &str) -> Option<String> {
-    const BASES: [(&str, u32); 5] = [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8), ("", 10)];
+/// Converts a YAML 1.1 number such as `1_000`, `0x10`, `010` or `1e3` to decimal notation.
+fn to_decimal(written: &str) -> Option<String> {
+    const RADIX_BY_PREFIX: [(&str, u32); 5] = [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8), ("", 10)];
+
     let number = written.replace('_', "").to_ascii_lowercase();
-    let digits = number.trim_start_matches(['+', '-']);
-    let in_base = |(prefix, base): (&str, u32)| i128::from_str_radix(digits.strip_prefix(prefix)?, base).ok();
-    match BASES.into_iter().find_map(in_base) {
-        Some(whole) if number.starts_with('-') => Some(format!("-{whole}")),
-        Some(whole) => Some(whole.to_string()),
-        None => number.parse::<f64>().ok().map(|float| float.to_string()),
+    let unsigned = number.trim_start_matches(['+', '-']);
+    for (prefix, radix) in RADIX_BY_PREFIX {
+        if let Some(digits) = unsigned.strip_prefix(prefix)
+            && let Ok(integer) = i128::from_str_radix(digits, radix)
+        {
+            return Some(if number.starts_with('-') { format!("-{integer}") } else { integer.to_string() });
+        }
     }
+    number.parse::<f64>().ok().map(|float| float.to_string())
 }
 
-/// The type of a scalar for kubectl and Helm.
-fn type_of(tree: &YamlTree, node: NodeId) -> Option<KubernetesType> {
-    let is_bare = || {
-        tree.style(node) == Some(YamlStyle::Plain)
-            && tree.resolve(node).and_then(|own| tree.tag(own)).is_none()
-    };
+/// Returns the type that kubectl and Helm give a scalar, or `None` for null.
+fn scalar_type(tree: &YamlTree, node: NodeId) -> Option<KubernetesType> {
     match tree.plain(node)? {
         ScalarType::Null => None,
         ScalarType::Bool => Some(KubernetesType::Boolean),
         ScalarType::Integer | ScalarType::Float => Some(KubernetesType::Number),
-        _ if tree.str(node).and_then(schema::boolean).is_some() && is_bare() => Some(KubernetesType::Boolean),
+        _ if is_yaml_1_1_boolean(tree, node) => Some(KubernetesType::Boolean),
         _ => Some(KubernetesType::Text),
+    }
+}
+
+/// Returns `true` for a word such as `yes` or `off` that has neither quotes nor a tag.
+fn is_yaml_1_1_boolean(tree: &YamlTree, node: NodeId) -> bool {
+    tree.str(node).and_then(schema::boolean).is_some()
+        && tree.style(node) == Some(YamlStyle::Plain)
+        && tree.resolve(node).and_then(|resolved| tree.tag(resolved)).is_none()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::to_decimal;
+
+    #[test]
+    fn converts_numbers_to_decimal() {
+        for (written, decimal) in [("1_000", "1000"), ("-0x10", "-16"), ("010", "8"), ("1e3", "1000")] {
+            assert_eq!(to_decimal(written).as_deref(), Some(decimal));
+        }
     }
 }

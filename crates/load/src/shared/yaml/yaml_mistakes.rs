@@ -1,28 +1,29 @@
-//! Mistakes that any YAML file may have.
+//! Finds the problems that any YAML file can have: duplicate keys, invalid encoding and syntax errors.
 
 use super::yaml_fields;
 use crate::shared::prelude::*;
 use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakeKind};
 use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem};
 
-/// The keys that replace an earlier one of their mapping.
+/// Returns a mistake for each key that repeats an earlier key of its mapping.
 pub(crate) fn repeated_keys(tree: &YamlTree) -> Vec<TemplateMistake> {
     let values = std::cell::LazyCell::new(|| values_by_key(tree));
-    let written = |key: &NodeId| tree.source().get(tree.span(*values.get(key)?).range());
+    let value_source = |key: &NodeId| tree.source().get(tree.span(*values.get(key)?).range());
 
-    let mut found = Vec::new();
+    let mut mistakes = Vec::new();
     for problem in tree.problems() {
         let YamlProblem::DuplicateKey { first, second } = problem else { continue };
         let mistake = TemplateMistakeKind::Repeated {
             key: tree.str(*second).unwrap_or_default().to_owned(),
             first: tree.span(*first),
-            is_same: written(first) == written(second),
+            is_same: value_source(first) == value_source(second),
         };
-        found.push(TemplateMistake { span: tree.span(*second), mistake });
+        mistakes.push(TemplateMistake { span: tree.span(*second), mistake });
     }
-    found
+    mistakes
 }
 
+/// Maps the node of each key in the file to the node of its value.
 fn values_by_key(tree: &YamlTree) -> HashMap<NodeId, NodeId> {
     let mut values = HashMap::default();
     for node in yaml_fields::nodes(tree) {
@@ -33,23 +34,28 @@ fn values_by_key(tree: &YamlTree) -> HashMap<NodeId, NodeId> {
     values
 }
 
-/// The first byte of a text file that is not UTF-8.
+/// Returns a mistake at the first byte of a text file that is not valid UTF-8.
 pub(crate) fn invalid_byte(sources: &Sources, file: FileId) -> Option<TemplateMistake> {
-    // git-crypt may have encrypted a binary file.
-    let content = Some(sources.file(file).content()).filter(|content| !content.is_binary())?;
+    let content = sources.file(file).content();
+    // A binary file may be valid YAML that git-crypt has encrypted.
+    if content.is_binary() {
+        return None;
+    }
     Some(TemplateMistake {
         span: Span::new(file, content.first_invalid()?),
         mistake: TemplateMistakeKind::Encoding(content.encoding()),
     })
 }
 
-/// The first fault at which libyaml stops, which both Ansible's and Kustomize's parsers come from.
+/// Returns the first error at which libyaml stops. The parsers of both Ansible and Kustomize derive from libyaml.
 pub(crate) fn syntax_error(tree: &YamlTree) -> Option<TemplateMistake> {
     tree.problems().iter().find_map(|problem| {
         let span = tree.place(problem);
-        let is_tag = tree.source().get(span.range().start.saturating_sub(1)..)?.starts_with("{{");
-        let why = match problem {
-            YamlProblem::NoValue { .. } if is_tag => "a value that starts with `{{` must be in quotes",
+        let is_template_tag = tree.source().get(span.range().start.saturating_sub(1)..)?.starts_with("{{");
+        let reason = match problem {
+            YamlProblem::NoValue { .. } if is_template_tag => {
+                "a value that starts with `{{` must be in quotes"
+            }
             YamlProblem::Syntax { message, stops_libyaml: true, .. }
             | YamlProblem::Refused { message, is_tab: true, .. } => message,
             YamlProblem::UnknownAlias { .. } => {
@@ -57,6 +63,6 @@ pub(crate) fn syntax_error(tree: &YamlTree) -> Option<TemplateMistake> {
             }
             _ => return None,
         };
-        Some(TemplateMistake { span, mistake: TemplateMistakeKind::Yaml(why.to_owned()) })
+        Some(TemplateMistake { span, mistake: TemplateMistakeKind::Yaml(reason.to_owned()) })
     })
 }

@@ -1,4 +1,4 @@
-//! The parts of any YAML file that can change a deployment: commands, variables and settings, but no prose.
+//! Finds the parts of any YAML file that can affect a deployment: commands, variables and settings, but not descriptions.
 
 use super::yaml_fields::at;
 use kraftlint_knowledge::kafka::mention::says_kafka;
@@ -7,8 +7,8 @@ use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem, YamlTree};
 
-/// The keys of commands in containers, pipelines, playbooks and task runners.
-const COMMANDS: [&str; 17] = [
+/// The keys that hold commands in containers, pipelines, playbooks and task runners.
+const COMMAND_KEYS: [&str; 17] = [
     "UserData",
     "after_script",
     "args",
@@ -28,12 +28,12 @@ const COMMANDS: [&str; 17] = [
     "test",
 ];
 
-/// The keys of what a program gets, whichever tool reads the file.
-const SECTIONS: [&str; 9] =
+/// The keys of sections that pass variables, settings or files to a program, whichever tool reads the YAML.
+const SETTINGS_SECTION_KEYS: [&str; 9] =
     ["consumer", "env", "envVars", "environment", "producer", "spring", "variables", "vars", "write_files"];
 
-/// The keys of text for people.
-const PROSE: [&str; 10] = [
+/// The keys whose values are assumed to be only descriptive.
+const PROSE_KEYS: [&str; 10] = [
     "annotations",
     "comment",
     "desc",
@@ -46,79 +46,96 @@ const PROSE: [&str; 10] = [
     "title",
 ];
 
-/// The folders whose files are for Ansible.
-const OF_ANSIBLE: [&str; 5] = ["defaults", "group_vars", "host_vars", "tasks", "vars"];
+/// The folders in which Ansible keeps variables and tasks.
+const ANSIBLE_FOLDERS: [&str; 5] = ["defaults", "group_vars", "host_vars", "tasks", "vars"];
 
-/// The places of the keys and values that may have an effect, in order.
+/// Returns the spans of the keys and values that may affect a deployment, sorted by position.
 ///
-/// `is_read`: a known program reads the file.
-pub(crate) fn effective(tree: &YamlTree, name: &str, is_read: bool) -> Vec<Span> {
-    // Any part of a template may count.
+/// In a configuration file, that is everything but descriptions. In other files, it is only commands and sections such as `env`.
+/// `is_read_by_known_program` marks the file as configuration, whatever its name and content.
+// RENAME effective_spans
+pub(crate) fn effective(tree: &YamlTree, file_path: &str, is_read_by_known_program: bool) -> Vec<Span> {
+    // A file that does not parse may be a template, of which any part can have an effect.
     if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {
         return vec![Span::new(tree.file(), 0..tree.source().len())];
     }
-    let is_configuration = is_read || is_named_like_settings(name);
-    let documents = tree.documents().iter().filter(|root| !is_schema(tree, **root));
-    let mut open = Vec::from_iter(documents.map(|root| (*root, is_configuration || deploys(tree, *root))));
 
-    let mut places = Vec::new();
-    while let Some((node, counts)) = open.pop() {
+    let is_configuration = is_read_by_known_program || is_named_like_settings(file_path);
+    let mut stack = Vec::new();
+    for &root in tree.documents() {
+        if !is_schema(tree, root) {
+            stack.push((root, is_configuration || is_deployment_document(tree, root)));
+        }
+    }
+
+    let mut spans = Vec::new();
+    while let Some((node, has_effect)) = stack.pop() {
         match tree.kind(node) {
-            YamlKind::Sequence(items) => open.extend(items.iter().map(|item| (*item, counts))),
+            YamlKind::Sequence(items) => stack.extend(items.iter().map(|item| (*item, has_effect))),
             YamlKind::Mapping(pairs) => {
-                for (key, value) in pairs {
-                    let name = tree.str(*key).unwrap_or_default();
-                    if !is_prose(name, tree.str(*value)) {
-                        let counts = counts || is_section(name, tree.str(*value));
-                        open.extend([(*key, counts), (*value, counts || is_command(name))]);
+                for &(key, value) in pairs {
+                    let name = tree.str(key).unwrap_or_default();
+                    if is_prose(name, tree.str(value)) {
+                        continue;
                     }
+                    let key_has_effect = has_effect || is_settings_section(name, tree.str(value));
+                    stack.extend([(key, key_has_effect), (value, key_has_effect || is_command(name))]);
                 }
             }
-            _ if counts => places.push(tree.span(node)),
+            _ if has_effect => spans.push(tree.span(node)),
             _ => {}
         }
     }
-    places.order();
-    places
+    spans.order();
+    spans
 }
 
+/// Returns the keys and values of a mapping as they are written, without following aliases or merge keys. Any other node has none.
+// RENAME mapping_pairs
 pub(crate) fn pairs(tree: &YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
     if let YamlKind::Mapping(pairs) = tree.kind(node) { pairs } else { &[] }
 }
 
-/// Also `ansible.builtin.shell`, and `start.sh` in a ConfigMap.
+/// Returns `true` for a key that holds commands, such as `run`, `ansible.builtin.shell`, or `start.sh` in a ConfigMap.
+// RENAME is_command_key
 pub(crate) fn is_command(key: &str) -> bool {
-    COMMANDS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || by_name::is_sh(key)
+    COMMAND_KEYS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || by_name::is_sh(key)
 }
 
-fn is_section(key: &str, scalar: Option<&str>) -> bool {
-    scalar.is_none() && (SECTIONS.contains(&key) || says_kafka(key))
+/// Returns `true` for a list or mapping under a key such as `env` or `kafka`.
+fn is_settings_section(key: &str, scalar_value: Option<&str>) -> bool {
+    scalar_value.is_none() && (SETTINGS_SECTION_KEYS.contains(&key) || says_kafka(key))
 }
 
-/// The name of a task or a step is a sentence, unlike that of a variable.
-fn is_prose(key: &str, scalar: Option<&str>) -> bool {
-    PROSE.contains(&key) || (key == "name" && scalar.is_some_and(|name| name.contains(' ')))
+/// Returns `true` for a descriptive entry. `name: Start Kafka` describes a task, whereas `name: KAFKA_OPTS` names a variable.
+fn is_prose(key: &str, scalar_value: Option<&str>) -> bool {
+    PROSE_KEYS.contains(&key) || (key == "name" && scalar_value.is_some_and(|name| name.contains(' ')))
 }
 
-fn is_named_like_settings(file: &str) -> bool {
-    let name = path::file_name(file);
+/// Returns `true` for a path such as `values-prod.yaml` or `group_vars/all/kafka.yml`.
+fn is_named_like_settings(file_path: &str) -> bool {
+    let name = path::file_name(file_path);
     ["application", "kustomization", "values"].iter().any(|word| name.contains(word))
-        || path::parent(file).rsplit('/').take(2).any(|folder| OF_ANSIBLE.contains(&folder))
+        || path::parent(file_path).rsplit('/').take(2).any(|folder| ANSIBLE_FOLDERS.contains(&folder))
 }
 
-/// It describes keys, and sets none.
+/// Returns `true` for an API description or a CustomResourceDefinition, which describe keys without setting them.
 fn is_schema(tree: &YamlTree, root: NodeId) -> bool {
     ["openapi", "swagger", "asyncapi"].iter().any(|key| tree.get(root, key).is_some())
         || at(tree, root, &["kind"]).and_then(|kind| tree.str(kind)) == Some("CustomResourceDefinition")
 }
 
-/// Is it a manifest, an inventory, a playbook or a list of tasks?
-fn deploys(tree: &YamlTree, root: NodeId) -> bool {
-    let has = |node: NodeId, key: &str| tree.get(node, key).is_some();
-    let is_task = |item: NodeId| {
-        has(item, "name") && pairs(tree, item).iter().any(|(_, value)| tree.is_mapping(*value))
-    };
-    has(root, "apiVersion")
-        || has(root, "all")
-        || tree.items(root).iter().any(|item| has(*item, "hosts") || is_task(*item))
+/// Returns `true` for a Kubernetes manifest, or an Ansible inventory, playbook or task list.
+fn is_deployment_document(tree: &YamlTree, root: NodeId) -> bool {
+    let is_manifest = tree.get(root, "apiVersion").is_some();
+    let is_inventory = || tree.get(root, "all").is_some();
+    is_manifest || is_inventory() || tree.items(root).iter().any(|item| is_play_or_task(tree, *item))
+}
+
+fn is_play_or_task(tree: &YamlTree, item: NodeId) -> bool {
+    if tree.get(item, "hosts").is_some() {
+        return true;
+    }
+    // A task has a name, and a module with a mapping of arguments.
+    tree.get(item, "name").is_some() && pairs(tree, item).iter().any(|(_, value)| tree.is_mapping(*value))
 }
