@@ -1,62 +1,81 @@
 //! Finds `host:port` in any text: a variable, a command, a file with settings, or code.
 
+use std::ops::{Range, RangeInclusive};
+
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::comments;
 use kraftlint_reading::text::{Slice, Text};
 
-/// Every `host:port` in a text.
+/// The number of digits that a port may have.
+const PORT_DIGITS: RangeInclusive<usize> = 2..=5;
+
+/// The URL schemes that may precede the address of a broker.
+const KAFKA_SCHEMES: [&str; 5] = ["kafka", "plaintext", "ssl", "sasl_plaintext", "sasl_ssl"];
+
+/// Returns every `host:port` in `text`, except those in URLs of other protocols, such as `http://`.
+// RENAME find_host_ports
 pub(crate) fn addresses(text: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
     let string = text.as_str();
-    string.match_indices(':').filter_map(move |(colon, _)| {
-        let (before, after) = (string.get(..colon)?, string.get(colon + 1..)?);
-        let digits = after.bytes().take_while(u8::is_ascii_digit).count();
-        let is_end = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | ':' | '_' | '-');
-        let rest = after.get(digits..)?;
-        // A full stop or colon may also end a sentence or a part: `kafka:9092:`.
-        let ends = rest.chars().next().is_none_or(is_end);
-        if !(2..=5).contains(&digits) || !ends {
-            return None;
-        }
-        let is_host = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-        let start =
-            before.rfind(|c: char| !is_host(c)).map_or(0, |i| i + before.get(i..).map_or(1, first_length));
-        let host = before.get(start..).filter(|h| h.starts_with(|c: char| c.is_ascii_alphanumeric()))?;
-        let front = before.get(..start)?;
-        let is_plain = match front.strip_suffix("://") {
-            Some(front) => {
-                let scheme =
-                    front.rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
-                let known = ["kafka", "plaintext", "ssl", "sasl_plaintext", "sasl_ssl"];
-                known.iter().any(|k| scheme.eq_ignore_ascii_case(k))
-            }
-            // A path, a variable, or a user before a host.
-            None => !front.ends_with(['/', '$', '{', '@', '%', '\\']),
-        };
-        let counts = is_plain && host.bytes().any(|b| b.is_ascii_alphabetic() || b == b'.');
-        counts.then(|| text.range(start..colon + 1 + digits))
-    })
+    let ranges = string.match_indices(':').filter_map(move |(colon, _)| address_around(string, colon));
+    ranges.map(move |range| text.range(range))
 }
 
-/// The same outside of comments, in the content of a file called `name` that is a part of another file.
-pub(crate) fn addresses_in_content<'t>(name: &str, text: &'t Text) -> impl Iterator<Item = Slice<'t>> {
-    let code = comments::blank(name, text.as_str());
+/// Like [`find_host_ports`], but skips comments. `text` is the content of a file, whose `file_name` determines the comment syntax.
+// RENAME find_host_ports_outside_comments
+pub(crate) fn addresses_in_content<'t>(file_name: &str, text: &'t Text) -> impl Iterator<Item = Slice<'t>> {
+    let code = comments::blank(file_name, text.as_str());
     addresses(text.slice()).filter(move |address| code.get(address.bounds()) == Some(address.as_str()))
 }
 
-/// The length of the first character.
-fn first_length(text: &str) -> usize {
-    text.chars().next().map_or(1, char::len_utf8)
+/// Returns the byte range of the `host:port` whose colon is at the offset `colon`.
+fn address_around(text: &str, colon: usize) -> Option<Range<usize>> {
+    let (before, after) = (text.get(..colon)?, text.get(colon + 1..)?);
+
+    let digit_count = after.bytes().take_while(u8::is_ascii_digit).count();
+    // In `12:30:45` or `kafka:10.2`, the digits are part of a longer word.
+    let word_continues = after.get(digit_count..)?.starts_with(|c| is_host_char(c) || c == ':');
+    if !PORT_DIGITS.contains(&digit_count) || word_continues {
+        return None;
+    }
+
+    let prefix = before.trim_end_matches(is_host_char);
+    let host = before.get(prefix.len()..)?;
+    if !is_host(host) || !may_precede_broker_address(prefix) {
+        return None;
+    }
+    Some(prefix.len()..colon + 1 + digit_count)
 }
 
-/// The two halves of an address.
+fn is_host_char(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
+}
+
+/// Returns `true` for a host name or an IPv4 address, but not for a number, as in the port mapping `9092:9092`.
+fn is_host(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && word.bytes().any(|byte| byte.is_ascii_alphabetic() || byte == b'.')
+}
+
+/// Returns `true` if the address of a broker may directly follow `prefix`.
+fn may_precede_broker_address(prefix: &str) -> bool {
+    let Some(up_to_scheme) = prefix.strip_suffix("://") else {
+        // These characters introduce a path segment, a variable, or the host in `user@host`.
+        return !prefix.ends_with(['/', '$', '{', '@', '%', '\\']);
+    };
+    let scheme = up_to_scheme.rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
+    KAFKA_SCHEMES.iter().any(|kafka_scheme| scheme.eq_ignore_ascii_case(kafka_scheme))
+}
+
+/// Splits `host:port` at its last colon. Returns `None` if there is no valid port.
 pub(crate) fn host_and_port(address: &str) -> Option<(&str, u16)> {
     let (host, port) = address.rsplit_once(':')?;
     Some((host, port.parse().ok()?))
 }
 
-/// Does the value consist of addresses on this machine?
+/// Returns `true` if `value` contains at least one address, and all of its addresses are loopback addresses.
+// RENAME has_only_loopback_addresses
 pub(crate) fn is_local(value: &Text) -> bool {
-    let mut hosts = addresses(value.slice()).map(|a| address::host_of(a.as_str()));
+    let mut hosts = addresses(value.slice()).map(|host_port| address::host_of(host_port.as_str()));
     hosts.next().is_some_and(address::is_loopback) && hosts.all(address::is_loopback)
 }
 
@@ -68,11 +87,11 @@ mod tests {
 
     #[test]
     fn finds_addresses() {
-        let all = |s: &str| -> Vec<String> {
+        let find_all = |s: &str| -> Vec<String> {
             let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default());
             addresses_in_content("a.yml", &text).map(|a| a.as_str().to_owned()).collect()
         };
-        for (text, found) in [
+        for (text, expected) in [
             ("kafka:9092", "kafka:9092"),
             ("[\"kafka-1:9092\", \"kafka-2.example.net:9093\"]", "kafka-1:9092 kafka-2.example.net:9093"),
             ("--kafka.server=kafka:9092", "kafka:9092"),
@@ -85,7 +104,7 @@ mod tests {
             ("${HOST}:9092 $H:9092", ""),
             ("é:9092 ékafka:9092", "kafka:9092"),
         ] {
-            assert_eq!(all(text).join(" "), found, "{text}");
+            assert_eq!(find_all(text).join(" "), expected, "{text}");
         }
     }
 }

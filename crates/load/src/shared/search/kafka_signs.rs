@@ -1,4 +1,6 @@
-//! Signs of Kafka in a text of any form. They work line by line, because a template cannot be parsed. A comment is no sign.
+//! Heuristics that recognise Kafka servers in text of any format.
+//!
+//! They work on lines and substrings, because templates cannot be parsed. Those that work on lines ignore comments.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -11,8 +13,8 @@ use kraftlint_knowledge::image::variable::prefixes;
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
 
-/// Settings that only a server has.
-const KEYS: [&str; 8] = [
+/// Settings that a Kafka server has, but a client does not.
+const SERVER_KEYS: [&str; 8] = [
     "process.roles",
     "controller.quorum.voters",
     "controller.quorum.bootstrap.servers",
@@ -23,81 +25,109 @@ const KEYS: [&str; 8] = [
     "log.dirs",
 ];
 
-/// All but the last two have one of these.
-const PARTS_OF_KEYS: [&str; 3] = ["process.roles", "controller.quorum.", ".listener"];
+/// The [`SERVER_KEYS`] that programs other than Kafka use, too.
+const AMBIGUOUS_KEYS: [&str; 2] = ["node.id", "log.dirs"];
 
-/// The resources from which operators make nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
+/// Substrings for a quick search. Each of the [`SERVER_KEYS`] contains one of them, except for the [`AMBIGUOUS_KEYS`].
+const SERVER_KEY_FRAGMENTS: [&str; 3] = ["process.roles", "controller.quorum.", ".listener"];
+
+/// The kinds of custom resources from which operators create nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
 pub(crate) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
 
-/// A line without its indentation and its comment.
+/// A line without its indentation and its trailing comment.
 #[derive(Clone, Copy)]
+// RENAME StrippedLine
 pub(crate) struct BareLine<'t> {
     pub(crate) text: &'t str,
+    /// The byte offset of `text` in the file.
     start: usize,
 }
 
 impl<'t> BareLine<'t> {
-    /// The bytes of the first `word` in it.
+    /// Returns the byte range in the file of the first occurrence of `word`, which the line is expected to contain.
+    // RENAME range_of
     pub(crate) fn place(&self, word: &str) -> Range<usize> {
         let start = self.start + self.text.find(word).unwrap_or(0);
         start..start + word.len()
     }
 
-    /// The two sides of `key: value` or `key = value`, without quotes.
+    /// Splits `key: value` or `key = value`, and removes quotes and a leading list dash.
+    // RENAME key_and_value
     pub(crate) fn pair(&self) -> Option<(&'t str, &'t str)> {
         let (key, value) = self.text.trim_start_matches(['-', ' ']).split_once([':', '='])?;
-        let bare = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
-        Some((bare(key), bare(value)))
+        let unquote = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
+        Some((unquote(key), unquote(value)))
     }
 
-    /// The names after each `$`, if it has a setting of a server or a size limit that is compared with one.
+    /// Returns the name after each `$`, if the line has a server setting, a cluster or broker id, or a message size limit.
+    // RENAME variables_in_server_setting
     pub(crate) fn variables_for_server(self) -> impl Iterator<Item = &'t str> {
-        let is_for_server = self.text.contains('$')
-            && (["CLUSTER_ID", "BROKER_ID", "broker.id"].iter().any(|name| self.text.contains(name))
-                || self.server_keys().next().is_some()
-                || self.sets_size_limit());
-        let uses = self.text.split('$').skip(1).filter(move |_| is_for_server);
-        uses.filter_map(|rest| {
+        let is_relevant = self.text.contains('$') && self.affects_server();
+        let text = if is_relevant { self.text } else { "" };
+        text.split('$').skip(1).filter_map(|rest| {
             rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
         })
     }
 
-    /// Is it a broker's limit, or any limit in a variable? The property files of clients are not filled in from env files.
+    fn affects_server(self) -> bool {
+        ["CLUSTER_ID", "BROKER_ID", "broker.id"].iter().any(|name| self.text.contains(name))
+            || self.server_keys().next().is_some()
+            || self.sets_size_limit()
+    }
+
+    /// Returns `true` if the line sets a broker's `message.max.bytes`, or any message size limit as an environment variable.
+    ///
+    /// Client properties in lower case are left out, because the property files of clients are not filled in from env files.
     fn sets_size_limit(self) -> bool {
         self.pair().is_some_and(|(key, _)| {
             key == "message.max.bytes" || (is_message_size_limit(key) && !key.contains(char::is_lowercase))
         })
     }
 
-    /// The settings of a server that it names, as keys or as variables.
+    /// Returns the server settings that the line names, as in `node.id` or `KAFKA_NODE_ID`, with their byte ranges in the file.
     pub(crate) fn server_keys(self) -> impl Iterator<Item = (&'static str, Range<usize>)> {
-        let text = self.text.to_ascii_lowercase().replace('_', ".");
-        let start = self.start;
-        KEYS.into_iter()
-            .filter_map(move |key| text.find(key).map(|at| (key, start + at..start + at + key.len())))
+        let dotted = self.text.to_ascii_lowercase().replace('_', ".");
+        SERVER_KEYS.into_iter().filter_map(move |key| {
+            let start = self.start + dotted.find(key)?;
+            Some((key, start..start + key.len()))
+        })
     }
 }
 
-/// The lines that are neither empty nor comments.
+/// Returns the lines that are neither empty nor comments. Each ends before its first byte that is not valid UTF-8.
 pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = BareLine<'_>> {
-    let mut next = 0;
+    let mut next_start = 0;
     text.split(|byte| matches!(byte, b'\n' | b'\r')).filter_map(move |bytes| {
-        let start = next;
-        next += bytes.len() + 1;
-        let whole = bytes.utf8_chunks().next()?.valid();
-        let text = without_mark(whole).trim_ascii_start();
-        let code = if text.contains('#') { text.split(" #").next()? } else { text };
-        let line = BareLine { text: code.trim_end(), start: start + whole.len() - text.len() };
-        (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)
+        let start = next_start;
+        next_start += bytes.len() + 1;
+        strip_line(bytes, start)
     })
 }
 
-/// Is `word` in one of the [`lines`]?
+/// Strips the line at the byte offset `start`. Returns `None` if it is empty or a comment.
+fn strip_line(bytes: &[u8], start: usize) -> Option<BareLine<'_>> {
+    let line = bytes.utf8_chunks().next()?.valid();
+    let unindented = without_mark(line).trim_ascii_start();
+    if unindented.starts_with(['#', ';']) || unindented.starts_with("//") {
+        return None;
+    }
+
+    // The search for one character is faster than that for a string, and most lines have no `#`.
+    let code = if unindented.contains('#') { unindented.split(" #").next()? } else { unindented };
+    let text = code.trim_end();
+    if text.is_empty() {
+        return None;
+    }
+    Some(BareLine { text, start: start + line.len() - unindented.len() })
+}
+
+/// Returns `true` if `word` occurs outside comments. Only the lines that contain `word` are stripped.
+// RENAME contains_outside_comments
 pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
-    while let Some(at) = memmem::find(text, word.as_bytes()) {
-        let (before, after) = text.split_at(at);
+    while let Some(offset) = memmem::find(text, word.as_bytes()) {
+        let (before, after) = text.split_at(offset);
         let start = memchr::memrchr(b'\n', before).unwrap_or(0);
-        let end = memchr::memchr(b'\n', after).map_or(text.len(), |length| at + length);
+        let end = memchr::memchr(b'\n', after).map_or(text.len(), |length| offset + length);
         if lines(text.get(start..end).unwrap_or_default()).any(|line| line.text.contains(word)) {
             return true;
         }
@@ -106,41 +136,53 @@ pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
     false
 }
 
-/// The first setting of a server, if the text names two different ones.
+/// Returns the byte range of the first server setting that only Kafka has, provided that `text` names another server setting, too.
+// RENAME first_server_setting
 pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
-    // Other programs have a node id and log directories, too.
-    let is_kafkas = |key: &str| !matches!(key, "node.id" | "log.dirs");
-    let plain: Vec<u8> =
-        text.iter().map(|byte| if *byte == b'_' { b'.' } else { byte.to_ascii_lowercase() }).collect();
-    // Most files are ruled out without a look at their lines.
-    static FINDERS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| PARTS_OF_KEYS.map(Finder::new));
-    FINDERS.iter().find_map(|part| part.find(&plain))?;
-    let named = Vec::from_iter(KEYS.iter().filter_map(|key| memmem::find(&plain, key.as_bytes())));
-    if named.len() < 2 {
-        return None;
-    }
-
-    let earliest = *named.iter().min()?;
+    let earliest = earliest_of_several_keys(text)?;
     let keys = || {
         lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(BareLine::server_keys)
     };
-    let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
-    keys().any(|(key, _)| key != first).then_some(place)
+
+    let (first_key, range) = keys().find(|(key, _)| !AMBIGUOUS_KEYS.contains(key))?;
+    keys().any(|(key, _)| key != first_key).then_some(range)
 }
 
-/// Does it say Kafka or KRaft?
+/// Returns the offset of the first server key, if `text` has at least two different ones, even in comments.
+///
+/// This rules out most files without splitting them into lines.
+fn earliest_of_several_keys(text: &[u8]) -> Option<usize> {
+    static FRAGMENTS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| SERVER_KEY_FRAGMENTS.map(Finder::new));
+
+    let dotted: Vec<u8> =
+        text.iter().map(|byte| if *byte == b'_' { b'.' } else { byte.to_ascii_lowercase() }).collect();
+    if !FRAGMENTS.iter().any(|fragment| fragment.find(&dotted).is_some()) {
+        return None;
+    }
+
+    let offsets = Vec::from_iter(SERVER_KEYS.iter().filter_map(|key| memmem::find(&dotted, key.as_bytes())));
+    if offsets.len() < 2 {
+        return None;
+    }
+    offsets.into_iter().min()
+}
+
+/// Returns `true` if `text` contains "kafka" or "kraft", ignoring case.
+// RENAME mentions_kafka_or_kraft
 pub(crate) fn says_kafka(text: &str) -> bool {
     mention::says_kafka(text) || text.to_ascii_lowercase().contains("kraft")
 }
 
-/// False if no word in it passes [`names_server`] or is among the [`OPERATOR_KINDS`].
+/// A quick test that only returns `false` if no word in `text` passes [`is_server_chart_or_image`] or is one of the [`OPERATOR_KINDS`].
 pub(crate) fn may_name_server(text: &[u8]) -> bool {
     has_any(&text.to_ascii_lowercase(), &["kafka", "kraft", "cp-"])
 }
 
-/// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?
+/// Returns `true` for a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, but not `kafka-ui`.
+// RENAME is_server_chart_or_image
 pub(crate) fn names_server(reference: &str) -> bool {
-    const WORDS: [&str; 15] = [
+    /// The words that the name may consist of, apart from numbers.
+    const SERVER_WORDS: [&str; 15] = [
         "kafka",
         "kraft",
         "apache",
@@ -157,19 +199,25 @@ pub(crate) fn names_server(reference: &str) -> bool {
         "native",
         "tgz",
     ];
-    let name = reference.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-    let name = name.split([':', '@']).next().unwrap_or_default().to_ascii_lowercase();
-    let is_plain = |word: &str| WORDS.contains(&word) || word.bytes().all(|byte| byte.is_ascii_digit());
-    matches!(name.as_str(), "cp-helm-charts" | "cp-server")
-        || says_kafka(&name) && name.split(['-', '_', '.']).all(is_plain)
+
+    let name_with_tag = reference.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+    let name = name_with_tag.split([':', '@']).next().unwrap_or_default().to_ascii_lowercase();
+    // These two from Confluent do not have Kafka in their names.
+    if matches!(name.as_str(), "cp-helm-charts" | "cp-server") {
+        return true;
+    }
+
+    let is_allowed =
+        |word: &str| SERVER_WORDS.contains(&word) || word.bytes().all(|byte| byte.is_ascii_digit());
+    says_kafka(&name) && name.split(['-', '_', '.']).all(is_allowed)
 }
 
-/// Does the text name a variable for the id of a node?
+/// Returns `true` if `text` names a variable for a node id, such as `KAFKA_NODE_ID`.
 pub(crate) fn has_id_variable(text: &[u8]) -> bool {
     has_any(text, &["_NODE_ID", "_BROKER_ID"])
 }
 
-/// A quick look that rules out most YAML.
+/// Returns `true` if `text` may be a Compose file that defines a node. This quick test rules out most YAML files.
 pub(crate) fn may_be_compose_with_node(text: &[u8]) -> bool {
     has_id_variable(text) && has_any(text, &["services"]) && has_any(text, prefixes())
 }

@@ -1,4 +1,4 @@
-//! Searches in text that no parser reads, or in all files at once.
+//! Text searches that need no parser, and searches across all files of the project.
 
 pub(crate) mod addresses;
 pub(crate) mod kafka_signs;

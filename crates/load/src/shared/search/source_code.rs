@@ -1,4 +1,6 @@
-//! The one search of source files. Each is read once, and only kept if it has a sign that some stage asks for.
+//! Searches application source files for keywords.
+//!
+//! Results are cached, and the content of a file is only kept if it has a keyword that some phase of loading needs.
 
 use std::sync::LazyLock;
 
@@ -9,65 +11,76 @@ use kraftlint_reading::comments;
 use kraftlint_reading::source::FileContent;
 use memchr::memmem::Finder;
 
-/// Two libraries for Go do not have Kafka in their names.
-const OF_CLIENTS: [&str; 3] = ["kafka", "sarama", "franz-go"];
+/// Keywords of Kafka client code. Sarama and franz-go are Go libraries that do not have Kafka in their names.
+const CLIENT_KEYWORDS: [&str; 3] = ["kafka", "sarama", "franz-go"];
 
-/// Words that are only used for logins.
+/// Keywords of code that configures authentication.
+// RENAME AUTHENTICATION_KEYWORDS
 pub(crate) const OF_LOGINS: [&str; 3] = ["sasl", "jaas", "java.security"];
 
-/// Code that starts containers or applies manifests has one of these.
-const OF_STARTS: [&[&str]; 4] = [
+/// Keywords of code that starts containers or servers, or applies manifests or charts.
+const DEPLOY_KEYWORDS: [&[&str]; 4] = [
     &["docker compose", "docker-compose ", "docker_compose", "dockercompose", "\"compose\",", "'compose',"],
     &["composecontainer", "testcontainers", "stack deploy", "docker stack up", "kafka-server-start"],
     &["kubectl apply", "kubectl create", "kubectlapply", "\"apply\",", "'apply',"],
     &["helm install", "helm upgrade"],
 ];
 
-static SIGNS: LazyLock<Vec<Finder<'_>>> = LazyLock::new(|| {
-    let words = OF_CLIENTS.iter().chain(&OF_LOGINS).chain(OF_STARTS.into_iter().flatten());
+static KEYWORD_FINDERS: LazyLock<Vec<Finder<'_>>> = LazyLock::new(|| {
+    let words = CLIENT_KEYWORDS.iter().chain(&OF_LOGINS).chain(DEPLOY_KEYWORDS.into_iter().flatten());
     words.chain(&["security.protocol"]).map(Finder::new).collect()
 });
 
-/// The text of a file, unless it has no sign of a client, a login, a size limit or a start.
+/// Returns the content of a file if it has a keyword for a client, authentication, a size limit or a deploy command.
+// RENAME content_if_relevant
 pub(crate) fn with_sign(reader: &Reader<'_>, name: &str) -> Option<FileContent> {
-    search(reader, name).map(|found| found.content)
+    scan_cached(reader, name).map(|source| source.content)
 }
 
-/// Does the file speak of Kafka outside its comments?
+/// Returns `true` if a file mentions Kafka or a Kafka client library outside its comments.
 pub(crate) fn is_about_kafka(reader: &Reader<'_>, name: &str) -> bool {
-    search(reader, name).is_some_and(|found| found.is_about_kafka)
+    scan_cached(reader, name).is_some_and(|source| source.is_about_kafka)
 }
 
-fn search(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
+/// Like [`scan`], but reads the file itself and remembers the result.
+fn scan_cached(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
     if reader.options.unchanged.is_ruled_out(name) {
         return None;
     }
-    if let Some(known) = reader.searched.borrow().get(name) {
-        return known.clone();
+    if let Some(cached) = reader.searched.borrow().get(name) {
+        return cached.clone();
     }
 
-    let found = look_at(name, reader.content(name).ok()?);
-    if found.is_none() {
+    let source = scan(name, reader.content(name).ok()?);
+    if source.is_none() {
         reader.options.unchanged.rule_out(name);
     }
-    reader.searched.borrow_mut().insert(name.to_owned(), found.clone());
-    found
+    reader.searched.borrow_mut().insert(name.to_owned(), source.clone());
+    source
 }
 
-fn look_at(name: &str, content: FileContent) -> Option<SearchedSource> {
-    let lower = content.as_str().to_ascii_lowercase();
-    if !SIGNS.iter().any(|sign| sign.find(lower.as_bytes()).is_some()) && !has_limit(content.bytes()) {
+/// Searches the content of a file. Returns `None` if it has neither a keyword nor a size limit.
+fn scan(name: &str, content: FileContent) -> Option<SearchedSource> {
+    let lowercase = content.as_str().to_ascii_lowercase();
+    let has_keyword = KEYWORD_FINDERS.iter().any(|finder| finder.find(lowercase.as_bytes()).is_some());
+    if !has_keyword && !has_limit(content.bytes()) {
         return None;
     }
-    let is_about_kafka =
-        has_any(lower.as_bytes(), &OF_CLIENTS) && speaks_of_kafka(&comments::blank(name, &lower));
+
+    // The first test avoids blanking the comments of a file that cannot match.
+    let is_about_kafka = has_any(lowercase.as_bytes(), &CLIENT_KEYWORDS)
+        && speaks_of_kafka(&comments::blank(name, &lowercase));
     Some(SearchedSource { content, is_about_kafka })
 }
 
+/// Returns `true` if `text` mentions Kafka or a Kafka client library, ignoring case.
+// RENAME has_client_keyword
 pub(crate) fn speaks_of_kafka(text: &str) -> bool {
-    contains_any(&text.to_ascii_lowercase(), &OF_CLIENTS)
+    contains_any(&text.to_ascii_lowercase(), &CLIENT_KEYWORDS)
 }
 
+/// Returns `true` if `code` seems to start containers or servers, or to apply manifests or charts.
+// RENAME has_deploy_keyword
 pub(crate) fn starts_something(code: &str) -> bool {
-    contains_any(&code.to_ascii_lowercase(), &OF_STARTS.concat())
+    contains_any(&code.to_ascii_lowercase(), &DEPLOY_KEYWORDS.concat())
 }

@@ -1,145 +1,198 @@
-//! References in a value that another program replaces, such as `$(NAME)` in a pod.
+//! Finds and expands variable references in the syntaxes of Compose, Kubernetes and CI pipelines, such as `${NAME}` and `$(NAME)`.
+//!
+//! A reference whose value is unknown becomes a hole in the resulting [`Text`].
 
+use std::ops::Range;
+
+use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Text, VariableReference};
 
-/// Values that refer to each other could grow without end.
-const LONGEST: usize = 1024;
+/// Longer values are treated as unknown, since values that refer to each other could grow without bound.
+const MAX_VALUE_LENGTH: usize = 1024;
 
-/// May it be in the name of a variable?
+/// The number of bytes that are searched for the `}` that closes a reference.
+const MAX_REFERENCE_LENGTH: usize = 4096;
+
+/// Returns `true` if `c` may occur in the name of a variable.
+// RENAME is_variable_name_char
 pub(crate) fn is_in_name(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
-/// Each `$NAME` and `${NAME…}` in a text of Compose, also in the default of another one.
-pub(crate) fn variables_in(text: &str) -> Vec<(&str, std::ops::Range<usize>)> {
-    let mut found = Vec::new();
-    let mut signs = text.match_indices('$').map(|(at, _)| at);
-    while let Some(at) = signs.next() {
-        let behind = text.get(at + 1..).unwrap_or_default();
-        if behind.starts_with('$') {
-            signs.next();
+/// Returns the name and byte range of each `$NAME` and `${NAME…}` in Compose syntax, including nested ones as in `${A:-$B}`.
+// RENAME find_compose_references
+pub(crate) fn variables_in(text: &str) -> Vec<(&str, Range<usize>)> {
+    let mut references = Vec::new();
+    let mut dollars = text.match_indices('$').map(|(offset, _)| offset);
+    while let Some(start) = dollars.next() {
+        let after_dollar = text.get(start + 1..).unwrap_or_default();
+        // `$$` is an escaped dollar sign.
+        if after_dollar.starts_with('$') {
+            dollars.next();
             continue;
         }
-        let inside = behind.strip_prefix('{');
-        let name = inside.unwrap_or(behind).split(|c| !is_in_name(c)).next();
-        let Some(name) = name.filter(|name| name.starts_with(|c: char| !c.is_ascii_digit())) else {
+
+        let after_brace = after_dollar.strip_prefix('{');
+        let name = after_brace.unwrap_or(after_dollar).split(|c| !is_in_name(c)).next().unwrap_or_default();
+        if name.is_empty() || name.starts_with(|c: char| c.is_ascii_digit()) {
             continue;
-        };
-        let length = inside.and_then(end_of_reference).map_or(name.len(), |end| end + "{}".len());
-        found.push((name, at..at + 1 + length));
+        }
+
+        let length = after_brace.and_then(find_closing_brace).map_or(name.len(), |end| end + "{}".len());
+        references.push((name, start..start + 1 + length));
     }
-    found
+    references
 }
 
-/// The position of the next `}` in the same line.
-fn end_of_reference(inside: &str) -> Option<usize> {
-    const LONGEST: usize = 4096;
-    inside.bytes().take(LONGEST).take_while(|byte| *byte != b'\n').position(|byte| byte == b'}')
+/// Returns the offset of the first `}` in the first line of `text`.
+fn find_closing_brace(text: &str) -> Option<usize> {
+    text.bytes().take(MAX_REFERENCE_LENGTH).take_while(|byte| *byte != b'\n').position(|byte| byte == b'}')
 }
 
-/// Without the references that another program replaces, from `open` to `close`.
+/// Replaces each reference between the delimiters `open` and `close` with a hole.
+// RENAME replace_references_with_holes
 pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text {
-    replaced(value, open, close, |_| None)
+    expand_delimited(value, open, close, |_| None)
 }
 
-/// With a hole for each `{{ … }}` and `${{ … }}`, which Ansible or GitHub fills in before a shell sees it.
+/// Replaces each `{{ … }}` and `${{ … }}` with a hole. Ansible and GitHub fill these in before a shell sees the script.
+// RENAME replace_template_tags_with_holes
 pub(crate) fn without_tags(script: &Text) -> Text {
-    let (mut out, mut rest) = (Text::at(script.place()), script.slice());
+    let mut result = Text::at(script.place());
+    let mut rest = script.slice();
     while let Some((before, tag)) = rest.as_str().split_once("{{")
         && let Some((_, after)) = tag.split_once("}}")
     {
-        let (start, end) = (before.trim_end_matches('$').len(), rest.as_str().len() - after.len());
-        out.push(rest.range(0..start));
-        out.push_hole(rest.range(start..end).span());
+        let start = before.trim_end_matches('$').len();
+        let end = rest.as_str().len() - after.len();
+        result.push(rest.range(0..start));
+        result.push_hole(rest.range(start..end).span());
         rest = rest.range(end..end + after.len());
     }
-    out.push(rest);
-    out
+    result.push(rest);
+    result
 }
 
-/// With the values of `earlier` variables in place of `$(NAME)`.
-pub(crate) fn expanded<'v>(value: &Text, earlier: impl Fn(&str) -> Option<&'v Text>) -> Text {
-    replaced(value, "$(", ")", |name| earlier(name).filter(|known| known.as_str().len() <= LONGEST))
+/// Expands each `$(NAME)` in the value of a pod's environment variable. `lookup` returns the variables that are defined before it.
+// RENAME expand_pod_env_value
+pub(crate) fn expanded<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    expand_delimited(value, "$(", ")", lookup)
 }
 
-/// A word of a pod's command as the kubelet passes it on: `$$` is `$`, and `$(NAME)` stays unless the container has such a `variable`,
-/// whose value may be unknown.
+/// Expands a word of a pod's command as the kubelet does: `$$` becomes `$`, and `$(NAME)` is kept if there is no such variable.
+///
+/// `lookup` returns `None` if the container has no such variable, and `Some(None)` if it has one with an unknown value.
 ///
 /// Source: `Expand` in Kubernetes' `third_party/forked/golang/expansion/expand.go`.
-pub(crate) fn in_command<'v>(word: &Text, variable: impl Fn(&str) -> Option<Option<&'v Text>>) -> Text {
-    let mut out = Text::at(word.span());
-    let (text, mut done, mut at) = (word.as_str(), 0, 0);
-    while let Some((before, after)) = text.get(at..).and_then(|rest| rest.split_once('$')) {
-        let start = at + before.len();
-        at = start + 1;
+// RENAME expand_pod_command_word
+pub(crate) fn in_command<'v>(word: &Text, lookup: impl Fn(&str) -> Option<Option<&'v Text>>) -> Text {
+    let text = word.as_str();
+    let mut result = Text::at(word.span());
+    let mut copied_up_to = 0;
+    let mut cursor = 0;
+
+    while let Some((before, after)) = text.get(cursor..).and_then(|rest| rest.split_once('$')) {
+        let start = cursor + before.len();
+        cursor = start + 1;
         if after.starts_with('$') {
-            out.push(word.slice().range(done..at));
-            at += 1;
-            done = at;
+            result.push(word.slice().range(copied_up_to..cursor));
+            cursor += 1;
+            copied_up_to = cursor;
         } else if let Some(inside) = after.strip_prefix('(') {
             let Some((name, _)) = inside.split_once(')') else { break };
-            at = start + "$()".len() + name.len();
-            let Some(value) = variable(name) else { continue };
-            out.push(word.slice().range(done..start));
-            let span = word.slice().range(start..at).span();
-            match value.filter(|value| value.as_str().len() <= LONGEST) {
-                Some(value) => out.push_use(value.slice(), VariableReference { span, name: name.into() }),
-                None => out.push_hole(span),
+            cursor = start + "$()".len() + name.len();
+            let Some(value) = lookup(name) else { continue };
+
+            result.push(word.slice().range(copied_up_to..start));
+            let span = word.slice().range(start..cursor).span();
+            match value.filter(|value| is_short_enough(value)) {
+                Some(value) => push_value(&mut result, value, name, span),
+                None => result.push_hole(span),
             }
-            done = at;
+            copied_up_to = cursor;
         }
     }
-    if done == 0 {
+
+    if copied_up_to == 0 {
         return word.clone();
     }
-    out.push(word.slice().range(done..text.len()));
-    out
+    result.push(word.slice().range(copied_up_to..text.len()));
+    result
 }
 
-/// With the `known` values in place of `$NAME` and `${NAME}`, and `$` for `$$`.
-pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
-    let mut out = Text::at(value.span());
+/// Expands each `$NAME` and `${NAME}` with the value that `lookup` returns, and replaces `$$` with `$`.
+// RENAME expand_dollar_references
+pub(crate) fn with_variables<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    let mut result = Text::at(value.span());
     let mut rest = value.slice();
     while let Some((before, after)) = rest.split_once(b'$') {
-        out.push(before);
-        let (text, start) = (after.as_str(), before.as_str().len());
-        let length = match text.as_bytes().first() {
-            Some(b'$') => 1,
-            Some(b'{') => text.find('}').map_or(text.len(), |close| close + 1),
-            _ => text.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count(),
-        };
+        result.push(before);
+
+        let start = before.as_str().len();
+        let length = reference_length(after.as_str());
         let span = rest.range(start..start + 1 + length).span();
         let name = after.range(0..length).as_str().trim_matches(['{', '}']);
-        match known(name).filter(|found| found.as_str().len() <= LONGEST) {
-            Some(found) => out.push_use(found.slice(), VariableReference { span, name: name.into() }),
-            None if matches!(name, "" | "$") => out.push_decoded("$", span),
-            None => out.push_hole(span),
+        match lookup(name).filter(|value| is_short_enough(value)) {
+            Some(value) => push_value(&mut result, value, name, span),
+            None if matches!(name, "" | "$") => result.push_decoded("$", span),
+            None => result.push_hole(span),
         }
-        rest = after.range(length..text.len());
+        rest = after.range(length..after.as_str().len());
     }
-    out.push(rest);
-    out
+    result.push(rest);
+    result
 }
 
-fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
-    let mut out = Text::at(value.span());
+/// Returns the length of the `NAME`, `{NAME}` or second `$` that follows a dollar sign.
+fn reference_length(after_dollar: &str) -> usize {
+    match after_dollar.as_bytes().first() {
+        Some(b'$') => 1,
+        Some(b'{') => after_dollar.find('}').map_or(after_dollar.len(), |close| close + 1),
+        _ => after_dollar.bytes().take_while(|byte| is_in_name(char::from(*byte))).count(),
+    }
+}
+
+/// Expands each reference between the delimiters `open` and `close`. An unclosed reference extends to the end of `value`.
+fn expand_delimited<'v>(
+    value: &Text,
+    open: &str,
+    close: &str,
+    lookup: impl Fn(&str) -> Option<&'v Text>,
+) -> Text {
+    let mut result = Text::at(value.span());
     let mut rest = value.slice();
     while let Some(start) = rest.as_str().find(open) {
-        let (text, end) = (rest.as_str(), rest.as_str().len());
-        out.push(rest.range(0..start));
-        let after =
-            text.get(start..).and_then(|name| name.find(close)).map_or(end, |at| start + at + close.len());
-        let name =
-            text.get(start + open.len()..after).and_then(|name| name.strip_suffix(close)).unwrap_or("");
-        match known(name) {
-            Some(found) => out.push_use(
-                found.slice(),
-                VariableReference { span: rest.range(start..after).span(), name: name.into() },
-            ),
-            None => out.push_hole(value.span()),
+        let text = rest.as_str();
+        result.push(rest.range(0..start));
+
+        let close_offset = text.get(start..).and_then(|reference| reference.find(close));
+        let end = close_offset.map_or(text.len(), |offset| start + offset + close.len());
+        let name = text.get(start + open.len()..end).and_then(|name| name.strip_suffix(close)).unwrap_or("");
+        match lookup(name).filter(|replacement| is_short_enough(replacement)) {
+            Some(replacement) => push_value(&mut result, replacement, name, rest.range(start..end).span()),
+            None => result.push_hole(value.span()),
         }
-        rest = rest.range(after..end);
+        rest = rest.range(end..text.len());
     }
-    out.push(rest);
-    out
+    result.push(rest);
+    result
+}
+
+fn is_short_enough(value: &Text) -> bool {
+    value.as_str().len() <= MAX_VALUE_LENGTH
+}
+
+/// Appends the `value` of the variable `name`, and records that it comes from the reference at `span`.
+fn push_value(result: &mut Text, value: &Text, name: &str, span: Span) {
+    result.push_use(value.slice(), VariableReference { span, name: name.into() });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::variables_in;
+
+    #[test]
+    fn finds_nested_references_and_skips_escapes() {
+        assert_eq!(variables_in("${A:-$B} $$C $1"), [("A", 0..8), ("B", 5..7)]);
+    }
 }
