@@ -1,7 +1,7 @@
-//! The folder from which a Dockerfile copies, without what `.dockerignore` leaves out.
+//! The build context of a Docker image, and the files in it that `.dockerignore` excludes.
 //!
-//! Source: `MatchesOrParentMatches` in moby/patternmatcher. Unlike in git, each pattern begins at the top, `!` also works
-//! inside an ignored folder, `**` needs no slash beside it, and only `^` negates a class.
+//! Source: `MatchesOrParentMatches` in moby/patternmatcher. Unlike in `.gitignore`, each pattern is anchored at the root of the context,
+//! `!` also works inside an ignored folder, `**` needs no adjacent slash, and only `^` negates a character class.
 
 use std::cell::OnceCell;
 
@@ -11,19 +11,24 @@ use regex::Regex;
 
 const WILDCARDS: [char; 5] = ['*', '?', '[', ']', '\\'];
 
+/// The folder from which a Dockerfile copies files.
 pub(crate) struct BuildContext {
     pub(crate) folder: String,
+    /// The path of the Dockerfile, if it is a separate file.
     dockerfile: Option<String>,
-    /// Most builds are never asked for a file.
+    /// The ignore patterns. They are read on first use, since most builds never need them.
     patterns: OnceCell<Vec<Pattern>>,
 }
 
+/// A line of `.dockerignore`.
 struct Pattern {
-    paths: Regex,
+    regex: Regex,
+    /// The line starts with `!`, so it includes files that an earlier line excludes.
     is_exception: bool,
 }
 
 impl BuildContext {
+    /// Returns the context of `build`, or `None` if its folder is unknown.
     pub(crate) fn new(build: &ServiceBuild) -> Option<BuildContext> {
         Some(BuildContext {
             folder: build.folder.clone()?,
@@ -32,16 +37,20 @@ impl BuildContext {
         })
     }
 
+    /// Returns `true` if the last pattern that matches `file` excludes it from the build.
     pub(crate) fn ignores(&self, files: &dyn Files, file: &str) -> bool {
-        let below = file.strip_prefix(&self.folder).unwrap_or(file).trim_start_matches('/');
+        let relative = file.strip_prefix(&self.folder).unwrap_or(file).trim_start_matches('/');
         let patterns = self.patterns.get_or_init(|| self.read_patterns(files));
-        patterns.iter().rfind(|pattern| pattern.paths.is_match(below)).is_some_and(|last| !last.is_exception)
+        patterns
+            .iter()
+            .rfind(|pattern| pattern.regex.is_match(relative))
+            .is_some_and(|last| !last.is_exception)
     }
 
-    /// A Dockerfile's own list replaces that of the folder.
+    /// Reads `<Dockerfile>.dockerignore` if it exists, and otherwise the `.dockerignore` of the context.
     fn read_patterns(&self, files: &dyn Files) -> Vec<Pattern> {
-        let of_dockerfile = self.dockerfile.iter().map(|name| format!("{name}.dockerignore"));
-        let mut names = of_dockerfile.chain([path::child(&self.folder, ".dockerignore")]);
+        let for_dockerfile = self.dockerfile.iter().map(|name| format!("{name}.dockerignore"));
+        let mut names = for_dockerfile.chain([path::child(&self.folder, ".dockerignore")]);
         let Some(name) = names.find(|name| files.kind(name) == Kind::File) else { return Vec::new() };
 
         let Ok(content) = files.content(&name) else { return Vec::new() };
@@ -55,33 +64,33 @@ fn parse_line(line: &str) -> Option<Pattern> {
     if line.starts_with('#') || written.is_empty() {
         return None;
     }
-    // All that is below a folder goes with it.
-    let paths = Regex::new(&format!("^{}(/|$)", translate(&written))).ok()?;
-    Some(Pattern { paths, is_exception: line.starts_with('!') })
+    // A pattern that matches a folder also matches everything below it.
+    let regex = Regex::new(&format!("^{}(/|$)", glob_to_regex(&written))).ok()?;
+    Some(Pattern { regex, is_exception: line.starts_with('!') })
 }
 
-/// The regular expression for a pattern.
-fn translate(pattern: &str) -> String {
-    // Before plain text, `**` stands for any start of a path, and not just for whole folders.
-    if let Some(end) =
-        pattern.strip_prefix("**").filter(|end| !end.starts_with('/') && !end.contains(WILDCARDS))
+fn glob_to_regex(pattern: &str) -> String {
+    // Before literal text, as in `**.conf`, `**` matches any prefix of a path, and not just whole folders.
+    if let Some(suffix) = pattern.strip_prefix("**")
+        && !suffix.starts_with('/')
+        && !suffix.contains(WILDCARDS)
     {
-        return format!(".*{}", regex::escape(end));
+        return format!(".*{}", regex::escape(suffix));
     }
 
     let mut expression = String::new();
-    let mut rest = pattern.chars().peekable();
-    while let Some(sign) = rest.next() {
-        match sign {
-            '*' if rest.next_if_eq(&'*').is_some() => {
-                rest.next_if_eq(&'/');
-                expression += if rest.peek().is_some() { "(.*/)?" } else { ".*" };
+    let mut chars = pattern.chars().peekable();
+    while let Some(character) = chars.next() {
+        match character {
+            '*' if chars.next_if_eq(&'*').is_some() => {
+                chars.next_if_eq(&'/');
+                expression += if chars.peek().is_some() { "(.*/)?" } else { ".*" };
             }
             '*' => expression += "[^/]*",
             '?' => expression += "[^/]",
-            '[' | ']' | '^' | '-' => expression.push(sign),
-            '\\' => expression += &regex::escape(&rest.next().unwrap_or(sign).to_string()),
-            _ => expression += &regex::escape(&sign.to_string()),
+            '[' | ']' | '^' | '-' => expression.push(character),
+            '\\' => expression += &regex::escape(&chars.next().unwrap_or(character).to_string()),
+            _ => expression += &regex::escape(&character.to_string()),
         }
     }
     expression
@@ -104,8 +113,8 @@ mod tests {
             ("[^x-z].conf", "a.conf", "y.conf"),
             ("a+b\\?.conf", "a+b?.conf", "aab1.conf"),
         ] {
-            let paths = parse_line(pattern).unwrap().paths;
-            assert!(paths.is_match(ignored) && !paths.is_match(copied), "{pattern}");
+            let regex = parse_line(pattern).unwrap().regex;
+            assert!(regex.is_match(ignored) && !regex.is_match(copied), "{pattern}");
         }
     }
 }

@@ -1,57 +1,66 @@
-//! Where a file in a container comes from: a mount, an init container, or a `COPY` of its Dockerfile.
+//! Works out where a file in a container comes from: a mount, an init container, or a `COPY` of its Dockerfile.
 
 use super::build_context::BuildContext;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::mounts::{is_at_or_below, provider};
 use kraftlint_reading::text::HOLE;
 
-/// The files that the user adds to an image.
+/// The files that the user adds to a container, on top of those of its base image.
 #[derive(Clone, Copy)]
 pub(crate) struct AddedFiles<'c> {
+    /// The files of the project.
     pub(crate) files: &'c dyn Files,
     pub(crate) mounts: &'c [Mount],
     /// The files that init containers have written.
+    // RENAME from_init_containers
     pub(crate) prepared: &'c [Mount],
-    /// What the Dockerfile copies, the last one first.
+    /// What the Dockerfile copies, in reverse order.
     pub(crate) copies: &'c [Mount],
-    /// The folder from which it copies.
+    /// The folder from which the Dockerfile copies.
     pub(crate) context: Option<&'c BuildContext>,
 }
 
 impl<'c> AddedFiles<'c> {
+    /// Returns the mounts, the files from init containers and the Dockerfile's copies, in that order.
     pub(crate) fn all(self) -> impl Iterator<Item = &'c Mount> {
         self.mounts.iter().chain(self.prepared).chain(self.copies)
     }
 
-    /// Those that a `RUN` at this place sees.
+    /// Returns the files that the `RUN` instruction at `place` sees, which are those of the earlier `COPY` instructions.
+    // RENAME visible_to_run
     pub(crate) fn in_build(self, place: Span) -> AddedFiles<'c> {
-        let later = self.copies.partition_point(|copy| copy.target.span().start > place.start);
+        let later_count = self.copies.partition_point(|copy| copy.target.span().start > place.start);
         AddedFiles {
             mounts: &[],
             prepared: &[],
-            copies: self.copies.get(later..).unwrap_or_default(),
+            copies: self.copies.get(later_count..).unwrap_or_default(),
             ..self
         }
     }
 
-    /// The whole path of a file. A relative one starts at an unknown folder, so any file that ends with it counts.
+    /// Returns the absolute path in the container that `name` most likely refers to.
+    ///
+    /// The working directory is unknown, so a relative name matches any added file whose path ends with it. If there is none, the name
+    /// is resolved against `/`.
+    // RENAME absolute_path
     pub(crate) fn whole_path(self, name: &str) -> String {
         if name.starts_with('/') {
             return path::normalise(name);
         }
-        let end = format!("/{}", path::normalise(name));
-        if let Some(mount) = self.all().find(|mount| mount.path().ends_with(&end)) {
+        let suffix = format!("/{}", path::normalise(name));
+        if let Some(mount) = self.all().find(|mount| mount.path().ends_with(&suffix)) {
             return mount.path().to_owned();
         }
+
         let folders = self.all().flat_map(|mount| path::upwards(mount.path()));
         let mut paths = folders.map(|folder| path::join(folder, name));
-        paths.find(|path| self.source_of(path).is_some()).unwrap_or(end)
+        paths.find(|path| self.source_of(path).is_some()).unwrap_or(suffix)
     }
 
-    /// What provides a whole `path`.
+    /// Returns the mount or `COPY` that provides the absolute `path`.
     pub(crate) fn mount_at(self, path: &str) -> Option<Mount> {
         let mounted = provider(self.prepared.iter().chain(self.mounts), path, |mount| &mount.target);
-        let copied = || self.copies.iter().find_map(|copy| self.copied_by(copy, path));
+        let copied = || self.copies.iter().find_map(|copy| self.resolve_copy(copy, path));
 
         // Docker fills a new volume with the files of the image. Any other mount hides them.
         match mounted.map(|mount| &mount.source) {
@@ -63,12 +72,13 @@ impl<'c> AddedFiles<'c> {
         }
     }
 
-    /// The user's file that is at a whole `path`, if it exists.
+    /// Returns the path of the project file that is mounted or copied to the absolute `path`, if that file exists.
+    // RENAME project_file_at
     pub(crate) fn source_of(self, path: &str) -> Option<String> {
         self.mount_at(path)?.on_host(path).filter(|source| self.files.kind(source) == Kind::File)
     }
 
-    /// May there be a file of the user's at `path`? A volume or a folder that is not here may hold any.
+    /// Returns `true` if the user may have put a file at `path`. A volume, or a folder that is not in the project, may hold any file.
     pub(crate) fn may_have(self, path: &str) -> bool {
         let Some(mount) = self.mount_at(path) else { return false };
         match &mount.source {
@@ -82,27 +92,32 @@ impl<'c> AddedFiles<'c> {
         }
     }
 
-    /// Does the file at `path` come from another mount or `COPY` than it did `earlier`?
+    /// Returns `true` if the file at `path` comes from another mount or `COPY` than it did in `earlier`.
     pub(crate) fn replaces(self, earlier: AddedFiles<'_>, path: &str) -> bool {
-        let place = |mount: Mount| mount.target.span();
-        self.mount_at(path).map(place) != earlier.mount_at(path).map(place)
+        let target_span = |mount: Mount| mount.target.span();
+        self.mount_at(path).map(target_span) != earlier.mount_at(path).map(target_span)
     }
 
-    fn is_in_context(self, file: &str) -> bool {
-        match self.files.kind(file) {
-            Kind::Missing => false,
-            Kind::Directory => true,
-            _ => !self.context.is_some_and(|context| context.ignores(self.files, file)),
+    /// Returns the content of the file `name` before any command runs.
+    pub(crate) fn text_at(self, reader: &mut Reader<'_>, name: &str) -> Option<Text> {
+        let path = self.whole_path(name);
+        let mount = self.mount_at(&path)?;
+        match mount.source {
+            MountSource::Content(text) => Some(text),
+            _ => reader.text(&mount.on_host(&path)?),
         }
     }
 
-    /// A copied folder or pattern adds its files to those that are there.
-    fn copied_by(self, copy: &Mount, path: &str) -> Option<Mount> {
-        let (target, name) = (copy.path(), path::file_name(path));
-        let fits = target.contains(['*', '?', '[', HOLE])
+    /// Returns the mount by which `copy` provides `path`, or `None` if it puts nothing there.
+    ///
+    /// Unlike a mount, a copied folder or glob only adds its own files, and does not hide others.
+    fn resolve_copy(self, copy: &Mount, path: &str) -> Option<Mount> {
+        let target = copy.path();
+        let name = path::file_name(path);
+        let matches_glob = target.contains(['*', '?', '[', HOLE])
             && path::parent(target) == path::parent(path)
             && script::fits(path::file_name(target), name);
-        if !fits && !is_at_or_below(path, target) {
+        if !matches_glob && !is_at_or_below(path, target) {
             return None;
         }
 
@@ -111,31 +126,41 @@ impl<'c> AddedFiles<'c> {
             Some(folder) if self.files.kind(folder) == Kind::Directory => {
                 return self.is_in_context(&copy.on_host(path)?).then(|| copy.clone());
             }
-            // The target was a folder.
+            // In `COPY start.sh /opt`, the target turns out to be a folder if `path` is `/opt/start.sh`.
             Some(file) if path != target && self.files.kind(file) == Kind::File => {
-                Some(file.clone()).filter(|file| path::file_name(file) == copy.below(path))?
+                if path::file_name(file) != copy.below(path) {
+                    return None;
+                }
+                file.clone()
             }
-            None if fits && !path::parent(written.as_str()).contains('*') => {
-                let folder =
-                    path::join(&self.context?.folder, path::parent(written.as_str()).trim_start_matches('/'));
-                let file = path::child(&folder, name);
-                let is_left_out = self.files.kind(&folder) == Kind::Directory && !self.is_in_context(&file);
-                (!is_left_out).then_some(file)?
+            None if matches_glob && !path::parent(written.as_str()).contains('*') => {
+                self.file_next_to_glob(written.as_str(), name)?
             }
             _ => return Some(copy.clone()),
         };
-        let (target, source) =
-            (Text::decoded(path, copy.target.span()), MountSource::Bind(written.clone(), Some(file)));
-        Some(Mount { target, source, ..copy.clone() })
+
+        let target = Text::decoded(path, copy.target.span());
+        Some(Mount { target, source: MountSource::Bind(written.clone(), Some(file)), ..copy.clone() })
     }
 
-    /// What is in a file before any command runs.
-    pub(crate) fn text_at(self, reader: &mut Reader<'_>, name: &str) -> Option<Text> {
-        let path = self.whole_path(name);
-        let mount = self.mount_at(&path)?;
-        match mount.source {
-            MountSource::Content(text) => Some(text),
-            _ => reader.text(&mount.on_host(&path)?),
+    /// Returns the project path of the file `name` in the folder of `glob`, such as `conf/a.sh` for `conf/*.sh`.
+    ///
+    /// Returns `None` if the folder exists, but the file is missing or ignored.
+    fn file_next_to_glob(self, glob: &str, name: &str) -> Option<String> {
+        let folder = path::join(&self.context?.folder, path::parent(glob).trim_start_matches('/'));
+        let file = path::child(&folder, name);
+        if self.files.kind(&folder) == Kind::Directory && !self.is_in_context(&file) {
+            return None;
+        }
+        Some(file)
+    }
+
+    /// Returns `true` if `file` is a folder, or exists and is not excluded by `.dockerignore`.
+    fn is_in_context(self, file: &str) -> bool {
+        match self.files.kind(file) {
+            Kind::Missing => false,
+            Kind::Directory => true,
+            _ => !self.context.is_some_and(|context| context.ignores(self.files, file)),
         }
     }
 }

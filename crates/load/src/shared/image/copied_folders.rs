@@ -1,73 +1,91 @@
-//! The files that a container gets because its commands copy whole folders. Each is looked up when it is needed.
+//! Tracks the commands in a container that copy whole folders or unpack archives, such as `cp -r /mnt/config/* /etc/kafka`.
+//!
+//! The copied files are not listed. Instead, a path is traced back through the copies when it is needed.
 
 use super::container_files::AddedFiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::{FolderCopy, SimulatedDisk, may_hold_settings};
 use kraftlint_reading::text::Holes as _;
 
-/// Each is compared with those before it. After more, all files are unknown.
+/// After this many copies, all files are treated as unknown. The limit exists because each copy is compared with all earlier ones.
 const MAX_COPIES: usize = 256;
 
-/// The copies so far, in order.
+/// The folder copies that have run so far, in order.
 #[derive(Default)]
-pub(super) struct CopiedFolders<'c>(Vec<Copied<'c>>);
+pub(super) struct CopiedFolders<'c>(Vec<RecordedCopy<'c>>);
 
-struct Copied<'c> {
+/// A folder copy, with the state of the container when it ran.
+struct RecordedCopy<'c> {
     copy: FolderCopy,
-    /// The user's files at that time.
-    contents: AddedFiles<'c>,
-    /// Those that commands had written by then.
-    written: Vec<String>,
-    /// It is in the build and names none of the user's archives, so an unknown source is a program, such as Kafka.
-    installs: bool,
+    /// The files that the user had added to the container.
+    added_files: AddedFiles<'c>,
+    /// The paths that earlier commands had written to.
+    written_paths: Vec<String>,
+    /// The command runs during the build and names none of the user's archives, so an unknown source is assumed to be software, such
+    /// as a Kafka release, and not configuration.
+    installs_software: bool,
 }
 
 /// What a copy has put at a path.
 pub(super) enum CopiedSource<'c> {
-    /// The user's file with this path.
-    File(AddedFiles<'c>, String),
-    /// The command at this place may have put anything there.
+    /// The file that was at `path` among the `added_files` when the copy ran.
+    File { added_files: AddedFiles<'c>, path: String },
+    /// The command with this span may have put anything there.
     Unknown(Span),
 }
 
+/// The phase of a container's life in which a command runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ContainerPhase {
+    /// A `RUN` instruction of the Dockerfile.
+    Build,
+    /// The entrypoint and the command.
+    Start,
+}
+
 impl<'c> CopiedFolders<'c> {
-    /// Notes what `command` copies, and lets the `disk` forget the files that this replaces.
-    pub(super) fn add(
+    /// Records the folders that `command` copies, and makes `disk` forget the files that they overwrite.
+    pub(super) fn record(
         &mut self,
         command: &Command,
-        contents: AddedFiles<'c>,
+        added_files: AddedFiles<'c>,
         disk: &mut SimulatedDisk,
-        is_in_build: bool,
+        phase: ContainerPhase,
     ) {
         for copy in script::folder_copies(command, &|name| disk.path(name)) {
             if self.0.len() == MAX_COPIES {
-                return disk.lose();
+                disk.lose();
+                return;
             }
-            let is_own_archive =
-                |word: &str| may_hold_settings(word) && contents.source_of(&disk.path(word)).is_some();
-            let installs = is_in_build && !command.texts().any(is_own_archive);
-            let copied = Copied { copy, contents, written: disk.written(), installs };
-            disk.forget(|path| copied.source_of(path, &self.0).is_some());
-            self.0.push(copied);
+
+            let is_user_archive =
+                |word: &str| may_hold_settings(word) && added_files.source_of(&disk.path(word)).is_some();
+            let installs_software = phase == ContainerPhase::Build && !command.texts().any(is_user_archive);
+            let recorded =
+                RecordedCopy { copy, added_files, written_paths: disk.written(), installs_software };
+
+            disk.forget(|path| recorded.source_of(path, &self.0).is_some());
+            self.0.push(recorded);
         }
     }
 
-    /// The last copy to `path`, unless the container `now` has a later mount or `COPY` there.
-    pub(super) fn source_of(&self, path: &str, now: AddedFiles<'_>) -> Option<CopiedSource<'c>> {
-        let mut rest = self.0.as_slice();
-        while let Some((last, earlier)) = rest.split_last() {
+    /// Returns what the last copy to `path` has put there, unless a later mount or `COPY` in `current_files` has replaced it.
+    pub(super) fn source_of(&self, path: &str, current_files: AddedFiles<'_>) -> Option<CopiedSource<'c>> {
+        let mut remaining = self.0.as_slice();
+        while let Some((last, earlier)) = remaining.split_last() {
             if let Some(source) = last.source_of(path, earlier) {
-                return (!now.replaces(last.contents, path)).then_some(source);
+                let is_replaced = current_files.replaces(last.added_files, path);
+                return if is_replaced { None } else { Some(source) };
             }
-            rest = earlier;
+            remaining = earlier;
         }
         None
     }
 
-    /// The command that has made a part of this text unknown.
+    /// Returns a gap at the first copy command that has made a part of `text` unknown.
     pub(super) fn gap_in(&self, text: &Text) -> Option<InputGap> {
         let spans = text.slice().spans();
-        let place = self.0.iter().map(|copied| copied.copy.place).find(|place| spans.contains(place))?;
+        let place = self.0.iter().map(|recorded| recorded.copy.place).find(|place| spans.contains(place))?;
         Some(InputGap::new(
             place,
             GapCause::StartScript,
@@ -76,27 +94,33 @@ impl<'c> CopiedFolders<'c> {
     }
 }
 
-impl<'c> Copied<'c> {
-    fn source_of(&self, path: &str, earlier: &[Copied<'_>]) -> Option<CopiedSource<'c>> {
+impl<'c> RecordedCopy<'c> {
+    /// Returns what this copy puts at `path`, or `None` if it is assumed to leave `path` alone. `earlier` are the preceding copies.
+    fn source_of(&self, path: &str, earlier: &[RecordedCopy<'_>]) -> Option<CopiedSource<'c>> {
+        let added_files = self.added_files;
         let source = self.copy.source_of(path)?;
-        if self.contents.mount_at(path).is_some_and(|mount| mount.read_only) {
+        if added_files.mount_at(path).is_some_and(|mount| mount.read_only) {
             return None;
-        }
-        let unknown = CopiedSource::Unknown(self.copy.place);
-        if source.has_hole() || source.contains('*') {
-            return (!self.installs).then_some(unknown);
         }
 
-        let has_filled = |other: &Copied<'_>| other.source_of(&source, &[]).is_some();
-        if self.written.contains(&source) || earlier.iter().any(has_filled) {
+        let unknown = CopiedSource::Unknown(self.copy.place);
+        if source.has_hole() || source.contains('*') {
+            return if self.installs_software { None } else { Some(unknown) };
+        }
+
+        // A source that is itself the result of a command is not traced any further.
+        let is_source_generated = self.written_paths.contains(&source)
+            || earlier.iter().any(|copy| copy.source_of(&source, &[]).is_some());
+        if is_source_generated {
             return Some(unknown);
         }
-        let source = self.contents.whole_path(&source);
-        if !self.contents.may_have(&source) {
+
+        let source = added_files.whole_path(&source);
+        if !added_files.may_have(&source) {
             return None;
         }
-        let is_inline = matches!(self.contents.mount_at(&source)?.source, MountSource::Content(_));
-        let is_known = self.copy.is_certain && (is_inline || self.contents.source_of(&source).is_some());
-        Some(if is_known { CopiedSource::File(self.contents, source) } else { unknown })
+        let is_inline = matches!(added_files.mount_at(&source)?.source, MountSource::Content(_));
+        let is_known = self.copy.is_certain && (is_inline || added_files.source_of(&source).is_some());
+        Some(if is_known { CopiedSource::File { added_files, path: source } } else { unknown })
     }
 }

@@ -1,26 +1,22 @@
-//! The one walk through the build of an image and the start of its container, into each script that they call.
+//! Simulates the build of an image and the start of its container, following each script that they call.
 //!
-//! - `COPY` leaves out what `.dockerignore` matches. A new volume starts with the copied files, as the build left them.
-//! - The cluster id of `RUN kafka-storage.sh format` counts, unless a mount hides the data directory.
-//! - A script gets its arguments and the exported variables. `source` also shares the other variables and the functions.
-//! - On a vendor's image, its start script counts until a command may have changed it. Installing a package or adding a jar does not.
-//!   Nor does the usual way to run Confluent's image before 7.4 without ZooKeeper.
+//! - `COPY` skips what `.dockerignore` matches. A new volume starts with the copied files, as the build left them.
+//! - A script receives its arguments and the exported variables. `source` also shares the other variables and the functions.
+//! - A program that the user copies or mounts is not trusted because of its name. Only the vendor's entrypoint, copies of Kafka's scripts,
+//!   and helpers that only wait, such as `wait-for-it.sh`, are not followed.
 //!
 //! These steps make values unknown:
 //!
-//! | step | unknown |
+//! | step | what becomes unknown |
 //! |---|---|
 //! | an unknown argument of `kafka-server-start.sh` | each setting that it may override |
 //! | `export "$name=$value"` or `export $(…)`, with an unknown name | each variable that it may set |
-//! | `cp`, `mv` or `rsync` of a folder that is not among your files, or `COPY --from` of any folder | the files that it may replace |
-//! | `tar` or `unzip` at the start, or an archive of yours in the build | the files directly in the target folder |
-//! | `[[`, `==` or `source` in `sh`, where that may be dash | what depends on it |
-//!
-//! A program that you copy or mount is yours, whatever it is called. Only copies of Kafka's scripts, `wait-for-it.sh` and `wait-for` count as harmless.
-//! After a program that cannot be read, placeholders are not judged, nor is the id in a file that several nodes share.
+//! | `cp`, `mv` or `rsync` of a folder that is not in the project, or `COPY --from` of any folder | the files that it may replace |
+//! | `tar` or `unzip` at the start, or of one of the user's archives in the build | the files directly in the target folder |
+//! | `[[`, `==` or `source` in an `sh` that may be dash | whatever depends on the construct |
 
 use super::container_files::AddedFiles;
-use super::copied_folders::{CopiedFolders, CopiedSource};
+use super::copied_folders::{ContainerPhase, CopiedFolders, CopiedSource};
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
 use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
@@ -28,268 +24,322 @@ use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_knowledge::script::{OwnProgram, ScriptFiles, ScriptLaunch, ShellOptions, SimulatedDisk};
 use kraftlint_model::deployments::start_commands::{StartCommands, StartScriptCall, WholeStart};
 
-/// What a container starts with.
+/// Everything that is known about a container before it starts.
 pub(crate) struct ContainerStart<'c> {
+    // RENAME added_files
     pub(crate) contents: AddedFiles<'c>,
+    /// The image, if the project builds it from a Dockerfile.
+    // RENAME built_image
     pub(crate) built: Option<&'c BuiltImage>,
-    /// Its entrypoint and its command.
+    /// The words of the entrypoint and the command.
     pub(crate) words: &'c [Text],
-    /// Its working directory; empty if that is unknown.
+    /// The working directory, or an empty string if it is unknown.
     pub(crate) folder: &'c str,
     pub(crate) variables: Vec<(Text, Text)>,
-    /// The user gives it no other variables.
+    /// The user sets no variables besides `variables`.
+    // RENAME has_no_other_variables
     pub(crate) has_no_others: bool,
-    /// Its base image has none for Kafka, either.
+    /// The base image is a general-purpose one, which is assumed to set neither variables for Kafka nor a working directory.
+    // RENAME has_generic_base_image
     pub(crate) has_plain_base: bool,
     /// Kubernetes adds variables for its Services, such as `KAFKA_PORT`.
     pub(crate) has_service_links: bool,
     pub(crate) sh_may_be_dash: bool,
+    /// Tests whether a word names the entrypoint of the vendor's image.
     pub(crate) is_entrypoint: Box<dyn Fn(&str) -> bool + 'c>,
-    /// The releases whose sample files the image has, and the place at which to show them.
+    /// The Kafka releases whose sample configuration files the image has, and the span to which their content is attributed.
+    // RENAME sample_files
     pub(crate) sample: Option<(VersionSet, Span)>,
 }
 
-/// A container after its build, and perhaps after some commands of its start.
+/// The simulated state of a container after its build, and possibly after some of its start commands.
 pub(crate) struct ScriptWalk<'w, 'r> {
     reader: &'w mut Reader<'r>,
     start: &'w ContainerStart<'w>,
-    /// The files that are there so far.
-    contents: AddedFiles<'w>,
-    copied: CopiedFolders<'w>,
-    is_in_build: bool,
-    called: Vec<StartScriptCall>,
-    /// The scripts so far, during the walk for a [`WholeStart`].
-    followed: Option<Vec<Text>>,
+    /// The files that have been copied or mounted so far.
+    added_files: AddedFiles<'w>,
+    copied_folders: CopiedFolders<'w>,
+    phase: ContainerPhase,
+    script_calls: Vec<StartScriptCall>,
+    /// The command words and the scripts followed so far. Only `Some` while [`ScriptWalk::unfiltered_start`] runs.
+    unfiltered_code: Option<Vec<Text>>,
     pub(crate) disk: SimulatedDisk,
-    /// The commands of each `RUN`.
+    /// The commands of all `RUN` instructions.
+    // RENAME build_commands
     pub(crate) build: Vec<Command>,
     /// The user's files that commands have read.
+    // RENAME files_read
     pub(crate) read: Vec<FileId>,
 }
 
 impl<'w, 'r> ScriptWalk<'w, 'r> {
-    /// Builds the image, and mounts the container's files.
+    /// Simulates the build of the image, and then mounts the container's files.
     pub(crate) fn new(reader: &'w mut Reader<'r>, start: &'w ContainerStart<'w>) -> Self {
-        let contents = AddedFiles { mounts: &[], prepared: &[], copies: &[], ..start.contents };
-        let disk = SimulatedDisk::new(&[]);
         let mut walk = ScriptWalk {
             reader,
             start,
-            contents,
-            copied: CopiedFolders::default(),
-            is_in_build: true,
-            called: Vec::new(),
-            followed: None,
-            disk,
+            added_files: AddedFiles { mounts: &[], prepared: &[], copies: &[], ..start.contents },
+            copied_folders: CopiedFolders::default(),
+            phase: ContainerPhase::Build,
+            script_calls: Vec::new(),
+            unfiltered_code: None,
+            disk: SimulatedDisk::new(&[]),
             build: Vec::new(),
             read: Vec::new(),
         };
-        for (built, run) in
-            start.built.iter().flat_map(|built| built.runs.iter().map(move |run| (built, run)))
-        {
-            walk.add_files(start.contents.in_build(run.text.span()));
-            let earlier =
-                built.variables.iter().filter(|(name, _)| name.span().start < run.text.span().start);
-            let variables = earlier.chain(&run.variables).cloned().collect();
-            let folder = if run.folder == "/" && !start.has_plain_base { "" } else { &run.folder };
-
-            let script = walk.commands(&dockerfile::run_words(run), folder, variables).without_messages();
-            script::begin_shell(&mut walk.disk, folder);
-            walk.run(&script.commands, |_, _| {});
-            walk.build.extend(script.commands);
+        if let Some(image) = start.built {
+            walk.run_build(image);
         }
-        walk.is_in_build = false;
+
+        walk.phase = ContainerPhase::Start;
         walk.add_files(start.contents);
         script::begin_shell(&mut walk.disk, start.folder);
         walk
     }
 
-    /// Finds the commands of the start.
+    /// Simulates each `RUN` instruction with the files and variables that precede it.
+    fn run_build(&mut self, image: &BuiltImage) {
+        for run in &image.runs {
+            self.add_files(self.start.contents.in_build(run.text.span()));
+            let earlier =
+                image.variables.iter().filter(|(name, _)| name.span().start < run.text.span().start);
+            let variables = earlier.chain(&run.variables).cloned().collect();
+            // `/` is only the default, and a vendor's base image may have set another working directory.
+            let folder = if run.folder == "/" && !self.start.has_plain_base { "" } else { &run.folder };
+
+            let script =
+                self.follow_command_line(&dockerfile::run_words(run), folder, variables).without_messages();
+            script::begin_shell(&mut self.disk, folder);
+            self.run(&script.commands, |_, _| {});
+            self.build.extend(script.commands);
+        }
+    }
+
+    /// Returns the commands that run when the container starts, without applying them to the disk.
+    // RENAME find_start_commands
     pub(crate) fn started(&mut self) -> StartCommands {
-        let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
-        let called = std::mem::take(&mut self.called);
-        let whole = if self.reader.options.is_compared { self.whole_start() } else { WholeStart::default() };
+        let script = self.follow_start();
+        let called = std::mem::take(&mut self.script_calls);
+        let whole =
+            if self.reader.options.is_compared { self.unfiltered_start() } else { WholeStart::default() };
         StartCommands { script: script.without_messages(), called, whole, preparations: Vec::new() }
     }
 
-    fn whole_start(&mut self) -> WholeStart {
-        self.followed = Some(self.start.words.to_vec());
-        let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
-        WholeStart { script, code: self.followed.take().unwrap_or_default() }
+    /// Follows the start again, this time also into the user's copies of entrypoints and helpers. A comparison of revisions needs those.
+    fn unfiltered_start(&mut self) -> WholeStart {
+        self.unfiltered_code = Some(self.start.words.to_vec());
+        let script = self.follow_start();
+        WholeStart { script, code: self.unfiltered_code.take().unwrap_or_default() }
     }
 
-    /// Applies what `commands` do to the files. `then` is called after each.
-    pub(crate) fn run(&mut self, commands: &[Command], mut then: impl FnMut(&mut Self, &Command)) {
-        for (at, command) in commands.iter().enumerate() {
-            self.copied.add(command, self.contents, &mut self.disk, self.is_in_build);
-            self.on_disk(None, |disk, original| disk.run(commands.get(..=at).unwrap_or_default(), original));
-            then(self, command);
+    fn follow_start(&mut self) -> Script {
+        self.follow_command_line(self.start.words, self.start.folder, self.start.variables.clone())
+    }
+
+    /// Applies `commands` to the disk, and calls `after_each` after each of them.
+    pub(crate) fn run(&mut self, commands: &[Command], mut after_each: impl FnMut(&mut Self, &Command)) {
+        for (index, command) in commands.iter().enumerate() {
+            self.copied_folders.record(command, self.added_files, &mut self.disk, self.phase);
+            let commands_so_far = commands.get(..=index).unwrap_or_default();
+            self.with_disk(None, |disk, original| disk.run(commands_so_far, original));
+            after_each(self, command);
         }
     }
 
-    /// See [`script::last_known`].
+    /// Returns the last known content of the file `name`, and how the file may differ from it now.
+    // RENAME last_known_file
     pub(crate) fn file(&mut self, name: &str) -> (Option<script::SimulatedFile>, script::FileUncertainty) {
-        let wanted = self.disk.path(name);
-        let (file, mut doubt) =
-            self.on_disk(Some(&wanted), |disk, original| script::last_known(disk, name, original));
-        doubt.edit = file.as_ref().and_then(|file| self.copied.gap_in(&file.text)).or(doubt.edit);
-        (file, doubt)
+        let path = self.disk.path(name);
+        let (file, mut uncertainty) =
+            self.with_disk(Some(&path), |disk, original| script::last_known(disk, name, original));
+
+        if let Some(gap) = file.as_ref().and_then(|file| self.copied_folders.gap_in(&file.text)) {
+            uncertainty.edit = Some(gap);
+        }
+        (file, uncertainty)
     }
 
-    /// Apart from the `wanted` one, only files that look like settings or scripts are read. Others may hold secrets.
-    fn on_disk<T>(
+    /// Calls `action` with the disk and a function that reads the original content of a file.
+    ///
+    /// Apart from `requested_path`, only project files that look like settings or scripts are read, as others may hold secrets.
+    fn with_disk<T>(
         &mut self,
-        wanted: Option<&str>,
-        work: impl FnOnce(&mut SimulatedDisk, &mut script::OriginalFiles<'_>) -> T,
+        requested_path: Option<&str>,
+        action: impl FnOnce(&mut SimulatedDisk, &mut script::OriginalFiles<'_>) -> T,
     ) -> T {
-        let ScriptWalk { reader, start, contents, copied, disk, read, .. } = self;
-        work(disk, &mut |name| {
-            let (contents, path) = match copied.source_of(name, *contents) {
-                Some(CopiedSource::File(contents, path)) => (contents, path),
-                Some(CopiedSource::Unknown(place)) => return Some(unknown_lines(place)),
-                None => (*contents, contents.whole_path(name)),
+        let ScriptWalk { reader, start, added_files, copied_folders, disk, read, .. } = self;
+        action(disk, &mut |name| {
+            let (added_files, path) = match copied_folders.source_of(name, *added_files) {
+                Some(CopiedSource::File { added_files, path }) => (added_files, path),
+                Some(CopiedSource::Unknown(place)) => return Some(unknown_content(place)),
+                None => (*added_files, added_files.whole_path(name)),
             };
-            let Some(mount) = contents.mount_at(&path) else {
+            let Some(mount) = added_files.mount_at(&path) else {
                 return start.sample.and_then(|(versions, place)| edited::sample(name, versions, place));
             };
-            let is_inline = matches!(mount.source, MountSource::Content(_));
-            if !is_inline && !edited::may_be_read(name) && !by_name::is_sh(name) && wanted != Some(name) {
+
+            let may_read = matches!(mount.source, MountSource::Content(_))
+                || edited::may_be_read(name)
+                || by_name::is_sh(name)
+                || requested_path == Some(name);
+            if !may_read {
                 return None;
             }
-            contents.text_at(reader, &path).inspect(|text| read.push(text.file()))
+            let text = added_files.text_at(reader, &path)?;
+            read.push(text.file());
+            Some(text)
         })
     }
 
-    /// Copies or mounts what `all` has beyond the files so far.
-    fn add_files(&mut self, all: AddedFiles<'w>) {
-        let copies = all.copies.get(..all.copies.len().saturating_sub(self.contents.copies.len()));
-        let new = AddedFiles { copies: copies.unwrap_or_default(), ..all };
-        self.disk.forget(|path| all.replaces(self.contents, path));
-        // Docker fills a new volume from the finished image, so what the build did still counts there.
-        let is_volume =
-            |mount: &Mount| matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous);
-        for mount in new.all().filter(|mount| !is_volume(mount)) {
+    /// Copies or mounts the files of `all_files` that have not been added yet.
+    fn add_files(&mut self, all_files: AddedFiles<'w>) {
+        // Copies are in reverse order, so the new ones come first.
+        let new_copy_count = all_files.copies.len().saturating_sub(self.added_files.copies.len());
+        let copies = all_files.copies.get(..new_copy_count).unwrap_or_default();
+        let new_files = AddedFiles { copies, ..all_files };
+
+        self.disk.forget(|path| all_files.replaces(self.added_files, path));
+        for mount in new_files.all() {
+            // Docker fills a new volume from the finished image, so the effects of the build still apply there.
+            if matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous) {
+                continue;
+            }
             let path = if mount.path().contains('*') { path::parent(mount.path()) } else { mount.path() };
             script::place(&mut self.disk, path, mount.read_only);
         }
-        self.contents = all;
+        self.added_files = all_files;
     }
 
-    fn commands(&mut self, words: &[Text], folder: &str, mut variables: Vec<(Text, Text)>) -> Script {
-        let Some(place) = words.first().map(|word| Span { end: word.span().start, ..word.span() }) else {
-            return Script::default();
-        };
+    /// Returns the commands that the command line `words` runs in `folder`, including those of the scripts that it calls.
+    fn follow_command_line(
+        &mut self,
+        words: &[Text],
+        folder: &str,
+        mut variables: Vec<(Text, Text)>,
+    ) -> Script {
+        let Some(first_word) = words.first() else { return Script::default() };
         if !folder.is_empty() {
+            // `PWD` is not written anywhere, so it gets an empty span at the start of the command line.
+            let place = Span { end: first_word.span().start, ..first_word.span() };
             variables.push((Text::decoded("PWD", place), Text::decoded(path::normalise(folder), place)));
         }
+
         let shell = ShellOptions {
             variables: &variables,
-            has_no_others: self.start.has_no_others && !self.is_in_build,
+            has_no_others: self.start.has_no_others && !self.is_in_build(),
             repeats: true,
         };
         script::walk(words, shell, self)
     }
 
-    /// The script as the user has it, if it is one for a shell.
-    fn given_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
-        let mount = self.contents.mount_at(path)?;
+    /// Returns the text of the shell script that the user has added at `path`, before any edit. A call of a project file is recorded.
+    fn open_user_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
+        let mount = self.added_files.mount_at(path)?;
         if let MountSource::Content(text) = mount.source {
-            return Some(text).filter(|text| {
-                !text.as_str().starts_with("#!") || by_name::has_shebang(text.as_str().as_bytes())
-            });
+            let is_other_language =
+                text.as_str().starts_with("#!") && !by_name::has_shebang(text.as_str().as_bytes());
+            return if is_other_language { None } else { Some(text) };
         }
-        if self.is_in_build && launch == ScriptLaunch::Direct && !by_name::is_for_shell(path) {
+        if self.is_in_build() && launch == ScriptLaunch::Direct && !by_name::is_for_shell(path) {
             return None;
         }
+
         let file = self.reader.open(&mount.on_host(path)?).ok()?;
-        // A comparison must not change what the checks see.
-        self.reader.in_containers.extend(self.followed.is_none().then_some(file));
-        if !self.called.iter().any(|call| call.file == file && call.launch == launch) {
-            let is_copied = AddedFiles { copies: &[], ..self.contents }.mount_at(path).is_none();
-            self.called.push(StartScriptCall {
-                file,
-                word: word.clone(),
-                path: path.to_owned(),
-                launch,
-                is_copied,
-                is_in_build: self.is_in_build,
-            });
+        // The extra walk for a comparison must not change what the checks see.
+        if self.unfiltered_code.is_none() {
+            self.reader.in_containers.insert(file);
         }
+        self.record_call(file, path, word, launch);
 
         let source = self.reader.sources.file(file);
         let is_shell =
             launch != ScriptLaunch::Direct || by_name::is_sh(path) || by_name::has_shebang(source.bytes());
         is_shell.then(|| script::text_of(file, source.as_str()))
     }
-}
 
-/// The text of a file that may hold anything.
-fn unknown_lines(place: Span) -> Text {
-    let mut text = Text::hole(place);
-    text.push_decoded("\n", place);
-    text
-}
+    /// Records a call of the script `file`, unless it has been launched in the same way before.
+    fn record_call(&mut self, file: FileId, path: &str, word: &Text, launch: ScriptLaunch) {
+        if self.script_calls.iter().any(|call| call.file == file && call.launch == launch) {
+            return;
+        }
+        let is_mounted = AddedFiles { copies: &[], ..self.added_files }.mount_at(path).is_some();
+        self.script_calls.push(StartScriptCall {
+            file,
+            word: word.clone(),
+            path: path.to_owned(),
+            launch,
+            is_copied: !is_mounted,
+            is_in_build: self.is_in_build(),
+        });
+    }
 
-/// Is it a copy of a well-known script, whose effect is known? A script of the user's may have the same name.
-fn is_known_helper(name: &str, text: &str) -> bool {
-    let is_about_kafka =
-        || contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"]) || mentions_entrypoint(text);
-    by_name::without_sh(name) == "kafka-run-class" || script::only_waits(name) && !is_about_kafka()
+    /// Returns the text of the shell script at `path` after the commands so far, or `None` if there is none or its text is uncertain.
+    fn current_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
+        let original = self.open_user_script(path, word, launch);
+        let is_overwritten = self.disk.has(path)
+            || (original.is_some() && self.copied_folders.source_of(path, self.added_files).is_some());
+        if !is_overwritten {
+            return original;
+        }
+
+        let (file, uncertainty) = self.file(path);
+        if uncertainty.edit.is_some() {
+            return None;
+        }
+        file.map(|file| file.text)
+    }
+
+    fn is_in_build(&self) -> bool {
+        self.phase == ContainerPhase::Build
+    }
 }
 
 impl ScriptFiles for ScriptWalk<'_, '_> {
     fn program(&mut self, name: &str, word: &Text, launch: ScriptLaunch) -> Option<OwnProgram> {
-        let path = self.contents.whole_path(name);
-        if self.is_entrypoint(&path) && self.followed.is_none() {
+        let path = self.added_files.whole_path(name);
+        if self.is_entrypoint(&path) && self.unfiltered_code.is_none() {
             return None;
         }
-        let mut text = self.given_script(&path, word, launch);
-        if self.disk.has(&path) || text.is_some() && self.copied.source_of(&path, self.contents).is_some() {
-            let (file, doubt) = self.file(&path);
-            text = file.map(|file| file.text).filter(|_| doubt.edit.is_none());
-        }
 
-        let Some(text) = text else {
-            let is_inline = matches!(self.contents.mount_at(&path)?.source, MountSource::Content(_));
-            return (is_inline || self.contents.source_of(&path).is_some()).then_some(OwnProgram::Other);
+        let Some(text) = self.current_script(&path, word, launch) else {
+            let is_inline = matches!(self.added_files.mount_at(&path)?.source, MountSource::Content(_));
+            let is_from_user = is_inline || self.added_files.source_of(&path).is_some();
+            return is_from_user.then_some(OwnProgram::Other);
         };
-        // What Kafka's own scripts do is known.
+        // The effect of Kafka's own scripts, such as `bin/kafka-server-start.sh`, is known without following them.
         if path.contains("/bin/") && text.as_str().contains("/kafka-run-class") {
             return None;
         }
 
-        match &mut self.followed {
-            None if is_known_helper(path::file_name(&path), text.as_str()) => return None,
-            Some(followed) if followed.iter().all(|known| known.span() != text.span()) => {
-                followed.push(text.clone())
+        if let Some(code) = &mut self.unfiltered_code {
+            if code.iter().all(|followed| followed.span() != text.span()) {
+                code.push(text.clone());
             }
-            _ => {}
+        } else if is_known_helper(path::file_name(&path), text.as_str()) {
+            return None;
         }
         Some(OwnProgram::Script(text))
     }
 
     fn may_have_file(&self, name: &str) -> bool {
-        self.contents.may_have(&self.contents.whole_path(name))
+        self.added_files.may_have(&self.added_files.whole_path(name))
             && !name.contains(kraftlint_reading::text::HOLE)
     }
 
     fn sh_may_be_dash(&self) -> bool {
         let has_other_shell =
-            self.is_in_build && self.start.built.is_some_and(|built| !built.has_default_shell());
+            self.is_in_build() && self.start.built.is_some_and(|image| !image.has_default_shell());
         self.start.sh_may_be_dash && !has_other_shell
     }
 
     fn has_file(&self, name: &str) -> bool {
-        // What a mounted folder holds may differ from one start to the next.
-        let path = self.contents.whole_path(name);
-        let is_in_folder = self
-            .contents
-            .mounts
-            .iter()
-            .any(|mount| mount.path() != path && path::is_below(&path, mount.path()));
-        (!is_in_folder || by_name::is_sh(&path))
-            && !self.disk.has(&path)
-            && self.contents.source_of(&path).is_some()
+        let path = self.added_files.whole_path(name);
+        let is_parent_folder = |mount: &Mount| mount.path() != path && path::is_below(&path, mount.path());
+        // Apart from scripts, the files in a mounted folder may differ from one start to the next.
+        if self.added_files.mounts.iter().any(is_parent_folder) && !by_name::is_sh(&path) {
+            return false;
+        }
+        !self.disk.has(&path) && self.added_files.source_of(&path).is_some()
     }
 
     fn shows_all_variables(&self) -> bool {
@@ -299,4 +349,19 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
     fn is_entrypoint(&self, word: &str) -> bool {
         (self.start.is_entrypoint)(word)
     }
+}
+
+/// Returns the content for a file that may hold anything, because of the command at `place`.
+fn unknown_content(place: Span) -> Text {
+    let mut text = Text::hole(place);
+    text.push_decoded("\n", place);
+    text
+}
+
+/// Returns `true` for a copy of a well-known script that need not be followed, such as `wait-for-it.sh`.
+fn is_known_helper(name: &str, text: &str) -> bool {
+    // A script of the user's may have the name of a waiting helper, and still configure Kafka.
+    let is_about_kafka =
+        || contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"]) || mentions_entrypoint(text);
+    by_name::without_sh(name) == "kafka-run-class" || (script::only_waits(name) && !is_about_kafka())
 }
