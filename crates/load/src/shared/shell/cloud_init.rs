@@ -1,32 +1,36 @@
-//! The commands of a machine's first start: `runcmd` in cloud-init's user data.
+//! Reads cloud-init user data, which sets up a machine on its first boot.
 
-use crate::shared::files::reader::Reader;
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::{at, items};
 use kraftlint_reading::yaml::YamlKind;
 
-/// The script that cloud-init makes of `runcmd`, if the file contains `word`.
-pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<Text> {
-    let tree =
-        (reader.mentions(file, &["runcmd"]) && reader.mentions(file, &[word])).then(|| reader.yaml(file))?;
+/// Returns the script that cloud-init builds from `runcmd`. A file that does not contain `keyword` is not parsed, and gives `None`.
+// RENAME runcmd_script
+pub(crate) fn commands(reader: &Reader<'_>, file: FileId, keyword: &str) -> Option<Text> {
+    if !reader.mentions(file, &["runcmd"]) || !reader.mentions(file, &[keyword]) {
+        return None;
+    }
+    let tree = reader.yaml(file);
     let root = *tree.documents().first()?;
-    let list = at(&tree, root, &["runcmd"])?;
-    let mut lines = Text::at(tree.span(list));
-    for item in items(&tree, Some(list)) {
-        let words = match tree.resolve(item).map(|node| tree.kind(node)) {
+    let runcmd = at(&tree, root, &["runcmd"])?;
+
+    let mut script = Text::at(tree.span(runcmd));
+    for item in items(&tree, Some(runcmd)) {
+        // An item is either a list of words, or a whole command line.
+        let words: Vec<Text> = match tree.resolve(item).map(|node| tree.kind(node)) {
             Some(YamlKind::Sequence(words)) => words.iter().filter_map(|word| tree.text(*word)).collect(),
-            _ => tree.text(item).into_iter().collect::<Vec<Text>>(),
+            _ => tree.text(item).into_iter().collect(),
         };
         for word in words {
-            lines.push(word.slice());
-            lines.push_decoded(" ", word.place());
+            script.push(word.slice());
+            script.push_decoded(" ", word.place());
         }
-        lines.push_decoded("\n", tree.span(item));
+        script.push_decoded("\n", tree.span(item));
     }
-    Some(lines)
+    Some(script)
 }
 
-/// Does it put files on the machine before its commands run?
+/// Returns `true` if the user data has `write_files`, which creates files before the commands run.
 pub(crate) fn writes_files(tree: &YamlTree) -> bool {
     tree.documents().iter().any(|root| tree.get(*root, "write_files").is_some())
 }

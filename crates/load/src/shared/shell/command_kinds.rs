@@ -1,18 +1,19 @@
-//! Sorts the commands of a script or a container by what they do.
+//! Extracts what a script does to a cluster: its commands by kind, its JAAS file, and the cluster ids that it formats storage with.
 
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::script::{
-    self, BrokerToolCall, ConnectRequest, CreateTopic, DockerRun, FormatCall, ScramUser, Script, ScriptEdit,
-    ServerStart,
+    self, BrokerToolCall, Command, ConnectRequest, CreateTopic, DockerRun, FormatCall, ScramUser, Script,
+    ScriptEdit, ServerStart,
 };
 use kraftlint_model::JaasFile;
 use kraftlint_reading::source::{Sources, Span};
 use kraftlint_reading::text::{Slice, Text};
 
-/// The commands that matter for a cluster.
+/// The commands of a script that affect a cluster, grouped by kind.
 #[derive(Debug, Default)]
 pub(crate) struct ClusterCommands {
     pub(crate) formats: Vec<FormatCall>,
+    /// The topics that the script creates or reconfigures.
     pub(crate) topics: Vec<CreateTopic>,
     pub(crate) calls: Vec<BrokerToolCall>,
     pub(crate) requests: Vec<ConnectRequest>,
@@ -20,23 +21,25 @@ pub(crate) struct ClusterCommands {
     pub(crate) starts: Vec<ServerStart>,
     pub(crate) docker_runs: Vec<DockerRun>,
     pub(crate) edits: Vec<ScriptEdit>,
-    /// See [`Script::possible_edits`]. Only filled for a script on a host.
+    /// See [`Script::possible_edits`]. The constructor leaves this empty, as it is only needed for scripts on a host.
     pub(crate) possible_edits: Vec<ScriptEdit>,
-    /// `export NAME=value`, in order.
+    /// The name and value of each `export NAME=value`, in order.
     pub(crate) exports: Vec<(Text, Text)>,
     /// See [`Script::uncertain`].
     pub(crate) uncertain: Vec<Text>,
     /// See [`Script::random_cluster_id`].
     pub(crate) random_id: Option<Span>,
-    /// The JAAS file with which it starts servers.
+    /// The path of the JAAS file with which the script starts servers.
     pub(crate) jaas: Option<String>,
 }
 
 impl ClusterCommands {
+    // RENAME from_script
     pub(crate) fn of(script: &Script) -> ClusterCommands {
+        let altered_topics = script.commands.iter().filter_map(altered_topic);
         ClusterCommands {
             formats: script.formats(),
-            topics: script.created_topics().into_iter().chain(altered_topics(script)).collect(),
+            topics: script.created_topics().into_iter().chain(altered_topics).collect(),
             calls: script.calls(),
             requests: script.requests(),
             scram_users: script.scram_users(),
@@ -52,54 +55,69 @@ impl ClusterCommands {
     }
 }
 
-/// The JAAS file that the JVM of a server is given. Of several, it is unclear which one is for the server.
+/// The commands of a script, with the folder that the script belongs to.
+pub(crate) struct LocatedScript {
+    pub(crate) folder: String,
+    pub(crate) script: ClusterCommands,
+}
+
+/// Returns the path of the JAAS file that `KAFKA_OPTS` names for the servers of `script`.
+///
+/// Returns `None` if a later value of `KAFKA_OPTS` names another file or none, since it is then unclear which value a server gets.
+// RENAME server_jaas_path
 pub(crate) fn jaas(script: &Script) -> Option<String> {
-    let last = script.commands.iter().rposition(script::starts_server)?;
-    let commands = script.commands.iter().take(last + 1).filter(|c| c.is_export || script::starts_server(c));
-    let options = commands.flat_map(|c| &c.assignments).filter(|(name, _)| name.as_str() == "KAFKA_OPTS");
-    let mut files = options.map(|(_, value)| JaasFile::named_in(value.as_str())).skip_while(Option::is_none);
-    let first = files.next()??;
-    files.all(|other| other == Some(first)).then(|| first.to_owned())
-}
+    let last_start = script.commands.iter().rposition(script::starts_server)?;
+    let up_to_last_start = script.commands.iter().take(last_start + 1);
 
-/// `kafka-configs --alter --entity-type topics`: its settings belong to the topic, as if it had been created
-/// with them.
-fn altered_topics(script: &Script) -> Vec<CreateTopic> {
-    let mut out = Vec::new();
-    for command in &script.commands {
-        if !matches!(command.program(), "kafka-configs" | "kafka-configs.sh") {
-            continue;
+    let mut jaas_path = None;
+    for command in up_to_last_start.filter(|command| command.is_export || script::starts_server(command)) {
+        for (_, value) in command.assignments.iter().filter(|(name, _)| name.as_str() == "KAFKA_OPTS") {
+            let named_path = JaasFile::named_in(value.as_str());
+            if jaas_path.is_some() && named_path != jaas_path {
+                return None;
+            }
+            jaas_path = named_path;
         }
-        let has = |word: &str| command.has_word(word);
-        let value = |option: &str| command.value(option).map(Slice::to_text);
-        if !has("--alter") || !(has("topics") || has("--entity-type=topics") || value("--topic").is_some()) {
-            continue;
-        }
-        let added = value("--add-config").unwrap_or_else(|| Text::at(command.span));
-        let configs = added
-            .slice()
-            .split(b',')
-            .filter_map(|pair| pair.split_once(b'='))
-            .map(|(k, v)| (k.trim().to_text(), v.trim().to_text()));
-        // The keys of a file are unknown until `topic_files` has found it by this path.
-        let of_file = value("--add-config-file").map(|file| (Text::hole(file.span()), file));
-        out.push(CreateTopic {
-            name: value("--entity-name").or_else(|| value("--topic")),
-            partitions: None,
-            replication_factor: None,
-            configs: configs.chain(of_file).collect(),
-            bootstrap: value("--bootstrap-server"),
-            is_remote: false,
-            host: command.hosts.first().cloned(),
-
-            open: false,
-            span: command.span,
-        });
     }
-    out
+    jaas_path.map(str::to_owned)
 }
 
-/// The cluster id of a format command, if it has one.
+/// Converts `kafka-configs --alter --entity-type topics` to the creation of a topic with the added settings.
+fn altered_topic(command: &Command) -> Option<CreateTopic> {
+    if !matches!(command.program(), "kafka-configs" | "kafka-configs.sh") || !command.has_word("--alter") {
+        return None;
+    }
+    let option = |name: &str| command.value(name).map(Slice::to_text);
+    let is_for_topic =
+        command.has_word("topics") || command.has_word("--entity-type=topics") || option("--topic").is_some();
+    if !is_for_topic {
+        return None;
+    }
+
+    let added = option("--add-config").unwrap_or_else(|| Text::at(command.span));
+    let mut configs = Vec::new();
+    for (key, value) in added.slice().split(b',').filter_map(|pair| pair.split_once(b'=')) {
+        configs.push((key.trim().to_text(), value.trim().to_text()));
+    }
+    // A file is recorded as an unknown key whose value is the path. The module `topic_files` later replaces it with the file's settings.
+    if let Some(path) = option("--add-config-file") {
+        configs.push((Text::hole(path.span()), path));
+    }
+
+    Some(CreateTopic {
+        name: option("--entity-name").or_else(|| option("--topic")),
+        partitions: None,
+        replication_factor: None,
+        configs,
+        bootstrap: option("--bootstrap-server"),
+        is_remote: false,
+        host: command.hosts.first().cloned(),
+        open: false,
+        span: command.span,
+    })
+}
+
+/// Returns the cluster id that a format command is given, if any.
 pub(crate) fn cluster_id(format: &FormatCall) -> Option<NodeClusterId> {
     let (value, span) = match format.cluster_id.as_ref()? {
         script::FormatClusterId::Known(text) => (IdValue::Known(text.clone()), text.span()),
@@ -109,24 +127,27 @@ pub(crate) fn cluster_id(format: &FormatCall) -> Option<NodeClusterId> {
     Some(NodeClusterId { value, source: IdSource::Format, span })
 }
 
-/// The variable that an unknown id is written as: `$ID`, `${ID}`, `${ID:?}`.
+/// Returns the name of the variable that an unknown cluster id is written as: `ID` for `$ID`, `${ID}`, `${ID:?}` or `${ID:-…}`.
+// RENAME variable_of_unknown_id
 pub(crate) fn id_variable(sources: &Sources, id: &NodeClusterId) -> Option<String> {
+    if !matches!(id.value, IdValue::Unknown) {
+        return None;
+    }
     let written = sources.text(id.span);
-    let inside = written.trim_matches('"').strip_prefix('$')?.trim_start_matches(['$', '{']);
-    let rest = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
-    let is_whole = matches!(rest, "" | "}") || rest.starts_with(":?") || rest.starts_with(":-");
-    let name = inside.strip_suffix(rest).filter(|_| is_whole && matches!(id.value, IdValue::Unknown))?;
-    Some(name.to_owned())
+    let reference = written.trim_matches('"').strip_prefix('$')?.trim_start_matches(['$', '{']);
+    let after_name = reference.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+
+    let is_single_variable =
+        matches!(after_name, "" | "}") || after_name.starts_with(":?") || after_name.starts_with(":-");
+    if !is_single_variable {
+        return None;
+    }
+    reference.strip_suffix(after_name).map(str::to_owned)
 }
 
-/// An id that a format command gets from a variable, if its `value` is known.
+/// Returns the cluster id that a format command gets from a variable with this `value`, or `None` if a part of the value is unknown.
+// RENAME cluster_id_from_value
 pub(crate) fn id_with_value(value: &Text) -> Option<NodeClusterId> {
     value.known()?;
     Some(NodeClusterId { value: IdValue::Known(value.clone()), source: IdSource::Format, span: value.span() })
-}
-
-/// The contents of a script, and its place.
-pub(crate) struct LocatedScript {
-    pub(crate) folder: String,
-    pub(crate) script: ClusterCommands,
 }

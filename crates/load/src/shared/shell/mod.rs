@@ -1,4 +1,4 @@
-//! What the commands in scripts, units, makefiles and pipelines run, and where.
+//! Analyses the shell commands in scripts, systemd units, makefiles and CI pipelines: what they run, and where.
 
 pub(crate) mod cloud_init;
 pub(crate) mod command_kinds;

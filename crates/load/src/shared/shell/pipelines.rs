@@ -1,45 +1,57 @@
-//! The pipelines of GitHub and GitLab. A Kafka on their runners is only there for the job.
+//! Recognises GitHub and GitLab pipelines, and finds the steps in them that format the storage of other machines.
 
 use crate::shared::prelude::*;
 
-/// The folder in which the jobs in `file` begin. `None` if it is no pipeline.
+/// Returns the folder in which the jobs of the pipeline `file` start, or `None` if `file` is not a pipeline.
+// RENAME checkout_root
 pub(crate) fn top(file: &str) -> Option<&str> {
     if file.ends_with(".gitlab-ci.yml") {
         return Some(path::parent(file));
     }
-    let (top, name) = file.split_once(".github/workflows/")?;
-    by_name::is_yaml(name).then(|| top.trim_end_matches('/'))
+    let (root, name) = file.split_once(".github/workflows/")?;
+    by_name::is_yaml(name).then(|| root.trim_end_matches('/'))
 }
 
-/// The folder in which the commands of any file begin.
+/// Returns the folder in which the commands of `file` start: the checkout root for a pipeline, and otherwise the file's own folder.
 pub(crate) fn start_folder(file: &str) -> &str {
     top(file).unwrap_or_else(|| path::parent(file))
 }
 
-/// The steps that format storage, without the format commands that stay on the runner.
+/// Returns the commands of all steps that mention `kafka-storage`, except for the format commands that run on the CI runner.
+///
+/// A node on the runner only exists for the duration of the job. The result is empty if `file` is not a pipeline.
+// RENAME remote_format_steps
 pub(crate) fn remote_formats(reader: &Reader<'_>, file: FileId, parse: fn(Slice<'_>) -> Script) -> Script {
-    const TOOL: [&str; 1] = ["kafka-storage"];
-    let (mut all, mut seen) = (Script::default(), HashSet::default());
-    if top(reader.sources.name(file)).is_none() || !reader.mentions(file, &TOOL) {
-        return all;
+    const STORAGE_TOOL: [&str; 1] = ["kafka-storage"];
+
+    let mut combined = Script::default();
+    if top(reader.sources.name(file)).is_none() || !reader.mentions(file, &STORAGE_TOOL) {
+        return combined;
     }
 
+    // Several jobs can share a step through a YAML alias.
+    let mut visited_steps = HashSet::default();
     for shell in reader.routines(Role::Yaml, file).iter().flat_map(|routine| &routine.shells) {
-        let steps = shell.steps.iter().filter(|step| step.mentions(&TOOL));
-        for lines in steps.filter_map(|step| step.lines()).filter(|lines| seen.insert(lines.place())) {
-            let mut script = parse(lines.slice()).without_messages();
+        for step in shell.steps.iter().filter(|step| step.mentions(&STORAGE_TOOL)) {
+            let Some(text) = step.lines() else { continue };
+            if !visited_steps.insert(text.place()) {
+                continue;
+            }
+
+            let mut script = parse(text.slice()).without_messages();
             if !shell.is_remote {
                 drop_local_formats(&mut script);
             }
-            all.commands.extend(script.commands);
-            all.functions.extend(script.functions);
+            combined.commands.extend(script.commands);
+            combined.functions.extend(script.functions);
         }
     }
-    all
+    combined
 }
 
+/// Removes the format commands that do not run through `ssh`.
 fn drop_local_formats(script: &mut Script) {
-    // The commands that `ssh` runs follow it in the list.
+    // The parser lists the commands that `ssh` runs directly after the `ssh` command.
     let mut is_after_ssh = false;
     script.commands.retain(|command| {
         if command.hosts.is_empty() && !command.is_substituted() {

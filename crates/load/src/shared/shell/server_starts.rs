@@ -1,16 +1,15 @@
-//! What the commands that start a server change in its settings.
+//! Works out how the commands that start a server affect its settings.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
 
-/// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
+/// Adds `starts` to `node`, and applies their `--override` options. A value is unknown unless all of the commands agree on it.
+// RENAME apply_to_node
 pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
     for start in starts {
         for (key, value) in &start.overrides {
-            let same = |other: &&ServerStart| {
-                other.value(key.as_str()).is_some_and(|v| v.as_str() == value.as_str())
-            };
-            let value = if starts.iter().all(same) { value.clone() } else { Text::hole(value.span()) };
+            let all_agree = starts.iter().all(|start| overrides_with(start, key.as_str(), value.as_str()));
+            let value = if all_agree { value.clone() } else { Text::hole(value.span()) };
             node.settings.set(Setting::new(key.clone(), value, SettingOrigin::Override));
         }
         node.starts.push((*start).clone());
@@ -18,7 +17,13 @@ pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
     node.forget_answers();
 }
 
-/// Does a unit or a script get variables from another file?
+/// Returns `true` if `start` overrides `key` with the `expected` value.
+fn overrides_with(start: &ServerStart, key: &str, expected: &str) -> bool {
+    start.value(key).is_some_and(|value| value.as_str() == expected)
+}
+
+/// Returns `true` if a script sources another file, or a systemd unit has an `EnvironmentFile`, which is parsed as the command `.`.
+// RENAME sources_another_file
 pub(crate) fn reads_variables(start: &Script) -> bool {
     start.commands.iter().any(|command| matches!(command.program(), "." | "source"))
 }

@@ -1,46 +1,49 @@
-//! What a command copies to a host.
+//! Finds the files that `rsync`, `scp` and `cp` copy to a host.
 
 use super::resolved::{ResolvedCommand, is_on_host, path_on_host};
 use kraftlint_reading::source::{FileId, path};
 
-/// One source of `rsync`, `scp` or `cp`.
+/// The long options that take the next word as their value.
+const LONG_OPTIONS_WITH_VALUE: [&str; 8] =
+    ["--chmod", "--chown", "--exclude", "--exclude-from", "--filter", "--include", "--rsh", "--rsync-path"];
+
+/// The copy of one file or folder to a host.
 pub(crate) struct FileTransfer {
+    /// The file that contains the command.
     pub(crate) script: FileId,
-    /// Seen from the folder in which the script is started.
+    /// The source path. If it is relative, it starts at the folder in which the script is started.
     pub(crate) from: String,
-    /// The path on the host.
+    /// The target path on the host.
     pub(crate) to: String,
 }
 
-/// One for each source, if the command of this `script` copies files to a host.
+/// Returns one transfer for each source of a command that copies from the machine of `script` to an absolute or `~` path.
+// RENAME find_in_command
 pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<FileTransfer> {
     if !resolved.command.hosts.is_empty() || resolved.command.delegates {
         return Vec::new();
     }
-    let (operands, here) = (operands(&resolved.bare.texts()), &resolved.folder.path);
+    let operands = copy_operands(&resolved.bare.texts());
     let Some((target, sources)) = operands.split_last() else { return Vec::new() };
+
+    let working_directory = &resolved.folder.path;
     let to = match target.split_once(':') {
-        Some((_, folder)) => path_on_host("~", folder),
-        None => path_on_host(here, target),
+        // In `host:kafka`, the path is relative to the home directory.
+        Some((_, remote_path)) => path_on_host("~", remote_path),
+        None => path_on_host(working_directory, target),
     };
-    let transfer = |from: &&str| FileTransfer { script, from: path_on_host(here, from), to: to.clone() };
-    sources.iter().filter(|_| is_on_host(&to)).map(transfer).collect()
+    if !is_on_host(&to) {
+        return Vec::new();
+    }
+
+    let paths = sources.iter().map(|source| path_on_host(working_directory, source));
+    paths.map(|from| FileTransfer { script, from, to: to.clone() }).collect()
 }
 
-/// The sources and the target, if the command copies files.
-fn operands<'w>(words: &[&'w str]) -> Vec<&'w str> {
-    const WITH_VALUE: [&str; 8] = [
-        "--chmod",
-        "--chown",
-        "--exclude",
-        "--exclude-from",
-        "--filter",
-        "--include",
-        "--rsh",
-        "--rsync-path",
-    ];
+/// Returns the sources and the target of `cp`, `rsync` or `scp`, and nothing for any other program.
+fn copy_operands<'w>(words: &[&'w str]) -> Vec<&'w str> {
     let mut words = words.iter().copied();
-    let letters_with_value: &[char] = match words.next().map(path::file_name) {
+    let short_options_with_value: &[char] = match words.next().map(path::file_name) {
         Some("cp") => &[],
         Some("rsync") => &['e', 'f'],
         Some("scp") => &['F', 'J', 'P', 'S', 'c', 'i', 'l', 'o'],
@@ -49,14 +52,28 @@ fn operands<'w>(words: &[&'w str]) -> Vec<&'w str> {
 
     let mut operands = Vec::new();
     while let Some(word) = words.next() {
-        match word.strip_prefix('-') {
-            None => operands.push(word),
-            Some(letters) if !letters.contains(['-', '=']) && letters.ends_with(letters_with_value) => {
-                _ = words.next()
-            }
-            Some(_) if WITH_VALUE.contains(&word) => _ = words.next(),
-            Some(_) => {}
+        let Some(letters) = word.strip_prefix('-') else {
+            operands.push(word);
+            continue;
+        };
+        // In a group of short options such as `-ave`, only the last one can take the next word.
+        let is_short_with_value =
+            !letters.contains(['-', '=']) && letters.ends_with(short_options_with_value);
+        if is_short_with_value || LONG_OPTIONS_WITH_VALUE.contains(&word) {
+            words.next();
         }
     }
     operands
+}
+
+#[cfg(test)]
+mod tests {
+    use super::copy_operands;
+
+    #[test]
+    fn skips_the_values_of_options() {
+        let words = ["rsync", "-ave", "ssh", "--exclude", ".git", "kafka/", "host:/opt"];
+        assert_eq!(copy_operands(&words), ["kafka/", "host:/opt"]);
+        assert!(copy_operands(&["mv", "a", "b"]).is_empty());
+    }
 }

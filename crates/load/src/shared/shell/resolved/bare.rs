@@ -1,13 +1,13 @@
-//! Finds the program of a command behind wrappers such as `sudo`, and its arguments behind options such as `docker --context`.
+//! Finds the program and the arguments of a command, skipping wrappers such as `sudo` and global options such as `docker --context`.
 
 use kraftlint_knowledge::script::{self, Command, ShellWord};
 use kraftlint_reading::source::path;
 
-/// The options that choose the machine of Docker or Podman.
-const FOR_ENGINE: [&str; 6] = ["--connection", "--context", "--host", "--url", "-H", "-c"];
+/// The global options of Docker and Podman that select the engine to connect to.
+const ENGINE_OPTIONS: [&str; 6] = ["--connection", "--context", "--host", "--url", "-H", "-c"];
 
-/// The other options before the verb of these programs that take a value.
-const WITH_VALUE: [&str; 9] = [
+/// The other global options of container tools that take a value.
+const OTHER_OPTIONS_WITH_VALUE: [&str; 9] = [
     "--config",
     "--identity",
     "--log-level",
@@ -19,80 +19,87 @@ const WITH_VALUE: [&str; 9] = [
     "-n",
 ];
 
-/// A command, split into the program that does the work and what only leads to it.
+/// A command, split into its wrappers, the program that does the work, and that program's arguments.
 #[derive(Clone, Copy)]
+// RENAME UnwrappedCommand
 pub(crate) struct BareCommand<'c> {
-    /// `sudo -u ops A=b` in `sudo -u ops A=b docker compose up`.
+    /// The words before the program, such as `sudo -u ops A=b` in `sudo -u ops A=b docker compose up`.
     pub(crate) wrappers: &'c [ShellWord],
     /// `None` if the command only has assignments.
     pub(crate) program: Option<&'c ShellWord>,
+    /// The words after the program. For a container tool, they begin after its global options.
     pub(crate) arguments: &'c [ShellWord],
-    /// The value of `--context` or `-H`.
+    /// The value of the last option that selects a container engine, such as `--context` or `-H`.
     pub(crate) engine: Option<&'c str>,
 }
 
 impl<'c> BareCommand<'c> {
+    // RENAME new
     pub(crate) fn of(command: &'c Command) -> BareCommand<'c> {
-        let words = behind_unknown_words(script::without_wrappers(&command.words));
-        let mut bare = BareCommand {
+        let words = skip_to_container_tool(script::without_wrappers(&command.words));
+        let mut unwrapped = BareCommand {
             wrappers: command.words.get(..command.words.len() - words.len()).unwrap_or_default(),
             program: words.first(),
             arguments: words.get(1..).unwrap_or_default(),
             engine: None,
         };
-        if bare.runs_containers() {
-            bare.skip_engine_options();
+        if unwrapped.runs_containers() {
+            unwrapped.skip_global_options();
         }
-        bare
+        unwrapped
     }
 
-    /// The name of the program, without its folder.
+    /// Returns the name of the program without its folder, or an empty string if there is no program.
     pub(crate) fn name(&self) -> &'c str {
         self.program.map_or("", |word| path::file_name(word.text.as_str()))
     }
 
-    /// The program and its arguments, as they read.
+    /// Returns the text of the program and of each argument.
     pub(crate) fn texts(&self) -> Vec<&'c str> {
         self.program.into_iter().chain(self.arguments).map(|word| word.text.as_str()).collect()
     }
 
-    /// Is the program Docker, Compose, or a replacement for one of them?
+    /// Returns `true` if the program is Docker, Compose, or a replacement for one of them.
     pub(crate) fn runs_containers(&self) -> bool {
-        runs_containers(self.name())
+        is_container_tool(self.name())
     }
 
-    fn skip_engine_options(&mut self) {
+    /// Removes the global options from the front of `arguments`, and records the engine that they select.
+    fn skip_global_options(&mut self) {
         let is_compose = self.name().ends_with("compose");
         while let Some((word, rest)) = self.arguments.split_first() {
             let text = word.text.as_str();
-            let (option, value) =
+            let (option, inline_value) =
                 text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
-            let takes_value = FOR_ENGINE.contains(&option) || WITH_VALUE.contains(&option);
-            // `docker-compose` has its own options in the same place.
-            if !option.starts_with('-') || is_compose && !takes_value {
+            let takes_value = ENGINE_OPTIONS.contains(&option) || OTHER_OPTIONS_WITH_VALUE.contains(&option);
+            // Compose's own options, as in `docker-compose -f a.yml`, are in the same position, and must be kept.
+            let is_compose_option = is_compose && !takes_value;
+            if !option.starts_with('-') || is_compose_option {
                 return;
             }
-            if FOR_ENGINE.contains(&option) {
-                self.engine = value.or(rest.first().map(|next| next.text.as_str()));
+
+            if ENGINE_OPTIONS.contains(&option) {
+                self.engine = inline_value.or(rest.first().map(|next| next.text.as_str()));
             }
-            self.arguments = rest.get(usize::from(takes_value && value.is_none())..).unwrap_or_default();
+            let is_next_word_value = takes_value && inline_value.is_none();
+            self.arguments = if is_next_word_value { rest.get(1..).unwrap_or_default() } else { rest };
         }
     }
 }
 
-fn runs_containers(program: &str) -> bool {
+fn is_container_tool(program: &str) -> bool {
     matches!(program, "docker" | "docker-compose" | "nerdctl" | "podman" | "podman-compose")
 }
 
-/// Skips `$SUDO` in `$SUDO docker`, and the variables in `env $(cat prod.env) A=b docker`.
-fn behind_unknown_words(words: &[ShellWord]) -> &[ShellWord] {
-    let count = words.iter().take_while(|word| only_leads_on(word)).count();
-    match words.get(count..) {
-        Some(rest @ [program, ..]) if runs_containers(path::file_name(program.text.as_str())) => rest,
+/// Skips leading unknown words and assignments if a container tool follows them, as in `$SUDO docker` or `$(cat prod.env) A=b docker`.
+fn skip_to_container_tool(words: &[ShellWord]) -> &[ShellWord] {
+    let prefix_length = words.iter().take_while(|word| is_unknown_or_assignment(word)).count();
+    match words.get(prefix_length..) {
+        Some(rest @ [program, ..]) if is_container_tool(path::file_name(program.text.as_str())) => rest,
         _ => words,
     }
 }
 
-fn only_leads_on(word: &ShellWord) -> bool {
+fn is_unknown_or_assignment(word: &ShellWord) -> bool {
     word.text.slice().is_all_hole() || word.text.as_str().contains('=')
 }

@@ -1,29 +1,153 @@
-//! Follows what a shell exports, to tell which variables reach each of its commands.
+//! The variables that a shell, make or a pipeline exports to a command, and the loads of files that may add more.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::working_directory::ShellDirectory;
-use kraftlint_knowledge::script::{self, Command, ShellWord};
-use kraftlint_reading::hash::HashMap;
+use kraftlint_knowledge::script::{Command, ShellWord};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::Text;
 
-/// About the memory that a variable takes for each command that gets it, and for each list that commands share.
+/// The estimated memory of one stored variable, which is charged to the memory budget for each copy.
+// RENAME BYTES_PER_VARIABLE
 pub(crate) const BYTES_OF_VARIABLE: usize = 1000;
 
-/// The variables that a command gets from its script.
+/// The variables that a command receives from its script.
 #[derive(Clone, Default)]
 pub(crate) struct ExportedVariables {
-    /// By name. There are several if branches set it.
+    /// The possible values of each variable, by name. There are several if conditional commands set it.
     pub(crate) variables: BTreeMap<String, Vec<ExportedValue>>,
+    /// The commands that load further variables, in order.
     pub(crate) loads: Vec<VariableImport>,
-    /// The names that the shell has unset, or set without `export`. A loaded file or the caller may have exported them.
-    pub(super) changed: BTreeSet<String>,
-    /// The names that make exports without giving them a value. An included file or the caller may have one.
+    /// The names that the shell has unset, or assigned without `export`. A loaded file or the caller may have exported them.
+    pub(super) changed_names: BTreeSet<String>,
+    /// The names that make exports without assigning them. An included file or the caller may provide the values.
+    // RENAME exported_without_value
     pub(crate) passed_on: BTreeSet<String>,
-    /// `ssh` or `sudo` has dropped the variables that the script itself was started with.
+    /// A command such as `ssh` or `sudo` has dropped the variables that the script itself was started with.
+    // RENAME is_environment_cleared
     pub(crate) is_cut_off: bool,
+}
+
+impl ExportedVariables {
+    /// Returns an empty environment that inherits nothing.
+    pub(super) fn cleared() -> ExportedVariables {
+        ExportedVariables { is_cut_off: true, ..ExportedVariables::default() }
+    }
+
+    pub(crate) fn is_exported(&self, name: &str) -> bool {
+        self.variables.contains_key(name) || self.passed_on.contains(name)
+    }
+
+    /// Returns the variables that the program of `command` receives, after its assignments and its `wrappers`, such as `env` or `sudo`.
+    pub(super) fn passed_to_program(
+        self: &Rc<ExportedVariables>,
+        command: &Command,
+        wrappers: &[ShellWord],
+        folder: &Rc<ShellDirectory>,
+    ) -> Rc<ExportedVariables> {
+        let mut exports = Rc::clone(self);
+        for (name, value) in &command.assignments {
+            Rc::make_mut(&mut exports).set_certain(name.clone(), value.clone());
+        }
+
+        let mut is_after_env = false;
+        for (index, word) in wrappers.iter().enumerate() {
+            is_after_env |= path::file_name(word.text.as_str()) == "env";
+            if clears_environment(wrappers.get(index..).unwrap_or_default()) {
+                exports = Rc::new(ExportedVariables::cleared());
+            } else if is_after_env && word.text.slice().is_all_hole() {
+                // `env $(cat FILE) …`
+                Rc::make_mut(&mut exports).loads.push(VariableImport::from_lines(word.span, folder));
+            } else if is_after_env && word.text.as_str() == "-u" {
+                if let Some(name) = wrappers.get(index + 1) {
+                    Rc::make_mut(&mut exports).unset(name.text.as_str());
+                }
+            } else if let Some((name, value)) = parse_assignment(word) {
+                Rc::make_mut(&mut exports).set_certain(name, value);
+            }
+        }
+        exports
+    }
+
+    /// Adds the variables in a command such as `make up DIR=prod`, which make exports to its recipes.
+    // RENAME add_make_arguments
+    pub(crate) fn add_arguments(&mut self, make: &Command) {
+        for (name, value) in make.words.iter().filter_map(parse_assignment) {
+            self.set_certain(name, value);
+        }
+    }
+
+    pub(super) fn unset(&mut self, name: &str) {
+        self.variables.remove(name);
+        self.changed_names.insert(name.to_owned());
+    }
+
+    /// Adds a value that is assigned after all loads so far.
+    pub(super) fn set(&mut self, name: Text, value: Text, is_certain: bool) {
+        self.add(ExportedValue {
+            is_certain,
+            earlier_loads: self.loads.len(),
+            ..ExportedValue::new(name, value)
+        });
+    }
+
+    fn set_certain(&mut self, name: Text, value: Text) {
+        self.add(ExportedValue { earlier_loads: self.loads.len(), ..ExportedValue::new(name, value) });
+    }
+
+    /// Adds a value of a variable. A certain value replaces all earlier ones.
+    pub(super) fn add(&mut self, export: ExportedValue) {
+        let values = self.variables.entry(export.name.to_string()).or_default();
+        if export.is_certain {
+            values.clear();
+        }
+        values.push(export);
+    }
+
+    /// Adds a value that the variable may have instead of its current ones, unless it is already among them.
+    pub(super) fn add_possible(&mut self, export: &ExportedValue) {
+        if !self.contains(export) {
+            self.add(ExportedValue { is_certain: false, earlier_loads: self.loads.len(), ..export.clone() });
+        }
+    }
+
+    /// Merges in the variables that the same command receives on another call. A variable that only one side has becomes uncertain.
+    pub(super) fn merge_alternative(&mut self, alternative: &ExportedVariables) {
+        let further_loads = alternative.loads.iter().skip(self.loads.len());
+        self.loads.extend(further_loads.map(|load| VariableImport { is_certain: false, ..load.clone() }));
+        self.changed_names.extend(alternative.changed_names.iter().cloned());
+
+        for (name, values) in &mut self.variables {
+            if !alternative.variables.contains_key(name) {
+                values.iter_mut().for_each(|export| export.is_certain = false);
+            }
+        }
+        for export in alternative.variables.values().flatten() {
+            self.add_possible(export);
+        }
+    }
+
+    /// Applies what a shell has loaded, unset and exported between an `earlier` state and a `later` one.
+    pub(super) fn apply_changes(&mut self, earlier: &ExportedVariables, later: &ExportedVariables) {
+        self.loads.extend(later.loads.iter().skip(earlier.loads.len()).cloned());
+        for name in later.changed_names.difference(&earlier.changed_names) {
+            self.unset(name);
+        }
+        for export in later.variables.values().flatten().filter(|export| !earlier.contains(export)) {
+            if export.is_certain {
+                self.add(ExportedValue { earlier_loads: self.loads.len(), ..export.clone() });
+            } else {
+                self.add_possible(export);
+            }
+        }
+    }
+
+    /// Returns `true` if the variable already has a value from the same place as `export`.
+    pub(super) fn contains(&self, export: &ExportedValue) -> bool {
+        let mut values = self.variables.get(export.name.as_str()).into_iter().flatten();
+        values.any(|value| value.place == export.place)
+    }
 }
 
 /// One value of an exported variable.
@@ -31,183 +155,18 @@ pub(crate) struct ExportedVariables {
 pub(crate) struct ExportedValue {
     pub(crate) name: Text,
     pub(crate) value: Text,
-    /// Where people find it: its name, or the line or section that exports it.
+    /// The span to show for the export: the variable's name, or the line or section that exports it.
     pub(crate) place: Span,
+    /// The assignment always runs.
     pub(crate) is_certain: bool,
-    /// It is from make's `?=`, so it gives way to any other value.
+    /// The value is from make's `?=`, so any other value takes precedence.
     pub(crate) is_default: bool,
-    /// How many loads came before it. The others may replace its value.
+    /// The number of loads before the assignment. Later loads may replace the value.
     pub(crate) earlier_loads: usize,
 }
 
-/// A command that may set any variable: `source FILE`, `export $(cat FILE)` or `eval "$(…)"`.
-#[derive(Clone)]
-pub(crate) struct VariableImport {
-    /// The file of `source`. It may have holes.
-    pub(crate) path: Option<String>,
-    pub(crate) place: Span,
-    pub(crate) kind: LoadKind,
-    /// The folder in which it runs.
-    pub(super) folder: Rc<ShellDirectory>,
-    pub(crate) is_certain: bool,
-    /// The command goes on without the file: `-include`, `[ -f FILE ] && . FILE` or `EnvironmentFile=-FILE`.
-    pub(super) is_optional: bool,
-    /// Each variable of the file may be exported, and not only those behind `export`.
-    pub(super) exports_all: bool,
-}
-
-/// Who reads the lines of a loaded file.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LoadKind {
-    /// A shell or systemd, which remove quotes.
-    Source,
-    /// make, or the caller of `$(cat FILE)`.
-    Lines,
-    /// make, in a makefile that certainly exports the values as they are written.
-    Verbatim,
-}
-
-/// The exported variables of one shell.
-#[derive(Clone, Default)]
-pub(super) struct ShellExports {
-    pub(super) exports: Rc<ExportedVariables>,
-    /// `set -a`, with whether that has certainly run.
-    exports_all: Option<bool>,
-    /// The file whose existence was tested last.
-    tested: Option<String>,
-    /// The functions so far, by their names.
-    functions: Rc<HashMap<String, Rc<Function>>>,
-}
-
-#[derive(Clone, Default)]
-struct Function {
-    exports: Vec<ExportedValue>,
-    /// The programs that it runs. They may be functions that are defined further down.
-    programs: BTreeSet<String>,
-}
-
-impl ShellExports {
-    pub(super) fn new(exports: Rc<ExportedVariables>) -> ShellExports {
-        ShellExports { exports, ..ShellExports::default() }
-    }
-
-    /// Takes in the next command of the shell.
-    pub(super) fn follow(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
-        if let Some(name) = script::function_of(command) {
-            self.function_mut(name).programs.insert(command.program().to_owned());
-        }
-        match command.program() {
-            "[" | "[[" | "test" => self.tested = tested_file(command).or(self.tested.take()),
-            "set" => {
-                let is_certain = !command.is_conditional;
-                self.exports_all =
-                    allexport(command).map_or(self.exports_all, |is_on| is_on.then_some(is_certain));
-            }
-            "unset" => command.texts().skip(1).for_each(|name| self.exports_mut().unset(name)),
-            "." | "source" => self.source(command, folder),
-            "eval" if command.words.iter().any(|word| word.text.slice().is_all_hole()) => {
-                self.load_output(command, folder)
-            }
-            _ if command.is_export || command.words.is_empty() => self.assign(command, folder),
-            name if self.functions.contains_key(name) => self.call_function(name),
-            _ => {}
-        }
-    }
-
-    /// A call may export what the function does, and what those do that it calls.
-    fn call_function(&mut self, name: &str) {
-        const MOST_FUNCTIONS: usize = 64;
-        let functions = Rc::clone(&self.functions);
-        let (mut open, mut seen) = (vec![name], vec![name]);
-        while let Some(function) = open.pop().and_then(|name| functions.get(name)) {
-            for export in &function.exports {
-                if !self.exports.has(export) {
-                    self.exports_mut().add_possible(export);
-                }
-            }
-            for called in function.programs.iter().filter(|program| functions.contains_key(*program)) {
-                if seen.len() < MOST_FUNCTIONS && !seen.contains(&called.as_str()) {
-                    seen.push(called);
-                    open.push(called);
-                }
-            }
-        }
-    }
-
-    fn function_mut(&mut self, name: &str) -> &mut Function {
-        Rc::make_mut(Rc::make_mut(&mut self.functions).entry(name.to_owned()).or_default())
-    }
-
-    fn source(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
-        let written = command.texts().nth(1);
-        let load = VariableImport {
-            path: written.map(|path| path.trim_start_matches('-').to_owned()),
-            // In a unit, a `-` says that the file is optional.
-            is_optional: written.is_some_and(|path| path.starts_with('-'))
-                || self.is_behind_test(command, written),
-            kind: LoadKind::Source,
-            is_certain: !command.is_conditional && self.exports_all != Some(false),
-            // Only the `EnvironmentFile` of a unit delegates.
-            exports_all: self.exports_all.is_some() || command.delegates,
-            ..VariableImport::of_lines(command.span, folder)
-        };
-        self.exports_mut().loads.push(load);
-    }
-
-    fn load_output(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
-        let load = VariableImport {
-            is_certain: !command.is_conditional,
-            is_optional: self.is_behind_test(command, None),
-            ..VariableImport::of_lines(command.span, folder)
-        };
-        self.exports_mut().loads.push(load);
-    }
-
-    /// Whether a load only runs if its file exists. The name of a file in `$(cat FILE)` is not known here, so any test counts for it.
-    fn is_behind_test(&self, load: &Command, file: Option<&str>) -> bool {
-        let is_tested = |tested: &String| file.is_none_or(|file| path::normalise(file) == *tested);
-        load.is_conditional && self.tested.as_ref().is_some_and(is_tested)
-    }
-
-    fn assign(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
-        let is_certain = !command.is_conditional;
-        let is_export = command.program() == "export" || command.texts().any(|word| has_flag(word, '-', 'x'));
-
-        // The parser only lists an assignment for `export NAME` if it knows the value.
-        for word in command.words.iter().skip(1).filter(|_| is_export) {
-            if is_name(word.text.as_str()) {
-                self.exports_mut().set(word.text.clone(), Text::hole(word.span), is_certain);
-            } else if word.text.slice().is_all_hole() {
-                self.load_output(command, folder);
-            }
-        }
-        for (name, value) in &command.assignments {
-            if is_export
-                || self.exports_all == Some(true)
-                || self.exports.variables.contains_key(name.as_str())
-            {
-                self.exports_mut().set(name.clone(), value.clone(), is_certain);
-                self.keep_for_calls(command, name.as_str());
-            } else {
-                self.exports_mut().changed.insert(name.to_string());
-            }
-        }
-    }
-
-    fn keep_for_calls(&mut self, command: &Command, name: &str) {
-        if let Some(function) = script::function_of(command) {
-            let export = self.exports.variables.get(name).and_then(|values| values.last()).cloned();
-            self.function_mut(function).exports.extend(export);
-        }
-    }
-
-    fn exports_mut(&mut self) -> &mut ExportedVariables {
-        Rc::make_mut(&mut self.exports)
-    }
-}
-
 impl ExportedValue {
-    /// A value that is always set, before any load.
+    /// Creates a value that is always set, before any load.
     pub(super) fn new(name: Text, value: Text) -> ExportedValue {
         ExportedValue {
             place: name.span(),
@@ -220,139 +179,56 @@ impl ExportedValue {
     }
 }
 
-impl VariableImport {
-    /// Whether its file may give a program any variable. Without a plain `export`, make only passes on those that it is told to.
-    pub(crate) fn may_export_any(&self) -> bool {
-        self.exports_all || self.kind == LoadKind::Source
-    }
+/// A load: a command that may set any variable, such as `source FILE`, `export $(cat FILE)`, `eval "$(…)"` or make's `include`.
+#[derive(Clone)]
+pub(crate) struct VariableImport {
+    /// The argument of `source` or `include`, which may have holes. `None` if the variables come from the output of a command.
+    pub(crate) path: Option<String>,
+    pub(crate) place: Span,
+    pub(crate) kind: LoadKind,
+    /// The working directory of the command.
+    pub(super) folder: Rc<ShellDirectory>,
+    /// The load always takes effect.
+    pub(crate) is_certain: bool,
+    /// The file is allowed to be missing, as in `-include`, `[ -f FILE ] && . FILE` or `EnvironmentFile=-FILE`.
+    pub(super) is_optional: bool,
+    /// All variables of the file may be exported, and not only those that it marks with `export`.
+    pub(super) exports_all: bool,
+}
 
-    /// A load that always runs, and exports each line of a file or of a program's output.
-    pub(super) fn of_lines(place: Span, folder: &Rc<ShellDirectory>) -> VariableImport {
-        let folder = Rc::clone(folder);
-        let kind = LoadKind::Lines;
+impl VariableImport {
+    /// Creates a load that always runs, and exports each line of a file or of a program's output.
+    pub(super) fn from_lines(place: Span, folder: &Rc<ShellDirectory>) -> VariableImport {
         VariableImport {
             path: None,
             place,
-            kind,
-            folder,
+            kind: LoadKind::Lines,
+            folder: Rc::clone(folder),
             is_certain: true,
             is_optional: false,
             exports_all: true,
         }
     }
-}
 
-impl ExportedVariables {
-    pub(super) fn cut_off() -> ExportedVariables {
-        ExportedVariables { is_cut_off: true, ..ExportedVariables::default() }
-    }
-
-    pub(crate) fn is_exported(&self, name: &str) -> bool {
-        self.variables.contains_key(name) || self.passed_on.contains(name)
-    }
-
-    /// What the program of a command gets of these, behind its assignments and its `wrappers`.
-    pub(super) fn passed_through(
-        self: &Rc<ExportedVariables>,
-        command: &Command,
-        wrappers: &[ShellWord],
-        folder: &Rc<ShellDirectory>,
-    ) -> Rc<ExportedVariables> {
-        let mut exports = Rc::clone(self);
-        for (name, value) in &command.assignments {
-            Rc::make_mut(&mut exports).set(name.clone(), value.clone(), true);
-        }
-
-        let mut is_behind_env = false;
-        for (at, word) in wrappers.iter().enumerate() {
-            is_behind_env |= path::file_name(word.text.as_str()) == "env";
-            if drops_variables(wrappers.get(at..).unwrap_or_default()) {
-                exports = Rc::new(ExportedVariables::cut_off());
-            } else if is_behind_env && word.text.slice().is_all_hole() {
-                Rc::make_mut(&mut exports).loads.push(VariableImport::of_lines(word.span, folder));
-            } else if is_behind_env && word.text.as_str() == "-u" {
-                wrappers
-                    .get(at + 1)
-                    .into_iter()
-                    .for_each(|name| Rc::make_mut(&mut exports).unset(name.text.as_str()));
-            } else if let Some((name, value)) = assignment(word) {
-                Rc::make_mut(&mut exports).set(name, value, true);
-            }
-        }
-        exports
-    }
-
-    /// Adds the variables in `make up DIR=prod`, which make exports to its recipes.
-    pub(crate) fn add_arguments(&mut self, make: &Command) {
-        for (name, value) in make.words.iter().filter_map(assignment) {
-            self.set(name, value, true);
-        }
-    }
-
-    fn unset(&mut self, name: &str) {
-        self.variables.remove(name);
-        self.changed.insert(name.to_owned());
-    }
-
-    fn set(&mut self, name: Text, value: Text, is_certain: bool) {
-        self.add(ExportedValue {
-            is_certain,
-            earlier_loads: self.loads.len(),
-            ..ExportedValue::new(name, value)
-        });
-    }
-
-    /// Adds a value that the variable may have instead of its present ones.
-    pub(super) fn add_possible(&mut self, export: &ExportedValue) {
-        if !self.has(export) {
-            self.add(ExportedValue { is_certain: false, earlier_loads: self.loads.len(), ..export.clone() });
-        }
-    }
-
-    /// Adds what the same command gets on `other` occasions. Only what both have stays certain.
-    pub(super) fn add_alternative(&mut self, other: &ExportedVariables) {
-        let further_loads = other.loads.iter().skip(self.loads.len());
-        self.loads.extend(further_loads.map(|load| VariableImport { is_certain: false, ..load.clone() }));
-        self.changed.extend(other.changed.iter().cloned());
-        for (name, values) in &mut self.variables {
-            if !other.variables.contains_key(name) {
-                values.iter_mut().for_each(|export| export.is_certain = false);
-            }
-        }
-        other.variables.values().flatten().for_each(|export| self.add_possible(export));
-    }
-
-    /// Adds what a shell has exported and loaded between an `earlier` state and a `later` one.
-    pub(super) fn add_changes(&mut self, earlier: &ExportedVariables, later: &ExportedVariables) {
-        self.loads.extend(later.loads.iter().skip(earlier.loads.len()).cloned());
-        for name in later.changed.difference(&earlier.changed) {
-            self.unset(name);
-        }
-        for export in later.variables.values().flatten().filter(|export| !earlier.has(export)) {
-            if export.is_certain {
-                self.add(ExportedValue { earlier_loads: self.loads.len(), ..export.clone() });
-            } else {
-                self.add_possible(export);
-            }
-        }
-    }
-
-    fn has(&self, export: &ExportedValue) -> bool {
-        let mut values = self.variables.get(export.name.as_str()).into_iter().flatten();
-        values.any(|own| own.place == export.place)
-    }
-
-    pub(super) fn add(&mut self, export: ExportedValue) {
-        let values = self.variables.entry(export.name.to_string()).or_default();
-        if export.is_certain {
-            values.clear();
-        }
-        values.push(export);
+    /// Returns `true` if the load may export any variable. Without a bare `export`, make only exports those that the makefile names.
+    pub(crate) fn may_export_any(&self) -> bool {
+        self.exports_all || self.kind == LoadKind::Source
     }
 }
 
-/// Do these words begin with a wrapper that does not pass variables on?
-fn drops_variables(words: &[ShellWord]) -> bool {
+/// How the lines of a loaded file are interpreted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LoadKind {
+    /// A shell or systemd reads the file, and removes quotes.
+    Source,
+    /// make or a command such as `export $(cat FILE)` reads the lines, and may or may not keep quotes.
+    Lines,
+    /// make includes the file, and certainly exports the values as they are written.
+    Verbatim,
+}
+
+/// Returns `true` if `words` begin with a wrapper that does not pass variables on: `sudo` without `-E`, `doas` or `env -i`.
+fn clears_environment(words: &[ShellWord]) -> bool {
     let mut words = words.iter().map(|word| word.text.as_str());
     match words.next().map(path::file_name) {
         Some("sudo") => !words.any(|word| has_flag(word, '-', 'E') || word.starts_with("--preserve-env")),
@@ -362,32 +238,19 @@ fn drops_variables(words: &[ShellWord]) -> bool {
     }
 }
 
-/// The file in `[ -f FILE ]`.
-fn tested_file(test: &Command) -> Option<String> {
-    let mut words = test.texts().skip_while(|word| !matches!(*word, "-e" | "-f" | "-r" | "-s"));
-    words.nth(1).map(path::normalise)
-}
-
-/// Does this call of `set` switch `allexport` on or off?
-fn allexport(set: &Command) -> Option<bool> {
-    let has_flag = |sign, letter| set.texts().any(|word| has_flag(word, sign, letter));
-    if set.has_word("allexport") {
-        return Some(!has_flag('+', 'o'));
-    }
-    (has_flag('-', 'a') || has_flag('+', 'a')).then(|| has_flag('-', 'a'))
-}
-
-/// Is `letter` among the options in a word such as `-eu`?
-fn has_flag(word: &str, sign: char, letter: char) -> bool {
+/// Returns `true` if `word` is a group of short options that starts with `sign` and includes `letter`, as `-eu` includes `u`.
+pub(super) fn has_flag(word: &str, sign: char, letter: char) -> bool {
     word.strip_prefix(sign).is_some_and(|letters| !letters.starts_with('-') && letters.contains(letter))
 }
 
-fn assignment(word: &ShellWord) -> Option<(Text, Text)> {
+/// Splits `NAME=value`.
+fn parse_assignment(word: &ShellWord) -> Option<(Text, Text)> {
     let (name, value) = word.text.slice().split_once(b'=')?;
     is_name(name.as_str()).then(|| (name.to_text(), value.to_text()))
 }
 
-/// Can it be the name of a variable?
+/// Returns `true` if `name` is a valid name for a shell variable.
+// RENAME is_shell_variable_name
 pub(crate) fn is_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')

@@ -1,4 +1,4 @@
-//! The variables in a function of a shell. They are those of its caller, and not those at the place where it is defined.
+//! Works out the variables inside shell functions. A function sees the variables of its caller, not those at its definition.
 
 use std::rc::Rc;
 
@@ -10,154 +10,181 @@ use kraftlint_reading::budget::Budget;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 
-/// The commands of a shell in the order of its text. Those in a function have the variables of all of its callers.
+/// Resolves the commands of `shell` in source order. A command in a function gets the merged variables of all calls of that function.
+// RENAME resolve_commands_with_callers
 pub(crate) fn commands_as_called<'s>(
     shell: &'s ShellSession,
     budget: &Budget,
 ) -> impl Iterator<Item = ResolvedCommand<'s>> + use<'s> {
-    let calls = Calls::find(shell, budget);
-    let mut open: Option<Body<'_>> = None;
+    let call_graph = CallGraph::build(shell, budget);
+    let mut current_scope: Option<FunctionScope<'_>> = None;
     commands_of(shell).map(move |mut resolved| {
         let Some(name) = script::function_of(resolved.command) else { return resolved };
-        if open.as_ref().is_none_or(|body| body.name != name) {
-            open = calls.body(name);
+        if current_scope.as_ref().is_none_or(|scope| scope.name != name) {
+            current_scope = call_graph.scope_of(name);
         }
-        if let Some(body) = open.as_ref().filter(|_| !resolved.of_shell.is_cut_off) {
-            resolved.of_shell = body.on_top_of_callers(&resolved.of_shell);
+
+        // The variables of callers do not reach a command that runs through `ssh` or `sudo`.
+        if let Some(scope) = &current_scope
+            && !resolved.shell_exports.is_cut_off
+        {
+            resolved.shell_exports = scope.rebase_on_callers(&resolved.shell_exports);
         }
         resolved
     })
 }
 
-/// What a shell shows about the calls of its functions.
+/// The functions of a shell, and the calls of each.
 #[derive(Default)]
-struct Calls<'s> {
+struct CallGraph<'s> {
     functions: HashMap<&'s str, Function<'s>>,
-    /// The variables behind the last command.
-    at_end: Rc<ExportedVariables>,
+    /// The variables after the latest command of the outermost shell. Once the graph is built, that is the end of the script.
+    latest_exports: Rc<ExportedVariables>,
 }
 
 #[derive(Default)]
 struct Function<'s> {
-    /// The variables in front of its text.
-    at_definition: Option<Rc<ExportedVariables>>,
-    /// The names of the variables that it sets.
-    assigned: Vec<Span>,
-    /// What the calls outside of any function give it. A value is only certain if all of them have it.
-    from_outside: Option<Rc<ExportedVariables>>,
-    /// The functions that call it, each with the assignments in front of that call.
-    callers: Vec<(&'s str, Rc<ExportedVariables>)>,
+    /// The variables just before the function's definition.
+    exports_at_definition: Option<Rc<ExportedVariables>>,
+    /// The spans of the variable names that the function assigns.
+    assigned_names: Vec<Span>,
+    /// The merged variables of the calls that are outside any function, or `None` if there is no such call.
+    exports_of_top_level_calls: Option<Rc<ExportedVariables>>,
+    nested_calls: Vec<NestedCall<'s>>,
 }
 
-/// The function whose commands are being listed.
-struct Body<'s> {
-    name: &'s str,
-    at_definition: Rc<ExportedVariables>,
-    from_callers: Rc<ExportedVariables>,
+impl Function<'_> {
+    /// Returns `true` if nothing calls the function by name, so that only `"$@"`, a trap or a sourcing script can run it.
+    fn is_entry_point(&self) -> bool {
+        self.exports_of_top_level_calls.is_none() && self.nested_calls.is_empty()
+    }
 }
 
-impl<'s> Calls<'s> {
-    fn find(shell: &'s ShellSession, budget: &Budget) -> Calls<'s> {
-        let mut calls = Calls::default();
-        if shell.commands().any(|command| script::function_of(command).is_some()) {
-            for resolved in commands_of(shell).take_while(|_| budget.spend(1)) {
-                let known = calls.functions.len();
-                calls.add(shell, &resolved);
-                // Each function keeps the variables at its definition.
-                if calls.functions.len() > known {
-                    budget.keep(calls.at_end.variables.len() * BYTES_OF_VARIABLE);
-                }
+/// A call of a function from inside a function.
+struct NestedCall<'s> {
+    caller: &'s str,
+    /// The assignments before the function's name, as in `A=b start`.
+    assignments: Rc<ExportedVariables>,
+}
+
+impl<'s> CallGraph<'s> {
+    fn build(shell: &'s ShellSession, budget: &Budget) -> CallGraph<'s> {
+        let mut graph = CallGraph::default();
+        if !shell.commands().any(|command| script::function_of(command).is_some()) {
+            return graph;
+        }
+
+        for resolved in commands_of(shell).take_while(|_| budget.spend(1)) {
+            let function_count = graph.functions.len();
+            graph.add_command(shell, &resolved);
+            // Each new function keeps a copy of the variables at its definition.
+            if graph.functions.len() > function_count {
+                budget.keep(graph.latest_exports.variables.len() * BYTES_OF_VARIABLE);
             }
-            calls.forget_exports_of_entries();
         }
-        calls
+        graph.drop_exports_of_entry_points();
+        graph
     }
 
-    /// Of the functions that nothing calls by name, `"$@"` runs only one. So none of them gets what another exports.
-    fn forget_exports_of_entries(&mut self) {
-        let entries =
-            self.functions.values().filter(|one| one.from_outside.is_none() && one.callers.is_empty());
-        let assigned: HashSet<Span> = entries.flat_map(|one| &one.assigned).copied().collect();
-        if assigned.is_empty() {
-            return;
-        }
-        let variables = &mut Rc::make_mut(&mut self.at_end).variables;
-        variables
-            .values_mut()
-            .for_each(|values| values.retain(|export| !assigned.contains(&export.name.span())));
-        variables.retain(|_, values| !values.is_empty());
-    }
-
-    fn add(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'s>) {
+    fn add_command(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'s>) {
         let command = resolved.command;
-        let around = script::function_of(command);
-        if let Some(name) = around {
+        let enclosing_function = script::function_of(command);
+        if let Some(name) = enclosing_function {
             let function = self.functions.entry(name).or_default();
-            function.at_definition.get_or_insert_with(|| Rc::clone(&self.at_end));
-            function.assigned.extend(command.assignments.iter().map(|(name, _)| name.span()));
+            function.exports_at_definition.get_or_insert_with(|| Rc::clone(&self.latest_exports));
+            function.assigned_names.extend(command.assignments.iter().map(|(name, _)| name.span()));
         }
         if script::subshells_of(command).is_empty() && command.hosts.is_empty() {
-            self.at_end = Rc::clone(&resolved.of_shell);
+            self.latest_exports = Rc::clone(&resolved.shell_exports);
         }
         if !shell.defines(command.program()) {
             return;
         }
 
-        let function = self.functions.entry(command.program()).or_default();
-        match around {
+        let callee = self.functions.entry(command.program()).or_default();
+        match enclosing_function {
             Some(caller) => {
-                let assigned =
-                    Rc::<ExportedVariables>::default().passed_through(command, &[], &resolved.folder);
-                function.callers.push((caller, assigned));
+                let assignments =
+                    Rc::<ExportedVariables>::default().passed_to_program(command, &[], &resolved.folder);
+                callee.nested_calls.push(NestedCall { caller, assignments });
             }
-            None => join(&mut function.from_outside, &resolved.exports()),
+            None => merge_into(&mut callee.exports_of_top_level_calls, &resolved.exports()),
         }
     }
 
-    fn body(&self, name: &'s str) -> Option<Body<'s>> {
-        let at_definition = self.functions.get(name)?.at_definition.clone()?;
-        Some(Body { name, at_definition, from_callers: self.given_to(name) })
+    /// Removes the exports of entry points from the final variables. `"$@"` runs only one of them, so none sees what another exports.
+    fn drop_exports_of_entry_points(&mut self) {
+        let entry_points = self.functions.values().filter(|function| function.is_entry_point());
+        let assigned_names: HashSet<Span> =
+            entry_points.flat_map(|function| &function.assigned_names).copied().collect();
+        if assigned_names.is_empty() {
+            return;
+        }
+
+        let variables = &mut Rc::make_mut(&mut self.latest_exports).variables;
+        for values in variables.values_mut() {
+            values.retain(|export| !assigned_names.contains(&export.name.span()));
+        }
+        variables.retain(|_, values| !values.is_empty());
     }
 
-    /// What a function gets from all calls that lead to it.
-    fn given_to(&self, name: &'s str) -> Rc<ExportedVariables> {
-        let (mut joined, mut assigned) = (None, Vec::new());
-        let (mut open, mut seen) = (vec![name], HashSet::from_iter([name]));
-        while let Some(function) = open.pop().and_then(|name| self.functions.get(name)) {
-            match &function.from_outside {
-                Some(exports) => join(&mut joined, exports),
-                // Nothing calls it by its name, so `"$@"`, a trap or a script that sources this one does.
-                None if function.callers.is_empty() => join(&mut joined, &self.at_end),
-                None => {}
+    fn scope_of(&self, name: &'s str) -> Option<FunctionScope<'s>> {
+        let exports_at_definition = self.functions.get(name)?.exports_at_definition.clone()?;
+        Some(FunctionScope { name, exports_at_definition, exports_of_callers: self.exports_of_callers(name) })
+    }
+
+    /// Returns the merged variables of all direct and indirect calls of the function `name`.
+    fn exports_of_callers(&self, name: &'s str) -> Rc<ExportedVariables> {
+        let mut merged = None;
+        let mut call_assignments = Vec::new();
+        let mut pending = vec![name];
+        let mut visited = HashSet::from_iter([name]);
+        while let Some(function) = pending.pop().and_then(|name| self.functions.get(name)) {
+            if let Some(exports) = &function.exports_of_top_level_calls {
+                merge_into(&mut merged, exports);
+            } else if function.is_entry_point() {
+                // An entry point is assumed to run after the last command of the script.
+                merge_into(&mut merged, &self.latest_exports);
             }
-            for (caller, exports) in &function.callers {
-                assigned.extend(exports.variables.values().flatten());
-                open.extend(seen.insert(caller).then_some(*caller));
+
+            for call in &function.nested_calls {
+                call_assignments.extend(call.assignments.variables.values().flatten());
+                if visited.insert(call.caller) {
+                    pending.push(call.caller);
+                }
             }
         }
 
-        let mut exports = joined.unwrap_or_else(|| Rc::clone(&self.at_end));
-        for export in assigned {
+        let mut exports = merged.unwrap_or_else(|| Rc::clone(&self.latest_exports));
+        for export in call_assignments {
             Rc::make_mut(&mut exports).add_possible(export);
         }
         exports
     }
 }
 
-fn join(joined: &mut Option<Rc<ExportedVariables>>, exports: &Rc<ExportedVariables>) {
-    match joined {
-        None => *joined = Some(Rc::clone(exports)),
-        Some(known) if Rc::ptr_eq(known, exports) => {}
-        Some(known) => Rc::make_mut(known).add_alternative(exports),
+/// Merges the `exports` of one more call into `merged`, which is `None` before the first call.
+fn merge_into(merged: &mut Option<Rc<ExportedVariables>>, exports: &Rc<ExportedVariables>) {
+    match merged {
+        None => *merged = Some(Rc::clone(exports)),
+        Some(merged) if Rc::ptr_eq(merged, exports) => {}
+        Some(merged) => Rc::make_mut(merged).merge_alternative(exports),
     }
 }
 
-impl Body<'_> {
-    /// The variables of the callers, and then what the function itself has exported or loaded up to `so_far`.
-    fn on_top_of_callers(&self, so_far: &Rc<ExportedVariables>) -> Rc<ExportedVariables> {
-        let mut exports = Rc::clone(&self.from_callers);
-        if !Rc::ptr_eq(so_far, &self.at_definition) {
-            Rc::make_mut(&mut exports).add_changes(&self.at_definition, so_far);
+/// The variables for the body of one function.
+struct FunctionScope<'s> {
+    name: &'s str,
+    exports_at_definition: Rc<ExportedVariables>,
+    exports_of_callers: Rc<ExportedVariables>,
+}
+
+impl FunctionScope<'_> {
+    /// Returns the variables of the callers, with the changes that the function has made between its definition and `current`.
+    fn rebase_on_callers(&self, current: &Rc<ExportedVariables>) -> Rc<ExportedVariables> {
+        let mut exports = Rc::clone(&self.exports_of_callers);
+        if !Rc::ptr_eq(current, &self.exports_at_definition) {
+            Rc::make_mut(&mut exports).apply_changes(&self.exports_at_definition, current);
         }
         exports
     }

@@ -13,30 +13,25 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use kraftlint_reading::yaml::{NodeId, YamlTree};
 
-/// The keys under which a pipeline, a job or a step has its variables.
-const SECTIONS: [&str; 3] = ["env", "environment", "variables"];
+/// The keys under which a pipeline, a job or a step defines variables.
+const VARIABLE_SECTIONS: [&str; 3] = ["env", "environment", "variables"];
 
-/// The file around a shell.
+/// The file that contains a shell session, as a source of variables.
 pub(crate) enum EnclosingFile {
-    /// A script or a unit, which adds nothing.
+    /// A script or a systemd unit, which exports nothing besides what its commands do.
+    // RENAME Script
     Plain,
     Pipeline(PipelineFile),
     Makefile(MakeExports),
 }
 
-/// The file of a pipeline.
-pub(crate) struct PipelineFile {
-    tree: Rc<YamlTree>,
-    /// The variables that each list of mappings gives. Most steps share theirs.
-    known: RefCell<HashMap<Vec<NodeId>, Rc<ExportedVariables>>>,
-}
-
 impl EnclosingFile {
+    // RENAME from_pipeline
     pub(crate) fn of_pipeline(tree: Rc<YamlTree>) -> EnclosingFile {
-        EnclosingFile::Pipeline(PipelineFile { tree, known: RefCell::default() })
+        EnclosingFile::Pipeline(PipelineFile { tree, exports_by_scopes: RefCell::default() })
     }
 
-    /// What the command at `place` inherits.
+    /// Returns the variables that the command at `place` in `routine` inherits.
     pub(crate) fn exports_at(&self, routine: &Routine, place: Span) -> Rc<ExportedVariables> {
         match self {
             EnclosingFile::Plain => Rc::default(),
@@ -46,33 +41,44 @@ impl EnclosingFile {
     }
 }
 
+/// The YAML file of a pipeline.
+pub(crate) struct PipelineFile {
+    tree: Rc<YamlTree>,
+    /// The variables for each result of [`PipelineFile::scopes_around`]. Most steps have the same scopes, and so share an entry.
+    exports_by_scopes: RefCell<HashMap<Vec<NodeId>, Rc<ExportedVariables>>>,
+}
+
 impl PipelineFile {
     fn exports_at(&self, routine: &Routine, place: Span) -> Rc<ExportedVariables> {
-        // A step may be an alias of one outside its job.
+        // A step that is an alias has the span of its anchor, which may be outside the job. The end of the job is used instead.
         let place = if routine.place.contains(place) { place } else { last_byte(routine.place) };
-        let mut known = self.known.borrow_mut();
-        let exports = known.entry(self.mappings_with_variables(place)).or_insert_with_key(|mappings| {
+
+        let mut cache = self.exports_by_scopes.borrow_mut();
+        let exports = cache.entry(self.scopes_around(place)).or_insert_with_key(|scopes| {
             let mut exports = ExportedVariables::default();
-            mappings.iter().for_each(|node| add_section(&self.tree, *node, &mut exports));
+            for &scope in scopes {
+                add_variables(&self.tree, scope, &mut exports);
+            }
             Rc::new(exports)
         });
         Rc::clone(exports)
     }
 
-    /// The pipeline, the job and the step around `place`, each after the jobs that it extends.
-    fn mappings_with_variables(&self, place: Span) -> Vec<NodeId> {
-        let (tree, mut mappings) = (&*self.tree, Vec::new());
+    /// Returns the mappings that define variables for `place`: the pipeline, the job and the step, each after the jobs that it extends.
+    fn scopes_around(&self, place: Span) -> Vec<NodeId> {
+        let tree = &*self.tree;
+        let mut scopes = Vec::new();
         for &root in tree.documents() {
             for node in nodes_around(tree, root, place) {
-                let bases = at(tree, node, &["extends"]);
-                let names =
-                    bases.iter().flat_map(|bases| tree.listed(bases)).filter_map(|base| tree.str(*base));
-                mappings.extend(names.filter_map(|base| at(tree, root, &[base])));
-                mappings.push(node);
+                if let Some(extends) = at(tree, node, &["extends"]) {
+                    let base_names = tree.listed(&extends).iter().filter_map(|base| tree.str(*base));
+                    scopes.extend(base_names.filter_map(|name| at(tree, root, &[name])));
+                }
+                scopes.push(node);
             }
         }
-        mappings.retain(|node| SECTIONS.iter().any(|key| tree.get(*node, key).is_some()));
-        mappings
+        scopes.retain(|node| VARIABLE_SECTIONS.iter().any(|key| tree.get(*node, key).is_some()));
+        scopes
     }
 }
 
@@ -80,29 +86,37 @@ fn last_byte(span: Span) -> Span {
     Span { start: span.end.saturating_sub(1), ..span }
 }
 
-/// The way from `root` down to `place`.
+/// Returns the nodes that contain `place`, from `root` down to the innermost one.
 fn nodes_around(tree: &YamlTree, root: NodeId, place: Span) -> Vec<NodeId> {
-    let is_around = |node: &NodeId| tree.span(*node).contains(place);
-    let child = |node: &NodeId| {
-        let values = pairs(tree, *node).iter().map(|(_, value)| *value);
-        values.chain(tree.items(*node).iter().copied()).find(is_around)
-    };
-    std::iter::successors(Some(root).filter(is_around), child).collect()
+    let contains_place = |node: &NodeId| tree.span(*node).contains(place);
+
+    let mut nodes = Vec::new();
+    let mut next = contains_place(&root).then_some(root);
+    while let Some(node) = next {
+        nodes.push(node);
+        let values = pairs(tree, node).iter().map(|(_, value)| *value);
+        next = values.chain(tree.items(node).iter().copied()).find(contains_place);
+    }
+    nodes
 }
 
-/// Adds the variables of a pipeline, a job or a step. They replace those from further out.
-fn add_section(tree: &YamlTree, node: NodeId, exports: &mut ExportedVariables) {
-    for key in SECTIONS {
-        let Some(entry) = tree.get(node, key) else { continue };
+/// Adds the variables of `scope`, which is a pipeline, a job or a step. They replace earlier variables of the same name.
+fn add_variables(tree: &YamlTree, scope: NodeId, exports: &mut ExportedVariables) {
+    for key in VARIABLE_SECTIONS {
+        let Some(entry) = tree.get(scope, key) else { continue };
         let Some(section) = tree.resolve(entry.value) else { continue };
-        // GitHub and GitLab name the target of a deployment that way.
+        // In GitHub and GitLab, `environment: {name: production}` names a deployment target, and has no variables.
         if key == "environment" && tree.get(section, "name").is_some() {
             continue;
         }
+
         for &(name, value) in pairs(tree, section) {
             let Some(name) = tree.text(name) else { continue };
-            let value = tree.text(value).filter(|value| !value.as_str().contains(['$', '{']));
-            let value = value.unwrap_or_else(|| Text::hole(name.span()));
+            let value = match tree.text(value) {
+                Some(value) if !value.as_str().contains(['$', '{']) => value,
+                // Expressions such as `${{ secrets.HOST }}` are not evaluated.
+                _ => Text::hole(name.span()),
+            };
             exports.add(ExportedValue { place: tree.span(entry.key), ..ExportedValue::new(name, value) });
         }
     }

@@ -5,10 +5,12 @@ pub(crate) mod exports;
 mod functions;
 pub(crate) mod inherited;
 pub(crate) mod make;
+mod shell_exports;
 mod shells;
 pub(crate) mod sourced;
 pub(crate) mod variables;
 mod working_directory;
+mod yaml_names;
 
 pub(crate) use bare::BareCommand;
 pub(crate) use functions::commands_as_called;

@@ -4,132 +4,137 @@ use std::mem::{replace, take};
 use std::rc::Rc;
 
 use super::bare::BareCommand;
-use super::exports::{ExportedVariables, ShellExports};
+use super::exports::ExportedVariables;
+use super::shell_exports::ShellExports;
 use super::working_directory::{ShellDirectory, is_on_host};
 use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script::{self, Command, Script};
 use kraftlint_reading::source::Span;
-use kraftlint_reading::text::{HOLE, Text};
+use kraftlint_reading::text::HOLE;
 
-/// A command of a script, as its shell runs it.
+/// A command, with the working directory and the variables that its shell gives it.
 pub(crate) struct ResolvedCommand<'c> {
     pub(crate) command: &'c Command,
+    // RENAME unwrapped
     pub(crate) bare: BareCommand<'c>,
     pub(crate) folder: Rc<ShellDirectory>,
-    /// It may not run, or the `ssh` around it may not.
+    /// The command may not run, or the shell that contains it may not, as with a conditional `ssh`.
     pub(crate) is_conditional: bool,
-    pub(super) of_shell: Rc<ExportedVariables>,
+    /// The variables that the shell exports at this command.
+    pub(super) shell_exports: Rc<ExportedVariables>,
 }
 
 impl ResolvedCommand<'_> {
-    /// The variables that reach its program, behind `A=b`, `env` and `sudo`.
+    /// Returns the variables that reach the program, after prefixes such as `A=b`, `env` and `sudo` have been applied.
     pub(crate) fn exports(&self) -> Rc<ExportedVariables> {
-        self.of_shell.passed_through(self.command, self.bare.wrappers, &self.folder)
+        self.shell_exports.passed_to_program(self.command, self.bare.wrappers, &self.folder)
     }
 
-    /// The machines that `ssh`, `--context`, `-H` and Docker's variables name, from the outside in. They may have holes.
+    /// Returns the machines that `ssh`, Docker's variables, and `--context` or `-H` name, from the outside in. They may have holes.
     pub(crate) fn hosts(&self) -> Vec<String> {
         let exports = self.exports();
-        let variables =
+        let docker_exports =
             ["DOCKER_CONTEXT", "DOCKER_HOST"].iter().filter_map(|name| exports.variables.get(*name));
-        let texts = self.command.hosts.iter().chain(variables.flatten().map(|export| &export.value));
-        texts.map(Text::as_str).chain(self.bare.engine).map(str::to_owned).collect()
+
+        let mut hosts = Vec::from_iter(self.command.hosts.iter().map(|host| host.as_str().to_owned()));
+        hosts.extend(docker_exports.flatten().map(|export| export.value.as_str().to_owned()));
+        hosts.extend(self.bare.engine.map(str::to_owned));
+        hosts
     }
 }
 
-/// The commands of a shell, in their order.
-pub(crate) fn commands_of(shell: &ShellSession) -> impl Iterator<Item = ResolvedCommand<'_>> {
-    let own = if shell.is_remote { Session::login() } else { Session::in_folder(&shell.folder) };
-    let mut shells = Shells::new(Session { is_conditional: shell.is_optional(), ..own });
-    let commands = shell.steps.iter().flat_map(|step| step.script().commands.iter().enumerate());
-    commands.map(move |(position, command)| {
-        // Each step numbers its subshells anew.
-        if position == 0 {
-            shells.inner.clear();
+/// Resolves the commands of `session`, in order.
+// RENAME resolve_commands
+pub(crate) fn commands_of(session: &ShellSession) -> impl Iterator<Item = ResolvedCommand<'_>> {
+    let outermost = if session.is_remote { Shell::remote_login() } else { Shell::in_folder(&session.folder) };
+    let mut stack = ShellStack::new(Shell { is_conditional: session.is_optional(), ..outermost });
+
+    let commands = session.steps.iter().flat_map(|step| step.script().commands.iter().enumerate());
+    commands.map(move |(index_in_step, command)| {
+        // Subshell numbers are only unique within a step.
+        if index_in_step == 0 {
+            stack.subshells.clear();
         }
-        shells.run(command)
+        stack.run(command)
     })
 }
 
-/// Do all commands of a script run in the folder in which it begins, or in that of `cd "$(dirname "$0")"`?
+/// Returns `true` if all commands of `script` run in the folder in which it starts, or in that of `cd "$(dirname "$0")"`.
 pub(crate) fn stays_in_folder(script: &Script) -> bool {
-    let mut shells = Shells::new(Session::default());
-    script.commands.iter().all(|command| shells.run(command).folder.way.is_empty())
+    let mut stack = ShellStack::new(Shell::default());
+    script.commands.iter().all(|command| stack.run(command).folder.way.is_empty())
 }
 
-/// The shell of a script, and those inside it that have not ended.
-struct Shells {
-    own: Session,
-    /// The innermost last.
-    inner: Vec<Session>,
-    /// The commands around the latest one that only start it, such as `sudo` or `sh -c`.
+/// The shell of a script, and its subshells that are still running.
+struct ShellStack {
+    outermost: Shell,
+    /// The running subshells, with the innermost last.
+    subshells: Vec<Shell>,
+    /// The launchers that enclose the latest command, with the innermost last.
     launchers: Vec<Launcher>,
-    /// The latest command may not run.
-    was_conditional: bool,
+    is_latest_command_conditional: bool,
 }
 
-/// One shell process.
-#[derive(Default)]
-struct Session {
-    /// Which of the script's [subshells](script::subshells_of) it is.
-    number: u32,
-    /// How many hosts deep it is.
-    hosts: usize,
-    is_conditional: bool,
-    environment: ShellExports,
-    folder: Rc<ShellDirectory>,
-    /// Where `cd -` leads.
-    previous: Option<Rc<ShellDirectory>>,
-    /// Where each `popd` leads.
-    pushed: Vec<Rc<ShellDirectory>>,
-    /// The latest command was a `cd` that may not run.
-    may_have_moved: bool,
-}
-
-/// A command that starts others, with what it gives them.
+/// A command that only starts other commands, such as `sudo sh -c '…'`, with the environment that it gives them.
 struct Launcher {
     span: Span,
-    /// How many subshells are around it.
+    /// The number of subshells around the launcher.
     depth: usize,
     exports: Rc<ExportedVariables>,
     folder: Rc<ShellDirectory>,
 }
 
-impl Shells {
-    fn new(own: Session) -> Shells {
-        Shells { own, inner: Vec::new(), launchers: Vec::new(), was_conditional: false }
+impl ShellStack {
+    fn new(outermost: Shell) -> ShellStack {
+        ShellStack {
+            outermost,
+            subshells: Vec::new(),
+            launchers: Vec::new(),
+            is_latest_command_conditional: false,
+        }
     }
 
+    /// Applies the next command to its shell, and resolves it.
     fn run<'c>(&mut self, command: &'c Command) -> ResolvedCommand<'c> {
         self.enter_shell_of(command);
-        let (bare, depth) = (BareCommand::of(command), self.inner.len());
+        let bare = BareCommand::of(command);
+        let depth = self.subshells.len();
+        // `.` and `eval` run other commands, too, but do so in the current shell.
         let is_launcher = command.delegates && !matches!(command.program(), "." | "eval");
 
-        // `docker exec` and the like run one command without a shell.
-        let mut elsewhere;
-        let mut session = self.inner.last_mut().unwrap_or(&mut self.own);
-        let is_here = command.hosts.len() <= session.hosts;
-        if !is_here {
-            elsewhere = Session { is_conditional: self.was_conditional, ..Session::login() };
-            session = &mut elsewhere;
+        // `docker exec` and the like run a single command elsewhere, without a subshell.
+        let mut remote_shell;
+        let mut shell = self.subshells.last_mut().unwrap_or(&mut self.outermost);
+        let is_on_same_host = command.hosts.len() <= shell.host_depth;
+        if !is_on_same_host {
+            remote_shell =
+                Shell { is_conditional: self.is_latest_command_conditional, ..Shell::remote_login() };
+            shell = &mut remote_shell;
         }
         if !is_launcher {
-            session.follow(command);
+            shell.apply(command);
         }
 
-        let (of_shell, folder) = match self.launchers.last().filter(|one| is_here && one.depth == depth) {
-            Some(launcher) => (&launcher.exports, &launcher.folder),
-            None => (&session.environment.exports, &session.folder),
+        let (shell_exports, folder) = match self.launchers.last() {
+            Some(launcher) if is_on_same_host && launcher.depth == depth => {
+                (&launcher.exports, &launcher.folder)
+            }
+            _ => (&shell.environment.exports, &shell.folder),
         };
+        let folder = match folder_set_by_wrapper(bare) {
+            Some(target) => Rc::new(folder.enter(target)),
+            None => Rc::clone(folder),
+        };
+        let is_conditional = shell.is_conditional || command.is_conditional;
         let resolved = ResolvedCommand {
             command,
             bare,
-            folder: folder_of_wrapper(bare)
-                .map_or_else(|| Rc::clone(folder), |way| Rc::new(folder.enter(way))),
-            is_conditional: session.is_conditional || command.is_conditional,
-            of_shell: Rc::clone(of_shell),
+            folder,
+            is_conditional,
+            shell_exports: Rc::clone(shell_exports),
         };
-        self.was_conditional = resolved.is_conditional;
+
+        self.is_latest_command_conditional = is_conditional;
         if is_launcher {
             let (exports, folder) = (resolved.exports(), Rc::clone(&resolved.folder));
             self.launchers.push(Launcher { span: command.span, depth, exports, folder });
@@ -137,87 +142,119 @@ impl Shells {
         resolved
     }
 
-    /// Ends the shells that `command` is not in, and begins those that it is the first of.
+    /// Ends the launchers and subshells that do not contain `command`, and starts the subshells that begin with it.
     fn enter_shell_of(&mut self, command: &Command) {
-        // The other words may come from a variable of make.
+        // Only the last word is tested, because in a makefile the others may come from a variable that is defined elsewhere.
         let last_word = command.words.last().map_or(command.span, |word| word.span);
-        while self.launchers.pop_if(|launcher| !launcher.span.contains(last_word)).is_some() {}
+        while self.launchers.last().is_some_and(|launcher| !launcher.span.contains(last_word)) {
+            self.launchers.pop();
+        }
 
         let numbers = script::subshells_of(command);
-        let kept =
-            self.inner.iter().zip(numbers).take_while(|(open, number)| open.number == **number).count();
-        self.inner.truncate(kept);
-        for &number in numbers.iter().skip(kept) {
-            let session = self.new_shell(command.hosts.len());
-            self.inner.push(Session { number, ..session });
+        let still_running =
+            self.subshells.iter().zip(numbers).take_while(|(shell, number)| shell.number == **number).count();
+        self.subshells.truncate(still_running);
+        for &number in numbers.iter().skip(still_running) {
+            let shell = self.new_subshell(command.hosts.len());
+            self.subshells.push(Shell { number, ..shell });
         }
     }
 
-    fn new_shell(&self, hosts: usize) -> Session {
-        let outer = self.inner.last().unwrap_or(&self.own);
-        if hosts > outer.hosts {
-            return Session { hosts, is_conditional: self.was_conditional, ..Session::login() };
+    /// Creates a subshell of the innermost shell. It inherits from its launcher or parent, unless it is on another host.
+    fn new_subshell(&self, host_depth: usize) -> Shell {
+        let parent = self.subshells.last().unwrap_or(&self.outermost);
+        if host_depth > parent.host_depth {
+            return Shell {
+                host_depth,
+                is_conditional: self.is_latest_command_conditional,
+                ..Shell::remote_login()
+            };
         }
-        let (environment, folder) = match self.launchers.last().filter(|one| one.depth == self.inner.len()) {
-            Some(launcher) => (ShellExports::new(Rc::clone(&launcher.exports)), Rc::clone(&launcher.folder)),
-            None => (outer.environment.clone(), Rc::clone(&outer.folder)),
+
+        let (environment, folder) = match self.launchers.last() {
+            Some(launcher) if launcher.depth == self.subshells.len() => {
+                (ShellExports::new(Rc::clone(&launcher.exports)), Rc::clone(&launcher.folder))
+            }
+            _ => (parent.environment.clone(), Rc::clone(&parent.folder)),
         };
-        Session { hosts, is_conditional: outer.is_conditional, environment, folder, ..Session::default() }
+        Shell { host_depth, is_conditional: parent.is_conditional, environment, folder, ..Shell::default() }
     }
 }
 
-impl Session {
-    fn in_folder(written: &str) -> Session {
-        Session { folder: Rc::new(ShellDirectory::default().enter(written)), ..Session::default() }
+/// The state of one shell process.
+#[derive(Default)]
+struct Shell {
+    /// The number by which [`script::subshells_of`] identifies this subshell.
+    number: u32,
+    /// The number of hops, such as `ssh` or `docker exec`, between the script's own host and this shell.
+    host_depth: usize,
+    is_conditional: bool,
+    environment: ShellExports,
+    folder: Rc<ShellDirectory>,
+    /// The folder to which `cd -` returns.
+    previous_folder: Option<Rc<ShellDirectory>>,
+    /// The stack of `pushd` and `popd`.
+    folder_stack: Vec<Rc<ShellDirectory>>,
+    /// The latest command was a `cd` that may not run.
+    is_after_conditional_cd: bool,
+}
+
+impl Shell {
+    fn in_folder(folder: &str) -> Shell {
+        Shell { folder: Rc::new(ShellDirectory::default().enter(folder)), ..Shell::default() }
     }
 
-    /// A shell on another host. It gets neither the folder nor the variables.
-    fn login() -> Session {
-        let environment = ShellExports::new(Rc::new(ExportedVariables::cut_off()));
-        Session { environment, folder: Rc::new(ShellDirectory::home()), ..Session::default() }
+    /// Creates a shell on another host, which inherits neither the working directory nor the variables.
+    fn remote_login() -> Shell {
+        let environment = ShellExports::new(Rc::new(ExportedVariables::cleared()));
+        Shell { environment, folder: Rc::new(ShellDirectory::home()), ..Shell::default() }
     }
 
-    fn follow(&mut self, command: &Command) {
-        let is_other_branch = take(&mut self.may_have_moved);
+    /// Applies the effect of `command` on the working directory or the variables.
+    fn apply(&mut self, command: &Command) {
+        let follows_conditional_cd = take(&mut self.is_after_conditional_cd);
         let program = command.program();
-        let next = match (program, command.texts().skip(1).last()) {
-            ("cd", Some("-")) => self.previous.take(),
-            ("cd" | "pushd", Some(written)) => Some(self.enter(written, command, is_other_branch)),
-            ("popd", None) => self.pushed.pop(),
+        let new_folder = match (program, command.texts().skip(1).last()) {
+            ("cd", Some("-")) => self.previous_folder.take(),
+            ("cd" | "pushd", Some(target)) => Some(self.resolve_cd(target, command, follows_conditional_cd)),
+            ("popd", None) => self.folder_stack.pop(),
             ("cd" | "pushd" | "popd", _) => None,
-            _ => return self.environment.follow(command, &self.folder),
+            _ => return self.environment.apply(command, &self.folder),
         };
 
-        let next = next.unwrap_or_else(|| Rc::new(self.folder.lost()));
-        let left = replace(&mut self.folder, next);
+        let new_folder = new_folder.unwrap_or_else(|| Rc::new(self.folder.enter_unknown()));
+        let old_folder = replace(&mut self.folder, new_folder);
         if program == "pushd" {
-            self.pushed.push(Rc::clone(&left));
+            self.folder_stack.push(Rc::clone(&old_folder));
         }
-        self.previous = Some(left);
+        self.previous_folder = Some(old_folder);
     }
 
-    fn enter(&mut self, written: &str, cd: &Command, is_other_branch: bool) -> Rc<ShellDirectory> {
-        let mut folder = self.folder.enter(written);
+    /// Returns the folder to which the command `cd` with the argument `target` leads, and notes whether the command may not run.
+    fn resolve_cd(&mut self, target: &str, cd: &Command, follows_conditional_cd: bool) -> Rc<ShellDirectory> {
+        let mut folder = self.folder.enter(target);
         folder.is_conditional |= cd.is_conditional;
         folder.place = cd.words.last().map(|word| word.text.span());
-        if written.starts_with(HOLE) {
+        if target.starts_with(HOLE) {
             folder.unknown_start =
                 cd.words.last().map(|word| word.text.slice().range(0..HOLE.len_utf8()).span());
         }
-        if is_other_branch && is_on_host(written) {
-            // The folder names the project, and either branch may run.
+
+        if follows_conditional_cd && is_on_host(target) {
+            // In `if …; then cd /srv/a; else cd /srv/b; fi`, either branch may run. The folder's name becomes unknown, because Compose
+            // derives the project name from it.
             folder.path = self.folder.enter(&HOLE.to_string()).path;
         } else {
-            self.may_have_moved = cd.is_conditional;
+            self.is_after_conditional_cd = cd.is_conditional;
         }
         Rc::new(folder)
     }
 }
 
-/// `bus` in `env -C bus` and in `sudo --chdir=bus`.
-fn folder_of_wrapper(bare: BareCommand<'_>) -> Option<&str> {
-    let mut words = bare.wrappers.iter().map(|word| word.text.as_str());
-    let short = if words.clone().any(|word| word == "env") { "-C" } else { "-D" };
-    let option = words.find(|word| *word == short || word.starts_with("--chdir"))?;
+/// Returns the folder to which a wrapper changes, such as `kafka` in `env -C kafka` or `sudo --chdir=kafka`.
+fn folder_set_by_wrapper(command: BareCommand<'_>) -> Option<&str> {
+    let mut words = command.wrappers.iter().map(|word| word.text.as_str());
+    let short_option = if words.clone().any(|word| word == "env") { "-C" } else { "-D" };
+    let option = words.find(|word| *word == short_option || word.starts_with("--chdir"))?;
     option.strip_prefix("--chdir=").or_else(|| words.next())
 }

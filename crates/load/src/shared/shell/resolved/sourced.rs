@@ -1,4 +1,4 @@
-//! The files from which a shell or make takes variables.
+//! Finds and parses the files from which a shell or make loads variables, as in `source prod.env` or `include .env`.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -14,53 +14,60 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Files, Sources, Span, path};
 use kraftlint_reading::text::{HOLE, Holes as _, Text};
 
-/// A file of the repository that a [`VariableImport`] reads. It is not made one of the sources, because most have nothing for Compose.
+/// A file of the repository that a [`VariableImport`] loads.
+///
+/// It is not added to the [`Sources`], because most such files have no variables for Compose.
 pub(crate) struct SourcedFile {
     pub(crate) path: String,
-    /// In the order of its lines.
+    /// The assignments, in the order of the file.
     pub(crate) variables: Vec<SourcedVariable>,
-    /// It may get further variables from somewhere else.
+    /// The file may itself load variables from elsewhere, for example with `source` or `eval`.
     pub(crate) loads_more: bool,
 }
 
-/// A variable that such a file sets.
+/// An assignment in a [`SourcedFile`].
 pub(crate) struct SourcedVariable {
     pub(crate) name: String,
-    /// The file has `export` or `set -a` for it.
+    /// The file exports the variable, with `export` or `set -a`.
     pub(crate) is_exported: bool,
-    /// `None` unless its line always runs and has a plain value.
+    /// The value, if the assignment always runs and the value that arrives is known.
     pub(crate) literal: Option<SourcedValue>,
 }
 
-/// A plain value, with the places of its name and of itself in the file.
+/// The literal value of a [`SourcedVariable`].
 pub(crate) struct SourcedValue {
     pub(crate) value: String,
+    /// The byte ranges of the name and of the value in the file.
     pub(crate) places: [Range<usize>; 2],
 }
 
 impl VariableImport {
-    /// The path of its file as it is written, without an unknown folder in front. `None` if the name is unknown.
+    /// Returns the path of the loaded file without an unknown leading folder: `prod.env` for `"$DIR/prod.env"`.
+    ///
+    /// Returns `None` if any other part of the path is unknown.
     pub(crate) fn written_path(&self, sources: &Sources) -> Option<String> {
         let Some(path) = &self.path else { return env_file_in(sources, self.place) };
         let rest = path.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(path);
         (!rest.has_hole() && !rest.is_empty()).then(|| rest.to_owned())
     }
 
-    /// The name of its file, without the folder. It may have holes.
+    /// Returns the name of the loaded file without its folder. The name may have holes.
     pub(crate) fn file_name(&self, sources: &Sources) -> Option<String> {
         let written = self.path.clone().or_else(|| self.written_path(sources))?;
         Some(path::file_name(&written).to_owned())
     }
 
-    /// The paths that its file may have, the likeliest first. One on a host stays as it is.
+    /// Returns the paths that the loaded file may have, the most likely first. A path on a host is returned unchanged.
     pub(crate) fn possible_paths(&self, sources: &Sources) -> Vec<String> {
         let Some(written) = self.written_path(sources) else { return Vec::new() };
         if is_on_host(&written) {
             return vec![written];
         }
+
         let script = sources.name(self.place.file);
-        let is_from_script = self.path.as_ref().is_some_and(|path| path.starts_with(HOLE));
-        let folders = if is_from_script {
+        // An unknown leading folder is usually derived from the script's location, so the working directory does not matter.
+        let has_unknown_base = self.path.as_ref().is_some_and(|path| path.starts_with(HOLE));
+        let folders = if has_unknown_base {
             ShellDirectory::default().candidates(script)
         } else {
             self.folder.candidates(script)
@@ -68,41 +75,45 @@ impl VariableImport {
         folders.iter().map(|folder| path::join(folder, &written)).collect()
     }
 
-    fn reading(&self, sources: &Sources) -> Reading {
-        if self.kind == LoadKind::Source {
-            return Reading::WithoutQuotes;
-        }
-        match self.written_path(sources) {
-            _ if self.kind == LoadKind::Verbatim => Reading::ByMake,
-            _ if self.path.is_some() => Reading::AsWritten,
-            Some(file) if prints_whole_file(&sources.text(self.place), &file) => Reading::AsWritten,
-            _ => Reading::Filtered,
+    fn value_handling(&self, sources: &Sources) -> ValueHandling {
+        match self.kind {
+            LoadKind::Source => ValueHandling::QuotesRemoved,
+            LoadKind::Verbatim => ValueHandling::QuotesKept,
+            LoadKind::Lines if self.path.is_some() => ValueHandling::QuotesUncertain,
+            LoadKind::Lines => match self.written_path(sources) {
+                Some(file) if prints_whole_file(&sources.text(self.place), &file) => {
+                    ValueHandling::QuotesUncertain
+                }
+                _ => ValueHandling::Filtered,
+            },
         }
     }
 }
 
-/// What a load makes of the values in its file.
+/// What a load does to the values in its file.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Reading {
-    WithoutQuotes,
+enum ValueHandling {
+    /// A shell or systemd removes the quotes.
+    QuotesRemoved,
     /// make keeps the quotes, and passes them on.
-    ByMake,
+    QuotesKept,
     /// What happens to the quotes depends on the rest of the makefile, or on the command around `$(cat FILE)`.
-    AsWritten,
-    /// They go through a program that may change them.
+    QuotesUncertain,
+    /// The values go through a program that may change them.
     Filtered,
 }
 
-/// A file, or `None` if it is not in the repository.
-type Found = Option<Rc<SourcedFile>>;
+/// A parsed file, or `None` if it is not in the repository.
+type FileLookup = Option<Rc<SourcedFile>>;
 
-/// The files of all loads. Each is parsed once, however many commands load it.
+/// A cache of loaded files, so that a file is not parsed again for each command that loads it.
 pub(crate) struct SourcedFiles<'f> {
     files: &'f dyn Files,
     sources: &'f Sources,
     full_of_nuls: &'f FullOfNuls,
-    by_place: RefCell<HashMap<(Span, Option<String>), Found>>,
-    by_path: RefCell<HashMap<(String, Reading), Found>>,
+    /// The key is the span and the path of a load, since one `include` may name several files.
+    by_load: RefCell<HashMap<(Span, Option<String>), FileLookup>>,
+    by_path: RefCell<HashMap<(String, ValueHandling), FileLookup>>,
 }
 
 impl<'f> SourcedFiles<'f> {
@@ -115,113 +126,138 @@ impl<'f> SourcedFiles<'f> {
             files,
             sources,
             full_of_nuls,
-            by_place: RefCell::default(),
+            by_load: RefCell::default(),
             by_path: RefCell::default(),
         }
     }
 
-    /// The file of a load, if that is in the repository.
-    pub(crate) fn read(&self, load: &VariableImport) -> Found {
-        // One `include` may name several files.
+    /// Returns the file that `load` reads, if it is in the repository.
+    pub(crate) fn read(&self, load: &VariableImport) -> FileLookup {
         let key = (load.place, load.path.clone());
-        self.by_place.borrow_mut().entry(key).or_insert_with(|| self.find(load)).clone()
+        self.by_load.borrow_mut().entry(key).or_insert_with(|| self.find(load)).clone()
     }
 
-    fn find(&self, load: &VariableImport) -> Found {
-        let reading = load.reading(self.sources);
+    fn find(&self, load: &VariableImport) -> FileLookup {
+        let handling = load.value_handling(self.sources);
         if is_on_host(&load.written_path(self.sources)?) {
             return None;
         }
         load.possible_paths(self.sources).into_iter().find_map(|path| {
-            let parse = || {
-                let content = self.files.content(&path).ok()?;
-                self.full_of_nuls.note(&path, &content);
-                Some(Rc::new(SourcedFile::parse(path.clone(), content.as_str(), reading)))
-            };
-            self.by_path.borrow_mut().entry((path.clone(), reading)).or_insert_with(parse).clone()
+            let mut cache = self.by_path.borrow_mut();
+            cache.entry((path.clone(), handling)).or_insert_with(|| self.open(path, handling)).clone()
         })
+    }
+
+    fn open(&self, path: String, handling: ValueHandling) -> FileLookup {
+        let content = self.files.content(&path).ok()?;
+        self.full_of_nuls.note(&path, &content);
+        Some(Rc::new(SourcedFile::parse(path, content.as_str(), handling)))
     }
 }
 
 impl SourcedFile {
-    fn parse(path: String, source: &str, reading: Reading) -> SourcedFile {
+    /// Parses `source` both as a shell script and as a makefile, since either program may load it.
+    fn parse(path: String, source: &str, handling: ValueHandling) -> SourcedFile {
+        // The file has no id of its own, and only the byte ranges of its spans are kept.
+        const PLACEHOLDER_ID: FileId = FileId(0);
+
+        let text = script::text_of(PLACEHOLDER_ID, source);
+        let make_lines = makefile::lines(text.slice());
         let mut file = SourcedFile { path, variables: Vec::new(), loads_more: false };
         let mut exports_all = false;
-        let text = script::text_of(FileId(0), source);
-        let lines = makefile::lines(text.slice());
-        for command in &script::parse_script(FileId(0), source).commands {
-            file.loads_more |= loads_more(command);
+
+        for command in &script::parse_script(PLACEHOLDER_ID, source).commands {
+            file.loads_more |= loads_variables(command);
             exports_all |= command.texts().eq(["set", "-a"]) || command.has_word("allexport");
             let is_exported = exports_all || command.program() == "export";
-            let is_plain = is_plain_assignment(command) && reading != Reading::Filtered;
-            let of_make = assignment_of_make(&lines, command);
+            let has_known_values =
+                is_unconditional_assignment(command) && handling != ValueHandling::Filtered;
+            let make_assignment = make_assignment_at(&make_lines, command);
+
             for (name, value) in &command.assignments {
-                let literal = match reading {
-                    _ if !is_plain => None,
-                    Reading::ByMake if has_quotes(source, name) => {
-                        of_make.as_ref().and_then(|own| literal(name, &own.value))
+                let literal = match handling {
+                    _ if !has_known_values => None,
+                    ValueHandling::QuotesKept if has_quotes(source, name) => {
+                        make_assignment.as_ref().and_then(|assignment| literal_value(name, &assignment.value))
                     }
-                    Reading::AsWritten if has_quotes(source, name) => None,
-                    _ => literal(name, value),
+                    ValueHandling::QuotesUncertain if has_quotes(source, name) => None,
+                    _ => literal_value(name, value),
                 };
                 file.variables.push(SourcedVariable { name: name.to_string(), is_exported, literal });
             }
-            // `A = b` and `A ?= b` are no assignments for a shell.
-            if let Some(own) = of_make.filter(|_| command.assignments.is_empty()) {
-                file.variables.push(SourcedVariable {
-                    name: own.name.as_str().into(),
-                    is_exported,
-                    literal: None,
-                });
+
+            // `A = b` and `A ?= b` are assignments for make, but not for a shell.
+            if command.assignments.is_empty()
+                && let Some(assignment) = make_assignment
+            {
+                let name = assignment.name.as_str().into();
+                file.variables.push(SourcedVariable { name, is_exported, literal: None });
             }
         }
         file
     }
 }
 
-fn is_plain_assignment(command: &Command) -> bool {
+/// Returns `true` for `A=b` or `export A=b` outside conditions and subshells.
+fn is_unconditional_assignment(command: &Command) -> bool {
     matches!(command.program(), "" | "export")
         && !command.is_conditional
         && script::subshells_of(command).is_empty()
 }
 
-fn literal(name: &Text, value: &Text) -> Option<SourcedValue> {
+/// Returns `value` without a trailing carriage return, or `None` if a part of it is unknown.
+fn literal_value(name: &Text, value: &Text) -> Option<SourcedValue> {
     let text = value.known()?.trim_end_matches('\r');
     Some(SourcedValue { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
 }
 
-/// The assignment that make reads where `command` begins, among the `lines` of its file.
-fn assignment_of_make<'c>(lines: &[MakeLine<'c>], command: &Command) -> Option<MakeAssignment<'c>> {
+/// Returns the assignment that make reads where `command` begins. `lines` are those of the command's file.
+fn make_assignment_at<'c>(lines: &[MakeLine<'c>], command: &Command) -> Option<MakeAssignment<'c>> {
     let line = lines.get(lines.partition_point(|line| line.text.span().end <= command.span.start))?;
-    makefile::assignment(line.text).filter(|found| command.span.contains(found.name.span()))
+    makefile::assignment(line.text).filter(|assignment| command.span.contains(assignment.name.span()))
 }
 
-/// Whether the value behind this `name` has quotes. Only a shell that reads the file itself removes them.
+/// Returns `true` if the rest of the line after the variable `name` contains a quote.
 fn has_quotes(source: &str, name: &Text) -> bool {
     let mut line = source.bytes().skip(name.span().range().end).take_while(|byte| *byte != b'\n');
     line.any(|byte| matches!(byte, b'"' | b'\''))
 }
 
-fn loads_more(command: &Command) -> bool {
+/// Returns `true` if `command` loads variables from elsewhere, as `source FILE` and `export $(cat FILE)` do.
+fn loads_variables(command: &Command) -> bool {
     matches!(command.program(), "." | "source" | "eval" | "include" | "-include")
-        || command.is_export && command.words.iter().any(|word| word.text.slice().is_all_hole())
+        || (command.is_export && command.words.iter().any(|word| word.text.slice().is_all_hole()))
 }
 
-/// `prod.env` in `export $(cat prod.env)`.
+/// Returns the env file that a command names, such as `prod.env` in `export $(cat prod.env)`.
 fn env_file_in(sources: &Sources, command: Span) -> Option<String> {
     let text = sources.text(command);
     let is_file = |word: &&str| by_name::is_env_file(word) && word.contains('.') && !word.contains('$');
-    words_in(&text).find(is_file).map(str::to_owned)
+    split_words(&text).find(is_file).map(str::to_owned)
 }
 
-/// Does the substitution in this command give all variables of `file`? Filtering out comments is all it may do.
+/// Returns `true` if the substitution in `command` prints all variables of `file`, and at most filters out comments.
 fn prints_whole_file(command: &str, file: &str) -> bool {
-    let is_harmless = |word: &str| {
-        matches!(word, "" | "$" | "cat" | "eval" | "export" | "xargs" | "-v" | "^#" | "#") || word == file
-    };
-    words_in(command).all(|word| is_harmless(word) || word.ends_with("grep") && command.contains(" -v "))
+    const HARMLESS_WORDS: [&str; 9] = ["", "$", "cat", "eval", "export", "xargs", "-v", "^#", "#"];
+
+    split_words(command).all(|word| {
+        let is_inverted_grep = word.ends_with("grep") && command.contains(" -v ");
+        HARMLESS_WORDS.contains(&word) || word == file || is_inverted_grep
+    })
 }
 
-fn words_in(command: &str) -> impl Iterator<Item = &str> {
+/// Splits a command at whitespace, quotes, parentheses, `<` and `|`. Adjacent separators give empty words.
+fn split_words(command: &str) -> impl Iterator<Item = &str> {
     command.split(|c: char| c.is_whitespace() || "()<|\"'`".contains(c))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::prints_whole_file;
+
+    #[test]
+    fn only_comments_may_be_filtered_out() {
+        assert!(prints_whole_file("export $(grep -v '^#' .env | xargs)", ".env"));
+        assert!(!prints_whole_file("export $(grep KAFKA .env)", ".env"));
+    }
 }

@@ -1,4 +1,4 @@
-//! The final values of the variables that reach a program, from its shell, from make or a pipeline, and from the files that these load.
+//! Computes the final variables of a Compose command, from its shell, from make or a pipeline, and from the files that these load.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,19 +6,17 @@ use std::rc::Rc;
 
 use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport};
 use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
+use super::yaml_names::{server_setting_variables, words_in_yaml};
 use crate::shared::files::full_of_nuls::FullOfNuls;
-use crate::shared::search::variable_references::is_in_name;
-use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
-use kraftlint_reading::by_name;
 use kraftlint_reading::compose::PlainAssignment;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::StableSort as _;
-use kraftlint_reading::source::{Files, Role, Sources, Span, role_of};
+use kraftlint_reading::source::{Files, Sources, Span};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
 
-/// What people load to set up a tool or a login. It has no variables of the project.
-const FOR_TOOLS: [&str; 10] = [
+/// Keywords of loads that set up a tool or a login shell, such as `. venv/bin/activate`. These are assumed to set no project variables.
+const TOOL_SETUP_KEYWORDS: [&str; 10] = [
     "activate",
     "bashrc",
     "cargo/env",
@@ -31,247 +29,33 @@ const FOR_TOOLS: [&str; 10] = [
     "ssh-agent",
 ];
 
-/// To keep this many variables for a command costs less than to search the compose files for their names.
-const FEW: usize = 64;
+/// Longer lists of variables are reduced to the names that Compose may use. For shorter ones, that search costs more than it saves.
+const MAX_UNFILTERED_VARIABLES: usize = 64;
 
-/// The variables of one program.
+/// The variables that reach one program.
 #[derive(Default)]
 pub(crate) struct CommandVariables {
-    /// Of a long list, only those that Compose may use.
+    /// The variables by name. From a long list, only those that Compose may use are kept.
     pub(crate) by_name: BTreeMap<String, CommandVariable>,
-    /// A command that may set any other, from a file or a program that was not read.
+    /// The span of a command that may set any other variable, from a file or a program that was not read.
+    // RENAME unread_load
     pub(crate) unread: Option<Span>,
-    /// The name of a file that is loaded if it exists, and that does not exist here.
+    /// The path of a file that is loaded if it exists, and that is not in the repository.
+    // RENAME missing_optional_file
     pub(crate) absent: Option<String>,
-    /// The shell loads the project's own `.env`, and that does not exist here.
+    /// The shell loads the env file that Compose reads anyway, and that file is not in the repository.
+    // RENAME lacks_project_env_file
     pub(crate) lacks_own_file: bool,
 }
 
-/// What is known about one variable.
-pub(crate) enum CommandVariable {
-    /// The script, makefile or pipeline always sets it. The value may have holes.
-    Written {
-        name: Text,
-        value: Text,
-        /// See [`ExportedValue::is_default`].
-        is_default: bool,
-    },
-    /// A file that is always loaded has a plain value for it.
-    Loaded(PlainAssignment),
-    /// Only a branch sets it, or something may replace it.
-    MayBeWritten,
-    /// The file with this path sets it, but may not be loaded, or works out the value.
-    MayBeLoaded(String),
-}
-
-/// Works out the variables of one command after another.
-pub(crate) struct VariableResolver<'l> {
-    pub(crate) sources: &'l Sources,
-    files: SourcedFiles<'l>,
-    /// The words in all YAML files but pipelines. Empty until a long list needs them.
-    words: OnceCell<HashSet<String>>,
-    /// The variables that are the whole value of a node's setting. Empty until a quoted value needs them.
-    settings: OnceCell<HashSet<String>>,
-    /// The address of each list that a command has got. The commands keep them, so none is used twice.
-    lists: RefCell<HashSet<*const ExportedVariables>>,
-}
-
-impl<'l> VariableResolver<'l> {
-    pub(crate) fn new(
-        files: &'l dyn Files,
-        sources: &'l Sources,
-        full_of_nuls: &'l FullOfNuls,
-    ) -> VariableResolver<'l> {
-        VariableResolver {
-            sources,
-            files: SourcedFiles::new(files, sources, full_of_nuls),
-            words: OnceCell::new(),
-            settings: OnceCell::new(),
-            lists: RefCell::default(),
-        }
-    }
-
-    /// Whether no command has got this very list before.
-    pub(crate) fn is_new(&self, list: &Rc<ExportedVariables>) -> bool {
-        self.lists.borrow_mut().insert(Rc::as_ptr(list))
-    }
-
-    /// What is left when the `layers` are applied in their order. `is_own` knows the `.env` that Compose reads anyway.
-    pub(crate) fn variables(
-        &self,
-        layers: [&ExportedVariables; 2],
-        is_own: &dyn Fn(&VariableImport) -> bool,
-    ) -> CommandVariables {
-        let mut variables = CommandVariables::default();
-        for exports in layers {
-            let mut latest = self.latest_exports(exports).into_iter().peekable();
-            for (position, load) in exports.loads.iter().enumerate() {
-                while let Some(export) = latest.next_if(|export| export.earlier_loads <= position) {
-                    variables.set(export);
-                }
-                self.apply(load, is_own(load), &exports.passed_on, &mut variables);
-            }
-            latest.for_each(|export| variables.set(export));
-            variables
-                .doubt(|name, _| exports.changed.contains(name) && !exports.variables.contains_key(name));
-        }
-        variables
-    }
-
-    /// How many variables [`VariableResolver::variables`] has to look at for these.
-    pub(crate) fn count(&self, exports: &ExportedVariables) -> usize {
-        let loaded = exports.loads.iter().filter_map(|load| self.files.read(load));
-        exports.variables.len()
-            + exports.passed_on.len()
-            + exports.loads.len()
-            + loaded.map(|file| file.variables.len()).sum::<usize>()
-    }
-
-    /// The last value of each variable, in the order in which loads may replace them.
-    fn latest_exports<'e>(&self, exports: &'e ExportedVariables) -> Vec<&'e ExportedValue> {
-        let mut latest = Vec::from_iter(exports.variables.values().filter_map(|values| values.last()));
-        if latest.len() > FEW {
-            latest.retain(|export| self.may_be_used(export.name.as_str()));
-        }
-        latest.order_by_key(|export| export.earlier_loads);
-        latest
-    }
-
-    /// `passed_on`: see [`ExportedVariables::passed_on`].
-    fn apply(
-        &self,
-        load: &VariableImport,
-        is_own: bool,
-        passed_on: &BTreeSet<String>,
-        variables: &mut CommandVariables,
-    ) {
-        let Some(file) = self.files.read(load) else {
-            // Compose looks for that file anyway, so its values are no less known than those of a plain command.
-            variables.lacks_own_file |= is_own;
-            if !is_own && !self.is_for_tools(load) {
-                self.miss_file(load, passed_on, variables);
-            }
-            return;
-        };
-        if file.loads_more && !self.is_for_tools(load) {
-            self.miss_variables(load, passed_on, variables);
-        }
-
-        let is_long = file.variables.len() > FEW;
-        for own in file.variables.iter().filter(|own| !is_long || self.may_be_used(&own.name)) {
-            let is_known = variables.by_name.contains_key(&own.name) || passed_on.contains(&own.name);
-            if load.exports_all || own.is_exported || is_known {
-                let value = loaded_value(
-                    &file,
-                    own,
-                    (load.is_certain || is_own) && !self.has_stray_quotes(load, own),
-                );
-                variables.by_name.insert(own.name.clone(), value);
-            }
-        }
-    }
-
-    /// Whether make keeps quotes in a value that is not a whole setting of a node. No rule reports them there, as in the tag of an
-    /// image, and they would only hide the findings about the value itself.
-    fn has_stray_quotes(&self, load: &VariableImport, variable: &SourcedVariable) -> bool {
-        let has_quotes = variable.literal.as_ref().is_some_and(|own| own.value.contains(['"', '\'']));
-        has_quotes
-            && load.kind == LoadKind::Verbatim
-            && !self.settings.get_or_init(|| whole_settings(self.sources)).contains(&variable.name)
-    }
-
-    fn miss_file(
-        &self,
-        load: &VariableImport,
-        passed_on: &BTreeSet<String>,
-        variables: &mut CommandVariables,
-    ) {
-        match load.written_path(self.sources).filter(|_| load.is_optional) {
-            Some(path) if load.may_export_any() || !passed_on.is_empty() => variables.absent = Some(path),
-            Some(_) => {}
-            None => self.miss_variables(load, passed_on, variables),
-        }
-    }
-
-    fn miss_variables(
-        &self,
-        load: &VariableImport,
-        passed_on: &BTreeSet<String>,
-        variables: &mut CommandVariables,
-    ) {
-        if load.may_export_any() {
-            variables.unread = Some(load.place);
-            variables.doubt(|_, value| matches!(value, CommandVariable::Loaded(_)));
-            return;
-        }
-        for name in passed_on.iter().filter(|name| passed_on.len() <= FEW || self.may_be_used(name)) {
-            variables.by_name.insert(name.clone(), CommandVariable::MayBeWritten);
-        }
-    }
-
-    fn is_for_tools(&self, load: &VariableImport) -> bool {
-        contains_any(&self.sources.text(load.place), &FOR_TOOLS)
-    }
-
-    fn may_be_used(&self, name: &str) -> bool {
-        name.starts_with("COMPOSE_") || self.words.get_or_init(|| words_in_yaml(self.sources)).contains(name)
-    }
-}
-
-fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool) -> CommandVariable {
-    match &variable.literal {
-        Some(literal) if is_certain => CommandVariable::Loaded(PlainAssignment {
-            file: file.path.clone(),
-            name: variable.name.clone(),
-            value: literal.value.clone(),
-            places: Some(literal.places.clone()),
-        }),
-        _ => CommandVariable::MayBeLoaded(file.path.clone()),
-    }
-}
-
-/// The names in lines such as `KAFKA_LISTENERS: ${NAME}`, if Kafka's server has that key.
-fn whole_settings(sources: &Sources) -> HashSet<String> {
-    let mut names = HashSet::default();
-    for file in sources.ids().filter(|file| by_name::is_read_as_yaml(sources.name(*file))) {
-        for line in sources.file(file).as_str().lines() {
-            let Some((key, value)) =
-                line.split_once("KAFKA_").and_then(|(_, rest)| rest.split_once([':', '=']))
-            else {
-                continue;
-            };
-            let key = key.trim_start_matches("CFG_").to_ascii_lowercase().replace('_', ".");
-            let name = value
-                .trim_matches([' ', '"', '\''])
-                .strip_prefix('$')
-                .map(|rest| rest.trim_matches(['{', '}']));
-            if let Some(name) = name.filter(|_| !catalog::defs(ConfigScope::Server, &key).is_empty()) {
-                names.extend(name.split([':', '-', '?']).next().map(str::to_owned));
-            }
-        }
-    }
-    names
-}
-
-fn words_in_yaml(sources: &Sources) -> HashSet<String> {
-    let mut words = HashSet::default();
-    for file in sources.ids() {
-        let name = sources.name(file);
-        if role_of(name) == Some(Role::Yaml) && !by_name::has_commands(name) {
-            let text = sources.file(file).as_str();
-            words.extend(text.split(|c| !is_in_name(c)).map(str::to_owned));
-        }
-    }
-    words
-}
-
 impl CommandVariables {
-    /// Whether the program may get variables from a file or a program that was not read.
+    /// Returns `true` if the program may get further variables from a file or a program that was not read.
     pub(crate) fn may_have_others(&self) -> bool {
         self.unread.is_some() || self.absent.is_some() || self.lacks_own_file
     }
 
-    /// Forgets the values that `may_be_replaced`.
+    /// Forgets the value of each variable for which `may_be_replaced` returns `true`.
+    // RENAME mark_uncertain
     pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &CommandVariable) -> bool) {
         for (name, value) in &mut self.by_name {
             if may_be_replaced(name, value) {
@@ -292,13 +76,220 @@ impl CommandVariables {
     }
 }
 
+/// What is known about one variable.
+pub(crate) enum CommandVariable {
+    /// The script, makefile or pipeline always sets the variable. The value may have holes.
+    Written {
+        name: Text,
+        value: Text,
+        /// See [`ExportedValue::is_default`].
+        is_default: bool,
+    },
+    /// A file that is always loaded has a literal value for the variable.
+    Loaded(PlainAssignment),
+    /// Only a branch sets the variable, or something may replace its value.
+    MayBeWritten,
+    /// The file with this path sets the variable, but may not be loaded, or computes the value.
+    MayBeLoaded(String),
+}
+
 impl CommandVariable {
-    /// Its text, if all of that is known.
+    /// Returns the value, if all of it is known.
+    // RENAME known_value
     pub(crate) fn known(&self) -> Option<&str> {
         match self {
             CommandVariable::Written { value, .. } => value.known(),
             CommandVariable::Loaded(assignment) => Some(&assignment.value),
             CommandVariable::MayBeWritten | CommandVariable::MayBeLoaded(_) => None,
         }
+    }
+}
+
+/// Computes the [`CommandVariables`] of commands, with caches that they share.
+pub(crate) struct VariableResolver<'l> {
+    pub(crate) sources: &'l Sources,
+    files: SourcedFiles<'l>,
+    /// The cached result of [`words_in_yaml`].
+    yaml_words: OnceCell<HashSet<String>>,
+    /// The cached result of [`server_setting_variables`].
+    setting_variables: OnceCell<HashSet<String>>,
+    /// The addresses of the lists passed to [`VariableResolver::register_exports`]. Commands keep their lists alive, so none is reused.
+    registered_exports: RefCell<HashSet<*const ExportedVariables>>,
+}
+
+impl<'l> VariableResolver<'l> {
+    pub(crate) fn new(
+        files: &'l dyn Files,
+        sources: &'l Sources,
+        full_of_nuls: &'l FullOfNuls,
+    ) -> VariableResolver<'l> {
+        VariableResolver {
+            sources,
+            files: SourcedFiles::new(files, sources, full_of_nuls),
+            yaml_words: OnceCell::new(),
+            setting_variables: OnceCell::new(),
+            registered_exports: RefCell::default(),
+        }
+    }
+
+    /// Registers a list of variables, and returns `true` if this allocation is new. That lets a shared list be charged only once.
+    // RENAME register_exports
+    pub(crate) fn is_new(&self, exports: &Rc<ExportedVariables>) -> bool {
+        self.registered_exports.borrow_mut().insert(Rc::as_ptr(exports))
+    }
+
+    /// Returns the variables that result from applying `layers` in order: first the inherited ones, and then those of the shell.
+    ///
+    /// `is_project_env_file` recognises a load of the env file that Compose reads anyway.
+    // RENAME resolve
+    pub(crate) fn variables(
+        &self,
+        layers: [&ExportedVariables; 2],
+        is_project_env_file: &dyn Fn(&VariableImport) -> bool,
+    ) -> CommandVariables {
+        let mut variables = CommandVariables::default();
+        for exports in layers {
+            // Assignments and loads overwrite each other, so they are interleaved in the order in which they run.
+            let mut assignments = self.latest_values(exports).into_iter().peekable();
+            for (index, load) in exports.loads.iter().enumerate() {
+                while let Some(export) = assignments.next_if(|export| export.earlier_loads <= index) {
+                    variables.set(export);
+                }
+                self.apply_load(load, is_project_env_file(load), &exports.passed_on, &mut variables);
+            }
+            assignments.for_each(|export| variables.set(export));
+
+            // `unset A` or `A=b` may have changed a value that a loaded file or the previous layer exported.
+            variables.doubt(|name, _| {
+                exports.changed_names.contains(name) && !exports.variables.contains_key(name)
+            });
+        }
+        variables
+    }
+
+    /// Returns the number of variables and loads that [`VariableResolver::resolve`] has to visit for `exports`.
+    // RENAME resolution_cost
+    pub(crate) fn count(&self, exports: &ExportedVariables) -> usize {
+        let loaded_files = exports.loads.iter().filter_map(|load| self.files.read(load));
+        exports.variables.len()
+            + exports.passed_on.len()
+            + exports.loads.len()
+            + loaded_files.map(|file| file.variables.len()).sum::<usize>()
+    }
+
+    /// Returns the last value of each variable, sorted by the number of loads that precede it.
+    fn latest_values<'e>(&self, exports: &'e ExportedVariables) -> Vec<&'e ExportedValue> {
+        let mut latest = Vec::from_iter(exports.variables.values().filter_map(|values| values.last()));
+        if latest.len() > MAX_UNFILTERED_VARIABLES {
+            latest.retain(|export| self.may_be_used_by_compose(export.name.as_str()));
+        }
+        latest.order_by_key(|export| export.earlier_loads);
+        latest
+    }
+
+    /// Applies `load` to `variables`. `exported_names` are the names that make exports without assigning them.
+    fn apply_load(
+        &self,
+        load: &VariableImport,
+        is_project_env_file: bool,
+        exported_names: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
+        let Some(file) = self.files.read(load) else {
+            if is_project_env_file {
+                // Compose looks for this file anyway, so loading it adds no further uncertainty.
+                variables.lacks_own_file = true;
+            } else if !self.is_tool_setup(load) {
+                self.record_missing_file(load, exported_names, variables);
+            }
+            return;
+        };
+        if file.loads_more && !self.is_tool_setup(load) {
+            self.record_unread_variables(load, exported_names, variables);
+        }
+
+        let is_long = file.variables.len() > MAX_UNFILTERED_VARIABLES;
+        for variable in &file.variables {
+            let name = &variable.name;
+            if is_long && !self.may_be_used_by_compose(name) {
+                continue;
+            }
+            let is_already_exported = variables.by_name.contains_key(name) || exported_names.contains(name);
+            if load.exports_all || variable.is_exported || is_already_exported {
+                let is_certain =
+                    (load.is_certain || is_project_env_file) && !self.has_stray_quotes(load, variable);
+                variables.by_name.insert(name.clone(), loaded_value(&file, variable, is_certain));
+            }
+        }
+    }
+
+    /// Returns `true` if make keeps quotes in a value that is not a whole server setting, such as the tag of an image.
+    ///
+    /// No rule reports quotes there, and they would only hide the findings about the value itself.
+    fn has_stray_quotes(&self, load: &VariableImport, variable: &SourcedVariable) -> bool {
+        let has_quotes = variable.literal.as_ref().is_some_and(|literal| literal.value.contains(['"', '\'']));
+        if !has_quotes || load.kind != LoadKind::Verbatim {
+            return false;
+        }
+        let setting_variables = self.setting_variables.get_or_init(|| server_setting_variables(self.sources));
+        !setting_variables.contains(&variable.name)
+    }
+
+    /// Records that the file of `load` is not in the repository.
+    fn record_missing_file(
+        &self,
+        load: &VariableImport,
+        exported_names: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
+        match load.written_path(self.sources) {
+            Some(path) if load.is_optional => {
+                if load.may_export_any() || !exported_names.is_empty() {
+                    variables.absent = Some(path);
+                }
+            }
+            _ => self.record_unread_variables(load, exported_names, variables),
+        }
+    }
+
+    /// Records that `load` sets variables that could not be read, which makes the values that it may replace uncertain.
+    fn record_unread_variables(
+        &self,
+        load: &VariableImport,
+        exported_names: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
+        if load.may_export_any() {
+            variables.unread = Some(load.place);
+            variables.doubt(|_, value| matches!(value, CommandVariable::Loaded(_)));
+            return;
+        }
+
+        let is_long = exported_names.len() > MAX_UNFILTERED_VARIABLES;
+        for name in exported_names.iter().filter(|name| !is_long || self.may_be_used_by_compose(name)) {
+            variables.by_name.insert(name.clone(), CommandVariable::MayBeWritten);
+        }
+    }
+
+    fn is_tool_setup(&self, load: &VariableImport) -> bool {
+        contains_any(&self.sources.text(load.place), &TOOL_SETUP_KEYWORDS)
+    }
+
+    fn may_be_used_by_compose(&self, name: &str) -> bool {
+        name.starts_with("COMPOSE_")
+            || self.yaml_words.get_or_init(|| words_in_yaml(self.sources)).contains(name)
+    }
+}
+
+/// Returns the value that `variable` gets from `file`. It is only known if it is a literal and `is_certain` holds.
+fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool) -> CommandVariable {
+    match &variable.literal {
+        Some(literal) if is_certain => CommandVariable::Loaded(PlainAssignment {
+            file: file.path.clone(),
+            name: variable.name.clone(),
+            value: literal.value.clone(),
+            places: Some(literal.places.clone()),
+        }),
+        _ => CommandVariable::MayBeLoaded(file.path.clone()),
     }
 }

@@ -1,0 +1,112 @@
+//! A routine, and the purpose that its name suggests.
+
+use super::session::ShellSession;
+use kraftlint_knowledge::script::Command;
+use kraftlint_model::scripts::commands::CommandOrigin;
+use kraftlint_reading::source::{FileId, Sources, Span, path};
+
+/// The words in a name that suggest each purpose. The first entry that matches applies.
+const PURPOSE_WORDS: [(RoutinePurpose, &[&str]); 3] = [
+    (
+        RoutinePurpose::Reset,
+        &["clean", "cleanup", "destroy", "fresh", "nuke", "purge", "reset", "teardown", "wipe"],
+    ),
+    (RoutinePurpose::Deploy, &["deploy", "deployment", "redeploy", "rollout"]),
+    (RoutinePurpose::Test, &["bench", "benchmark", "e2e", "integration", "smoke", "test", "tests"]),
+];
+
+/// The words in the name of a routine that is not a test, but does not run the real cluster either.
+const TRIAL_WORDS: [&str; 6] = ["build", "check", "ci", "demo", "lint", "verify"];
+
+/// The top-level keys of a GitLab pipeline that configure its jobs, rather than define one.
+const GITLAB_GLOBAL_KEYS: [&str; 6] =
+    ["after_script", "before_script", "default", "image", "include", "variables"];
+
+/// Commands that run in one go: a script, a systemd unit, a make target or a CI job.
+#[derive(Clone)]
+pub(crate) struct Routine {
+    pub(crate) file: FileId,
+    /// The span of the whole routine.
+    pub(crate) place: Span,
+    /// The name of the target or job. It is empty if the routine is the whole file.
+    pub(crate) name: String,
+    pub(crate) purpose: RoutinePurpose,
+    /// The targets that make runs first.
+    // RENAME prerequisites
+    pub(crate) needs: Vec<String>,
+    pub(crate) shells: Vec<ShellSession>,
+}
+
+impl Routine {
+    /// Creates a routine without commands that spans all of `file`.
+    ///
+    /// Its purpose is guessed from `name`, then from the name of the file, and is otherwise `default_purpose`.
+    pub(crate) fn new(
+        sources: &Sources,
+        file: FileId,
+        name: &str,
+        default_purpose: RoutinePurpose,
+    ) -> Routine {
+        let file_purpose = RoutinePurpose::of(path::file_name(sources.name(file)));
+        let purpose = RoutinePurpose::of(name).or(file_purpose).unwrap_or(default_purpose);
+        let place = Span::new(file, 0..sources.file(file).bytes().len());
+        Routine { file, place, name: name.to_owned(), purpose, needs: Vec::new(), shells: Vec::new() }
+    }
+
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.shells.iter().flat_map(ShellSession::commands)
+    }
+
+    /// Returns `true` for a build, a test or a demo, whose values say nothing about those that the real cluster runs with.
+    pub(crate) fn is_trial(&self, sources: &Sources) -> bool {
+        // The file name is only used for a whole file. Otherwise "ci" in `.gitlab-ci.yml` would match for every job.
+        let name = if self.name.is_empty() { path::file_name(sources.name(self.file)) } else { &self.name };
+        match self.purpose {
+            RoutinePurpose::Test => true,
+            RoutinePurpose::Unknown => has_word(name, &TRIAL_WORDS),
+            RoutinePurpose::Reset | RoutinePurpose::Deploy => false,
+        }
+    }
+
+    /// Returns `true` if the routine comes from a playbook or similar YAML, so that it is unknown where its commands run.
+    pub(crate) fn is_task(&self) -> bool {
+        self.shells.iter().any(|shell| shell.origin == CommandOrigin::Task)
+    }
+
+    /// Returns `true` for a part of a pipeline from which jobs inherit variables or commands, such as `default` or `.template`.
+    // RENAME is_job_template
+    pub(crate) fn is_shared(&self) -> bool {
+        self.name.starts_with('.') || GITLAB_GLOBAL_KEYS.contains(&self.name.as_str())
+    }
+
+    /// Returns a key that identifies the routine across revisions.
+    pub(crate) fn key(&self, sources: &Sources) -> String {
+        format!("{} {}", sources.name(self.file), self.name)
+    }
+}
+
+/// What a routine seems to be for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RoutinePurpose {
+    /// The routine starts a disposable copy of the cluster.
+    Test,
+    /// The routine is meant to delete the data.
+    Reset,
+    Deploy,
+    Unknown,
+}
+
+impl RoutinePurpose {
+    /// Returns the purpose that a word in `name` suggests, such as `Test` for `run-e2e.sh`.
+    // RENAME from_name
+    pub(crate) fn of(name: &str) -> Option<RoutinePurpose> {
+        let (purpose, _) = PURPOSE_WORDS.iter().find(|(_, words)| has_word(name, words))?;
+        Some(*purpose)
+    }
+}
+
+/// Returns `true` if one of the alphanumeric runs in `name`, converted to lower case, is among `words`.
+// RENAME name_has_any_word
+pub(crate) fn has_word(name: &str, words: &[&str]) -> bool {
+    name.to_ascii_lowercase().split(|c: char| !c.is_ascii_alphanumeric()).any(|word| words.contains(&word))
+}
