@@ -1,4 +1,4 @@
-//! Property files that a Dockerfile near them copies into an image.
+//! Applies a Dockerfile to the node of a nearby property file that the Dockerfile copies into a Kafka image.
 
 use crate::shared::image::build_context::BuildContext;
 use crate::shared::image::container_files::AddedFiles;
@@ -10,117 +10,160 @@ use crate::shared::shell::command_kinds;
 use kraftlint_knowledge::image::dockerfile::BuiltImage;
 use kraftlint_knowledge::image::{self, RecognisedImage, dockerfile};
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::FormatCall;
+use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 use kraftlint_reading::compose::ServiceBuild;
 
-/// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
-pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
-    for node in nodes.iter_mut().filter(|n| n.process.is_none()) {
-        let Some(name) = node.files.first().map(|f| reader.sources.name(*f).to_owned()) else { continue };
-        let folder = node.folder.clone();
-        let near = [folder.as_str(), path::parent(&folder)];
-        let found = near.into_iter().find_map(|folder| {
-            if reader.files.lacks(folder, &by_name::DOCKERFILES) {
-                return None;
-            }
-            let build = ServiceBuild { folder: Some(folder.to_owned()), ..ServiceBuild::default() };
-            let (built, file) = dockerfiles::read(reader, &build)?;
-            let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
-                || built.base.as_str().contains("kafka")
-                || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file));
-            Some((path_of_copy(&built, &name).filter(|_| is_ours)?, built, BuildContext::new(&build)?))
-        });
-        let Some((copy, built, context)) = found else { continue };
-        let image = image::recognise(&built.base, reader.options_of(node).images);
-        if reader.options_of(node).kafka_version.is_none() && image.tagged {
-            node.versions = image.versions;
-            node.image = RecognisedImage { facts: node.image.facts, ..image };
+/// An image that contains a copy of a node's property file.
+struct ImageWithCopy {
+    built: BuiltImage,
+    context: BuildContext,
+    /// The path of the copy in the image.
+    copy_path: String,
+}
+
+/// Updates each node outside a container whose file is copied by a Dockerfile in the same folder or its parent.
+///
+/// The base image determines the node's Kafka release, and the commands of the build and the start may change its settings.
+pub(super) fn apply_dockerfiles(reader: &mut Reader<'_>, nodes: &mut [Node]) {
+    for node in nodes.iter_mut().filter(|node| node.process.is_none()) {
+        let Some(file) = node.files.first().map(|file| reader.sources.name(*file).to_owned()) else {
+            continue;
+        };
+        let folders = [node.folder.as_str(), path::parent(&node.folder)];
+        let Some(image) = folders.into_iter().find_map(|folder| find_image(reader, node, &file, folder))
+        else {
+            continue;
+        };
+
+        let base = image::recognise(&image.built.base, reader.options_of(node).images);
+        if reader.options_of(node).kafka_version.is_none() && base.tagged {
+            node.versions = base.versions;
+            node.image = RecognisedImage { facts: node.image.facts, ..base };
         }
-        follow(reader, node, &built, &context, &copy);
-        node.built = Some(Box::new(built));
+        apply_build_and_start(reader, node, &image);
+        node.built = Some(Box::new(image.built));
     }
 }
 
-/// Where the image has the file `name`.
-fn path_of_copy(built: &BuiltImage, name: &str) -> Option<String> {
+/// Returns the image that the Dockerfile in `folder` builds, if it has Kafka and a copy of `file`.
+fn find_image(reader: &mut Reader<'_>, node: &Node, file: &str, folder: &str) -> Option<ImageWithCopy> {
+    if reader.files.lacks(folder, &by_name::DOCKERFILES) {
+        return None;
+    }
+    let build = ServiceBuild { folder: Some(folder.to_owned()), ..ServiceBuild::default() };
+    let (built, dockerfile) = dockerfiles::read(reader, &build)?;
+
+    let has_kafka = image::identify(&built.base, reader.options_of(node).images).is_kafka()
+        || built.base.as_str().contains("kafka")
+        || dockerfile.is_some_and(|dockerfile| dockerfiles::installs_kafka(reader, dockerfile));
+    if !has_kafka {
+        return None;
+    }
+    let copy_path = path_in_image(&built, file)?;
+    Some(ImageWithCopy { built, context: BuildContext::new(&build)?, copy_path })
+}
+
+/// Returns the path to which the Dockerfile copies `file`, alone or as part of a folder.
+fn path_in_image(built: &BuiltImage, file: &str) -> Option<String> {
     built.files.iter().find_map(|copy| {
         let MountSource::Bind(_, Some(source)) = &copy.source else { return None };
-        let below = name.strip_prefix(source.as_str()).filter(|_| path::is_below(name, source))?;
-        Some(path::join(copy.target.as_str(), below.trim_start_matches('/')))
+        if !path::is_below(file, source) {
+            return None;
+        }
+        let relative_path = file.strip_prefix(source.as_str())?;
+        Some(path::join(copy.target.as_str(), relative_path.trim_start_matches('/')))
     })
 }
 
-/// Applies what the build and the start do to the `copy` of the node's file. Whoever runs the image may set any variable.
-fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &BuiltImage, context: &BuildContext, copy: &str) {
+/// Simulates the build of `image` and its start script up to the start of Kafka, and applies the result to `node`.
+fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &ImageWithCopy) {
+    let ImageWithCopy { built, copy_path, .. } = image;
     let words =
         Vec::from_iter(dockerfile::start(None, None, Some(built)).flat_map(|words| &words.words).cloned());
-    let paths = built
+    let start = container_start(reader.files, image, &words);
+
+    let mut walk = ScriptWalk::new(reader, &start);
+    let script = walk.started().script;
+    let server_start = script.commands.iter().rposition(script::starts_server);
+    let (before_server, _) = script.commands.split_at(server_start.unwrap_or(script.commands.len()));
+    walk.run(before_server, |_, _| {});
+    let (edited_file, mut uncertainty) = walk.file(copy_path);
+    let ScriptWalk { disk, build, .. } = walk;
+    reader.log.left_out.extend(script::overgrown(&disk));
+
+    let is_copy = |path: &Text| disk.path(path.as_str()) == *copy_path;
+    let mut formats = Script { commands: build, ..Script::default() }.formats();
+    formats.extend(script.formats());
+    // The format commands in separate script files are matched with their nodes later.
+    add_formats(node, formats, |format| {
+        format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
+    });
+
+    let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");
+    if let Some(file) = edited_file
+        && is_property_file
+        && disk.has(copy_path)
+    {
+        let parsed = edited::parse_known(&file.text, &mut uncertainty);
+        node.replace_settings(standalone::settings(&parsed, placeholder::unknown));
+    }
+
+    let starts_with_copy =
+        script.server_starts().iter().any(|start| start.config.as_ref().is_some_and(is_copy));
+    if !starts_with_copy && let Some(command) = built.entrypoint.as_ref().or(built.command.as_ref()) {
+        let gap =
+            InputGap::new(command.span, GapCause::StartScript, "the image's start script may change them");
+        edited::mark_rewritten(reader, node, gap);
+    }
+    if is_property_file {
+        edited::apply_doubt(reader, node, &uncertainty);
+    }
+}
+
+/// Describes a container of `image` that runs `words` and has no mounts.
+///
+/// Whoever runs the image may set any variable, so only `PATH` and the variables with absolute paths keep their values.
+fn container_start<'c>(
+    files: &'c dyn Files,
+    image: &'c ImageWithCopy,
+    words: &'c [Text],
+) -> ContainerStart<'c> {
+    let ImageWithCopy { built, context, .. } = image;
+    let path_variables = built
         .variables
         .iter()
         .filter(|(name, value)| name.as_str() == "PATH" || value.as_str().starts_with('/'));
-    let start = ContainerStart {
+    ContainerStart {
         contents: AddedFiles {
-            files: reader.files,
+            files,
             mounts: &[],
             prepared: &[],
             copies: &built.files,
             context: Some(context),
         },
         built: Some(built),
-        words: &words,
+        words,
         folder: &built.folder,
-        variables: paths.cloned().collect(),
+        variables: path_variables.cloned().collect(),
         has_no_others: false,
         has_plain_base: true,
         has_service_links: false,
         sh_may_be_dash: false,
         is_entrypoint: Box::new(|_| false),
         sample: None,
-    };
-    let mut walk = ScriptWalk::new(reader, &start);
-    let script = walk.started().script;
-    let end = script.commands.iter().rposition(script::starts_server);
-    walk.run(script.commands.split_at(end.unwrap_or(script.commands.len())).0, |_, _| {});
-    let (file, mut doubt) = walk.file(copy);
-    let ScriptWalk { disk, build, .. } = walk;
-    reader.log.left_out.extend(script::overgrown(&disk));
+    }
+}
 
-    let is_copy = |name: &Text| disk.path(name.as_str()) == copy;
-    // The format commands of scripts find their nodes later.
-    let is_own = |format: &FormatCall| {
-        format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
-    };
-    node.formats.extend(
-        Script { commands: build, ..Script::default() }
-            .formats()
-            .into_iter()
-            .chain(script.formats())
-            .filter(is_own),
-    );
-    // Whoever builds or runs the image may give a variable another value.
+/// Adds the `formats` that satisfy `is_for_node` to `node`, with their cluster ids if these are literals.
+fn add_formats(node: &mut Node, formats: Vec<FormatCall>, is_for_node: impl Fn(&FormatCall) -> bool) {
+    node.formats.extend(formats.into_iter().filter(&is_for_node));
     for format in &node.formats {
-        if matches!(&format.cluster_id, Some(script::FormatClusterId::Known(id)) if id.slice().uses().next().is_none())
+        // An id from a variable is not certain, because whoever builds or runs the image may override the variable.
+        if let Some(FormatClusterId::Known(id)) = &format.cluster_id
+            && id.slice().uses().next().is_none()
+            && is_for_node(format)
         {
-            node.cluster_ids.extend(command_kinds::cluster_id(format).filter(|_| is_own(format)));
+            node.cluster_ids.extend(command_kinds::cluster_id(format));
         }
-    }
-
-    let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");
-    if let Some(file) = file.filter(|_| is_property_file && disk.has(copy)) {
-        node.replace_settings(standalone::settings(
-            &edited::parse_known(&file.text, &mut doubt),
-            placeholder::unknown,
-        ));
-    }
-    let is_started = script.server_starts().iter().any(|start| start.config.as_ref().is_some_and(is_copy));
-    if let Some(words) = built.entrypoint.as_ref().or(built.command.as_ref()).filter(|_| !is_started) {
-        edited::mark_rewritten(
-            reader,
-            node,
-            InputGap::new(words.span, GapCause::StartScript, "the image's start script may change them"),
-        );
-    }
-    if is_property_file {
-        edited::apply_doubt(reader, node, &doubt);
     }
 }

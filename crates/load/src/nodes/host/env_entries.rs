@@ -1,39 +1,27 @@
-//! The variables in the env files of deployments, and whether anything uses them.
+//! Lists the variables in the env files of each deployment, and finds the Kafka variables among them that nothing uses.
 
 use std::cell::LazyCell;
 
 use crate::shared::files::examples::as_dotenv_example;
-use crate::shared::files::setup_folders::SetupFolders;
+use crate::shared::files::setup_folders::{SetupFolders, SetupReach};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
-use kraftlint_model::EnvEntry;
-use kraftlint_reading::dotenv;
+use kraftlint_model::{EnvEntry, ScriptFile};
+use kraftlint_reading::dotenv::{self, DotenvEntry};
 
-pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
+/// Fills in the `env_entries` of every deployment.
+pub(super) fn add_to_deployments(reader: &Reader<'_>, model: &mut Model) {
     let folders = Vec::from_iter(model.deployments.iter().map(|deployment| deployment.folder.clone()));
-    // The variables for Kafka that scripts use, each with the folders that these scripts are for.
-    let in_scripts = LazyCell::new(|| {
-        let mut users: HashMap<&str, Vec<&str>> = HashMap::default();
-        for script in model.scripts.for_kafka() {
-            let names = script
-                .actions
-                .operands()
-                .flat_map(|text| text.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
-            for name in names.filter(|name| has_prefix(name)) {
-                users.entry(name).or_default().push(reader.sources.name(script.file));
-            }
-        }
-        let setups = SetupFolders::around(folders.iter().map(String::as_str));
-        users.into_iter().map(|(name, files)| (name, setups.reach(files))).collect::<HashMap<_, _>>()
-    });
+    let script_uses =
+        LazyCell::new(|| variables_used_by_scripts(reader, model.scripts.for_kafka(), &folders));
 
     for deployment in model.deployments.iter_mut() {
-        let entries = deployment.env_files.iter().flat_map(|file| entries_of(reader, *file));
         let is_used = |name: &str| {
             deployment.files.iter().any(|file| reader.says(*file, &[name]))
-                || in_scripts.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
+                || script_uses.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
         };
-        let entries = entries.map(|dotenv::DotenvEntry { key, value, .. }| EnvEntry {
+        let entries = deployment.env_files.iter().flat_map(|file| read_entries(reader, *file));
+        let entries = entries.map(|DotenvEntry { key, value, .. }| EnvEntry {
             is_unused: value.is_some() && has_prefix(key.as_str()) && !is_used(key.as_str()),
             name: key,
         });
@@ -41,8 +29,27 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
     }
 }
 
-/// The lines of an env file, except those that an example leaves to fill in.
-fn entries_of(reader: &Reader<'_>, file: FileId) -> Vec<dotenv::DotenvEntry> {
+/// Returns the Kafka variables that `scripts` mention, each with the folders that these scripts apply to.
+fn variables_used_by_scripts<'m>(
+    reader: &Reader<'_>,
+    scripts: impl Iterator<Item = &'m ScriptFile>,
+    deployment_folders: &[String],
+) -> HashMap<&'m str, SetupReach> {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
+    let mut scripts_by_variable: HashMap<&str, Vec<&str>> = HashMap::default();
+    for script in scripts {
+        let words = script.actions.operands().flat_map(|text| text.as_str().split(is_separator));
+        for name in words.filter(|word| has_prefix(word)) {
+            scripts_by_variable.entry(name).or_default().push(reader.sources.name(script.file));
+        }
+    }
+
+    let setups = SetupFolders::around(deployment_folders.iter().map(String::as_str));
+    scripts_by_variable.into_iter().map(|(name, files)| (name, setups.reach(files))).collect()
+}
+
+/// Returns the entries of an env file. If the file is an example, the entries that the user must fill in are left out.
+fn read_entries(reader: &Reader<'_>, file: FileId) -> Vec<DotenvEntry> {
     let source = reader.sources.file(file);
     let mut entries = dotenv::parse(file, source.content()).entries;
     if let Some(example) = as_dotenv_example(reader, file) {

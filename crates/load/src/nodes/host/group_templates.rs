@@ -1,88 +1,108 @@
-//! Recognises a template for all hosts of a group, although no inventory lists them.
+//! Analyses Jinja templates that build the controller quorum from a group of Ansible hosts, when no inventory lists these hosts.
 
 use crate::shared::prelude::*;
 
-/// The variables of Ansible that list several hosts.
-const LISTS_OF_HOSTS: [&str; 5] =
+/// The Ansible variables that list several hosts.
+const HOST_LIST_VARIABLES: [&str; 5] =
     ["groups", "play_hosts", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch"];
 
-const KEYS: [&str; 2] = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
+const QUORUM_KEYS: [&str; 2] = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
-/// The place of the quorum, if the template makes it from a group: itself, or in a variable of its role.
-pub(super) fn quorum_of_group(reader: &mut Reader<'_>, node: &Node, template: &str) -> Option<Span> {
-    let quorum = KEYS.iter().find_map(|key| node.settings.get(key))?;
-    let place = quorum.value.span();
-    let line = template.get(place.start as usize..)?.lines().next()?;
+/// Returns the span of the quorum's value, if `template` builds it from a group of hosts, directly or through a variable.
+pub(super) fn quorum_from_group(reader: &mut Reader<'_>, node: &Node, template: &str) -> Option<Span> {
+    let quorum = QUORUM_KEYS.iter().find_map(|key| node.settings.get(key))?;
+    let span = quorum.value.span();
+    let line = rest_of_line(template, span)?;
     if quorum.value.known().is_some() {
         return None;
     }
 
-    // The list may be put together further up.
-    let names: HashSet<&str> = words(line).collect();
-    let fills_list = |body: &str| {
-        let mut appends = body.split(".append(").take(body.matches(".append(").count());
-        appends.any(|before| words(before).last().is_some_and(|list| names.contains(list)))
-    };
-    let mut loops = template.split_inclusive("endfor");
-    let is_of_group = lists_hosts(line)
+    let variables: HashSet<&str> = identifiers(line).collect();
+    let is_from_group = iterates_over_hosts(line)
         || loops_over_voters(line)
-        || loops.any(|body| lists_hosts(body) && fills_list(body))
-        || has_variable_of_group(reader, path::parent(&node.folder), &names);
-    is_of_group.then_some(place)
+        || appends_hosts_to_variable(template, &variables)
+        || defines_variable_from_hosts(reader, path::parent(&node.folder), &variables);
+    is_from_group.then_some(span)
 }
 
-/// A loop makes the voters unknown, but not the port that it writes behind each host.
-pub(super) fn keep_port_of_loop(node: &mut Node, template: &Text) -> Option<()> {
-    let voters = node.settings.get("controller.quorum.voters")?;
-    let place = voters.value.span();
-    let line = template.as_str().get(place.start as usize..)?.lines().next()?;
-    let (body, _) = line.split_once("endfor")?;
-    let [before, after] = *Vec::from_iter(body.split("}}:")) else { return None };
-
-    let rest = after.trim_start_matches(|c: char| c.is_ascii_digit());
-    let is_plain = before.contains('@') && before.matches("{%").count() == 1 && rest.len() < after.len();
-    let ends_there = !rest.starts_with("{{") || rest.split("}}").next()?.contains("loop.last");
-    if !voters.value.slice().trim().is_all_hole() || !is_plain || !ends_there {
-        return None;
-    }
-
-    let end = place.start as usize + body.len();
-    let mut value = Text::hole(place);
-    value.push_decoded("@", place);
-    value.push_hole(place);
-    value.push(template.slice().range(end - after.len() - ":".len()..end - rest.len()));
-    value.push_decoded(",", place);
-    value.push_hole(place);
+/// Restores the port of the voters if `template` writes them in a loop.
+///
+/// `{% for host in groups.kafka %}{{ loop.index }}@{{ host }}:9093,{% endfor %}` is unknown as a whole, but its port is fixed.
+pub(super) fn restore_voter_port(node: &mut Node, template: &Text) {
+    let Some(voters) = node.settings.get("controller.quorum.voters") else { return };
+    let Some(value) = voters_with_port(&voters.value, template) else { return };
 
     let others = node.settings.iter().filter(|setting| setting.key() != voters.key()).cloned();
     node.replace_settings(others.chain([Setting { value, ..voters.clone() }]).collect());
-    Some(())
 }
 
-fn has_variable_of_group(reader: &mut Reader<'_>, home: &str, names: &HashSet<&str>) -> bool {
+/// Returns `?@?:9093,?`, where each `?` is a hole, if the unknown `voters` come from a loop that writes this port after each host.
+fn voters_with_port(voters: &Text, template: &Text) -> Option<Text> {
+    let span = voters.span();
+    let (loop_text, _) = rest_of_line(template.as_str(), span)?.split_once("endfor")?;
+    let [before_port, from_port] = *Vec::from_iter(loop_text.split("}}:")) else { return None };
+    let after_port = from_port.trim_start_matches(|c: char| c.is_ascii_digit());
+
+    let is_simple_loop = before_port.contains('@') && before_port.matches("{%").count() == 1;
+    let has_digits = after_port.len() < from_port.len();
+    // `:909{{ loop.index }}` continues the port, but `:9093{{ "," if not loop.last }}` does not.
+    let is_whole_port = !after_port.starts_with("{{") || after_port.split("}}").next()?.contains("loop.last");
+    if !voters.slice().trim().is_all_hole() || !is_simple_loop || !has_digits || !is_whole_port {
+        return None;
+    }
+
+    let loop_end = span.start as usize + loop_text.len();
+    let colon_and_port = loop_end - from_port.len() - ":".len()..loop_end - after_port.len();
+    let mut value = Text::hole(span);
+    value.push_decoded("@", span);
+    value.push_hole(span);
+    value.push(template.slice().range(colon_and_port));
+    value.push_decoded(",", span);
+    value.push_hole(span);
+    Some(value)
+}
+
+/// Returns the text from the start of `span` to the end of that line.
+fn rest_of_line(template: &str, span: Span) -> Option<&str> {
+    template.get(span.start as usize..)?.lines().next()
+}
+
+/// Returns `true` if a loop over hosts fills one of `variables`, as in `{% set _ = voters.append(host) %}`.
+fn appends_hosts_to_variable(template: &str, variables: &HashSet<&str>) -> bool {
+    let appends_to_variable = |body: &str| {
+        let mut before_calls = body.split(".append(").take(body.matches(".append(").count());
+        before_calls.any(|before| identifiers(before).last().is_some_and(|list| variables.contains(list)))
+    };
+    template.split_inclusive("endfor").any(|body| iterates_over_hosts(body) && appends_to_variable(body))
+}
+
+/// Returns `true` if the role or playbook in `folder` defines one of `variables` by iterating over hosts.
+fn defines_variable_from_hosts(reader: &mut Reader<'_>, folder: &str, variables: &HashSet<&str>) -> bool {
     for name in ["defaults/main.yml", "vars/main.yml", "group_vars/all.yml"] {
-        let Ok(file) = reader.open(&path::join(home, name)) else { continue };
+        let Ok(file) = reader.open(&path::join(folder, name)) else { continue };
         let tree = reader.yaml(file);
         let Some(root) = tree.documents().first() else { continue };
-        if names.iter().filter_map(|name| tree.str(tree.get(*root, name)?.value)).any(lists_hosts) {
+
+        let mut values = variables.iter().filter_map(|variable| tree.str(tree.get(*root, variable)?.value));
+        if values.any(iterates_over_hosts) {
             return true;
         }
     }
     false
 }
 
-/// Whether a loop writes an entry such as `1@host:9093` for each item of a list.
+/// Returns `true` if `line` has a loop that writes an entry such as `1@{{ host }}:9093` for each item of a list.
 fn loops_over_voters(line: &str) -> bool {
     let body = line.split_once(" for ").and_then(|(_, rest)| rest.split_once("endfor"));
     body.is_some_and(|(body, _)| body.contains("@{{"))
 }
 
-/// `groups.kafka[0]` is only one host.
-fn lists_hosts(text: &str) -> bool {
-    words(text).any(|word| LISTS_OF_HOSTS.contains(&word))
-        && words(text).any(|word| matches!(word, "for" | "join"))
+/// Returns `true` if `text` has a list of hosts together with `for` or `join`. That excludes a single host, such as `groups.kafka[0]`.
+fn iterates_over_hosts(text: &str) -> bool {
+    identifiers(text).any(|word| HOST_LIST_VARIABLES.contains(&word))
+        && identifiers(text).any(|word| matches!(word, "for" | "join"))
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+fn identifiers(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
 }

@@ -1,12 +1,16 @@
-//! Scripts that edit the sample file of a Kafka that is already installed. Someone may have changed that file before.
+//! Handles scripts that edit the sample configuration of a Kafka that is already installed.
+//!
+//! Someone may have changed that file before the script runs, so only the settings that the script writes are known.
 
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
 
 const QUORUM_KEYS: [&str; 2] = ["quorum.voters=", "quorum.bootstrap.servers="];
 
-/// The releases whose sample the script begins with, if it makes a cluster's node of it.
-pub(super) fn release(
+/// Returns the Kafka releases whose sample file `script` edits.
+///
+/// Returns `None` if the script configures no quorum, if it probably edits another file, or if the release is unknown.
+pub(super) fn releases(
     reader: &Reader<'_>,
     model: &Model,
     script: &Script,
@@ -15,7 +19,8 @@ pub(super) fn release(
     if !script.mentions_any(&QUORUM_KEYS) {
         return None;
     }
-    // A file nearby is more likely to be the one that is installed, and an image has its own.
+
+    // The installed file is more likely a nearby property file, or the one in the image that a Dockerfile builds.
     let folder = path::parent(reader.sources.name(file));
     let is_near =
         |node: &Node| !node.is_written_by_script && path::is_below(&node.folder, path::parent(folder));
@@ -25,17 +30,21 @@ pub(super) fn release(
         return None;
     }
 
-    let named = reader
+    let explicit_release = reader
         .options_in(file)
         .kafka_version
         .or_else(|| edited::only_release(reader.code(file).as_str().lines()));
-    // Only Kafka 3 has this folder.
-    named.or_else(|| script.mentions("config/kraft").then(|| VersionSet::between((3, 3, 0), (4, 0, 0))))
+    if explicit_release.is_some() {
+        return explicit_release;
+    }
+    // Kafka 4.0 removed the folder `config/kraft`.
+    script.mentions("config/kraft").then(|| VersionSet::between((3, 3, 0), (4, 0, 0)))
 }
 
-/// Keeps only the settings that the script has written.
-pub(super) fn forget(node: &mut Node) {
+/// Removes the settings that `node` has from the sample file, and marks the node as incomplete.
+pub(super) fn remove_sample_settings(node: &mut Node) {
     let Some(sample) = node.sample.take() else { return };
+
     let mut settings = KafkaSettings::default();
     for setting in node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image) {
         settings.set(setting.clone());

@@ -1,20 +1,25 @@
 //! Finds the nodes and programs that run without a container, from property files, scripts and systemd units.
 
+mod client_files;
 mod copied;
 mod embedded;
 mod env_entries;
 mod group_templates;
+mod host_network;
+mod install_configs;
 mod installed_sample;
 mod installs;
 mod jaas_files;
 mod line_ends;
 mod log_dirs;
 mod login_files;
+mod node_files;
 mod numbering;
 mod other_commands;
-mod pieces;
+mod placeholder_fillers;
 mod property_files;
 mod rendered_scripts;
+mod script_edits;
 mod script_files;
 mod scripts;
 mod shared_files;
@@ -27,34 +32,40 @@ use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::LocatedScript;
 
-/// Adds what runs on hosts, and returns the commands for Kafka in scripts.
+/// Adds the nodes and programs that run on hosts to the model. Returns `container_formats`, the format commands of containers,
+/// followed by the Kafka commands of the scripts.
 ///
-/// `other_files`: those of the `files` that are not for Compose. `formats`: the format commands of containers.
+/// `non_compose_files` is the subset of `files` that does not belong to Compose.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
     files: &[(Candidate, FileId)],
-    other_files: &[(Candidate, FileId)],
+    non_compose_files: &[(Candidate, FileId)],
     objects: &KubernetesObjects,
-    formats: Vec<LocatedScript>,
+    container_formats: Vec<LocatedScript>,
 ) -> Vec<LocatedScript> {
-    // A finished file counts before the template, script or other file that it may have been made from.
+    // Property files are read first, because they take precedence over a template or script that may have generated them.
     property_files::read(reader, model, files);
-    templates::find(reader, model, files);
-    let commands = scripts::scripts(reader, model, other_files, formats);
+    templates::add_nodes(reader, model, files);
+    let mut commands = container_formats;
+    commands.extend(scripts::read(reader, model, non_compose_files));
+
     let rendered = std::mem::take(&mut reader.rendered);
-    rendered.clients.iter().for_each(|file| property_files::read_rendered(reader, model, file));
+    for file in &rendered.clients {
+        client_files::read_rendered(reader, model, file);
+    }
     rendered_scripts::read(reader, model, &rendered.scripts);
-    other_commands::find(reader, model, files, &rendered.scripts);
-    embedded::find(reader, model, files, objects);
-    embedded::find_rendered(reader, model, objects);
-    // With all of these nodes there: where and how they are started.
-    scripts::prove_hosts(model, &commands);
-    copied::find(reader, &mut model.nodes);
+    other_commands::add_topics(reader, model, files, &rendered.scripts);
+    embedded::add_nodes(reader, model, files, objects);
+    embedded::config_maps::add_nodes(reader, model, objects);
+
+    // The remaining steps work out where and how the nodes found above are started.
+    host_network::mark_shared_hosts(model, &commands);
+    copied::apply_dockerfiles(reader, &mut model.nodes);
     starts::apply(reader, model, &commands);
-    jaas_files::find(reader, model);
-    shared_files::find(reader, model);
-    env_entries::add(reader, model);
-    topic_files::give_to_commands(reader, model);
+    jaas_files::mark_nodes_near_jaas_file(reader, model);
+    shared_files::record_mounting_voters(reader, model);
+    env_entries::add_to_deployments(reader, model);
+    topic_files::resolve_config_files(reader, model);
     commands
 }

@@ -1,57 +1,84 @@
-//! A template that takes the node id and the ids of the voters from the positions of hosts in one group.
+//! Recognises Jinja templates that derive both the node id and the voter ids from the position of a host in an Ansible group:
+//!
+//! ```text
+//! node.id={{ groups['kafka'].index(inventory_hostname) + 1 }}
+//! controller.quorum.voters={% for host in groups['kafka'] %}{{ loop.index }}@{{ host }}:9093,{% endfor %}
+//! ```
 
 use crate::shared::prelude::*;
 use crate::shared::properties::{standalone, template};
 use kraftlint_model::HostNumbering;
 use kraftlint_reading::jinja::TemplateSyntax;
 
-/// For the templates that were filled in without an inventory, where the node id stays unknown.
+/// Records the numbering of each node whose template was rendered without an inventory, so that its node id is unknown.
 pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model) {
-    let mut found = Vec::new();
+    let mut updates = Vec::new();
     for node in model.nodes.iter().filter(|node| node.process.is_none() && model.is_on_unlisted_hosts(node)) {
         let file = reader.sources.template_of(node.anchor.file);
         let name = reader.sources.name(file).to_owned();
         let Some(text) = reader.text(&name) else { continue };
+
+        // Only the settings of this temporary node are used, so it needs no name or folder.
         let (parsed, _) = template::certain(&text, TemplateSyntax::Jinja);
-        let unfilled = standalone::node(file, "", "", &parsed, node.versions, false);
-        found.extend(find(&unfilled, &text).map(|numbering| (node.at, numbering)));
+        let unrendered = standalone::node(file, "", "", &parsed, node.versions, false);
+        updates.extend(find(&unrendered, &text).map(|numbering| (node.at, numbering)));
     }
-    model.update_nodes(found, |node, numbering| node.numbering = Some(numbering));
+    model.update_nodes(updates, |node, numbering| node.numbering = Some(numbering));
 }
 
-/// Where both start to count. That needs no inventory.
+/// Returns the node id and the voter id of the first host, if `template` derives both from the same group.
 pub(super) fn find(node: &Node, template: &Text) -> Option<HostNumbering> {
-    let written = |setting: &Setting| {
-        let line = template.slice().range(setting.name.span().range().end..template.as_str().len());
-        Some(line.split(b'\n').next()?.split_once(b'=')?.1)
-    };
-
-    let id = compact(written(node.id_setting()?)?.as_str());
-    let (group, added) =
+    let id = normalise(unrendered_value(template, node.id_setting()?)?.as_str());
+    let (group, id_offset) =
         id.strip_prefix("{{")?.strip_suffix("}}")?.split_once(".index(inventory_hostname)")?;
 
-    let (entry, _) = written(node.settings.get("controller.quorum.voters")?)?.split_once(b'@')?;
-    let (head, counter) = entry.split_once(b'}')?;
-    let (_, list) = head.as_str().trim_start().strip_prefix("{%")?.split_once(" in ")?;
-    if compact(list.trim_end_matches(['%', '-'])) != group {
+    let voters = unrendered_value(template, node.settings.get("controller.quorum.voters")?)?;
+    let (before_host, _) = voters.split_once(b'@')?;
+    let (loop_header, voter_id) = before_host.split_once(b'}')?;
+    let (_, list) = loop_header.as_str().trim_start().strip_prefix("{%")?.split_once(" in ")?;
+    if normalise(list.trim_end_matches(['%', '-'])) != group {
         return None;
     }
 
-    let expression = compact(counter.as_str());
-    let rest = expression.strip_prefix("{{loop.index")?.strip_suffix("}}")?;
-    let first_voter = match rest.strip_prefix('0') {
-        Some(added) => summand(added)?,
-        None => summand(rest)?.checked_add(1)?,
-    };
-    Some(HostNumbering { first_node: summand(added)?, first_voter, place: counter.span() })
+    let first_voter = first_loop_value(&normalise(voter_id.as_str()))?;
+    Some(HostNumbering { first_node: parse_offset(id_offset)?, first_voter, place: voter_id.span() })
 }
 
-/// Without spaces, and with `groups.a` for `groups['a']`.
-fn compact(expression: &str) -> String {
+/// Returns the text after the `=` on the line of `setting` in `template`.
+fn unrendered_value<'t>(template: &'t Text, setting: &Setting) -> Option<Slice<'t>> {
+    let after_key = template.slice().range(setting.name.span().range().end..template.as_str().len());
+    let (_, value) = after_key.split(b'\n').next()?.split_once(b'=')?;
+    Some(value)
+}
+
+/// Returns the value of an expression such as `{{loop.index+10}}` in the first iteration.
+fn first_loop_value(expression: &str) -> Option<i32> {
+    let rest = expression.strip_prefix("{{loop.index")?.strip_suffix("}}")?;
+    // `loop.index0` counts from 0, and `loop.index` from 1.
+    match rest.strip_prefix('0') {
+        Some(offset) => parse_offset(offset),
+        None => parse_offset(rest)?.checked_add(1),
+    }
+}
+
+/// Removes the spaces from a Jinja expression, and rewrites `groups['a']` as `groups.a`.
+fn normalise(expression: &str) -> String {
     expression.replace([' ', '\r'], "").replace('"', "'").replace("['", ".").replace("']", "")
 }
 
-/// `+1`, `-1` or nothing.
-fn summand(text: &str) -> Option<i32> {
+/// Parses an offset such as `+1` or `-1`. An empty text is 0.
+fn parse_offset(text: &str) -> Option<i32> {
     if text.is_empty() { Some(0) } else { text.parse().ok() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::first_loop_value;
+
+    #[test]
+    fn first_value_of_a_loop_counter() {
+        assert_eq!(first_loop_value("{{loop.index}}"), Some(1));
+        assert_eq!(first_loop_value("{{loop.index0+10}}"), Some(10));
+        assert_eq!(first_loop_value("{{host.id}}"), None);
+    }
 }

@@ -1,6 +1,7 @@
-//! Topics that commands outside shell scripts create: in jobs of Kubernetes, CI workflows, hooks of Compose, and scripts for Windows.
+//! Finds the topics that are created outside shell scripts: in YAML files such as CI workflows, in Compose hooks and in Windows scripts.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
@@ -9,56 +10,90 @@ use kraftlint_knowledge::script::CreateTopic;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_model::{Platform, Topic};
 
-const TOOL: &str = "kafka-topics";
+const TOPICS_TOOL: &str = "kafka-topics";
 
-/// Adds these topics to the model, apart from those of the tasks that were `rendered`.
-pub(crate) fn find(
+/// Commands that call `kafka-topics`, with the folder of their file.
+struct TopicScript {
+    folder: String,
+    script: Arc<Script>,
+}
+
+/// Adds the topics that YAML files and Windows scripts create. Skips the Ansible tasks in `rendered`, whose topics are added elsewhere.
+pub(super) fn add_topics(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
     rendered: &[HostScript],
 ) {
-    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
-    let of_compose: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+    let mut scripts = find_in_yaml(reader, model, candidates);
+    scripts.extend(find_in_windows_scripts(reader));
 
-    let mut found = Vec::new();
-    for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
-        // The commands of services and pods are known already.
-        let is_new = |origin| {
-            origin == CommandOrigin::Hook || origin != CommandOrigin::Container && !of_compose.contains(file)
-        };
-        for (_, script) in reader.steps_with(*file, &[TOOL], &is_new) {
-            found.push((path::parent(&candidate.path).to_owned(), script));
+    let rendered_tasks = TaskSpans::new(rendered);
+    for TopicScript { folder, script } in scripts {
+        for topic in ClusterCommands::of(&script).topics {
+            // A pipeline often creates the topics of another cluster, whose address is a variable.
+            if !has_variable_address(&topic) && !rendered_tasks.overlaps(topic.span) {
+                model.topics.extend(Topic::of(&topic, &folder, None));
+            }
         }
     }
+}
+
+fn find_in_yaml(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) -> Vec<TopicScript> {
+    let projects =
+        model.deployments.iter().filter(|deployment| matches!(deployment.platform, Platform::Compose));
+    let compose_files: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+
+    let mut scripts = Vec::new();
+    for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
+        // The commands of services and pods were already read with their containers.
+        let is_unread = |origin: CommandOrigin| match origin {
+            CommandOrigin::Hook => true,
+            CommandOrigin::Container => false,
+            _ => !compose_files.contains(file),
+        };
+        for (_, script) in reader.steps_with(*file, &[TOPICS_TOOL], &is_unread) {
+            scripts.push(TopicScript { folder: path::parent(&candidate.path).to_owned(), script });
+        }
+    }
+    scripts
+}
+
+/// Returns each line of a Windows script that mentions `kafka-topics`, parsed as a shell command.
+fn find_in_windows_scripts(reader: &mut Reader<'_>) -> Vec<TopicScript> {
+    let mut scripts = Vec::new();
     for name in reader.files.listed(&by_name::is_for_windows) {
         let Ok(file) = reader.open(&name) else { continue };
-        if !reader.mentions(file, &[TOOL]) {
+        if !reader.mentions(file, &[TOPICS_TOOL]) {
             continue;
         }
 
-        let all = reader.code(file);
-        let lines = all.slice().split(b'\n').filter(|line| line.as_str().contains(TOOL));
-        let folder = path::parent(&name).to_owned();
-        found.extend(lines.map(|line| (folder.clone(), script::parse_words(line).into())));
+        let code = reader.code(file);
+        for line in code.slice().split(b'\n').filter(|line| line.as_str().contains(TOPICS_TOOL)) {
+            let folder = path::parent(&name).to_owned();
+            scripts.push(TopicScript { folder, script: Arc::new(script::parse_words(line)) });
+        }
+    }
+    scripts
+}
+
+/// Returns `true` if the bootstrap server of `topic` is unknown, or has a variable such as `$env:KAFKA` or `%KAFKA%`.
+fn has_variable_address(topic: &CreateTopic) -> bool {
+    let Some(bootstrap) = &topic.bootstrap else { return false };
+    bootstrap.known().is_none_or(|address| address.contains(['$', '%']))
+}
+
+/// The spans of the commands of Ansible tasks, by file and start offset.
+struct TaskSpans(BTreeMap<(FileId, u32), Span>);
+
+impl TaskSpans {
+    fn new(rendered: &[HostScript]) -> TaskSpans {
+        let tasks = rendered.iter().filter_map(|script| script.task);
+        TaskSpans(tasks.map(|task| ((task.file, task.start), task)).collect())
     }
 
-    let tasks = rendered.iter().filter_map(|script| script.task);
-    let tasks = BTreeMap::from_iter(tasks.map(|task| ((task.file, task.start), task)));
-    let is_rendered = |place: Span| {
-        let before = tasks.range(..(place.file, place.end)).next_back();
-        before.is_some_and(|(_, task)| task.file == place.file && place.start < task.end)
-    };
-    for (folder, script) in found {
-        // A pipeline often creates the topics of another cluster, whose address is a variable.
-        let is_here = |topic: &CreateTopic| {
-            topic.bootstrap.as_ref().is_none_or(|s| s.known().is_some_and(|s| !s.contains(['$', '%'])))
-        };
-        let topics = ClusterCommands::of(&script)
-            .topics
-            .into_iter()
-            .filter(|topic| is_here(topic) && !is_rendered(topic.span))
-            .filter_map(|topic| Topic::of(&topic, &folder, None));
-        model.topics.extend(topics);
+    fn overlaps(&self, span: Span) -> bool {
+        let preceding = self.0.range(..(span.file, span.end)).next_back();
+        preceding.is_some_and(|(_, task)| task.file == span.file && span.start < task.end)
     }
 }

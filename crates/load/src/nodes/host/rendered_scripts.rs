@@ -1,6 +1,6 @@
-//! The topics and tools in the scripts and commands that were filled in for a host.
+//! Reads the scripts and task commands that Ansible renders for a host, with their topics and their calls of Kafka's tools.
 
-use super::script_files;
+use super::script_files::{self, ScriptSubject};
 use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
@@ -8,26 +8,31 @@ use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 
+/// Adds `scripts`, the topics that they create and the tools that they call to the model.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostScript]) {
     for script in scripts {
         let commands = ClusterCommands::of(&reader.script(script.file));
         model
             .topics
             .extend(commands.topics.iter().filter_map(|topic| Topic::of(topic, &script.folder, None)));
-        model.tools.extend(commands.calls.into_iter().map(|call| tool(reader, script, call)));
+        model.tools.extend(commands.calls.into_iter().map(|call| tool_invocation(reader, script, call)));
 
-        // The rules about the form of a script do not apply to a task, which may have no shell.
-        let is_file = script.task.is_none();
-        model.scripts.push(script_files::read(reader, script.file, Vec::new(), is_file));
+        // The rules about shell syntax do not apply to a task, whose command may run without a shell.
+        let subject = if script.task.is_none() { ScriptSubject::Kafka } else { ScriptSubject::Other };
+        model.scripts.push(script_files::read(reader, script.file, Vec::new(), subject));
     }
 }
 
-fn tool(reader: &mut Reader<'_>, script: &HostScript, mut call: BrokerToolCall) -> ToolInvocation {
+/// Describes a `call` in `script`, with the client settings from the tool's config file or options.
+fn tool_invocation(reader: &mut Reader<'_>, script: &HostScript, mut call: BrokerToolCall) -> ToolInvocation {
+    // A task that may fail can use wrong settings on purpose, for example to test that authentication is enforced.
     call.is_plain &= !script.may_fail;
-    let settings = match call.file.as_ref().and_then(|path| script.files.get(path.as_str())) {
-        _ if script.may_fail || call.is_written => None,
-        Some(text) => tool_settings::read(reader, text),
-        None => tool_settings::of_options(&call),
+    let settings = if script.may_fail || call.is_written {
+        None
+    } else if let Some(text) = call.file.as_ref().and_then(|path| script.files.get(path.as_str())) {
+        tool_settings::read(reader, text)
+    } else {
+        tool_settings::of_options(&call)
     };
 
     let name = reader.names.below_root(reader.sources.name(script.file)).to_owned();

@@ -1,51 +1,68 @@
-//! The facts about one script, unit or makefile.
+//! Builds the model's [`ScriptFile`] for a shell script, a systemd unit or a makefile.
 
 use super::line_ends;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::java;
 use kraftlint_model::{ComposeUpCall, ScriptFile};
 
-/// `starts`: its commands that start a known project.
+/// Whether a script is checked as a script for Kafka.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ScriptSubject {
+    Kafka,
+    Other,
+}
+
+/// Collects the facts about the script `file`. `compose_starts` are its commands that start a known Compose project.
 pub(super) fn read(
     reader: &Reader<'_>,
     file: FileId,
-    starts: Vec<ComposeUpCall>,
-    is_for_kafka: bool,
+    compose_starts: Vec<ComposeUpCall>,
+    subject: ScriptSubject,
 ) -> ScriptFile {
-    let (source, parsed) = (reader.sources.file(file), reader.script(file));
-    let unit = (source.name().ends_with(".service") || reader.drop_ins.contains_key(&file)).then_some(&file);
-    let units = unit.into_iter().chain(reader.drop_ins.get(&file).into_iter().flatten());
-    let deploys = |command: &Command| {
-        command
-            .texts()
-            .zip(command.texts().skip(1))
-            .any(|pair| pair == ("stack", "deploy") || pair == ("stack", "up") && command.has_word("docker"))
-    };
+    let (source, actions) = (reader.sources.file(file), reader.script(file));
+    let is_for_kafka = subject == ScriptSubject::Kafka;
     ScriptFile {
         file,
-        settings: units
-            .flat_map(|file| script::unit_settings(*file, reader.sources.file(*file).as_str()))
-            .collect(),
+        settings: unit_settings(reader, file),
         is_for_kafka,
         is_executable: reader.files.is_executable(source.name()),
-        saved: line_ends::saved(reader.files, source),
-        requests: if reader.in_containers.contains(&file) { Vec::new() } else { parsed.requests() },
-        certificates: parsed.certificates(),
-        deploys_stack: parsed.commands.iter().any(deploys),
-        starts,
+        saved: line_ends::encoding_problem(reader.files, source),
+        requests: if reader.in_containers.contains(&file) { Vec::new() } else { actions.requests() },
+        certificates: actions.certificates(),
+        deploys_stack: actions.commands.iter().any(deploys_swarm_stack),
+        starts: compose_starts,
         releases: reader.releases(file),
-        javas: if is_for_kafka { javas(&reader.code(file)) } else { Vec::new() },
+        javas: if is_for_kafka { java_releases(&reader.code(file)) } else { Vec::new() },
         parsed: reader.whole_script(file),
-        actions: parsed,
+        actions,
     }
 }
 
-/// A here-document may also choose Java, so all `code` counts, and not only the commands.
-fn javas(code: &Text) -> Vec<(Span, u32)> {
-    let is_removed = |at: usize| {
-        let command = code.as_str().get(..at).and_then(|before| before.rsplit(['\n', '&', ';']).next());
+/// Returns the settings of the systemd unit `file`, followed by those of its drop-in files. Returns nothing for any other file.
+fn unit_settings(reader: &Reader<'_>, file: FileId) -> Vec<(String, Text)> {
+    let drop_ins = reader.drop_ins.get(&file);
+    if drop_ins.is_none() && !reader.sources.file(file).name().ends_with(".service") {
+        return Vec::new();
+    }
+    let parts = std::iter::once(&file).chain(drop_ins.into_iter().flatten());
+    parts.flat_map(|part| script::unit_settings(*part, reader.sources.file(*part).as_str())).collect()
+}
+
+/// Returns `true` for `docker stack deploy` and its alias `docker stack up`.
+fn deploys_swarm_stack(command: &Command) -> bool {
+    let mut pairs = command.texts().zip(command.texts().skip(1));
+    pairs.any(|pair| pair == ("stack", "deploy") || (pair == ("stack", "up") && command.has_word("docker")))
+}
+
+/// Returns the Java releases that `code` names, except in commands such as `apt-get remove openjdk-8-jre`.
+///
+/// The whole text is searched, not only the commands, because a here-document may also select a Java release.
+fn java_releases(code: &Text) -> Vec<(Span, u32)> {
+    let is_being_removed = |offset: usize| {
+        let command = code.as_str().get(..offset).and_then(|before| before.rsplit(['\n', '&', ';']).next());
         command.is_some_and(|command| command.split(' ').any(|word| matches!(word, "purge" | "remove")))
     };
-    let found = java::releases(code.as_str()).into_iter().filter(|(_, range)| !is_removed(range.start));
-    found.map(|(release, range)| (Span::new(code.file(), range), release)).collect()
+    let releases =
+        java::releases(code.as_str()).into_iter().filter(|(_, range)| !is_being_removed(range.start));
+    releases.map(|(release, range)| (Span::new(code.file(), range), release)).collect()
 }

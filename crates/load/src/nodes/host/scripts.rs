@@ -1,175 +1,216 @@
-//! The scripts below the roots: their Kafka commands, and what they prove about hosts.
+//! Reads the commands for Kafka in scripts, systemd units, CI pipelines, cloud-init files and Ansible tasks.
 
 use std::collections::BTreeSet;
 
-use super::{installs, script_files};
+use super::installs;
+use super::script_files::{self, ScriptSubject};
 use crate::platform::ansible;
 use crate::shared::compose::known_starts;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
 use crate::shared::shell::{cloud_init, pipelines};
-use kraftlint_knowledge::script::ShellOptions;
-use kraftlint_model::{NetworkStack, Topic};
+use kraftlint_knowledge::script::{ScriptEdit, ShellOptions};
+use kraftlint_model::{ComposeUpCall, Topic};
 
-/// Reads every script and adds the topics that it creates to the model.
-pub(crate) fn scripts(
+const KAFKA_COMMANDS_NOTE: &str = "commands for Kafka";
+
+/// Adds each script to the model, with the topics and nodes that it creates. Returns the commands that may affect other nodes.
+pub(super) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    formats: Vec<LocatedScript>,
 ) -> Vec<LocatedScript> {
-    let mut out = formats;
-    let mut starts: HashMap<FileId, Vec<kraftlint_model::ComposeUpCall>> = HashMap::default();
+    let mut compose_starts: HashMap<FileId, Vec<ComposeUpCall>> = HashMap::default();
     for (file, _, start) in known_starts::find(reader, model) {
-        starts.entry(file).or_default().push(start);
+        compose_starts.entry(file).or_default().push(start);
     }
-    // A script that fills in one of these has its nodes already.
-    let templates =
-        model.nodes.iter().filter(|node| node.host.is_some()).filter_map(|node| node.files.first());
-    let templates =
-        BTreeSet::from_iter(templates.map(|file| path::file_name(reader.sources.name(*file)).to_owned()));
-    let templates =
-        Vec::from_iter(templates.iter().map(String::as_str).filter(|name| !name.ends_with(".j2")));
-    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
-        let content = reader.sources.file(*file).content().clone();
-        let parsed = reader.script(*file);
-        let mut script = ClusterCommands::of(&parsed);
-        let folder = path::parent(&candidate.path).to_owned();
-        model.scripts.created.add(&folder, &parsed);
+    let template_names = names_of_rendered_templates(reader, model);
+    let template_names = Vec::from_iter(template_names.iter().map(String::as_str));
 
-        let speaks = !script.formats.is_empty()
-            || !script.topics.is_empty()
-            || !script.starts.is_empty()
-            || !script.docker_runs.is_empty()
-            || !script.requests.is_empty()
-            || !script.edits.is_empty()
-            || has_cut_command(&parsed);
-        let possible = match script::is_shell_script(&candidate.path) {
-            _ if script.edits.is_empty() && !parsed.mentions(".properties") => Vec::new(),
-            true => ShellOptions::default()
-                .unrolled(script::text_of(*file, content.as_str()).slice())
-                .possible_edits(),
-            false => parsed.possible_edits(),
-        };
-        script.possible_edits = possible;
-        let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
-        reader.log.note(&candidate.path, speaks, what);
-        model.scripts.push(script_files::read(
-            reader,
-            *file,
-            starts.remove(file).unwrap_or_default(),
-            speaks,
-        ));
-        if !speaks {
-            let matters = !script.possible_edits.is_empty() || !script.scram_users.is_empty();
-            out.extend(matters.then_some(LocatedScript { folder, script }));
-            continue;
-        }
-        model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
-        reader.log.comments.extend(parsed.comments.iter().copied());
-        if script::is_shell_script(&candidate.path)
-            && !reader.in_containers.contains(file)
-            && !parsed.mentions_any(&templates)
-        {
-            follow(reader, model, &script::text_of(*file, content.as_str()), &mut script);
-        }
-        out.push(LocatedScript { folder, script });
+    let mut scripts = Vec::new();
+    for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Script) {
+        let starts = compose_starts.remove(file).unwrap_or_default();
+        scripts.extend(read_script(reader, model, &candidate.path, *file, starts, &template_names));
     }
-    for unit in &reader.rendered_units {
-        model.scripts.push(script_files::read(reader, *unit, Vec::new(), true));
+    add_rendered_units_and_container_scripts(reader, model);
+    for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
+        scripts.extend(read_pipeline_formats(reader, model, &candidate.path, *file));
+        scripts.extend(read_provisioning(reader, model, &candidate.path, *file));
     }
-    let is_outside =
-        |file: &FileId| by_name::is_shell(reader.sources.file(*file)) && model.scripts.get(*file).is_none();
-    for file in distinct(reader.in_containers.iter().copied().filter(is_outside)) {
-        model.scripts.push(script_files::read(reader, file, Vec::new(), false));
-    }
-    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-        out.extend(of_pipeline(reader, model, &candidate.path, *file));
-
-        let lines = cloud_init::commands(reader, *file, "kafka-");
-        let mut script = lines.as_ref().map(|lines| {
-            let parsed = script::parse_words(lines.slice()).without_messages();
-            ClusterCommands { possible_edits: parsed.possible_edits(), ..ClusterCommands::of(&parsed) }
-        });
-        if let Some((lines, script)) = lines.zip(script.as_mut())
-            && !cloud_init::writes_files(&reader.yaml(*file))
-            && follow(reader, model, &lines, script)
-        {
-            reader.log.note(&candidate.path, true, "commands for Kafka");
-        }
-        let edits = ansible::containers::edits(reader, *file);
-        if !edits.is_empty() {
-            script = Some(ClusterCommands { possible_edits: edits, ..ClusterCommands::default() });
-        }
-        out.extend(
-            script.map(|script| LocatedScript { folder: path::parent(&candidate.path).to_owned(), script }),
-        );
-    }
-    out
+    scripts
 }
 
-/// The format commands that jobs send to other machines. They say nothing about a cluster in containers.
-fn of_pipeline(reader: &mut Reader<'_>, model: &Model, name: &str, file: FileId) -> Option<LocatedScript> {
+/// Returns the file names of the templates, other than `.j2` files, that were already rendered into nodes on hosts.
+fn names_of_rendered_templates(reader: &Reader<'_>, model: &Model) -> BTreeSet<String> {
+    let files = model.nodes.iter().filter(|node| node.host.is_some()).filter_map(|node| node.files.first());
+    let names = files.map(|file| path::file_name(reader.sources.name(*file)));
+    names.filter(|name| !name.ends_with(".j2")).map(str::to_owned).collect()
+}
+
+/// Adds one script, unit or makefile to the model, and returns its commands if they may affect a node.
+fn read_script(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    path: &str,
+    file: FileId,
+    compose_starts: Vec<ComposeUpCall>,
+    template_names: &[&str],
+) -> Option<LocatedScript> {
+    let parsed = reader.script(file);
+    let mut commands = ClusterCommands::of(&parsed);
+    let folder = path::parent(path).to_owned();
+    model.scripts.created.add(&folder, &parsed);
+    if !commands.edits.is_empty() || parsed.mentions(".properties") {
+        commands.possible_edits = possible_edits(reader, path, file, &parsed);
+    }
+
+    if !has_kafka_commands(&commands) && !has_truncated_docker_run(&parsed) {
+        reader.log.note(path, false, "no commands for Kafka");
+        model.scripts.push(script_files::read(reader, file, compose_starts, ScriptSubject::Other));
+        let may_affect_nodes = !commands.possible_edits.is_empty() || !commands.scram_users.is_empty();
+        return may_affect_nodes.then_some(LocatedScript { folder, script: commands });
+    }
+
+    reader.log.note(path, true, KAFKA_COMMANDS_NOTE);
+    model.scripts.push(script_files::read(reader, file, compose_starts, ScriptSubject::Kafka));
+    model.topics.extend(commands.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
+    reader.log.comments.extend(parsed.comments.iter().copied());
+
+    // The nodes of a script that runs in a container, or that renders one of the templates, exist already.
+    if script::is_shell_script(path)
+        && !reader.in_containers.contains(&file)
+        && !parsed.mentions_any(template_names)
+    {
+        let text = script_text(reader, file);
+        add_installed_nodes(reader, model, &text, &mut commands);
+    }
+    Some(LocatedScript { folder, script: commands })
+}
+
+fn script_text(reader: &Reader<'_>, file: FileId) -> Text {
+    script::text_of(file, reader.sources.file(file).content().as_str())
+}
+
+/// Returns the edits that a script may make. The loops of a shell script are unrolled first.
+fn possible_edits(reader: &Reader<'_>, path: &str, file: FileId, parsed: &Script) -> Vec<ScriptEdit> {
+    if script::is_shell_script(path) {
+        ShellOptions::default().unrolled(script_text(reader, file).slice()).possible_edits()
+    } else {
+        parsed.possible_edits()
+    }
+}
+
+fn has_kafka_commands(commands: &ClusterCommands) -> bool {
+    !commands.formats.is_empty()
+        || !commands.topics.is_empty()
+        || !commands.starts.is_empty()
+        || !commands.docker_runs.is_empty()
+        || !commands.requests.is_empty()
+        || !commands.edits.is_empty()
+}
+
+/// Returns `true` if a script that mentions Kafka has a `run` command followed by a line that starts with an option.
+///
+/// A missing `\` in a multiline `docker run` looks like this.
+fn has_truncated_docker_run(script: &Script) -> bool {
+    let starts_with_option =
+        |command: &Command| command.texts().next().is_some_and(|word| word.starts_with('-'));
+    let mut pairs = script.commands.iter().zip(script.commands.iter().skip(1));
+    pairs.any(|(first, next)| first.has_word("run") && starts_with_option(next))
+        && script.mentions_any(&["kafka", "KAFKA"])
+}
+
+/// Adds the units that were rendered for a host, and the shell scripts of containers that are not in the model yet.
+fn add_rendered_units_and_container_scripts(reader: &Reader<'_>, model: &mut Model) {
+    for unit in &reader.rendered_units {
+        model.scripts.push(script_files::read(reader, *unit, Vec::new(), ScriptSubject::Kafka));
+    }
+
+    let is_unread_shell_script =
+        |file: &FileId| by_name::is_shell(reader.sources.file(*file)) && model.scripts.get(*file).is_none();
+    for file in distinct(reader.in_containers.iter().copied().filter(is_unread_shell_script)) {
+        model.scripts.push(script_files::read(reader, file, Vec::new(), ScriptSubject::Other));
+    }
+}
+
+/// Returns the format commands that the jobs of a CI pipeline run on other machines, if its project has a node outside containers.
+fn read_pipeline_formats(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    path: &str,
+    file: FileId,
+) -> Option<LocatedScript> {
     let formats = pipelines::remote_formats(reader, file, script::parse_words).formats();
-    let folder = pipelines::top(name)?.to_owned();
+    let folder = pipelines::top(path)?.to_owned();
     let is_on_host = |node: &Node| node.process.is_none() && path::is_below(&node.folder, &folder);
     if formats.is_empty() || !model.nodes.iter().any(is_on_host) {
         return None;
     }
 
-    reader.log.note(name, true, "commands for Kafka");
+    reader.log.note(path, true, KAFKA_COMMANDS_NOTE);
     reader.log.comments.extend(reader.yaml(file).comments());
     Some(LocatedScript { folder, script: ClusterCommands { formats, ..ClusterCommands::default() } })
 }
 
-/// A `docker run` for Kafka that ends before its image leaves lines that start with an option.
-fn has_cut_command(script: &Script) -> bool {
-    let is_option = |command: &Command| command.texts().next().is_some_and(|word| word.starts_with('-'));
-    let mut pairs = script.commands.iter().zip(script.commands.iter().skip(1));
-    pairs.any(|(first, next)| first.has_word("run") && is_option(next))
-        && script.mentions_any(&["kafka", "KAFKA"])
+/// Returns the edits that the Ansible tasks in a YAML file make, or else the commands that cloud-init runs from it.
+fn read_provisioning(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    path: &str,
+    file: FileId,
+) -> Option<LocatedScript> {
+    let cloud_init_commands = read_cloud_init(reader, model, path, file);
+    let ansible_edits = ansible::containers::edits(reader, file);
+    let commands = if ansible_edits.is_empty() {
+        cloud_init_commands?
+    } else {
+        ClusterCommands { possible_edits: ansible_edits, ..ClusterCommands::default() }
+    };
+    Some(LocatedScript { folder: path::parent(path).to_owned(), script: commands })
 }
 
-/// If the script in `text` sets up nodes of its own, its commands are not meant for any others.
-fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut ClusterCommands) -> bool {
-    let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
-        && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
-            || reader.says(text.file(), &[".tgz"]));
-    let installs = may_install && installs::find(reader, model, text);
-    if installs {
-        (script.starts, script.formats, script.possible_edits) = Default::default();
+/// Returns the commands in the `runcmd` of a cloud-init file, and adds the nodes that they set up.
+fn read_cloud_init(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    path: &str,
+    file: FileId,
+) -> Option<ClusterCommands> {
+    let text = cloud_init::commands(reader, file, "kafka-")?;
+    let parsed = script::parse_words(text.slice()).without_messages();
+    let mut commands =
+        ClusterCommands { possible_edits: parsed.possible_edits(), ..ClusterCommands::of(&parsed) };
+
+    // The simulation of the commands would miss the files from `write_files`.
+    if !cloud_init::writes_files(&reader.yaml(file))
+        && add_installed_nodes(reader, model, &text, &mut commands)
+    {
+        reader.log.note(path, true, KAFKA_COMMANDS_NOTE);
     }
-    installs
+    Some(commands)
 }
 
-/// If one script has `docker run --network host -v …/node1:…` for several folders, the nodes in them share a
-/// host.
-pub(crate) fn prove_hosts(model: &mut Model, scripts: &[LocatedScript]) {
-    for file in scripts {
-        let runs = file.script.docker_runs.iter();
-        let runs: Vec<_> =
-            runs.filter(|run| run.network.as_ref().and_then(|n| n.known()) == Some("host")).collect();
-        let starts_inside = file.script.starts.iter().any(|start| start.host.is_some());
-        for node in
-            model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == NetworkStack::SomeHost)
-        {
-            if !path::is_below(&node.folder, &file.folder) {
-                continue;
-            }
-
-            let is_its_folder = |volume: &Text| {
-                let source = volume.as_str().split(':').next().unwrap_or("");
-                let last = path::file_name(source.trim_end_matches('/'));
-                // A loop may mount one folder after the other.
-                let is_it = |part: &str| part == last || starts_inside && script::fits(last, part);
-                !last.is_empty() && node.folder.split('/').any(is_it)
-            };
-            let mut own = runs.iter().filter(|run| run.volumes.iter().any(is_its_folder));
-            let Some(run) = own.next() else { continue };
-            if own.next().is_none() {
-                node.run_volumes = run.volumes.clone();
-            }
-            node.stack = NetworkStack::Host(file.folder.clone());
-        }
+/// Adds the nodes that the script in `text` sets up itself, and returns `true` if there are any.
+///
+/// The starts, formats and edits are then removed from `commands`, because they are not meant for any other node.
+fn add_installed_nodes(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    text: &Text,
+    commands: &mut ClusterCommands,
+) -> bool {
+    if commands.starts.is_empty() && commands.formats.is_empty() {
+        return false;
     }
+    let edits_property_file =
+        commands.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"));
+    let may_install = edits_property_file || reader.says(text.file(), &[".tgz"]);
+    if !may_install || !installs::add_nodes(reader, model, text) {
+        return false;
+    }
+
+    commands.starts.clear();
+    commands.formats.clear();
+    commands.possible_edits.clear();
+    true
 }

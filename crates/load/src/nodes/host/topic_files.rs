@@ -1,99 +1,116 @@
-//! Property files with the settings of a topic, and the commands that apply them.
+//! Reads property files with the settings of a topic, and links them to the `kafka-configs` commands that apply them.
 
 use crate::shared::prelude::*;
 use crate::shared::properties::owner::TOPIC_NAMES;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Topic, TopicFile};
 
-const LIMIT: &str = "max.message.bytes";
-const NOTE: &str = "the settings of a topic";
+const SIZE_LIMIT_KEY: &str = "max.message.bytes";
+const FILE_NOTE: &str = "the settings of a topic";
 
-/// Words in the name of a file that do not name its topic.
-const PLAIN_WORDS: [&str; 8] =
+/// The words at the start or end of a file name that are not part of the topic's name.
+const GENERIC_WORDS: [&str; 8] =
     ["kafka", "topics", "topic", "configs", "config", "settings", "defaults", "default"];
 
-/// Adds a file. It gets its cluster later.
+type PathsByFileName = HashMap<String, Vec<String>>;
+
+/// Adds a topic's property file to the model. The file is assigned to a cluster later.
 pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, parsed: &Properties) {
     let value = |key: &str| Some(&parsed.properties.iter().rfind(|line| line.key.as_str() == key)?.value);
     let path = reader.sources.name(file);
 
-    let written = TOPIC_NAMES.into_iter().find_map(value).map(|name| name.as_str().trim());
-    let name = written.or_else(|| name_in(path)).map(str::to_owned);
-    let limit = value(LIMIT).cloned();
+    let explicit_name = TOPIC_NAMES.into_iter().find_map(value).map(|name| name.as_str().trim());
+    let name = explicit_name.or_else(|| topic_name_from_path(path)).map(str::to_owned);
+    let limit = value(SIZE_LIMIT_KEY).cloned();
 
-    reader.log.note(path, limit.is_some(), NOTE);
+    reader.log.note(path, limit.is_some(), FILE_NOTE);
     model.topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
 }
 
-/// `orders` for `orders.properties` and `topic-orders.properties`.
-fn name_in(file: &str) -> Option<&str> {
+/// Returns the topic that `file` is named after: `orders` for `orders.properties` and for `topic-orders.properties`.
+fn topic_name_from_path(file: &str) -> Option<&str> {
     const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
     let (mut name, _) = path::file_name(file).rsplit_once('.')?;
-    while let Some((_, rest)) = name.split_once(SEPARATORS).filter(|(word, _)| PLAIN_WORDS.contains(word)) {
+    while let Some((_, rest)) = name.split_once(SEPARATORS).filter(|(word, _)| GENERIC_WORDS.contains(word)) {
         name = rest;
     }
-    while let Some((rest, _)) = name.rsplit_once(SEPARATORS).filter(|(_, word)| PLAIN_WORDS.contains(word)) {
+    while let Some((rest, _)) = name.rsplit_once(SEPARATORS).filter(|(_, word)| GENERIC_WORDS.contains(word))
+    {
         name = rest;
     }
-    (!PLAIN_WORDS.contains(&name)).then_some(name)
+    (!GENERIC_WORDS.contains(&name)).then_some(name)
 }
 
-/// Gives each `kafka-configs --add-config-file` the settings of its file, if that is here.
-pub(super) fn give_to_commands(reader: &mut Reader<'_>, model: &mut Model) {
-    let asked = model.topics.iter().filter_map(path_of_file);
-    let names: HashSet<&str> = asked.map(path::file_name).collect();
-    if names.is_empty() {
+/// Gives the topic of each `kafka-configs --add-config-file` command the settings in that file, if the file can be found.
+///
+/// Such a file is then checked with its command, so it is removed from the separate topic files.
+pub(super) fn resolve_config_files(reader: &mut Reader<'_>, model: &mut Model) {
+    let file_names: HashSet<&str> =
+        model.topics.iter().filter_map(config_file_argument).map(path::file_name).collect();
+    if file_names.is_empty() {
         return;
     }
 
-    let mut namesakes = Namesakes::default();
-    for file in reader.files.listed(&|name| names.contains(name)) {
-        namesakes.entry(path::file_name(&file).to_owned()).or_default().push(file);
+    let mut paths_by_name = PathsByFileName::default();
+    for file in reader.files.listed(&|name| file_names.contains(name)) {
+        paths_by_name.entry(path::file_name(&file).to_owned()).or_default().push(file);
     }
-    let found = Vec::from_iter(model.topics.iter().map(|topic| find(model, topic, &namesakes)));
+    let paths =
+        Vec::from_iter(model.topics.iter().map(|topic| locate_config_file(model, topic, &paths_by_name)));
 
     let mut applied = HashSet::default();
-    for (topic, path) in model.topics.iter_mut().zip(found) {
+    for (topic, path) in model.topics.iter_mut().zip(paths) {
         let Some(path) = path else { continue };
         let Ok((file, parsed)) = reader.properties(&path) else { continue };
 
+        // The last entry is a stand-in for the settings in the file.
         topic.configs.pop();
         for line in &parsed.properties {
             topic.configs.push((line.key.clone(), placeholder::unknown(&line.value)));
         }
-        reader.log.note(&path, true, NOTE);
+        reader.log.note(&path, true, FILE_NOTE);
         applied.insert(file);
     }
     model.topic_files.entry(None).or_default().retain(|topic| !applied.contains(&topic.file));
 }
 
-/// The paths of the files with each name.
-type Namesakes = HashMap<String, Vec<String>>;
-
-fn path_of_file(topic: &Topic) -> Option<&str> {
+fn config_file_argument(topic: &Topic) -> Option<&str> {
     topic.unread_config_file().map(Text::as_str)
 }
 
-fn find(model: &Model, topic: &Topic, namesakes: &Namesakes) -> Option<String> {
-    let written = path_of_file(topic)?;
-    if let Some(process) = topic.process.and_then(|at| model.process(at)) {
-        return process.file_at(written);
+/// Returns the path of the file that the `--add-config-file` of `topic` refers to, unless it is missing or ambiguous.
+fn locate_config_file(model: &Model, topic: &Topic, paths_by_name: &PathsByFileName) -> Option<String> {
+    let argument = config_file_argument(topic)?;
+    if let Some(process) = topic.process.and_then(|process| model.process(process)) {
+        return process.file_at(argument);
     }
 
-    let all = namesakes.get(path::file_name(written))?;
-    let beside = path::join(&topic.folder, written);
-    if all.contains(&beside) {
-        return Some(beside);
+    let candidates = paths_by_name.get(path::file_name(argument))?;
+    let relative_to_script = path::join(&topic.folder, argument);
+    if candidates.contains(&relative_to_script) {
+        return Some(relative_to_script);
     }
 
     // The script may run in another folder, or on a host that gets a copy of the file.
-    let home =
+    let root =
         if by_name::is_for_scripts(&topic.folder) { path::parent(&topic.folder) } else { &topic.folder };
-    let mut near = all.iter().filter(|file| path::folders_above(file).any(|folder| folder == home));
-    let only = near.next()?;
-    if near.next().is_some() {
+    let mut below_root =
+        candidates.iter().filter(|file| path::folders_above(file).any(|folder| folder == root));
+    let first = below_root.next()?;
+    if below_root.next().is_some() {
         return None;
     }
-    Some(only.clone())
+    Some(first.clone())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::topic_name_from_path;
+
+    #[test]
+    fn generic_words_are_not_part_of_the_topic_name() {
+        assert_eq!(topic_name_from_path("a/topic-orders.config.properties"), Some("orders"));
+        assert_eq!(topic_name_from_path("topic-defaults.properties"), None);
+    }
 }
