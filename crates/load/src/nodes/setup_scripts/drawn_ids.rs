@@ -1,22 +1,27 @@
-//! Whether a script draws one cluster id for all nodes, or a new one for each.
+//! Decides whether a script generates one random cluster id for all nodes, or a new one for each node.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 
-/// A format command, in one round of its loop or one call of its function.
+/// One execution of a format command: one iteration of its loop, or one call of its function.
 pub(super) struct FormatRun<'r> {
     pub(super) format: FormatCall,
     pub(super) command: &'r Command,
-    /// Those that it may format, one at a time.
+    /// The nodes that this execution may format, one at a time.
     pub(super) nodes: Vec<&'r Node>,
 }
 
-/// The place of the id of `run`, if it is drawn again for another node. `all` are the runs of the script.
-pub(super) fn for_each_node(script: &Script, run: &FormatRun<'_>, all: &[FormatRun<'_>]) -> Option<Span> {
-    let place = place_of_id(&run.format)?;
-    let draws = draws(script, place);
-    let draw = draws.first()?;
-    let runs = Vec::from_iter(all.iter().filter(|other| place_of_id(&other.format) == Some(place)));
+/// Returns the span of the cluster id of `run`, if a new id is generated for another node. `all_runs` are all runs in `script`.
+pub(super) fn id_generated_per_node(
+    script: &Script,
+    run: &FormatRun<'_>,
+    all_runs: &[FormatRun<'_>],
+) -> Option<Span> {
+    let id_span = non_literal_id_span(&run.format)?;
+    let generators = id_generators(script, id_span);
+    let first_generator = generators.first()?;
+    let runs =
+        Vec::from_iter(all_runs.iter().filter(|other| non_literal_id_span(&other.format) == Some(id_span)));
 
     let mut nodes = Vec::from_iter(runs.iter().flat_map(|run| run.nodes.iter().copied()));
     nodes.order_by_key(|node| node.at);
@@ -24,55 +29,70 @@ pub(super) fn for_each_node(script: &Script, run: &FormatRun<'_>, all: &[FormatR
     if nodes.len() < 2 {
         return None;
     }
-    if draws.len() > 1 || draw.is_repeated {
-        // One round may draw an id for several commands.
-        return (draws.len() >= runs.len()).then_some(place);
-    }
 
-    let has_unfollowed_call =
+    let is_per_node = if generators.len() > 1 || first_generator.is_repeated {
+        // With fewer ids than runs, one iteration may generate an id for several format commands.
+        generators.len() >= runs.len()
+    } else {
+        is_executed_per_node(script, &runs, &nodes)
+    };
+    is_per_node.then_some(id_span)
+}
+
+/// Returns `true` if `script` has to be executed more than once for its `runs` to format all `nodes`.
+fn is_executed_per_node(script: &Script, runs: &[&FormatRun<'_>], nodes: &[&Node]) -> bool {
+    // A function call that was not expanded may repeat a format command.
+    let has_unexpanded_call =
         script.commands.iter().any(|command| script.functions.contains(command.program()));
-    if has_unfollowed_call || !runs.iter().all(|run| runs_once(run.command)) {
-        return None;
+    if has_unexpanded_call || !runs.iter().all(|run| runs_once(run.command)) {
+        return false;
     }
-    // Either the script has too few commands for its nodes, or each machine picks its own.
-    let is_picked = runs.iter().all(|run| run.command.is_conditional && run.command.hosts.is_empty());
-    (nodes.len() > runs.len() || is_picked && are_apart(&nodes)).then_some(place)
+
+    // Either the script has too few format commands for its nodes, or each machine picks its own, as in `case $(hostname) in`.
+    let are_local_branches =
+        runs.iter().all(|run| run.command.is_conditional && run.command.hosts.is_empty());
+    nodes.len() > runs.len() || (are_local_branches && are_on_separate_machines(nodes))
 }
 
-/// Does each of them have a machine of its own?
-pub(super) fn are_apart(nodes: &[&Node]) -> bool {
-    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| one.is_on_other_machine_than(next))
+/// Returns `true` if each of `nodes` is known to be on another machine than the next.
+pub(super) fn are_on_separate_machines(nodes: &[&Node]) -> bool {
+    nodes.iter().zip(nodes.iter().skip(1)).all(|(node, next)| node.is_on_other_machine_than(next))
 }
 
-fn place_of_id(format: &FormatCall) -> Option<Span> {
+/// Returns the span of the cluster id of `format`, if the id is random or unknown.
+fn non_literal_id_span(format: &FormatCall) -> Option<Span> {
     match format.cluster_id.as_ref()? {
-        FormatClusterId::Random(place) | FormatClusterId::Unknown(place) => Some(*place),
+        FormatClusterId::Random(span) | FormatClusterId::Unknown(span) => Some(*span),
         FormatClusterId::Known(_) => None,
     }
 }
 
-/// Neither in a loop, nor behind a program such as `xargs` or `pssh`.
+/// Returns `true` if a format command is neither in a loop nor run by a program such as `xargs` or `pssh`.
 fn runs_once(command: &Command) -> bool {
     let program = command.program();
     !command.is_repeated && (program.starts_with("kafka-storage") || script::is_shell(program))
 }
 
-/// Each time that the `$(…)` at `place` gives a new id. `$(cat id || kafka-storage random-uuid)` may give an old one.
-fn draws(script: &Script, place: Span) -> Vec<&Command> {
+/// Returns each execution of the command that generates the id for the `$(…)` at `id_span`.
+///
+/// Only the first command in the substitution is considered, because `$(cat id || kafka-storage random-uuid)` may reuse an old id.
+fn id_generators(script: &Script, id_span: Span) -> Vec<&Command> {
     let commands = || script.commands.iter().filter(|command| !command.delegates);
-    let is_inside = |command: &&Command| command.is_substituted() && place.contains(command.span);
-    let Some(first) = commands().find(is_inside) else { return Vec::new() };
-    if is_draw(first) {
+    let is_in_substitution = |command: &&Command| command.is_substituted() && id_span.contains(command.span);
+    let Some(first) = commands().find(is_in_substitution) else { return Vec::new() };
+    if generates_random_id(first) {
         return commands().filter(|command| command.span == first.span).collect();
     }
 
-    // `kafka-storage random-uuid > id`, then `$(cat id)`
-    let writes_it =
+    // The id may pass through a file: `kafka-storage random-uuid > id`, then `$(cat id)`.
+    let writes_id_file =
         |command: &Command| command.writes.iter().any(|file| first.texts().eq(["cat", file.as_str()]));
-    commands().filter(|command| is_draw(command) && !command.is_conditional && writes_it(command)).collect()
+    commands()
+        .filter(|command| generates_random_id(command) && !command.is_conditional && writes_id_file(command))
+        .collect()
 }
 
-fn is_draw(command: &Command) -> bool {
+fn generates_random_id(command: &Command) -> bool {
     command
         .texts()
         .any(|word| matches!(word, "random-uuid" | "/proc/sys/kernel/random/uuid" | "/dev/urandom"))

@@ -1,127 +1,68 @@
-//! The firewalls that scripts set up on the machines of nodes.
+//! Works out the firewalls that scripts and cloud-init files set up on the machines of nodes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::firewall_changes::{self, ScriptFirewallChanges};
 use super::nearby::is_named_in;
 use super::script_nodes::{self, ScriptNodeFinder};
-use crate::shared::firewall::changes::{self, FirewallChange, FirewallStep};
-use crate::shared::firewall::{reloads, replay, tasks};
+use crate::shared::firewall::changes::FirewallStep;
+use crate::shared::firewall::{replay, tasks};
 use crate::shared::prelude::*;
 use crate::shared::shell::cloud_init;
-use kraftlint_model::network::firewall::{Firewall, FirewallAction, FirewallManager, FirewallRule};
+use kraftlint_model::network::firewall::{Firewall, FirewallRule};
 
-/// What one script does to firewalls.
-struct Changes {
-    /// Each with the host that its command is sent to, if that is known.
-    steps: Vec<(Option<String>, FirewallStep)>,
-    /// Those hosts, each once.
-    hosts: Vec<String>,
-}
+const DEFAULT_KAFKA_PORT: u16 = 9092;
 
-/// A script, as it concerns one machine.
-#[derive(PartialEq, Eq, Hash)]
-struct Part {
-    script: FileId,
-    /// Those of its hosts that are this machine.
-    hosts: Vec<String>,
-}
-
-/// The scripts of one machine.
-#[derive(Default, PartialEq, Eq, Hash)]
-struct Machine {
-    own: Vec<Part>,
-    /// Those that may be for another machine. They close nothing.
-    possible: Vec<Part>,
-}
-
-/// Gives the nodes their firewalls.
+/// Gives each node the firewalls that the scripts among `files` set up on its machine.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
-    let mut scripts = Vec::new();
-    for (candidate, file) in files {
-        let Some(script) = commands(reader, candidate, *file) else { continue };
-        let starts = script.commands.iter().any(starts_kafka);
-        scripts.push((script_nodes::is_aside(reader, model, *file), *file, starts, Changes::new(&script)));
-    }
-    scripts.retain(|(.., changes)| !changes.steps.is_empty());
-    // One in a folder such as `old` only counts for a machine that has no other.
-    scripts.order_by_key(|(is_aside, ..)| *is_aside);
+    let mut scripts = find_scripts(reader, model, files);
+    // A script in a folder such as `old` only applies to a machine that has no other, so it is matched last.
+    scripts.order_by_key(|script| script.is_in_side_folder);
 
-    let mut reach = ScriptNodeFinder::new(model);
-    let mut machines: BTreeMap<NodeRef, Machine> = BTreeMap::new();
-    let mut by_script = HashMap::default();
-    for (is_aside, file, starts, changes) in scripts {
-        let named = reach.nodes(reader, file);
-        // Without a sign of its machine, it may still open a port on any.
-        let nodes = if named.is_empty() { reach.near(reader, file) } else { named.clone() };
-        let is_for_kafka = named.len() == 1 || starts;
-
-        let mut is_used = false;
-        for node in nodes {
-            let hosts = changes.hosts.iter().filter(|host| is_named_in(node, host)).cloned().collect();
-            let part = Part { script: file, hosts };
-            let machine = machines.entry(node.at).or_default();
-            let is_spare = is_aside && !machine.own.is_empty();
-
-            let ports = node.listener_ports();
-            let is_for_node = |step: FirewallStep| is_for_kafka || names_port(&step, &ports);
-            if !named.is_empty() && !is_spare && changes.in_part(&part).any(is_for_node) {
-                machine.own.push(part);
-                is_used = true;
-            } else {
-                machine.possible.push(part);
-            }
-        }
-        if is_used && model.scripts.get(file).is_some_and(|script| !script.is_for_kafka) {
-            let parsed = reader.script(file);
-            reader.log.note(reader.sources.name(file), true, "commands for a firewall");
+    let mut finder = ScriptNodeFinder::new(model);
+    let mut machines: BTreeMap<NodeRef, MachineScripts> = BTreeMap::new();
+    let mut changes_by_script = HashMap::default();
+    for script in scripts {
+        let is_used = script.add_to_machines(reader, &mut finder, &mut machines);
+        // A script with commands for Kafka is already logged as used.
+        if is_used && model.scripts.get(script.file).is_some_and(|file| !file.is_for_kafka) {
+            let parsed = reader.script(script.file);
+            reader.log.note(reader.sources.name(script.file), true, "commands for a firewall");
             reader.log.comments.extend(&parsed.comments);
         }
-        by_script.insert(file, changes);
+        changes_by_script.insert(script.file, script.changes);
     }
 
+    // Machines with the same scripts share the result.
     let mut replayed = HashMap::default();
-    for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
-        let firewalls = replayed.entry(machine).or_insert_with_key(|machine| machine.firewalls(&by_script));
-        let Some(node) = model.nodes.get_mut(at) else { continue };
+    for (node_ref, machine) in machines.into_iter().filter(|(_, machine)| !machine.likely.is_empty()) {
+        let firewalls =
+            replayed.entry(machine).or_insert_with_key(|machine| machine.replay(&changes_by_script));
+        let Some(node) = model.nodes.get_mut(node_ref) else { continue };
         node.scripted.firewalls.clone_from(firewalls);
     }
 }
 
-impl Machine {
-    /// `None` if none is on.
-    fn firewalls(&self, scripts: &HashMap<FileId, Changes>) -> Option<Arc<[Firewall]>> {
-        let steps = |parts: &[Part]| -> Vec<FirewallStep> {
-            parts.iter().filter_map(|part| Some(scripts.get(&part.script)?.in_part(part))).flatten().collect()
-        };
-        let mut all = Vec::from_iter(steps(&self.possible).iter().filter_map(opening));
-        all.extend(steps(&self.own));
-
-        let firewalls = replay::firewalls(&all);
-        (!firewalls.is_empty()).then(|| firewalls.into())
+/// Returns the scripts among `files` that change a firewall.
+fn find_scripts(reader: &Reader<'_>, model: &Model, files: &[(Candidate, FileId)]) -> Vec<FirewallScript> {
+    let mut scripts = Vec::new();
+    for (candidate, file) in files {
+        let Some(script) = host_commands(reader, candidate.role, *file) else { continue };
+        scripts.push(FirewallScript {
+            file: *file,
+            starts_kafka: script.commands.iter().any(firewall_changes::starts_kafka),
+            is_in_side_folder: script_nodes::is_in_side_folder(reader, model, *file),
+            changes: ScriptFirewallChanges::new(&script),
+        });
     }
+    scripts.retain(|script| !script.changes.is_empty());
+    scripts
 }
 
-impl Changes {
-    fn new(script: &Script) -> Changes {
-        let host = |command: &Command| command.hosts.first().and_then(Text::known).map(str::to_owned);
-        let steps = Vec::from_iter(steps(script).into_iter().map(|(command, step)| (host(command), step)));
-        Changes { hosts: distinct(steps.iter().filter_map(|(host, _)| host.clone())), steps }
-    }
-
-    fn in_part(&self, part: &Part) -> impl Iterator<Item = FirewallStep> {
-        self.steps.iter().filter_map(|(host, step)| {
-            if host.as_ref().is_none_or(|host| part.hosts.contains(host)) {
-                return Some(step.clone());
-            }
-            // It may be another name of this machine.
-            opening(step).filter(|_| !step.change.rules().is_empty())
-        })
-    }
-}
-
-fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<Script> {
-    match candidate.role {
+/// Returns the commands of a host's script that mentions a firewall, or of a cloud-init file that mentions Kafka.
+fn host_commands(reader: &Reader<'_>, role: Role, file: FileId) -> Option<Script> {
+    match role {
         Role::Script
             if reader.script_mentions(file, &tasks::SIGNS) && !reader.in_containers.contains(&file) =>
         {
@@ -135,86 +76,93 @@ fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<
     }
 }
 
-/// The changes to a firewall, each with its command.
-fn steps(script: &Script) -> Vec<(&Command, FirewallStep)> {
-    let (mut commands, mut steps) = (Vec::new(), Vec::new());
-    let mut is_final = false;
-    for command in script.commands.iter().filter(|command| !command.delegates) {
-        let mut found = tasks::of_command(command, command.span);
-        if found.is_empty()
-            && let Some(change) = unfollowed(command)
-        {
-            found = changes::in_any(&change, command.span);
+/// A script that changes a firewall.
+struct FirewallScript {
+    file: FileId,
+    starts_kafka: bool,
+    /// Whether the script is in a folder such as `old` or `examples`.
+    is_in_side_folder: bool,
+    changes: ScriptFirewallChanges,
+}
+
+impl FirewallScript {
+    /// Adds this script to the machine of each node that it may affect. Returns `true` if it is likely to run on any of them.
+    fn add_to_machines(
+        &self,
+        reader: &mut Reader<'_>,
+        finder: &mut ScriptNodeFinder<'_>,
+        machines: &mut BTreeMap<NodeRef, MachineScripts>,
+    ) -> bool {
+        let targets = finder.target_nodes(reader, self.file);
+        let has_targets = !targets.is_empty();
+        let is_for_kafka_machine = targets.len() == 1 || self.starts_kafka;
+        // A script whose machine is unknown may still open a port on any nearby machine.
+        let nodes = if has_targets { targets } else { finder.nearby_nodes(reader, self.file) };
+
+        let mut is_used = false;
+        for node in nodes {
+            let hosts =
+                self.changes.remote_hosts.iter().filter(|host| is_named_in(node, host)).cloned().collect();
+            let run = ScriptRun { script: self.file, hosts };
+            let machine = machines.entry(node.at).or_default();
+            let is_superseded = self.is_in_side_folder && !machine.likely.is_empty();
+
+            let ports = node.listener_ports();
+            let concerns_node = |step: FirewallStep| is_for_kafka_machine || names_kafka_port(&step, &ports);
+            if has_targets && !is_superseded && self.changes.steps_on_machine(&run.hosts).any(concerns_node) {
+                machine.likely.push(run);
+                is_used = true;
+            } else {
+                machine.possible.push(run);
+            }
         }
-
-        // Such a script does not leave the reload to somebody else.
-        is_final |= found.iter().any(|step| matches!(step.change, FirewallChange::Reload))
-            || !steps.is_empty() && starts_kafka(command);
-        steps.extend(found);
-        commands.resize(steps.len(), command);
+        is_used
     }
-
-    reloads::settle(&mut steps, is_final);
-    commands.into_iter().zip(steps).collect()
 }
 
-/// What a command may do that touches the files of a firewall, or hands rules to it in a way that is not followed.
-fn unfollowed(command: &Command) -> Option<FirewallChange> {
-    const FILES: [&str; 3] = ["/etc/ufw", "/etc/default/ufw", "/firewalld/"];
-    const CLOSING: [&str; 5] = ["ufw deny", "ufw reject", "ufw delete", "--remove-port", "--add-rich"];
-    const OPENING: [&str; 3] = ["ufw allow", "--add-port", "--add-service"];
-    if matches!(command.program(), "ufw" | "firewall-cmd") {
-        return None;
-    }
-
-    let has = |parts: &[&str]| {
-        let mut words = command.texts().chain(command.writes.iter().map(Text::as_str));
-        words.any(|word| parts.iter().any(|part| word.contains(part)))
+/// Returns `true` if `step` adds or removes a rule for Kafka's default port or for one of `listener_ports`.
+fn names_kafka_port(step: &FirewallStep, listener_ports: &[u16]) -> bool {
+    let covers_kafka_port = |rule: &FirewallRule| {
+        listener_ports.iter().chain(&[DEFAULT_KAFKA_PORT]).any(|port| rule.ports.contains(port))
     };
-    if has(&FILES) || has(&CLOSING) || command.has_word("deny") {
-        return Some(FirewallChange::unknown(command.span));
-    }
-    (has(&OPENING) || command.has_word("allow")).then(|| FirewallChange::may_open(command.span))
-}
-
-fn starts_kafka(command: &Command) -> bool {
-    let is_unit = |word: &str| matches!(word.trim_end_matches(".service"), "kafka" | "confluent-kafka");
-    let starts = command.texts().any(|word| matches!(word, "start" | "restart" | "--now"));
-    script::starts_server(command)
-        || command.program() == "systemctl" && starts && command.texts().any(is_unit)
-}
-
-/// Does one of its rules name Kafka's usual port, or one of `ports`?
-fn names_port(step: &FirewallStep, ports: &[u16]) -> bool {
-    let is_for_kafka =
-        |rule: &FirewallRule| ports.iter().chain(&[9092]).any(|port| rule.ports.contains(port));
     let mut rules = step.change.rules().iter().chain(step.change.removed());
-    rules.any(|rule| *rule.ports.start() > 0 && is_for_kafka(rule))
+    // A rule for all ports starts at 0, and says nothing about Kafka.
+    rules.any(|rule| *rule.ports.start() > 0 && covers_kafka_port(rule))
 }
 
-/// What is left of a change that may be for another machine.
-fn opening(step: &FirewallStep) -> Option<FirewallStep> {
-    let change = match &step.change {
-        FirewallChange::Add(_) | FirewallChange::Loose(_) if !step.change.is_outgoing() => {
-            FirewallChange::Loose(
-                step.change
-                    .rules()
-                    .iter()
-                    .filter(|rule| rule.allows())
-                    .map(FirewallRule::uncertain)
-                    .collect(),
-            )
-        }
-        FirewallChange::Remove(_)
-            if step.change.removed().iter().any(|rule| rule.action == FirewallAction::Deny) =>
-        {
-            FirewallChange::may_open(step.place)
-        }
-        FirewallChange::DefaultZone(zone) if zone != "public" => FirewallChange::may_open(step.place),
-        FirewallChange::Stop | FirewallChange::Disable => FirewallChange::may_open(step.place),
-        // It only counts if another script has rules for Kafka in this firewall.
-        FirewallChange::Start if step.manager == FirewallManager::Ufw => FirewallChange::Start,
-        _ => return None,
-    };
-    Some(FirewallStep { change, ..*step })
+/// A script as it affects one machine.
+#[derive(PartialEq, Eq, Hash)]
+struct ScriptRun {
+    script: FileId,
+    /// The script's remote hosts that are names of this machine.
+    hosts: Vec<String>,
+}
+
+/// The firewall scripts of one machine.
+#[derive(Default, PartialEq, Eq, Hash)]
+struct MachineScripts {
+    /// The scripts that are assumed to run on this machine.
+    likely: Vec<ScriptRun>,
+    /// The scripts that may be for another machine. They can open a port, but are not assumed to close one.
+    possible: Vec<ScriptRun>,
+}
+
+impl MachineScripts {
+    /// Returns the firewalls that are active after the scripts have run, or `None` if there are none.
+    fn replay(&self, changes_by_script: &HashMap<FileId, ScriptFirewallChanges>) -> Option<Arc<[Firewall]>> {
+        let steps_of = |runs: &[ScriptRun]| {
+            let mut steps = Vec::new();
+            for run in runs {
+                let Some(changes) = changes_by_script.get(&run.script) else { continue };
+                steps.extend(changes.steps_on_machine(&run.hosts));
+            }
+            steps
+        };
+        let mut steps =
+            Vec::from_iter(steps_of(&self.possible).iter().filter_map(firewall_changes::as_uncertain));
+        steps.extend(steps_of(&self.likely));
+
+        let firewalls = replay::firewalls(&steps);
+        (!firewalls.is_empty()).then(|| firewalls.into())
+    }
 }

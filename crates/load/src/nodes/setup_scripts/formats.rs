@@ -1,7 +1,8 @@
-//! The nodes of a format command that does not name one: `-c "$(hostname)/server.properties"`, or a path that each host has.
+//! Matches format commands with nodes when the config path does not identify one node, as in `-c "$(hostname)/server.properties"`,
+//! or with a path that every host has.
 //!
 //! A format command's options are not checked if another command may format the node, if the script chooses them
-//! by host, or if it is named like `format-first.sh`. A random cluster id is still reported, and the help mentions the name.
+//! by host, or if it is named like `format-first.sh`. A random cluster id is still reported, and the help text mentions the name.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -16,53 +17,66 @@ use kraftlint_model::scripts::machine_setup::DrawnId;
 use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
 
-/// Gives each node the only command that may format it, and the id that is drawn for it alone.
+/// Records for each node the only command that may format it, and whether it gets a random cluster id of its own.
+// RENAME assign_to_nodes
 pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
-    let mut scripts: HashMap<FileId, Script> = HashMap::default();
-    let mut reach = ScriptNodeFinder::new(model);
-    let mut by_node = Groups::default();
-    for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
-        let members = LazyCell::new(|| Members::new(model, cluster));
-        for file in formatting_scripts(reader, model, cluster) {
-            let script = scripts.entry(file).or_insert_with(|| script_nodes::unrolled(reader, file));
-            let reached = reach.nodes(reader, file);
-            let runs = runs(reader, &reached, &members, file, script);
-            let name = script_nodes::below_setup(reader, model, file);
-            for run in &runs {
-                let choice = Choice::of(script, run, &runs, narrowing_word(&name, &run.format));
-                run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
-            }
-        }
-    }
-
-    for (at, choices) in by_node {
-        let Some(Node { formats, scripted, .. }) = model.nodes.get_mut(at) else { continue };
-        if choices.iter().all(|choice| choice.drawn_id.is_some()) {
-            scripted.drawn_id = choices
+    for (node_ref, candidates) in collect_candidates(reader, model, clusters) {
+        let Some(Node { formats, scripted, .. }) = model.nodes.get_mut(node_ref) else { continue };
+        if candidates.iter().all(|candidate| candidate.drawn_id.is_some()) {
+            // Prefer a script that every host seems to run.
+            scripted.drawn_id = candidates
                 .iter()
-                .filter_map(|choice| choice.drawn_id.clone())
+                .filter_map(|candidate| candidate.drawn_id.clone())
                 .min_by_key(|id| id.narrowed_by.is_some());
         }
         if formats.is_empty()
-            && let [only] = choices.as_slice()
+            && let [only] = candidates.as_slice()
         {
             scripted.format.clone_from(&only.format);
         }
     }
 }
 
+/// Returns the commands that may format each node, for the clusters with several nodes.
+fn collect_candidates(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    clusters: &Clusters,
+) -> Groups<NodeRef, FormatCandidate> {
+    let mut scripts: HashMap<FileId, Script> = HashMap::default();
+    let mut finder = ScriptNodeFinder::new(model);
+    let mut candidates = Groups::default();
+    for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
+        let members = LazyCell::new(|| Members::new(model, cluster));
+        for file in formatting_scripts(reader, model, cluster) {
+            let script = scripts.entry(file).or_insert_with(|| script_nodes::unrolled(reader, file));
+            let target_nodes = finder.target_nodes(reader, file);
+            let runs = format_runs(reader, &target_nodes, &members, file, script);
+            let script_path = script_nodes::path_below_setup(reader, model, file);
+            for run in &runs {
+                let candidate =
+                    FormatCandidate::new(script, run, &runs, narrowing_word(&script_path, &run.format));
+                for node in &run.nodes {
+                    candidates.add(node.at, candidate.clone());
+                }
+            }
+        }
+    }
+    candidates
+}
+
 /// The nodes of a cluster.
 #[derive(Default)]
 struct Members<'m> {
     all: HashSet<NodeRef>,
-    /// Those outside containers, by the commands that name them.
+    /// The standalone KRaft nodes, by the span of each format command that is already known to format them.
     by_format: HashMap<Span, Vec<&'m Node>>,
 }
 
 impl<'m> Members<'m> {
     fn new(model: &'m Model, cluster: &Cluster) -> Members<'m> {
         let mut members = Members { all: cluster.nodes.iter().copied().collect(), ..Members::default() };
-        for node in cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_plain(node)) {
+        for node in standalone_kraft_nodes(model, cluster) {
             for command in distinct(node.formats.iter().map(|format| format.span)) {
                 members.by_format.entry(command).or_default().push(node);
             }
@@ -71,37 +85,43 @@ impl<'m> Members<'m> {
     }
 }
 
-/// One way in which a node may be formatted.
+/// A command that may format a node.
 #[derive(Clone)]
-struct Choice {
-    /// `None` if some of its nodes may skip it.
+struct FormatCandidate {
+    /// The command, or `None` if some of its nodes may skip it.
     format: Option<FormatCall>,
+    /// The cluster id, if a new one is generated for each node.
     drawn_id: Option<DrawnId>,
 }
 
-impl Choice {
-    fn of(
+impl FormatCandidate {
+    fn new(
         script: &Script,
         run: &FormatRun<'_>,
-        all: &[FormatRun<'_>],
+        all_runs: &[FormatRun<'_>],
         narrowing_word: Option<&str>,
-    ) -> Choice {
+    ) -> FormatCandidate {
         let narrowed_by = if run.nodes.len() > 1 { narrowing_word.map(str::to_owned) } else { None };
-        let is_for_all = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
-        let place =
-            if is_for_all || all.len() > 1 { drawn_ids::for_each_node(script, run, all) } else { None };
+        let formats_all_nodes = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
+        // A script's only format command may run on just one host, in which case one id is generated.
+        let id_span = if formats_all_nodes || all_runs.len() > 1 {
+            drawn_ids::id_generated_per_node(script, run, all_runs)
+        } else {
+            None
+        };
 
         let is_standalone = run.format.standalone.is_some();
-        Choice {
-            format: (is_for_all && narrowed_by.is_none()).then(|| run.format.clone()),
-            drawn_id: place.map(|place| DrawnId { place, narrowed_by, is_standalone }),
+        FormatCandidate {
+            format: (formats_all_nodes && narrowed_by.is_none()).then(|| run.format.clone()),
+            drawn_id: id_span.map(|place| DrawnId { place, narrowed_by, is_standalone }),
         }
     }
 }
 
+/// Returns the scripts and CI pipelines that have a format command for `cluster`, and do not run in a container.
 fn formatting_scripts(reader: &Reader<'_>, model: &Model, cluster: &Cluster) -> BTreeSet<FileId> {
-    let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)).filter(|node| is_plain(node));
-    let formats = nodes.flat_map(|node| &node.formats).chain(&cluster.formats);
+    let formats =
+        standalone_kraft_nodes(model, cluster).flat_map(|node| &node.formats).chain(&cluster.formats);
     let mut files = BTreeSet::from_iter(formats.map(|format| format.span.file));
     files.retain(|file| {
         model.scripts.get(*file).is_some() || pipelines::top(reader.sources.name(*file)).is_some()
@@ -110,20 +130,25 @@ fn formatting_scripts(reader: &Reader<'_>, model: &Model, cluster: &Cluster) -> 
     files
 }
 
-fn is_plain(node: &Node) -> bool {
-    node.process.is_none() && node.host.is_none() && node.built.is_none() && node.is_kraft()
+fn standalone_kraft_nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+    cluster.nodes.iter().filter_map(|node| model.node(*node)).filter(|node| is_standalone_kraft_node(node))
 }
 
-fn runs<'r>(
+fn is_standalone_kraft_node(node: &Node) -> bool {
+    script_nodes::is_standalone(node) && node.is_kraft()
+}
+
+/// Returns each execution of a format command in `script`, with the `members` that it may format. Returns none if the budget runs out.
+fn format_runs<'r>(
     reader: &mut Reader<'_>,
-    reached: &[&'r Node],
+    target_nodes: &[&'r Node],
     members: &Members<'r>,
     file: FileId,
     script: &'r Script,
 ) -> Vec<FormatRun<'r>> {
     let formats = script.formats();
-    let per_format = reached.len() * script_nodes::PER_NODE + script.commands.len();
-    if !reader.log.affords(file, formats.len() * per_format) {
+    let steps_per_format = target_nodes.len() * script_nodes::STEPS_PER_NODE + script.commands.len();
+    if !reader.log.affords(file, formats.len() * steps_per_format) {
         return Vec::new();
     }
 
@@ -132,62 +157,71 @@ fn runs<'r>(
     for format in formats {
         let Some(command) = commands.find(|command| command.span == format.span) else { break };
         let mut nodes = match members.by_format.get(&format.span) {
-            Some(named) => named.clone(),
-            None => likely_nodes(&reader.sources, reached.to_vec(), &format),
+            Some(known_nodes) => known_nodes.clone(),
+            None => likely_nodes(&reader.sources, target_nodes.to_vec(), &format),
         };
-        // It may just as well be for the other cluster.
+        // A command that also matches a node of another cluster may be meant for that cluster.
         if !nodes.iter().all(|node| members.all.contains(&node.at)) {
             nodes.clear();
         }
         runs.push(FormatRun { format, command, nodes });
     }
 
-    // Each run is compared with the nodes of all others.
+    // The caller compares each run with the nodes of all runs.
     let steps = runs.len() * runs.iter().map(|run| run.nodes.len()).sum::<usize>();
     if reader.log.affords(file, steps) { runs } else { Vec::new() }
 }
 
+/// Returns the `nodes` without a known format command that `format` is probably for, going by its host and config path.
 fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &FormatCall) -> Vec<&'m Node> {
     let Some(config) = format.config.as_ref().map(Text::as_str) else { return Vec::new() };
-    nodes.retain(|node| is_plain(node));
+    nodes.retain(|node| is_standalone_kraft_node(node));
     if let Some(host) = format.host.as_ref().and_then(Text::known) {
         nodes.retain(|node| is_named_in(node, host));
     }
 
-    if !script_nodes::keep_likeliest(sources, &mut nodes, config) {
-        // Each host gets a copy of its file under this name.
-        script_nodes::keep_role(&mut nodes, path::file_name(config));
-        nodes.retain(|_| script_nodes::is_installed(config));
+    if !script_nodes::retain_best_path_matches(sources, &mut nodes, config) {
+        // No node's file has this name, but each host may get a copy of its file at a path such as `/etc/kafka/broker.properties`.
+        if !script_nodes::is_installed_path(config) {
+            return Vec::new();
+        }
+        script_nodes::retain_role_in_name(&mut nodes, path::file_name(config));
     }
 
-    // On one machine, one path is one file.
-    let varies = config.get(config.find('/').unwrap_or(0)..).is_some_and(|rest| rest.has_hole());
-    if !varies && !drawn_ids::are_apart(&nodes) {
+    // A fixed path can only be the file of one node on each machine. An unknown first folder, such as `$KAFKA_HOME`, counts as fixed.
+    let after_first_folder = config.get(config.find('/').unwrap_or(0)..);
+    let path_varies = after_first_folder.is_some_and(|rest| rest.has_hole());
+    if !path_varies && !drawn_ids::are_on_separate_machines(&nodes) {
         return Vec::new();
     }
     nodes.retain(|node| node.formats.is_empty());
     nodes
 }
 
-/// May the command only be for a certain host?
+/// Returns `true` if `script` may run the `format` command on some hosts only.
 fn may_skip_hosts(script: &Script, format: &Command) -> bool {
-    if !format.hosts.is_empty() && !format.is_repeated {
+    let is_sent_to_one_host = !format.hosts.is_empty() && !format.is_repeated;
+    if is_sent_to_one_host {
         return true;
     }
-    let before = || script.commands.iter().take_while(|command| command.span != format.span);
-    let leaves = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
-    if !format.is_conditional && !before().any(leaves) {
+
+    let earlier_commands = || script.commands.iter().take_while(|command| command.span != format.span);
+    let exits = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
+    if !format.is_conditional && !earlier_commands().any(exits) {
         return false;
     }
 
-    // A loop or a test for formatted storage treats all hosts alike.
+    // A comparison may select a host, whereas a loop or a test for formatted storage treats all hosts alike.
     let compares =
         |command: &Command| command.texts().any(|word| matches!(word, "=" | "==" | "!=" | "=~" | "-eq"));
-    before().any(compares) || !format.is_repeated && !script.mentions("meta.properties")
+    earlier_commands().any(compares) || (!format.is_repeated && !script.mentions("meta.properties"))
 }
 
-/// A list of all controllers is meant for each of them, even if its script has `backup` in its name.
-fn narrowing_word<'n>(script: &'n str, format: &FormatCall) -> Option<&'n str> {
-    let is_for_all = format.initial_controllers.is_some() && !by_name::is_retired(path::parent(script));
-    by_name::narrowing_word(script).filter(|word| !(is_for_all && by_name::is_retired(word)))
+/// Returns the word in `script_path` which suggests that not every host runs the script, such as `first` in `format-first.sh`.
+fn narrowing_word<'p>(script_path: &'p str, format: &FormatCall) -> Option<&'p str> {
+    let word = by_name::narrowing_word(script_path)?;
+    // `--initial-controllers` is meant for every controller, even if the script's file name has a word such as `backup`.
+    let is_for_all_controllers =
+        format.initial_controllers.is_some() && !by_name::is_retired(path::parent(script_path));
+    if is_for_all_controllers && by_name::is_retired(word) { None } else { Some(word) }
 }

@@ -1,9 +1,10 @@
 //! Infers what scripts and systemd units do on the machines of nodes, such as formatting storage or setting up a firewall.
 //!
-//! The files rarely say where a script runs. So the result is only likely, and no error may depend on it.
+//! The files rarely say where a script runs, so the results are only likely, and no error may depend on them.
 
 pub(crate) mod directory_ids;
 mod drawn_ids;
+mod firewall_changes;
 pub(crate) mod firewalls;
 pub(crate) mod formats;
 mod nearby;

@@ -1,4 +1,4 @@
-//! Units and scripts that start Kafka with another file than the one that has the settings of its node.
+//! Finds units and scripts that start Kafka with a different file from the one that has the node's settings.
 
 use std::collections::BTreeMap;
 
@@ -10,81 +10,88 @@ use kraftlint_reading::text::Holes as _;
 const ZOOKEEPER_SAMPLE: &str = "config/server.properties";
 const KRAFT_SAMPLE: &str = "config/kraft/server.properties";
 
-/// The paths that the scripts of one machine use.
+/// The config paths in the scripts of one node's machine.
 #[derive(Default)]
-struct Paths {
+struct MachinePaths {
     started: Vec<Text>,
     formatted: Vec<Text>,
-    /// Those of `formatted` that are most like the node's file.
-    own: Vec<Text>,
+    /// The paths in `formatted` that match no other node's file better than this node's.
+    formatted_for_node: Vec<Text>,
     /// The targets of copies, links and edits.
     written: Vec<Text>,
-    /// A command starts something that may be meant to run beside the node.
-    starts_others: bool,
-    starts_zookeeper_sample: bool,
+    /// Whether a script starts ZooKeeper, or the file of a node that is not a sample. The started path is then probably intended.
+    starts_configured_server: bool,
+    /// Whether a script starts the file of a node that is not in KRaft mode.
+    starts_zookeeper_mode: bool,
 }
 
-/// Notes both paths in each such node.
+/// Records both paths on each node whose settings are at one path, while its scripts start Kafka with another.
+// RENAME record_path_mismatches
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let mut by_node: BTreeMap<NodeRef, Paths> = BTreeMap::new();
-    let mut reach = ScriptNodeFinder::new(model);
+    let mut paths_by_node: BTreeMap<NodeRef, MachinePaths> = BTreeMap::new();
+    let mut finder = ScriptNodeFinder::new(model);
     for script in model.scripts.iter() {
-        let has_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
-        if has_paths
+        let may_have_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
+        if may_have_paths
             && !reader.in_containers.contains(&script.file)
-            && !script_nodes::is_aside(reader, model, script.file)
+            && !script_nodes::is_in_side_folder(reader, model, script.file)
         {
-            collect(reader, &mut reach, script, &mut by_node);
+            collect_paths(reader, &mut finder, script, &mut paths_by_node);
         }
     }
 
-    for (at, paths) in by_node {
-        let Some(node) = model.nodes.get_mut(at) else { continue };
-        node.other_file = other_file(&reader.sources, node, &paths).map(Box::new);
+    for (node_ref, paths) in paths_by_node {
+        let Some(node) = model.nodes.get_mut(node_ref) else { continue };
+        node.other_file = find_mismatch(&reader.sources, node, &paths).map(Box::new);
     }
 }
 
-fn collect(
+/// Adds the config paths in `script` to each standalone node on whose machine it runs.
+fn collect_paths(
     reader: &mut Reader<'_>,
-    reach: &mut ScriptNodeFinder<'_>,
+    finder: &mut ScriptNodeFinder<'_>,
     script: &ScriptFile,
-    by_node: &mut BTreeMap<NodeRef, Paths>,
+    paths_by_node: &mut BTreeMap<NodeRef, MachinePaths>,
 ) {
-    let mut nodes = reach.nodes(reader, script.file);
-    let sources = &reader.sources;
-    nodes.retain(|node| node.process.is_none() && node.host.is_none() && node.built.is_none());
+    let mut nodes = finder.target_nodes(reader, script.file);
+    nodes.retain(|node| script_nodes::is_standalone(node));
     if nodes.is_empty() {
         return;
     }
 
+    let sources = &reader.sources;
     let started = started_paths(reader, script);
     let formatted = Vec::from_iter(script.actions.formats().into_iter().filter_map(|format| format.config));
     let written = Vec::from_iter(script.actions.edits().into_iter().map(|edit| edit.file));
-    let is_started = |node: &&&Node| started.iter().any(|path| is_file_of(sources, path.as_str(), node));
-    let running = Vec::from_iter(nodes.iter().filter(is_started));
-    let starts_others = script.actions.mentions("zookeeper-server-start")
-        || running.iter().any(|node| !looks_like_sample(node));
-    let starts_zookeeper_sample = running.iter().any(|node| !node.is_kraft());
+
+    let is_started = |node: &&Node| started.iter().any(|path| is_file_of_node(sources, path.as_str(), node));
+    let started_nodes = Vec::from_iter(nodes.iter().copied().filter(is_started));
+    let starts_configured_server = script.actions.mentions("zookeeper-server-start")
+        || started_nodes.iter().any(|node| !looks_like_sample(node));
+    let starts_zookeeper_mode = started_nodes.iter().any(|node| !node.is_kraft());
 
     for node in &nodes {
-        let paths = by_node.entry(node.at).or_default();
+        let paths = paths_by_node.entry(node.at).or_default();
         paths.started.extend_from_slice(&started);
         paths.formatted.extend_from_slice(&formatted);
         paths.written.extend_from_slice(&written);
-        paths.starts_others |= starts_others;
-        paths.starts_zookeeper_sample |= starts_zookeeper_sample;
+        paths.starts_configured_server |= starts_configured_server;
+        paths.starts_zookeeper_mode |= starts_zookeeper_mode;
     }
     for path in formatted {
-        let mut meant = nodes.clone();
-        script_nodes::keep_likeliest(sources, &mut meant, path.as_str());
-        meant.iter().for_each(|node| by_node.entry(node.at).or_default().own.push(path.clone()));
+        let mut best_matches = nodes.clone();
+        script_nodes::retain_best_path_matches(sources, &mut best_matches, path.as_str());
+        for node in best_matches {
+            paths_by_node.entry(node.at).or_default().formatted_for_node.push(path.clone());
+        }
     }
 }
 
-/// Those of the script itself, and of the units that it writes.
+/// Returns the config paths with which `script`, or a systemd unit that it writes, starts Kafka. A missing path is a hole.
 fn started_paths(reader: &Reader<'_>, script: &ScriptFile) -> Vec<Text> {
     let mut starts = script.actions.server_starts();
-    if script.settings.is_empty() && reader.mentions(script.file, &["ExecStart"]) {
+    let is_unit = !script.settings.is_empty();
+    if !is_unit && reader.mentions(script.file, &["ExecStart"]) {
         for document in script::here_documents(script.file, reader.sources.file(script.file).as_str()) {
             starts.extend(script::unit_script(&[document.text]).server_starts());
         }
@@ -92,55 +99,72 @@ fn started_paths(reader: &Reader<'_>, script: &ScriptFile) -> Vec<Text> {
     starts.into_iter().map(|start| start.config.unwrap_or_else(|| Text::hole(start.span))).collect()
 }
 
-/// Many files are called `server.properties`, so for those the folder must fit, too.
-fn is_file_of(sources: &Sources, written: &str, node: &Node) -> bool {
-    script_nodes::likeness(sources, written, node) > usize::from(written.ends_with("/server.properties"))
+/// Returns `true` if `path` seems to refer to the file of `node`.
+fn is_file_of_node(sources: &Sources, path: &str, node: &Node) -> bool {
+    // Many files are called `server.properties`, so the folder must then match too.
+    let required_components = if path.ends_with("/server.properties") { 2 } else { 1 };
+    script_nodes::matching_components(sources, path, node) >= required_components
 }
 
-/// Kafka's samples name no machine, and keep their data in `/tmp`.
+/// Returns `true` if `node` names no machine and keeps its data in `/tmp`, as Kafka's sample files do.
 fn looks_like_sample(node: &Node) -> bool {
     node.machine_address().is_none()
         && node.settings.log_dirs().is_none_or(|dirs| dirs.value.as_str().starts_with("/tmp/"))
 }
 
-fn other_file(sources: &Sources, node: &Node, paths: &Paths) -> Option<OtherFile> {
+/// Returns the path of the settings of `node` and the started path, if the scripts only start files that they never write or format.
+fn find_mismatch(sources: &Sources, node: &Node, paths: &MachinePaths) -> Option<OtherFile> {
     let is_migrating = node.settings.get("zookeeper.connect").is_some();
-    if !node.is_kraft() || is_migrating || paths.starts_others || looks_like_sample(node) {
+    if !node.is_kraft() || is_migrating || paths.starts_configured_server || looks_like_sample(node) {
         return None;
     }
+
     let started = paths.started.first()?;
     let is_prepared =
-        |path: &Text| paths.formatted.iter().chain(&paths.written).any(|other| may_be_same(path, other));
+        |path: &Text| paths.formatted.iter().chain(&paths.written).any(|other| may_be_same_file(path, other));
     if paths.started.iter().any(is_prepared) {
         return None;
     }
-    // The unit may be that of the brokers.
-    if node.roles().is_some_and(|roles| !roles.broker) && !paths.starts_zookeeper_sample {
+    // For a dedicated controller, the start command may belong to the brokers.
+    if node.roles().is_some_and(|roles| !roles.broker) && !paths.starts_zookeeper_mode {
         return None;
     }
 
-    let written = match paths.own.first() {
-        // KL129 compares the commands of one script.
-        Some(own) if node.starts.iter().any(|start| start.span.file == own.place().file) => return None,
-        Some(own) if script_nodes::is_installed(own.as_str()) || own.as_str().contains("config/kraft/") => {
-            own.clone()
-        }
-        _ if paths.starts_zookeeper_sample => beside_sample(sources, node, started)?,
-        _ => return None,
-    };
+    let written = settings_path(sources, node, paths, started)?;
     Some(OtherFile { written, started: started.clone() })
 }
 
-/// The path of a node's file, if that is the edited sample for KRaft, and the one for ZooKeeper is started.
-fn beside_sample(sources: &Sources, node: &Node, started: &Text) -> Option<Text> {
-    let home = started.as_str().strip_suffix(ZOOKEEPER_SAMPLE)?;
-    let is_edited_sample = sources.name(*node.files.first()?).ends_with(KRAFT_SAMPLE);
-    is_edited_sample.then(|| Text::decoded(format!("{home}{KRAFT_SAMPLE}"), node.anchor))
+/// Returns the path that the settings of `node` have on its machine, or `None` if it is unknown or another rule covers the case.
+fn settings_path(sources: &Sources, node: &Node, paths: &MachinePaths, started: &Text) -> Option<Text> {
+    if let Some(formatted) = paths.formatted_for_node.first() {
+        // KL129 compares the format and start commands within one script.
+        if node.starts.iter().any(|start| start.span.file == formatted.place().file) {
+            return None;
+        }
+        if script_nodes::is_installed_path(formatted.as_str()) || formatted.as_str().contains("config/kraft/")
+        {
+            return Some(formatted.clone());
+        }
+    }
+    if paths.starts_zookeeper_mode { kraft_sample_path(sources, node, started) } else { None }
 }
 
-/// The folder of Kafka often has a second name, so only the last two parts of the paths count.
-fn may_be_same(one: &Text, other: &Text) -> bool {
-    let mut parts = one.as_str().rsplit('/').zip(other.as_str().rsplit('/')).take(2);
-    parts.all(|(one, other)| one == other || [one, other].iter().any(|part| part.has_hole() || *part == "."))
-        || [one, other].iter().any(|path| !path.as_str().ends_with(".properties"))
+/// Returns the path of the KRaft sample, if `started` is the ZooKeeper sample and the file of `node` is an edited KRaft sample.
+fn kraft_sample_path(sources: &Sources, node: &Node, started: &Text) -> Option<Text> {
+    let kafka_home = started.as_str().strip_suffix(ZOOKEEPER_SAMPLE)?;
+    let is_edited_sample = sources.name(*node.files.first()?).ends_with(KRAFT_SAMPLE);
+    is_edited_sample.then(|| Text::decoded(format!("{kafka_home}{KRAFT_SAMPLE}"), node.anchor))
+}
+
+/// Returns `true` unless both paths are property files that differ in their file name or parent folder.
+///
+/// Folders further up are ignored, because Kafka's folder often has a second name, such as a link `/opt/kafka`.
+fn may_be_same_file(left: &Text, right: &Text) -> bool {
+    let (left, right) = (left.as_str(), right.as_str());
+    if !left.ends_with(".properties") || !right.ends_with(".properties") {
+        return true;
+    }
+    let is_unknown = |part: &str| part.has_hole() || part == ".";
+    let mut last_components = left.rsplit('/').zip(right.rsplit('/')).take(2);
+    last_components.all(|(left, right)| left == right || is_unknown(left) || is_unknown(right))
 }

@@ -1,4 +1,4 @@
-//! The nodes on whose machines a script runs.
+//! Works out on which nodes' machines a script runs, from the script's location and name, and from the config paths in its commands.
 
 use std::rc::Rc;
 
@@ -9,144 +9,181 @@ use crate::shared::shell::pipelines;
 use kraftlint_model::NetworkStack;
 use kraftlint_reading::text::HOLE;
 
-/// The steps for comparing a script with one node.
-pub(super) const PER_NODE: usize = 10;
+/// The budget that comparing a script with one node costs.
+pub(super) const STEPS_PER_NODE: usize = 10;
 
-/// Finds the nodes of scripts. It goes through the nodes of a setup once, however many scripts that has.
+/// Finds the nodes of scripts. It caches the nodes of each setup, which many scripts may share.
 pub(super) struct ScriptNodeFinder<'m> {
     model: &'m Model,
-    /// By setup, and by the roles in the names of a script and its folder.
-    nearby: HashMap<(String, [&'static str; 2]), Rc<NearbyNodes<'m>>>,
-    has_containers: HashMap<String, bool>,
+    nearby_by_setup: HashMap<(String, RoleFilter), Rc<NearbyNodes<'m>>>,
+    has_containers_by_setup: HashMap<String, bool>,
 }
 
 impl<'m> ScriptNodeFinder<'m> {
     pub(super) fn new(model: &'m Model) -> ScriptNodeFinder<'m> {
-        ScriptNodeFinder { model, nearby: HashMap::default(), has_containers: HashMap::default() }
+        ScriptNodeFinder {
+            model,
+            nearby_by_setup: HashMap::default(),
+            has_containers_by_setup: HashMap::default(),
+        }
     }
 
-    /// The nodes near a script that use the network of a host. Those of an inventory have their playbooks.
-    pub(super) fn near(&mut self, reader: &mut Reader<'_>, script: FileId) -> Vec<&'m Node> {
-        let nearby = self.nearby(reader.sources.name(script), ["", ""]);
-        paid(reader, script, &nearby.all).unwrap_or_default()
+    /// Returns all nodes in the setup of `script` that a script on a host may affect.
+    pub(super) fn nearby_nodes(&mut self, reader: &mut Reader<'_>, script: FileId) -> Vec<&'m Node> {
+        let nearby = self.index(reader.sources.name(script), RoleFilter::default());
+        charge_budget(reader, script, &nearby.all).unwrap_or_default()
     }
 
-    /// The nearby nodes that the script writes or is named after, or else all nearby nodes.
-    pub(super) fn nodes(&mut self, reader: &mut Reader<'_>, file: FileId) -> Vec<&'m Node> {
-        let name = &reader.sources.name(file).to_owned();
-        if let Some(written) = self.nearby(name, ["", ""]).by_file.get(&file) {
-            return written.clone();
+    /// Returns the nearby nodes that `script` defines or is named after, or else all nearby nodes with the role in its name.
+    ///
+    /// Returns none if the script names no node and may be for a container.
+    pub(super) fn target_nodes(&mut self, reader: &mut Reader<'_>, script: FileId) -> Vec<&'m Node> {
+        let script_path = &reader.sources.name(script).to_owned();
+        if let Some(defined_nodes) = self.index(script_path, RoleFilter::default()).by_file.get(&script) {
+            return defined_nodes.clone();
         }
 
-        let below_setup = below_setup(reader, self.model, file);
-        let (folder, own_name) = (path::parent(&below_setup), path::file_name(&below_setup));
-        let nearby = self.nearby(name, [own_name, path::file_name(folder)].map(role_in));
-        let Some(mut named) = paid(reader, file, &nearby.candidates(&below_setup)) else { return Vec::new() };
-        named.retain(|node| is_named_in(node, &below_setup));
-        if !named.is_empty() || nearby.all.is_empty() {
-            return named;
+        let relative_path = path_below_setup(reader, self.model, script);
+        let (folder, file_name) = (path::parent(&relative_path), path::file_name(&relative_path));
+        let roles = RoleFilter {
+            in_file_name: role_in_name(file_name),
+            in_folder_name: role_in_name(path::file_name(folder)),
+        };
+        let nearby = self.index(script_path, roles);
+
+        let Some(mut named_nodes) = charge_budget(reader, script, &nearby.possibly_named_in(&relative_path))
+        else {
+            return Vec::new();
+        };
+        named_nodes.retain(|node| is_named_in(node, &relative_path));
+        if !named_nodes.is_empty() || nearby.all.is_empty() {
+            return named_nodes;
         }
 
-        // It may be for a container.
-        let dockerfile = by_name::find_in(reader.files, path::parent(name), &by_name::DOCKERFILES);
-        if !folder.is_empty() && dockerfile.is_some() || self.has_containers(name) {
+        let dockerfile = by_name::find_in(reader.files, path::parent(script_path), &by_name::DOCKERFILES);
+        let is_in_image_folder = !folder.is_empty() && dockerfile.is_some();
+        if is_in_image_folder || self.setup_has_containers(script_path) {
             return Vec::new();
         }
 
         // A number selects a node, as in `setup-3.sh` or `host3/setup.sh`.
-        let hosts = folder.rsplit('/').filter(|name| by_name::names_host(name));
-        let nodes = match [own_name].into_iter().chain(hosts).find_map(by_name::host_number) {
+        let host_folders = folder.rsplit('/').filter(|name| by_name::names_host(name));
+        let nodes = match [file_name].into_iter().chain(host_folders).find_map(by_name::host_number) {
             Some(number) if nearby.all.len() > 1 => nearby.by_number.get(&number),
             _ => Some(&nearby.all),
         };
-        nodes.and_then(|nodes| paid(reader, file, nodes)).unwrap_or_default()
+        nodes.and_then(|nodes| charge_budget(reader, script, nodes)).unwrap_or_default()
     }
 
-    fn nearby(&mut self, script: &str, roles: [&'static str; 2]) -> Rc<NearbyNodes<'m>> {
+    /// Returns the index of the nodes that are in the setup of `script` and pass the `roles` filter.
+    fn index(&mut self, script: &str, roles: RoleFilter) -> Rc<NearbyNodes<'m>> {
         let model = self.model;
-        let known = self.nearby.entry((model.setup(script).to_owned(), roles)).or_insert_with(|| {
-            let mut nodes = Vec::from_iter(model.nodes_near(script).filter(|node| is_on_plain_host(node)));
-            roles.iter().for_each(|role| keep_role(&mut nodes, role));
-            Rc::new(NearbyNodes::new(nodes))
-        });
-        Rc::clone(known)
+        let nearby =
+            self.nearby_by_setup.entry((model.setup(script).to_owned(), roles)).or_insert_with(|| {
+                let mut nodes =
+                    Vec::from_iter(model.nodes_near(script).filter(|node| is_on_unmanaged_host(node)));
+                for role in [roles.in_file_name, roles.in_folder_name].into_iter().flatten() {
+                    retain_role(&mut nodes, role);
+                }
+                Rc::new(NearbyNodes::new(nodes))
+            });
+        Rc::clone(nearby)
     }
 
-    fn has_containers(&mut self, script: &str) -> bool {
-        let known = self.has_containers.entry(self.model.setup(script).to_owned());
-        *known.or_insert_with(|| {
+    fn setup_has_containers(&mut self, script: &str) -> bool {
+        let entry = self.has_containers_by_setup.entry(self.model.setup(script).to_owned());
+        *entry.or_insert_with(|| {
             self.model.nodes_near(script).any(|node| node.stack == NetworkStack::Container)
         })
     }
 }
 
-fn is_on_plain_host(node: &Node) -> bool {
+/// Returns `true` if `node` uses the network of a host that is not in an Ansible inventory. Playbooks set up the hosts of an inventory.
+fn is_on_unmanaged_host(node: &Node) -> bool {
     matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
         && node.host.as_ref().is_none_or(|host| host.place.is_none())
 }
 
-/// `nodes`, if the budget is enough to compare the script with them.
-fn paid<'m>(reader: &mut Reader<'_>, script: FileId, nodes: &[&'m Node]) -> Option<Vec<&'m Node>> {
-    reader.log.affords(script, nodes.len() * PER_NODE).then(|| nodes.to_vec())
+/// Returns `true` if `node` belongs to no container, known host or image.
+pub(super) fn is_standalone(node: &Node) -> bool {
+    node.process.is_none() && node.host.is_none() && node.built.is_none()
 }
 
-/// The part of a script's path that its nodes do not share, in lower case.
-pub(super) fn below_setup(reader: &Reader<'_>, model: &Model, file: FileId) -> String {
+/// Charges the budget for comparing `script` with `nodes`, and returns the nodes unless the budget has run out.
+fn charge_budget<'m>(reader: &mut Reader<'_>, script: FileId, nodes: &[&'m Node]) -> Option<Vec<&'m Node>> {
+    reader.log.affords(script, nodes.len() * STEPS_PER_NODE).then(|| nodes.to_vec())
+}
+
+/// Returns the path of `file` relative to its setup folder, in lower case.
+pub(super) fn path_below_setup(reader: &Reader<'_>, model: &Model, file: FileId) -> String {
     let name = reader.sources.name(file);
     name.strip_prefix(model.setup(name)).unwrap_or(name).trim_start_matches('/').to_lowercase()
 }
 
-/// Is the script in a folder such as `old` or `examples`?
-pub(super) fn is_aside(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
-    by_name::narrowing_word(path::parent(&below_setup(reader, model, file))).is_some()
+/// Returns `true` if `file` is in a subfolder of its setup such as `old` or `examples`, which suggests that not every host runs it.
+pub(super) fn is_in_side_folder(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
+    by_name::narrowing_word(path::parent(&path_below_setup(reader, model, file))).is_some()
 }
 
-/// Keeps the nodes that fit. If none does, it keeps all and returns false.
-fn narrow(nodes: &mut Vec<&Node>, fits: impl Fn(&Node) -> bool) -> bool {
-    let has_any = nodes.iter().any(|node| fits(node));
-    if has_any {
-        nodes.retain(|node| fits(node));
-    }
-    has_any
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum NamedRole {
+    Broker,
+    Controller,
 }
 
-/// Keeps the nodes with the role that the name of a file has in it.
-pub(super) fn keep_role(nodes: &mut Vec<&Node>, name: &str) {
-    match role_in(name) {
-        "controller" => nodes.retain(|node| node.is_controller()),
-        "broker" if !narrow(nodes, |node| !node.is_controller()) => nodes.retain(|node| node.is_broker()),
-        _ => {}
-    }
+/// The roles that the path of a script names, as in `brokers/setup.sh`. The default keeps all nodes.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+struct RoleFilter {
+    in_file_name: Option<NamedRole>,
+    in_folder_name: Option<NamedRole>,
 }
 
-/// Empty if the name has both roles, or neither.
-fn role_in(name: &str) -> &'static str {
+/// Returns the role that `name` contains, or `None` if it contains both or neither.
+fn role_in_name(name: &str) -> Option<NamedRole> {
     match (name.contains("controller"), name.contains("broker")) {
-        (true, false) => "controller",
-        (false, true) => "broker",
-        _ => "",
+        (true, false) => Some(NamedRole::Controller),
+        (false, true) => Some(NamedRole::Broker),
+        _ => None,
     }
 }
 
-/// How many parts at the end of the path `written` fit the file of a node.
-pub(super) fn likeness(sources: &Sources, written: &str, node: &Node) -> usize {
-    let Some(file) = node.files.first() else { return 0 };
-    shared_end(written, sources.name(*file))
+/// Keeps the nodes with the role in a file name such as `controller.properties`. Keeps all nodes if the name has no single role.
+pub(super) fn retain_role_in_name(nodes: &mut Vec<&Node>, name: &str) {
+    if let Some(role) = role_in_name(name) {
+        retain_role(nodes, role);
+    }
 }
 
-/// Keeps the nodes whose files are most like the path `written`. False if none has its name.
-pub(super) fn keep_likeliest(sources: &Sources, nodes: &mut Vec<&Node>, written: &str) -> bool {
-    let best = nodes.iter().map(|node| likeness(sources, written, node)).max().unwrap_or(0);
-    nodes.retain(|node| likeness(sources, written, node) == best);
+fn retain_role(nodes: &mut Vec<&Node>, role: NamedRole) {
+    match role {
+        NamedRole::Controller => nodes.retain(|node| node.is_controller()),
+        // "broker" only refers to combined nodes if there are no dedicated brokers.
+        NamedRole::Broker if nodes.iter().all(|node| node.is_controller()) => {
+            nodes.retain(|node| node.is_broker())
+        }
+        NamedRole::Broker => nodes.retain(|node| !node.is_controller()),
+    }
+}
+
+/// Returns how many trailing components of `config_path` match the path of the file of `node`.
+pub(super) fn matching_components(sources: &Sources, config_path: &str, node: &Node) -> usize {
+    let Some(file) = node.files.first() else { return 0 };
+    shared_end(config_path, sources.name(*file))
+}
+
+/// Keeps the nodes whose files match `config_path` best. If not even a file name matches, keeps all nodes and returns `false`.
+pub(super) fn retain_best_path_matches(sources: &Sources, nodes: &mut Vec<&Node>, config_path: &str) -> bool {
+    let best = nodes.iter().map(|node| matching_components(sources, config_path, node)).max().unwrap_or(0);
+    nodes.retain(|node| matching_components(sources, config_path, node) == best);
     best > 0
 }
 
-/// Is this a path on the machine, rather than one in the repository?
-pub(super) fn is_installed(written: &str) -> bool {
-    written.starts_with(['/', '~', HOLE]) && !written.starts_with("/tmp/")
+/// Returns `true` if `path` is a permanent location on a machine, rather than in the repository or in `/tmp`.
+pub(super) fn is_installed_path(path: &str) -> bool {
+    path.starts_with(['/', '~', HOLE]) && !path.starts_with("/tmp/")
 }
 
-/// The commands of a script, with those of its loops and functions repeated.
+/// Returns the commands of a script or CI pipeline, with shell loops unrolled and function calls expanded.
 pub(super) fn unrolled(reader: &Reader<'_>, file: FileId) -> Script {
     let source = reader.sources.file(file);
     if pipelines::top(source.name()).is_some() {

@@ -1,25 +1,24 @@
-//! The cluster id that the format command of a systemd unit takes from an `EnvironmentFile=`.
+//! Resolves the cluster id that the format command of a systemd unit takes from an `EnvironmentFile=`.
 //!
-//! For `/etc/default/kafka`, it tries `etc/default/kafka`, `default/kafka` and `kafka`: first in the folder of the node's settings
-//! and above it, then beside the unit.
+//! `/etc/default/kafka` is searched for as `etc/default/kafka`, `default/kafka` and `kafka`: first in the folder of the node's settings
+//! and above it, then next to the unit.
 
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{id_variable, id_with_value};
 use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::{Cluster, Clusters};
+use kraftlint_model::{Cluster, Clusters, ScriptFile};
 
-/// Gives each node the id in its host's file. One unit may be for all nodes of a cluster.
+/// Gives each node the cluster id in the environment file of its host. One unit may be shared by all nodes of a cluster.
 pub(crate) fn fill_in(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     for cluster in clusters {
-        for &at in &cluster.nodes {
-            let Some(node) = model.node(at).filter(|node| node.process.is_none() && node.host.is_none())
-            else {
-                continue;
-            };
-            if let Some(id) =
-                written_id(&reader.sources, node, cluster).and_then(|id| look_up(reader, model, node, id))
-                && let Some(node) = model.nodes.get_mut(at)
+        for &node_ref in &cluster.nodes {
+            if let Some(node) = model.node(node_ref)
+                && node.process.is_none()
+                && node.host.is_none()
+                && let Some(unresolved) = unresolved_id(&reader.sources, node, cluster)
+                && let Some(id) = resolve_id(reader, model, node, unresolved)
+                && let Some(node) = model.nodes.get_mut(node_ref)
             {
                 node.cluster_ids = vec![id];
             }
@@ -27,65 +26,84 @@ pub(crate) fn fill_in(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clu
     }
 }
 
-/// The id in the node's only format command, or else in the one of its cluster that is nearer to it than any other.
-fn written_id<'m>(sources: &Sources, node: &'m Node, cluster: &'m Cluster) -> Option<&'m NodeClusterId> {
+/// Returns the only cluster id of `node`, or, if it has none, the id of `cluster` whose file is nearer to the node than all others.
+///
+/// Returns `None` unless the first of these ids is unknown.
+fn unresolved_id<'m>(sources: &Sources, node: &'m Node, cluster: &'m Cluster) -> Option<&'m NodeClusterId> {
     let ids = if node.cluster_ids.is_empty() { &cluster.ids } else { &node.cluster_ids };
     if node.cluster_ids.len() > 1 || !matches!(ids.first()?.value, IdValue::Unknown) {
         return None;
     }
-    let nearness = |id: &NodeClusterId| path::common(&node.folder, sources.name(id.span.file)).len();
-    let best = ids.iter().map(nearness).max()?;
-    let mut nearest = ids.iter().filter(|id| nearness(id) == best);
-    nearest.next().filter(|_| nearest.next().is_none())
+
+    let shared_prefix_len = |id: &NodeClusterId| path::common(&node.folder, sources.name(id.span.file)).len();
+    let longest = ids.iter().map(shared_prefix_len).max()?;
+    let mut nearest = ids.iter().filter(|id| shared_prefix_len(id) == longest);
+    let first = nearest.next()?;
+    nearest.next().is_none().then_some(first)
 }
 
-/// A later file overrides an earlier one, so the search ends at one that is not here.
-fn look_up(reader: &mut Reader<'_>, model: &Model, node: &Node, id: &NodeClusterId) -> Option<NodeClusterId> {
-    let name = id_variable(&reader.sources, id)?;
-    let part = reader.sources.name(id.span.file);
-    let unit_name = script::unit_of_drop_in(part).unwrap_or(part).to_owned();
-    let unit = model.scripts.get(reader.sources.find(&unit_name)?)?;
-    let assignment = format!("{name}=");
-    if unit
-        .settings
-        .iter()
-        .any(|(key, value)| key.starts_with("Exec") && value.as_str().contains(&assignment))
-    {
+/// Looks up the variable that `id` is written as, such as `${CLUSTER_ID}`, in the environment files of its unit.
+fn resolve_id(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    node: &Node,
+    id: &NodeClusterId,
+) -> Option<NodeClusterId> {
+    let variable = id_variable(&reader.sources, id)?;
+    let id_path = reader.sources.name(id.span.file);
+    let unit_path = script::unit_of_drop_in(id_path).unwrap_or(id_path).to_owned();
+    let unit = model.scripts.get(reader.sources.find(&unit_path)?)?;
+    if assigns_in_command(unit, &variable) {
         return None;
     }
 
-    for written in Vec::from_iter(unit.values("EnvironmentFile")).into_iter().rev() {
-        let file = find_file(reader, written.as_str(), &node.folder, path::parent(&unit_name))?;
+    // A later file overrides an earlier one, so the search goes backwards, and ends at a file that cannot be found.
+    for env_file in Vec::from_iter(unit.values("EnvironmentFile")).into_iter().rev() {
+        let file = find_env_file(reader, env_file.as_str(), &node.folder, path::parent(&unit_path))?;
         let text = reader.text(&file)?;
-        let mark = reader.sources.file(text.file()).content().mark_len();
-        let lines = script::unit_lines(text.slice().range(mark..text.as_str().len()));
-        if let Some((_, value)) = lines.iter().rfind(|(key, _)| *key == name) {
-            reader.log.note(&file, true, "the variables of a systemd unit");
-            reader
-                .log
-                .comments
-                .extend(script::comment_lines(value.file(), reader.sources.file(value.file()).as_str()));
-            return id_with_value(&placeholder::unknown(&plain_value(value)?));
-        }
+        let bom_len = reader.sources.file(text.file()).content().mark_len();
+        let assignments = script::unit_lines(text.slice().range(bom_len..text.as_str().len()));
+        let Some((_, value)) = assignments.iter().rfind(|(key, _)| *key == variable) else { continue };
+
+        reader.log.note(&file, true, "the variables of a systemd unit");
+        let source = reader.sources.file(value.file());
+        reader.log.comments.extend(script::comment_lines(value.file(), source.as_str()));
+        return id_with_value(&placeholder::unknown(&literal_value(value)?));
     }
     None
 }
 
-/// The file with the longest end of the `written` path, nearest to the node's settings or else beside the unit.
-fn find_file(reader: &Reader<'_>, written: &str, of_node: &str, of_unit: &str) -> Option<String> {
-    let whole = written.trim_start_matches('-').strip_prefix('/')?;
-    let ends = std::iter::successors(Some(whole), |rest| Some(rest.split_once('/')?.1));
-    let top = path::common(of_node, of_unit);
-    let folders = path::upwards(of_node).take_while(|folder| folder.len() >= top.len()).chain([of_unit]);
+/// Returns `true` if a command of `unit`, such as its `ExecStartPre=`, assigns `variable` itself.
+fn assigns_in_command(unit: &ScriptFile, variable: &str) -> bool {
+    let assignment = format!("{variable}=");
+    unit.settings.iter().any(|(key, value)| key.starts_with("Exec") && value.as_str().contains(&assignment))
+}
 
-    let mut files = folders.flat_map(|folder| ends.clone().map(move |end| path::join(folder, end)));
+/// Returns the checked file that corresponds to the absolute path `env_file`, in the search order of the module's documentation.
+fn find_env_file(
+    reader: &Reader<'_>,
+    env_file: &str,
+    node_folder: &str,
+    unit_folder: &str,
+) -> Option<String> {
+    // A leading `-` tells systemd that the file is optional.
+    let relative_path = env_file.trim_start_matches('-').strip_prefix('/')?;
+    let suffixes = std::iter::successors(Some(relative_path), |rest| Some(rest.split_once('/')?.1));
+    let common_ancestor = path::common(node_folder, unit_folder);
+    let folders = path::upwards(node_folder)
+        .take_while(|folder| folder.len() >= common_ancestor.len())
+        .chain([unit_folder]);
+
+    let mut files = folders.flat_map(|folder| suffixes.clone().map(move |suffix| path::join(folder, suffix)));
     files.find(|file| reader.files.kind(file) == Kind::File)
 }
 
-/// The value without its quotes. `None` for one that a template or a person still has to fill in.
-fn plain_value(value: &Text) -> Option<Text> {
-    let inside = value.as_str().trim_matches(['"', '\'']);
-    let start = value.as_str().find(inside)?;
-    let is_plain = !inside.is_empty() && !inside.contains(['$', '{', '\\', ' ']);
-    is_plain.then(|| value.slice().range(start..start + inside.len()).to_text())
+/// Returns `value` without its quotes, or `None` if a template or a person still has to fill it in.
+fn literal_value(value: &Text) -> Option<Text> {
+    let unquoted = value.as_str().trim_matches(['"', '\'']);
+    if unquoted.is_empty() || unquoted.contains(['$', '{', '\\', ' ']) {
+        return None;
+    }
+    let start = value.as_str().find(unquoted)?;
+    Some(value.slice().range(start..start + unquoted.len()).to_text())
 }
