@@ -1,4 +1,4 @@
-//! Which files are used: `discover` finds those that may matter, and `server_files` sets samples and backups aside.
+//! Decides which files are used: `discover` finds the files that may matter, and `server_files` sets samples and backups aside.
 
 pub(crate) mod discover;
 

@@ -1,4 +1,4 @@
-//! Reads the lists of accepted deletions.
+//! Reads the files in which users list the deletions that they have accepted.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use kraftlint_model::diff::accepted_deletions::{AcceptedDeletion, AcceptedDeleti
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{Files, Kind, path};
 
-/// Those in, above and below the normalised `roots`.
+/// Returns the accepted deletions from the lists in, above and below the normalised `roots`. Unreadable lists are skipped.
 pub(crate) fn read(files: &dyn Files, roots: &[String]) -> AcceptedDeletions {
-    // A root may be a file, or be deleted.
+    // A root may be a file or may have been deleted, in which case the nearest folder above it applies.
     let is_folder = |name: &&str| !matches!(files.kind(name), Kind::File | Kind::Missing);
     let folders = roots.iter().map(|root| path::upwards(root).find(is_folder).unwrap_or(""));
     let folders = distinct(folders);

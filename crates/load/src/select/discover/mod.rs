@@ -14,91 +14,147 @@ use kraftlint_reading::source::{
     FileContent, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
 };
 
-/// The files below the roots.
+/// The files below the roots, which are the paths that the user has asked to check.
 pub(crate) struct FoundFiles {
-    /// All but Dockerfiles, sorted by path.
+    /// The opened files other than Dockerfiles, sorted by path.
     pub(crate) files: Vec<(Candidate, FileId)>,
     /// The Dockerfiles that the user has named.
     pub(crate) dockerfiles: Vec<String>,
     /// The files that the user has named, even if they are also below another root.
+    // RENAME named_by_user
     pub(crate) named: HashSet<FileId>,
     /// The files that were skipped because git could not say whether it tracks them.
     pub(crate) gitignored: Vec<String>,
 }
 
-/// Opens the files below the normalised `roots`, and those that the options name. Unlike the reader, `all` has foreign files.
-pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) -> FoundFiles {
-    let mut candidates: Vec<(Candidate, FileId)> = Vec::new();
-    let (mut seen, mut named): (HashSet<FileId>, HashSet<FileId>) = Default::default();
-    let mut gitignored = Vec::new();
+impl FoundFiles {
+    /// Returns `true` if the user has named the file at `path`, on the command line or in a `[[cluster]]`.
+    pub(super) fn is_declared(&self, reader: &Reader<'_>, path: &str, file: FileId) -> bool {
+        let mut cluster_paths = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
+        self.named.contains(&file) || cluster_paths.any(|declared| declared == path)
+    }
+}
+
+/// Opens the files below the normalised `roots`, and the Compose files that the options name.
+///
+/// Unlike `reader.files`, `unfiltered_files` includes the files that are not the user's, so that they can be noted as skipped.
+// RENAME find_files
+pub(crate) fn files(reader: &mut Reader<'_>, unfiltered_files: &dyn Files, roots: &[String]) -> FoundFiles {
+    let mut discovery = Discovery::default();
     for root in roots {
-        let (found, failed) = all.discover(root);
-        for mut candidate in found {
-            if let Some(why) = why_foreign(&candidate.path, roots) {
-                reader.log.note(&candidate.path, false, why);
-                continue;
-            }
-            let opened = reader.open(&candidate.path);
-            if let Ok(text) = opened.as_ref().map(|file| reader.sources.file(*file).bytes())
-                && (candidate.named || is_user_data(&candidate.path) || is_cloud_config(text))
-            {
-                candidate.role = role_of_named(&candidate.path, text);
-            }
-            match opened {
-                // Roots may overlap; a file that is also named explicitly is read, whatever its name.
-                Ok(file) if !seen.insert(file) => {
-                    if candidate.named {
-                        named.insert(file);
-                        let mut known = candidates.iter_mut().filter(|(c, _)| c.role == Role::Lookalike);
-                        known.find(|(_, f)| *f == file).into_iter().for_each(|k| k.0 = candidate.clone());
-                    }
-                }
-                Ok(file) => candidates.push((candidate, file)),
-                Err(reason) => unreadable(reader, candidate.path, reason),
-            }
-        }
-        for (name, reason) in failed.into_iter().filter(|(name, _)| why_foreign(name, roots).is_none()) {
-            if reason == may_be_tracked() {
-                gitignored.push(name);
-            } else {
-                unreadable(reader, name, reason);
-            }
-        }
+        discovery.search_root(reader, unfiltered_files, root, roots);
     }
     for file in &reader.options.compose.files {
         let name = path::normalise(file);
-        if let Ok(file) = reader.open(&name)
-            && seen.insert(file)
-        {
-            candidates.push((Candidate { path: name, role: Role::Yaml, named: true }, file));
+        if let Ok(file) = reader.open(&name) {
+            discovery.add(Candidate { path: name, role: Role::Yaml, named: true }, file);
         }
     }
-    candidates.extend(by_content(reader, roots).into_iter().filter(|(_, file)| seen.insert(*file)));
-    candidates.order_by(|a, b| a.0.path.cmp(&b.0.path));
-    let is_for_image =
-        |(candidate, _): &mut (Candidate, FileId)| is_dockerfile(path::file_name(&candidate.path));
-    let dockerfiles: Vec<String> =
-        candidates.extract_if(.., is_for_image).map(|(candidate, _)| candidate.path).collect();
+    for (candidate, file) in find_by_content(reader, roots) {
+        discovery.add(candidate, file);
+    }
+
+    let Discovery { mut candidates, mut named, gitignored, .. } = discovery;
+    candidates.order_by(|(a, _), (b, _)| a.path.cmp(&b.path));
+    let dockerfiles: Vec<String> = candidates
+        .extract_if(.., |(candidate, _)| is_dockerfile(path::file_name(&candidate.path)))
+        .map(|(candidate, _)| candidate.path)
+        .collect();
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
-    unusual_names::give_roles(reader, &mut candidates);
+
+    unusual_names::resolve_lookalikes(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
     FoundFiles { files: candidates, dockerfiles, named, gitignored }
 }
 
-/// Why a file is not the user's. Only its path below the nearest of the normalised `roots` counts, so whoever names it gets it checked.
+/// The files that have been found so far.
+#[derive(Default)]
+struct Discovery {
+    candidates: Vec<(Candidate, FileId)>,
+    /// The ids of the `candidates`.
+    added: HashSet<FileId>,
+    /// The files that the user has named, but that an earlier root had already added.
+    named: HashSet<FileId>,
+    gitignored: Vec<String>,
+}
+
+impl Discovery {
+    /// Opens the files below `root`, which is one of the `roots`, whose names show that they may matter.
+    fn search_root(
+        &mut self,
+        reader: &mut Reader<'_>,
+        unfiltered_files: &dyn Files,
+        root: &str,
+        roots: &[String],
+    ) {
+        let (candidates, failures) = unfiltered_files.discover(root);
+        for candidate in candidates {
+            match why_foreign(&candidate.path, roots) {
+                Some(reason) => reader.log.note(&candidate.path, false, reason),
+                None => self.open_candidate(reader, candidate),
+            }
+        }
+
+        for (name, error) in failures.into_iter().filter(|(name, _)| why_foreign(name, roots).is_none()) {
+            if error == may_be_tracked() {
+                self.gitignored.push(name);
+            } else {
+                report_unreadable(reader, name, error);
+            }
+        }
+    }
+
+    fn open_candidate(&mut self, reader: &mut Reader<'_>, mut candidate: Candidate) {
+        let file = match reader.open(&candidate.path) {
+            Ok(file) => file,
+            Err(error) => return report_unreadable(reader, candidate.path, error),
+        };
+        let text = reader.sources.file(file).bytes();
+        if candidate.named || is_user_data(&candidate.path) || is_cloud_config(text) {
+            candidate.role = role_of_named(&candidate.path, text);
+        }
+
+        if self.added.insert(file) {
+            self.candidates.push((candidate, file));
+        } else if candidate.named {
+            // Roots may overlap. A file that is also named explicitly is read, whatever its name.
+            self.named.insert(file);
+            let lookalike = self
+                .candidates
+                .iter_mut()
+                .find(|(earlier, id)| earlier.role == Role::Lookalike && *id == file);
+            if let Some((earlier, _)) = lookalike {
+                *earlier = candidate;
+            }
+        }
+    }
+
+    /// Adds an opened file, unless it has been added before.
+    fn add(&mut self, candidate: Candidate, file: FileId) {
+        if self.added.insert(file) {
+            self.candidates.push((candidate, file));
+        }
+    }
+}
+
+/// Returns why a file is not the user's own, such as a vendored Go module, or `None` if it is.
+///
+/// Only the path below the nearest of the normalised `roots` counts, so a user who names such a file still gets it checked.
 pub(crate) fn why_foreign(file: &str, roots: &[String]) -> Option<&'static str> {
-    // Nearly every file is ruled out without a look at the roots.
+    // The whole path rules out nearly every file, without a search through the roots.
     by_name::why_foreign(file)?;
     let root = roots.iter().filter(|root| path::is_below(file, root)).max_by_key(|root| root.len())?;
     by_name::why_foreign(file.strip_prefix(root.as_str())?)
 }
 
-/// The files whose names do not show that they matter. Most of them do not, and are neither parsed nor kept.
-fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
+/// Opens the files below the `roots` whose content shows that they matter, although their names do not.
+///
+/// Most of the inspected files do not matter, and are not kept.
+fn find_by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
     let roots: HashSet<&str> = roots.iter().map(String::as_str).collect();
     let files = reader.files;
 
-    let mut found = Vec::new();
+    let mut candidates = Vec::new();
     for path in files.listed(&|name| name.ends_with(".json") || unusual_names::is_worth_a_look(name)) {
         if !path::upwards(&path).any(|folder| roots.contains(folder)) {
             continue;
@@ -110,24 +166,24 @@ fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, File
         if !files.is_ignored(&path)
             && let Ok(file) = reader.open(&path)
         {
-            found.push((Candidate { path, role, named: false }, file));
+            candidates.push((Candidate { path, role, named: false }, file));
         }
     }
-    found
+    candidates
 }
 
 fn role_by_content(path: &str, content: &FileContent) -> Option<Role> {
-    // A manifest of Kubernetes may be written in JSON, which is YAML, too.
+    // A Kubernetes manifest may be written in JSON, which is valid YAML.
     if path.ends_with(".json") {
         return has_any(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
     }
     if by_name::has_shebang(content.bytes()) && by_name::may_be_shell(path) {
         return Some(Role::Script);
     }
-    unusual_names::role(path, content)
+    unusual_names::detect_role(path, content)
 }
 
-/// Opens the files in `NAME.service.d` beside each unit.
+/// Opens the drop-in files in `NAME.service.d` next to each systemd unit.
 fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) {
     if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
         return;
@@ -142,7 +198,8 @@ fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) {
     }
 }
 
-fn unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {
+/// Notes that a path could not be read, and records a problem unless the path is a folder.
+fn report_unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {
     reader.log.note(&name, false, format!("not read: {reason}"));
     // A folder may have any name; if a file is expected there, whatever refers to it reports that.
     if reason == ReadError::Directory {

@@ -1,31 +1,40 @@
-//! Baselines and saved reports of kraftlint. They name files and quote settings, but nothing runs them.
+//! Recognises kraftlint's own baselines and saved reports. They name files and quote settings, but are no part of the configuration.
 
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{Candidate, Files, Kind, ReadError};
 use kraftlint_reading::words::starts_with_any;
 
-/// How much of the start of a file shows whether kraftlint wrote it.
-const HEAD: usize = 2048;
+/// The number of bytes at the start of a file that are searched for the signs of a report.
+const HEAD_LENGTH: usize = 2048;
 
-/// For each format in JSON or XML: how it begins, and a piece that comes early. White space is left out.
-const STRUCTURED: [(&str, &str); 8] = [
-    (r#"{"version":1,"#, r#""findings":[{"code":"KL"#),
-    (r#"{"version":1,"tool":{"name":"kraftlint""#, ""),
-    (r#"{"source":{"name":"kraftlint""#, ""),
-    (r#"{"$schema":"#, "sarif-schema"),
-    (r#"[{"description":"KL"#, ""),
-    ("<?xml", r#"<testsuitesname="kraftlint""#),
-    ("<?xml", r#"source="kraftlint.KL"#),
-    ("<!DOCTYPEhtml>", "<title>kraftlint"),
+/// How to recognise an output format in JSON, XML or HTML, once all whitespace has been removed.
+struct Signature {
+    prefix: &'static str,
+    /// Text that must also occur near the start, if the prefix is not distinctive enough.
+    marker: Option<&'static str>,
+}
+
+const SIGNATURES: [Signature; 8] = [
+    Signature { prefix: r#"{"version":1,"#, marker: Some(r#""findings":[{"code":"KL"#) },
+    Signature { prefix: r#"{"version":1,"tool":{"name":"kraftlint""#, marker: None },
+    Signature { prefix: r#"{"source":{"name":"kraftlint""#, marker: None },
+    Signature { prefix: r#"{"$schema":"#, marker: Some("sarif-schema") },
+    Signature { prefix: r#"[{"description":"KL"#, marker: None },
+    Signature { prefix: "<?xml", marker: Some(r#"<testsuitesname="kraftlint""#) },
+    Signature { prefix: "<?xml", marker: Some(r#"source="kraftlint.KL"#) },
+    Signature { prefix: "<!DOCTYPEhtml>", marker: Some("<title>kraftlint") },
 ];
 
-/// How a finding begins in the formats for people.
-const FINDINGS: [&str; 4] = ["error[KL", "warning[KL", "info[KL", "hint[KL"];
+/// How a finding begins in the text formats.
+const FINDING_PREFIXES: [&str; 4] = ["error[KL", "warning[KL", "info[KL", "hint[KL"];
 
-/// How a plan goes on below the name of its cluster.
-const PLAN: [&str; 4] = ["Added: ", "Removed: ", "Must restart: ", "Settings\n"];
+/// How the line below a cluster's name begins in a plan.
+const PLAN_PREFIXES: [&str; 4] = ["Added: ", "Removed: ", "Must restart: ", "Settings\n"];
 
-/// The files, with each report among them read as an empty file, so that no search takes it for evidence.
+/// How a cluster's line begins in the summary.
+const VERDICT_PREFIXES: [&str; 4] = ["ok   ", "FAIL ", "WARN ", "?    "];
+
+/// A view of the files in which each report is empty, so that no search takes a report for evidence.
 pub(crate) struct WithoutReports<'f>(pub(crate) &'f dyn Files);
 
 impl Files for WithoutReports<'_> {
@@ -65,36 +74,55 @@ impl Files for WithoutReports<'_> {
     }
 }
 
-/// Whether these are the contents of a baseline, or of a report that has findings or a summary.
+/// Returns `true` if `bytes` are the contents of a baseline, or of a report that has findings or a summary.
 pub fn is_report(bytes: &[u8]) -> bool {
-    // Only ASCII matters. That also removes a byte order mark, and the zeros of UTF-16.
-    let head = bytes.iter().take(HEAD).filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte));
-    if !matches!(head.clone().next(), Some('{' | '[' | '<')) {
-        let mut rest = head;
-        let first_line = String::from_iter(rest.by_ref().take_while(|c| *c != '\n'));
-        // Notes have such headings too, so the next line decides.
-        if starts_with_any(&first_line, &["=== ", "Cluster "]) {
-            let rest = String::from_iter(rest);
-            return starts_with_any(rest.trim_start(), &FINDINGS)
-                || starts_with_any(rest.trim_start(), &PLAN);
-        }
-        return is_first_line_of_report(&first_line);
+    // Keeping only ASCII other than NUL also removes a byte order mark and the zero bytes of UTF-16.
+    let head =
+        bytes.iter().take(HEAD_LENGTH).filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte));
+    match head.clone().next() {
+        Some('{' | '[' | '<') => is_structured_report(head),
+        _ => is_text_report(head),
     }
-    let head = String::from_iter(head.filter(|c| !c.is_whitespace()));
-    STRUCTURED.iter().any(|(start, piece)| head.starts_with(start) && head.contains(piece))
 }
 
-/// A guide may quote a report too, but does not begin with it.
-fn is_first_line_of_report(line: &str) -> bool {
-    const VERDICTS: [&str; 4] = ["ok   ", "FAIL ", "WARN ", "?    "];
-    let after_place =
-        line.split_once(": ").filter(|(place, _)| place.ends_with(|c: char| c.is_ascii_digit()));
+fn is_structured_report(head: impl Iterator<Item = char>) -> bool {
+    let head = String::from_iter(head.filter(|c| !c.is_whitespace()));
+    SIGNATURES.iter().any(|Signature { prefix, marker }| {
+        head.starts_with(prefix) && marker.is_none_or(|marker| head.contains(marker))
+    })
+}
 
-    starts_with_any(line, &FINDINGS)
-        || after_place.is_some_and(|(place, rest)| !place.contains('#') && starts_with_any(rest, &FINDINGS))
-        || starts_with_any(line, &VERDICTS) && line.contains(" node")
-        || line.starts_with("::") && line.contains("title=KL")
-        || line.starts_with("### kraftlint:") && !line.contains("ignore")
+fn is_text_report(mut head: impl Iterator<Item = char>) -> bool {
+    let first_line = String::from_iter(head.by_ref().take_while(|c| *c != '\n'));
+    // A user's notes may have a heading such as `=== cluster 1 ===` too, so the next line decides.
+    if starts_with_any(&first_line, &["=== ", "Cluster "]) {
+        let rest = String::from_iter(head);
+        let rest = rest.trim_start();
+        return starts_with_any(rest, &FINDING_PREFIXES) || starts_with_any(rest, &PLAN_PREFIXES);
+    }
+    is_first_line_of_report(&first_line)
+}
+
+/// Returns `true` if a report may begin with `line`. Only the first line counts, because a guide may quote a report further down.
+fn is_first_line_of_report(line: &str) -> bool {
+    let is_verdict = starts_with_any(line, &VERDICT_PREFIXES) && line.contains(" node");
+    let is_github_annotation = line.starts_with("::") && line.contains("title=KL");
+    // `### kraftlint: ignore …` is an ignore comment.
+    let is_markdown_heading = line.starts_with("### kraftlint:") && !line.contains("ignore");
+
+    starts_with_any(line, &FINDING_PREFIXES)
+        || is_finding_with_location(line)
+        || is_verdict
+        || is_github_annotation
+        || is_markdown_heading
+}
+
+/// Returns `true` for a line such as `compose.yml:3:5: error[KL101] …`, unless a `#` shows that it is a comment.
+fn is_finding_with_location(line: &str) -> bool {
+    let Some((location, rest)) = line.split_once(": ") else { return false };
+    location.ends_with(|c: char| c.is_ascii_digit())
+        && !location.contains('#')
+        && starts_with_any(rest, &FINDING_PREFIXES)
 }
 
 #[cfg(test)]

@@ -1,4 +1,6 @@
-//! The files of servers, producers and topics under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
+//! Recognises the files of servers, producers and topics by their content, if their names do not end in `.properties` or `.yml`.
+//!
+//! Examples are `kafka1.conf`, `server.properties.2` and `compose.yml.oslo`.
 
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -10,8 +12,8 @@ use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::properties;
 use kraftlint_reading::source::{FileContent, role_of, role_of_named};
 
-/// The keys that say which node a file is for.
-const OF_NODE: [&str; 7] = [
+/// The keys that identify a node and its place in a cluster.
+const NODE_KEYS: [&str; 7] = [
     "process.roles",
     "node.id",
     "broker.id",
@@ -21,7 +23,14 @@ const OF_NODE: [&str; 7] = [
     "advertised.listeners",
 ];
 
-/// Is a file of this name worth a look, although discovery has passed it by?
+/// A file may have one line that is no setting for each this many lines, such as the `EOF` from a tutorial's here-document.
+const LINES_PER_STRAY_LINE: usize = 5;
+
+/// The fewest [`NODE_KEYS`] that a skipped file must have for kraftlint to say why it was skipped.
+const MIN_NODE_KEYS_TO_REPORT: usize = 2;
+
+/// Returns `true` if the name gives a file no role, but its content may show that it is a script or has settings.
+// RENAME needs_content_check
 pub(crate) fn is_worth_a_look(name: &str) -> bool {
     let is_plausible = by_name::may_be_shell(name)
         || by_name::has_plain_extension(name)
@@ -29,13 +38,15 @@ pub(crate) fn is_worth_a_look(name: &str) -> bool {
     is_plausible && role_of(name).is_none()
 }
 
-/// How to read the file, if it is that of a server, or has a size limit. An unfinished one is only a lookalike.
-pub(super) fn role(path: &str, content: &FileContent) -> Option<Role> {
+/// Returns how to read a file that configures a server or sets a message size limit, and `None` for any other file.
+///
+/// An unfinished server file gets [`Role::Lookalike`].
+pub(super) fn detect_role(path: &str, content: &FileContent) -> Option<Role> {
     let text = content.bytes();
     if has_size_limit(path, content) {
         return Some(Role::Properties);
     }
-    if by_name::is_template(path) || !(has_any(text, &OF_NODE) || kafka_signs::has_id_variable(text)) {
+    if by_name::is_template(path) || !(has_any(text, &NODE_KEYS) || kafka_signs::has_id_variable(text)) {
         return None;
     }
 
@@ -43,81 +54,83 @@ pub(super) fn role(path: &str, content: &FileContent) -> Option<Role> {
         Role::Yaml if by_name::split_at_suffix(path).is_some() => {
             kafka_signs::may_be_compose_with_node(text).then_some(Role::Yaml)
         }
-        Role::Properties => role_of_settings(path, &properties::parse_file(FileId(0), content)),
+        Role::Properties => server_settings_role(path, &properties::parse_file(FileId(0), content)),
         _ => None,
     }
 }
 
-/// Is it the file of a topic or a producer, such as `orders.conf`?
+/// Returns `true` for the settings of a topic or a client that include a message size limit, such as `orders.conf`.
 fn has_size_limit(path: &str, content: &FileContent) -> bool {
     let is_in_use = by_name::has_plain_extension(path) && !by_name::is_sample(path);
     if !is_in_use || !has_any(content.bytes(), &["max.message.bytes", "max.request.size"]) {
         return false;
     }
 
-    // Notes and logs have other lines, too.
     let file = properties::parse_file(FileId(0), content);
+    // Notes and logs quote these keys too, but also have lines that are no settings.
     let is_setting = |line: kafka_signs::BareLine<'_>| {
-        line.text.contains('=') && !line.text.ends_with("= null") && !is_output_of_tool(line.text)
+        line.text.contains('=') && !line.text.ends_with("= null") && !is_kafka_configs_output(line.text)
     };
     kafka_signs::lines(content.bytes()).all(is_setting)
         && matches!(owner::of(path, &file), Some(PropertyFileOwner::Topic | PropertyFileOwner::Client(_)))
 }
 
-/// Notes, logs and templates have such settings, too.
-fn role_of_settings(path: &str, file: &Properties) -> Option<Role> {
+/// Returns the role of a file that has a server's settings, or `None` if they are only quoted in notes or a log.
+fn server_settings_role(path: &str, file: &Properties) -> Option<Role> {
     let lines = || file.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
-    let is_key = |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
+    let is_setting_key =
+        |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
     let is_repeated = |id: &str| lines().filter(|(key, _)| *key == id).count() > 1;
 
-    // A real file may have a stray line, such as the `EOF` of a tutorial.
-    let most_stray_lines = if path.ends_with(".txt") { 0 } else { file.properties.len() / 5 };
-    let is_prose = lines().filter(|(key, _)| !is_key(key)).count() > most_stray_lines;
-    let is_output = lines().any(|(_, value)| value == "null" || is_output_of_tool(value));
+    let max_stray_lines =
+        if path.ends_with(".txt") { 0 } else { file.properties.len() / LINES_PER_STRAY_LINE };
+    let is_prose = lines().filter(|(key, _)| !is_setting_key(key)).count() > max_stray_lines;
+    let is_output = lines().any(|(_, value)| value == "null" || is_kafka_configs_output(value));
     if !owner::is_server(file) || is_prose || is_output {
         return None;
     }
 
-    let is_to_fill = lines()
-        .any(|(key, value)| (OF_NODE.contains(&key) || key == "listeners") && placeholder::is_in(value));
-    let is_unfinished = is_to_fill || is_repeated("node.id") || is_repeated("broker.id");
+    let has_placeholder = lines()
+        .any(|(key, value)| (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::is_in(value));
+    let is_unfinished = has_placeholder || is_repeated("node.id") || is_repeated("broker.id");
     Some(if is_unfinished { Role::Lookalike } else { Role::Properties })
 }
 
-fn is_output_of_tool(value: &str) -> bool {
+/// Returns `true` for a line that `kafka-configs --describe` prints.
+fn is_kafka_configs_output(value: &str) -> bool {
     value.contains(" synonyms={")
 }
 
-/// Lets the later phases read the lookalikes that are finished files, and says why the others are not read.
-pub(super) fn give_roles(reader: &mut Reader<'_>, candidates: &mut [(Candidate, FileId)]) {
+/// Gives each [`Role::Lookalike`] that is a finished configuration file its real role, so that the later phases read it.
+pub(super) fn resolve_lookalikes(reader: &mut Reader<'_>, candidates: &mut [(Candidate, FileId)]) {
     for (candidate, file) in candidates.iter_mut().filter(|(candidate, _)| candidate.role == Role::Lookalike)
     {
-        match role(&candidate.path, reader.sources.file(*file).content()) {
-            None | Some(Role::Lookalike) => note_unfinished(reader, &candidate.path, *file),
+        match detect_role(&candidate.path, reader.sources.file(*file).content()) {
+            None | Some(Role::Lookalike) => report_skipped_lookalike(reader, &candidate.path, *file),
             Some(role) => candidate.role = role,
         }
     }
 }
 
-/// Skipping it silently would make a cluster look smaller than it is.
-fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
+/// Records why a file with a server's settings is not read. Skipping it silently would make a cluster look smaller than it is.
+fn report_skipped_lookalike(reader: &mut Reader<'_>, path: &str, file: FileId) {
     let lines = properties::parse_file(file, reader.sources.file(file).content()).properties;
-    let keys = OF_NODE.iter().filter(|key| lines.iter().any(|line| line.key.as_str() == **key));
-    if keys.count() < 2 {
+    let keys = NODE_KEYS.iter().filter(|key| lines.iter().any(|line| line.key.as_str() == **key));
+    if keys.count() < MIN_NODE_KEYS_TO_REPORT {
         return;
     }
 
-    if lines.iter().any(|line| is_output_of_tool(line.value.as_str())) {
+    if lines.iter().any(|line| is_kafka_configs_output(line.value.as_str())) {
         reader.log.note(path, false, "the output of kafka-configs; --state reads it");
     } else if by_name::is_template(path) || by_name::copy(path).is_some_and(|copy| copy.is_backup) {
         reader.log.note(path, false, "a copy or template of a Kafka server's settings, based on its name");
     } else {
-        let why = "this file has the settings of a Kafka server, but also placeholders or other text";
-        reader.log.note(path, false, why);
+        let reason = "this file has the settings of a Kafka server, but also placeholders or other text";
+        reader.log.note(path, false, reason);
         reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
             Span { file, start: 0, end: 0 },
             GapCause::Placeholder,
-            why,
+            reason,
         )));
     }
 }

@@ -1,52 +1,58 @@
-//! The settings that Kafka prints at its start, saved under the name of a property file.
+//! Recognises the settings that Kafka or a client logs at startup, when someone has saved them as a property file.
 
-use super::servers::{FileVerdict, ServerFile, ServerFiles, is_declared};
+use super::servers::{FileVerdict, ServerFile, ServerFiles};
 use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 
-const WHAT: &str = "a saved log of settings, which nothing uses";
+/// How `--show-files` describes a saved log.
+const DESCRIPTION: &str = "a saved log of settings, which nothing uses";
 
-/// Takes the unused logs out of the `servers`, so that no other file is compared with them.
-pub(super) fn take(reader: &Reader<'_>, servers: &mut ServerFiles) -> Vec<ServerFile> {
-    let is_unused_log =
-        |one: &mut ServerFile| !one.is_compose && !one.is_known_to_run() && is_log(reader, one.file);
+/// Removes the unused logs from `servers`, so that no other file is compared with them, and returns them as set aside.
+pub(super) fn take_server_logs(reader: &Reader<'_>, servers: &mut ServerFiles) -> Vec<ServerFile> {
+    let is_unused_log = |server: &mut ServerFile| {
+        !server.is_compose && !server.is_known_to_run() && is_saved_log(reader, server.file)
+    };
     let mut logs = Vec::from_iter(servers.all.extract_if(.., is_unused_log));
     for log in &mut logs {
-        log.verdict = FileVerdict::SetAside { what: WHAT.to_owned(), is_guess: true };
+        log.verdict = FileVerdict::SetAside { description: DESCRIPTION.to_owned(), is_guess: true };
     }
     logs
 }
 
-/// The logs of clients that no other file names.
-pub(super) fn of_clients(reader: &mut Reader<'_>, found: &FoundFiles) -> Vec<FileId> {
-    let mut named = HashMap::default();
+/// Returns the saved logs of clients whose names no file mentions, and notes them as skipped.
+pub(super) fn skip_client_logs(reader: &mut Reader<'_>, found: &FoundFiles) -> Vec<FileId> {
+    let mut is_mentioned_by_name = HashMap::default();
     let mut logs = Vec::new();
     for (Candidate { path, role, .. }, file) in &found.files {
-        let is_of_client = *role == Role::Properties
+        let is_for_client = *role == Role::Properties
             && reader.mentions(*file, &["bootstrap.servers = ["])
             && !reader.mentions(*file, &["process.roles"]);
-        if !is_of_client || !is_log(reader, *file) || is_declared(reader, found, path, *file) {
+        if !is_for_client || !is_saved_log(reader, *file) || found.is_declared(reader, path, *file) {
             continue;
         }
 
         let name = path::file_name(path);
-        let is_named = || found.files.iter().any(|(_, other)| reader.says(*other, &[name]));
-        if !*named.entry(name).or_insert_with(is_named) {
-            reader.log.note(path, false, WHAT);
+        let is_mentioned = *is_mentioned_by_name
+            .entry(name)
+            .or_insert_with(|| found.files.iter().any(|(_, other)| reader.says(*other, &[name])));
+        if !is_mentioned {
+            reader.log.note(path, false, DESCRIPTION);
             logs.push(*file);
         }
     }
     logs
 }
 
-/// The log has `key = value`, with `null` and `[a, b]`. People also copy single values from there, so one is not enough.
-fn is_log(reader: &Reader<'_>, file: FileId) -> bool {
+/// Returns `true` if the file has the format of Kafka's log: `key = value` lines, with values such as `null` and `[a, b]`.
+///
+/// One such value is not enough, because people also copy single values from a log into a real file.
+fn is_saved_log(reader: &Reader<'_>, file: FileId) -> bool {
     if !reader.mentions(file, &[" = null", " = ["]) {
         return false;
     }
     let lines = kafka_signs::lines(reader.sources.file(file).bytes()).map(|line| line.text);
-    // Other lines of the log start with their time.
+    // Other log lines start with a timestamp in brackets.
     let pairs =
         Vec::from_iter(lines.filter(|line| !line.starts_with('[')).filter_map(|line| line.split_once('=')));
     if !pairs.iter().all(|(key, _)| key.ends_with(' ')) {

@@ -13,15 +13,19 @@
 //!    aside, or checked with a doubt.
 
 mod beside_containers;
+mod container_copies;
 mod contradictions;
 mod copies;
 mod drafts;
 mod excerpts;
 mod logs;
 mod projects;
+mod read;
 mod references;
+mod same_address;
 mod samples;
 mod servers;
+mod suspicion;
 mod templates;
 mod unused;
 mod uses;
@@ -33,74 +37,82 @@ use crate::shared::prelude::*;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::files::selection::{ContradictingCopy, SetAside};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
-use servers::{FileVerdict, ServerFile, ServerFiles};
+use servers::{FileVerdict, ServerFile};
 
-/// What the later phases need to know of the decisions.
+/// The verdicts on the server files, in the form that the later phases need.
 #[derive(Default)]
 pub(crate) struct ServerFileSelection {
-    /// Why a file is a node, or why it is apart from the others, if that is not plain.
+    /// Why a file that looks unused is a node, or why a variant is checked separately. Each text follows the node's name.
+    // RENAME verdict_reasons
     pub(crate) reasons: HashMap<FileId, String>,
-    /// The variants, each with what it shares with the files that it may run with.
+    /// The label of each variant, such as `ssl`. Variants with the same label may run together.
+    // RENAME variant_groups
     pub(crate) variants: HashMap<FileId, String>,
     /// The copies that are only assumed to run.
+    // RENAME assumed_copies
     pub(crate) assumed: HashSet<FileId>,
-    /// The files that repeat an id, and are only assumed to be no variants.
+    /// The files that repeat a node id, and are assumed to be meant for a voter that has no file.
     pub(crate) for_missing_voters: HashSet<FileId>,
-    /// The files that may be unused, each with the container whose cluster it is in.
+    /// The files that may be unused, each with a container of the cluster that it would join.
+    // RENAME peer_containers
     pub(crate) containers: HashMap<FileId, ProcessRef>,
     /// The files that may be unused, and describe a cluster of containers a second time.
     pub(crate) in_second_cluster: HashSet<FileId>,
+    /// The files that have only some of the settings of their node.
     excerpts: HashSet<FileId>,
     pub(crate) set_aside: Vec<SetAside>,
     pub(crate) contradictions: Vec<ContradictingCopy>,
-    /// The property files that run, unless a container speaks against it.
-    on_hosts: Vec<ServerFile>,
+    /// The property files that seem to run, and have yet to be compared with the containers.
+    running_property_files: Vec<ServerFile>,
 }
 
-/// Removes the files that do not run from `found`.
+/// Decides cases 1 to 5 of the module's list, and removes the unused samples, copies and logs from `found`.
+// RENAME select_server_files
 pub(crate) fn files(reader: &mut Reader<'_>, found: &mut FoundFiles) -> ServerFileSelection {
-    let mut servers = ServerFiles::read(reader, found);
-    uses::mark(reader, found, &mut servers);
-    let logs = logs::take(reader, &mut servers);
-    samples::decide(&mut servers);
-    copies::decide(&mut servers);
-    excerpts::decide(&mut servers);
-    variants::decide(&mut servers);
+    let mut servers = read::read_server_files(reader, found);
+    uses::record_script_uses(reader, found, &mut servers);
+    let server_logs = logs::take_server_logs(reader, &mut servers);
+    samples::assign_verdicts(&mut servers);
+    copies::assign_verdicts(&mut servers);
+    excerpts::assign_verdicts(&mut servers);
+    variants::assign_verdicts(&mut servers);
 
-    let mut removed = copies::without_nodes(reader, found, &servers);
-    removed.extend(samples::of_clients(reader, found, &servers));
-    removed.extend(logs::of_clients(reader, found));
-    reader.log.left_out.append(&mut servers.left_out);
+    let mut removed = copies::skip_copies_without_nodes(reader, found, &servers);
+    removed.extend(samples::skip_client_samples(reader, found, &servers));
+    removed.extend(logs::skip_client_logs(reader, found));
+    reader.log.left_out.append(&mut servers.budget_gaps);
 
-    let mut selected = ServerFileSelection::default();
-    for server in servers.all.into_iter().chain(logs) {
-        selected.record(&mut reader.log, &server, &server.verdict);
+    let mut selection = ServerFileSelection::default();
+    for server in servers.all.into_iter().chain(server_logs) {
+        selection.record_verdict(&mut reader.log, &server, &server.verdict);
         if server.runs() && !server.is_compose {
-            selected.on_hosts.push(server);
+            selection.running_property_files.push(server);
         }
     }
 
-    removed.extend(selected.files_set_aside());
+    removed.extend(selection.files_set_aside());
     found.files.retain(|(_, file)| !removed.contains(file));
-    selected
+    selection
 }
 
 impl ServerFileSelection {
-    /// Decides case 6 in the list at the top of this file. `phases.rs` calls it once the `model` has the nodes of all containers.
+    /// Decides case 6 of the module's list. The `model` must already have the nodes that run in containers.
     pub(crate) fn compare_with_containers(&mut self, reader: &mut Reader<'_>, model: &Model) {
-        let mut files = std::mem::take(&mut self.on_hosts);
+        let mut files = std::mem::take(&mut self.running_property_files);
         if files.is_empty() || model.nodes.is_empty() {
             return;
         }
+        // A script that runs inside a container does not start a node on a host.
         for file in &mut files {
-            file.users.retain(|script| !reader.in_containers.contains(script));
+            file.used_by.retain(|script| !reader.in_containers.contains(script));
         }
 
-        for (server, verdict) in beside_containers::decide(reader, model, &files) {
-            self.record(&mut reader.log, server, &verdict);
-            if let FileVerdict::Copy { contradictions, .. } = verdict
+        for (server, verdict) in beside_containers::decide_verdicts(reader, model, &files) {
+            self.record_verdict(&mut reader.log, server, &verdict);
+            if let FileVerdict::ContainerCopy { contradictions, .. } = verdict
                 && !contradictions.is_empty()
             {
+                // The file gets findings although it is no node, so its ignore comments must apply.
                 let parsed = reader.parse(server.file);
                 reader.log.comments.extend(&parsed.comments);
                 self.contradictions.extend(contradictions);
@@ -108,10 +120,10 @@ impl ServerFileSelection {
         }
     }
 
-    /// Says in the `model` which of its nodes may not run, or lack settings.
+    /// Records in the `model` which nodes come from files that may be unused, or that have only some of their settings.
     pub(crate) fn add_doubts(&self, sources: &Sources, model: &mut Model) {
-        self.name_second_clusters(sources, model);
-        let mut files = Vec::new();
+        self.rename_second_cluster_nodes(sources, model);
+        let mut files_in_doubt = Vec::new();
         for node in model.nodes.iter_mut().filter(|node| node.process.is_none()) {
             let file = node.anchor.file;
             let is_excerpt = self.excerpts.contains(&file);
@@ -125,11 +137,11 @@ impl ServerFileSelection {
                 });
             }
             if is_excerpt || self.containers.contains_key(&file) || self.in_second_cluster.contains(&file) {
-                files.push(file);
+                files_in_doubt.push(file);
             }
         }
 
-        for file in files {
+        for file in files_in_doubt {
             let name = path::file_name(sources.name(file));
             let text = format!(
                 "kraftlint assumes that a node uses {name}. If the file is unused, skip it with --exclude."
@@ -142,8 +154,8 @@ impl ServerFileSelection {
         }
     }
 
-    /// `oak1.properties` would otherwise have the name of the container `oak1`.
-    fn name_second_clusters(&self, sources: &Sources, model: &mut Model) {
+    /// Gives a node of a second cluster its full file name if its name is taken, as for `oak1.properties` next to the container `oak1`.
+    fn rename_second_cluster_nodes(&self, sources: &Sources, model: &mut Model) {
         if self.in_second_cluster.is_empty() {
             return;
         }
@@ -157,18 +169,21 @@ impl ServerFileSelection {
         }
     }
 
-    fn record(&mut self, log: &mut LoadLog, server: &ServerFile, verdict: &FileVerdict) {
+    fn record_verdict(&mut self, log: &mut LoadLog, server: &ServerFile, verdict: &FileVerdict) {
         match verdict {
             FileVerdict::Runs => {}
-            FileVerdict::Needed { why, is_assumed } => {
-                self.reasons.insert(server.file, (*why).to_owned());
-                self.assumed.extend(is_assumed.then_some(server.file));
+            FileVerdict::Needed { reason, is_assumed } => {
+                self.reasons.insert(server.file, (*reason).to_owned());
+                if *is_assumed {
+                    self.assumed.insert(server.file);
+                }
             }
             FileVerdict::ForMissingVoter => {
                 self.for_missing_voters.insert(server.file);
             }
-            FileVerdict::Variant { of, group } => {
-                self.reasons.insert(server.file, format!("is a variant of {of}, and is checked separately"));
+            FileVerdict::Variant { main, group } => {
+                self.reasons
+                    .insert(server.file, format!("is a variant of {main}, and is checked separately"));
                 self.variants.insert(server.file, group.clone());
             }
             FileVerdict::InClusterOf(container) => {
@@ -176,33 +191,38 @@ impl ServerFileSelection {
             }
             FileVerdict::InSecondCluster => {
                 self.in_second_cluster.insert(server.file);
-                self.variants.insert(server.file, beside_containers::WITHOUT_CONTAINERS.to_owned());
+                self.variants.insert(server.file, beside_containers::GROUP_WITHOUT_CONTAINERS.to_owned());
             }
             FileVerdict::Excerpt => {
                 self.excerpts.insert(server.file);
             }
-            FileVerdict::SetAside { what, is_guess } => self.put_aside(log, server, what, *is_guess),
-            // The warning about a contradiction says all that the hint would.
-            FileVerdict::Copy { what, contradictions } => {
-                self.put_aside(log, server, what, contradictions.is_empty())
+            FileVerdict::SetAside { description, is_guess } => {
+                self.set_file_aside(log, server, description, *is_guess)
+            }
+            FileVerdict::ContainerCopy { description, contradictions } => {
+                // A contradiction gets a warning, which makes the hint about a guess redundant.
+                let is_guess = contradictions.is_empty();
+                self.set_file_aside(log, server, description, is_guess);
             }
         }
     }
 
-    fn put_aside(&mut self, log: &mut LoadLog, server: &ServerFile, what: &str, is_guess: bool) {
-        log.note(&server.path, false, what);
-        self.set_aside.push(SetAside { place: server.node.anchor, what: what.to_owned(), is_guess });
+    fn set_file_aside(&mut self, log: &mut LoadLog, server: &ServerFile, description: &str, is_guess: bool) {
+        log.note(&server.path, false, description);
+        self.set_aside.push(SetAside { place: server.node.anchor, what: description.to_owned(), is_guess });
     }
 
     pub(crate) fn files_set_aside(&self) -> impl Iterator<Item = FileId> {
         self.set_aside.iter().map(|file| file.place.file)
     }
 
-    /// The files that are still set aside once all phases have left their `notes`. A container may have mounted one.
+    /// Takes the files that are set aside, except for those that a later phase has used, for example because a container mounts them.
+    ///
+    /// The `notes` of all phases must be sorted by path.
     pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAside> {
         let is_used = |name: &str| {
             let position = notes.binary_search_by(|note| note.path.as_str().cmp(name));
-            position.ok().and_then(|at| notes.get(at)).is_some_and(|note| note.used)
+            position.ok().and_then(|index| notes.get(index)).is_some_and(|note| note.used)
         };
         self.set_aside.retain(|file| !is_used(sources.name(file.place.file)));
         std::mem::take(&mut self.set_aside)

@@ -1,86 +1,109 @@
-//! The server files that something may copy, deploy or start, in a way that no reader follows.
+//! A text search for server files that something may copy, deploy or start in a way that kraftlint does not follow.
 
 use super::servers::ServerFile;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
+use kraftlint_model::files::folders;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::role_of;
 
-const START: &str = "kafka-server-start";
+const START_COMMAND: &str = "kafka-server-start";
 
-/// A line with one of these may take a whole folder along.
-const COPIES: [&str; 7] = ["cp ", "rsync ", "COPY ", "ADD ", "src:", "source", "--from-file"];
+/// The signs of a line that may copy a whole folder.
+const COPY_MARKERS: [&str; 7] = ["cp ", "rsync ", "COPY ", "ADD ", "src:", "source", "--from-file"];
 
-/// Stands for a name that is only known when a command runs.
-const ANY: &str = "*";
+/// The name of a reference that may mean any server file, such as `$NODE.properties`.
+const ANY_FILE: &str = "*";
 
-/// Those of the `files` that a script, a Dockerfile, a playbook or the like in their setup refers to.
-pub(super) fn find<'s>(
+/// Returns the `files` that a script, Dockerfile, playbook or similar file in the same setup refers to.
+pub(super) fn find_referenced<'s>(
     reader: &Reader<'_>,
     model: &Model,
     files: impl Iterator<Item = &'s ServerFile>,
 ) -> HashSet<FileId> {
     let files = Vec::from_iter(files);
-    let wanted: HashSet<&str> = files.iter().flat_map(|file| names(reader, file)).collect();
+    let wanted_names: HashSet<&str> = files.iter().flat_map(|file| possible_names(reader, file)).collect();
 
-    // What these do with files is in the model.
-    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
-    let mut followed: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
-    followed.extend(&reader.in_containers);
+    let referrers = reader.files.listed(&may_refer_to_files);
+    let references = find_references(reader, model, &referrers, &wanted_names);
 
-    let users = reader.files.listed(&may_use_files);
-    let mut named = HashSet::default();
-    for user in &users {
-        if reader.sources.find(user).is_some_and(|file| followed.contains(&file)) {
-            continue;
-        }
-        let Some(code) = instructions(reader, user) else { continue };
-        let names = code.lines().flat_map(names_in).chain(builds_server_from_all(&code).then_some(ANY));
-        let found = names.filter_map(|name| wanted.get(name).copied());
-        named.extend(found.map(|name| (user.as_str(), name)));
-    }
+    // A reference only applies to the files in the setup of its referrer.
+    let node_folders: HashSet<&str> =
+        model.nodes.iter().flat_map(|node| path::upwards(&node.folder)).collect();
+    let setup_folder =
+        |referrer| by_name::home(folders::setup(referrer, |folder| node_folders.contains(folder)));
+    let names_by_setup: HashSet<_> =
+        references.into_iter().map(|(referrer, name)| (setup_folder(referrer), name)).collect();
 
-    let setups: HashSet<&str> = model.nodes.iter().flat_map(|node| path::upwards(&node.folder)).collect();
-    let setup =
-        |user| by_name::home(kraftlint_model::files::folders::setup(user, |folder| setups.contains(folder)));
-    let named: HashSet<_> = named.into_iter().map(|(user, name)| (setup(user), name)).collect();
-
-    let mut used = HashSet::default();
+    let mut referenced = HashSet::default();
     for file in files {
         let mut folders = path::folders_above(&file.path).chain([""]);
-        if folders.any(|folder| names(reader, file).any(|name| named.contains(&(folder, name)))) {
-            used.insert(file.file);
+        if folders
+            .any(|folder| possible_names(reader, file).any(|name| names_by_setup.contains(&(folder, name))))
+        {
+            referenced.insert(file.file);
         }
     }
-    used
+    referenced
 }
 
-/// What may stand for the file: its name, or that of a folder with it.
-fn names<'s>(reader: &Reader<'_>, file: &'s ServerFile) -> impl Iterator<Item = &'s str> + use<'s> {
+/// Returns a `(referrer, name)` pair for each of the `wanted_names` that one of the `referrers` mentions.
+fn find_references<'r, 'n>(
+    reader: &Reader<'_>,
+    model: &Model,
+    referrers: &'r [String],
+    wanted_names: &HashSet<&'n str>,
+) -> HashSet<(&'r str, &'n str)> {
+    // The model already knows which files Compose projects and the scripts in containers use.
+    let projects =
+        model.deployments.iter().filter(|deployment| matches!(deployment.platform, Platform::Compose));
+    let mut already_followed: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+    already_followed.extend(&reader.in_containers);
+
+    let mut references = HashSet::default();
+    for referrer in referrers {
+        if reader.sources.find(referrer).is_some_and(|file| already_followed.contains(&file)) {
+            continue;
+        }
+        let Some(code) = read_relevant_code(reader, referrer) else { continue };
+
+        let whole_context = copies_context_into_kafka_image(&code).then_some(ANY_FILE);
+        for name in code.lines().flat_map(referenced_names).chain(whole_context) {
+            if let Some(&name) = wanted_names.get(name) {
+                references.insert((referrer.as_str(), name));
+            }
+        }
+    }
+    references
+}
+
+/// Returns the names by which a reference may mean the file: its own, those of its folders below the checked path, and [`ANY_FILE`].
+fn possible_names<'s>(reader: &Reader<'_>, file: &'s ServerFile) -> impl Iterator<Item = &'s str> + use<'s> {
     let depth = reader.names.below_root(&file.path).split('/').count();
-    file.path.rsplit('/').take(depth).chain([ANY])
+    file.path.rsplit('/').take(depth).chain([ANY_FILE])
 }
 
-fn may_use_files(name: &str) -> bool {
+fn may_refer_to_files(name: &str) -> bool {
     role_of(name).is_some_and(|role| role != Role::Properties)
         || by_name::has_commands(name)
         || by_name::may_be_shell(name)
         || by_name::is_for_other_tool(name)
         || by_name::dockerfile_variant(name).is_some()
-        || only_counts_with_start(name)
+        || is_text_or_source_code(name)
 }
 
-/// Guides and source code name files for many reasons.
-fn only_counts_with_start(name: &str) -> bool {
+fn is_text_or_source_code(name: &str) -> bool {
     by_name::extension(name) == "md" || by_name::is_source(name) || by_name::has_plain_extension(name)
 }
 
-/// The text of a file without its comments and messages, if it may be about a server.
-fn instructions(reader: &Reader<'_>, name: &str) -> Option<String> {
+/// Returns the text of a file without comments and with continued lines joined, or `None` if it cannot be about a server.
+fn read_relevant_code(reader: &Reader<'_>, name: &str) -> Option<String> {
     let content = reader.content(name).ok()?;
-    let signs: &[&str] = if only_counts_with_start(name) { &[START] } else { &["kafka", ".properties"] };
-    if !has_any(content.bytes(), signs) {
+    // Guides and source code mention files for many reasons, so they only count if they start a server.
+    let keywords: &[&str] =
+        if is_text_or_source_code(name) { &[START_COMMAND] } else { &["kafka", ".properties"] };
+    if !has_any(content.bytes(), keywords) {
         return None;
     }
 
@@ -88,35 +111,50 @@ fn instructions(reader: &Reader<'_>, name: &str) -> Option<String> {
         Some(file) => reader.code(file).as_str().to_owned(),
         None => comments::blank(name, content.as_str()).into_owned(),
     };
-    contains_any(&code, signs).then(|| code.replace("\\\n", " "))
+    contains_any(&code, keywords).then(|| code.replace("\\\n", " "))
 }
 
-/// Most Dockerfiles that copy everything are for applications.
-fn builds_server_from_all(code: &str) -> bool {
+/// Returns `true` for a Dockerfile with `COPY . …` that is based on a Kafka image. With other images, that line copies an application.
+fn copies_context_into_kafka_image(code: &str) -> bool {
     contains_any(code, &["COPY . ", "COPY ./ ", "ADD . "])
         && code.lines().any(|line| line.starts_with("FROM ") && line.contains("kafka"))
 }
 
-/// The last part of each path in a line that may lead to a server's file.
-fn names_in(line: &str) -> Vec<&str> {
-    // That is the container's own file.
+/// Returns the last component of each path in `line` that may be a server's file or a folder with one.
+fn referenced_names(line: &str) -> Vec<&str> {
+    // A path after `docker exec` is inside the container.
     if line.contains(" exec ") && contains_any(line, &["docker", "kubectl", "podman"]) {
         return Vec::new();
     }
 
-    let copies = contains_any(line, &COPIES);
-    let mut found = Vec::new();
-    for word in line.split(|sign: char| sign.is_whitespace() || "\"'`,;:=[]()<>".contains(sign)) {
+    let may_copy_folder = contains_any(line, &COPY_MARKERS);
+    let mut names = Vec::new();
+    for word in line.split(|c: char| c.is_whitespace() || "\"'`,;:=[]()<>".contains(c)) {
         let name = word.trim_end_matches(['/', '*', '.']).rsplit(['/', '\\']).next().unwrap_or_default();
         let stem = name.strip_suffix(".properties");
-        if stem.is_some_and(|stem| stem.is_empty() || stem.contains(['*', '$', '}', '%'])) {
-            found.push(ANY);
-        } else if name.contains('.') || (copies && !word.starts_with('/')) {
-            found.push(name);
+        let is_pattern = stem.is_some_and(|stem| stem.is_empty() || stem.contains(['*', '$', '}', '%']));
+        if is_pattern {
+            names.push(ANY_FILE);
+        } else if name.contains('.') || (may_copy_folder && !word.starts_with('/')) {
+            names.push(name);
         }
     }
 
-    let starts_any = line.split_once(START).is_some_and(|(_, rest)| !rest.contains(".properties"));
-    found.extend(starts_any.then_some(ANY));
-    found
+    // `kafka-server-start.sh "$CONFIG"` may start any file.
+    if line.split_once(START_COMMAND).is_some_and(|(_, arguments)| !arguments.contains(".properties")) {
+        names.push(ANY_FILE);
+    }
+    names
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ANY_FILE, referenced_names};
+
+    #[test]
+    fn finds_file_names_and_patterns() {
+        assert_eq!(referenced_names("cat config/server.properties"), ["server.properties"]);
+        assert_eq!(referenced_names("cat config/$NODE.properties"), [ANY_FILE]);
+        assert!(referenced_names("docker exec kafka cat server.properties").is_empty());
+    }
 }

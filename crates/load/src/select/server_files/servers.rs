@@ -1,76 +1,67 @@
-//! The files that may define a node, each with the settings that are written in it.
+//! The files that may define a Kafka node, and the verdict on whether each of them is in use.
 
 use std::ops::Range;
 
-use crate::select::discover::FoundFiles;
-use crate::shared::files::reader::has_any;
+use super::suspicion::PathSuspicion;
 use crate::shared::prelude::*;
-use crate::shared::properties::{owner, same_node, standalone};
-use crate::shared::search::kafka_signs;
-use kraftlint_knowledge::image::variable::without_prefix;
+use crate::shared::properties::same_node;
 use kraftlint_model::files::selection::ContradictingCopy;
 use kraftlint_model::kafka::quorum::ControllerAddress;
 use kraftlint_reading::budget::{Budget, beyond};
-use kraftlint_reading::compose::{self, ComposeService};
-use kraftlint_reading::source::role_of;
 
-/// The steps for comparing two files.
-const COMPARISON: usize = 20;
+/// The number of budget steps that one comparison of two files costs.
+const COMPARISON_COST: usize = 20;
 
+/// Whether a file with server settings is in use, and how it relates to the other files.
 pub(super) enum FileVerdict {
+    /// The file is in use. Every file starts with this verdict.
     Runs,
-    /// It looks like a sample or a copy, but runs. `why` follows the name of its node.
+    /// The file looks like a sample or a copy, but its cluster needs it.
     Needed {
-        why: &'static str,
+        /// The rest of a sentence that starts with the node's name: `is named like a backup, but has its own node id`.
+        reason: &'static str,
         is_assumed: bool,
     },
-    /// It has the id of another file, but is assumed to be meant for a voter that has none.
+    /// The file repeats the node id of another file, but is assumed to be meant for a voter that has no file.
     ForMissingVoter,
-    /// It may run instead of the file `of`, together with the other files of its `group`.
+    /// The file is an alternative to another file or to a container.
     Variant {
-        of: String,
+        /// The name of the file or container that this file would replace.
+        main: String,
+        /// The label of the variants that run together, such as `ssl`.
         group: String,
     },
-    /// It repeats a container, and is set aside.
-    Copy {
-        what: String,
-        contradictions: Vec<ContradictingCopy>,
-    },
-    /// It may be unused. If it runs, it is in the cluster of this container.
+    /// The file repeats the settings of a container, and is set aside.
+    ContainerCopy { description: String, contradictions: Vec<ContradictingCopy> },
+    /// The file may be unused. If it runs, its node is in the cluster of this container.
     InClusterOf(ProcessRef),
-    /// It may be unused. With other such files, it describes a cluster of containers a second time.
+    /// The file may be unused. With other such files, it describes a cluster of containers a second time.
     InSecondCluster,
-    /// It may be unused, and has only some of the settings of its node.
+    /// The file may be unused, and has only some of the settings of its node.
     Excerpt,
+    /// The file is not checked as a node.
     SetAside {
-        what: String,
+        /// What the file seems to be: `a backup of host1/server.properties`.
+        description: String,
+        /// Whether somebody may still run the file, in which case a hint says that it was not checked.
         is_guess: bool,
     },
 }
 
-/// Why the path of a file suggests that it does not run.
-pub(super) enum PathSuspicion {
-    /// `server (1).properties` beside the file with this name.
-    Copy(String),
-    /// `server.properties.bak`
-    Backup(String),
-    /// It is below this folder, such as `backup`.
-    Folder(String),
-}
-
+/// A property file or a Compose file that has the settings of a Kafka server.
 pub(super) struct ServerFile {
     pub(super) file: FileId,
     pub(super) path: String,
-    /// Its first controller, or else its first node. No image or script has had its say yet.
+    /// The file's first controller, or else its first node, without the changes that images and scripts make.
     pub(super) node: Node,
-    /// The other nodes of a compose file.
-    further: Vec<Node>,
+    /// The remaining nodes of a Compose file.
+    pub(super) other_nodes: Vec<Node>,
     pub(super) is_compose: bool,
     pub(super) suspicion: Option<PathSuspicion>,
-    /// The user has named it, on the command line or in the settings.
+    /// Whether the user has named the file, on the command line or in a `[[cluster]]`.
     pub(super) is_declared: bool,
-    /// The scripts and units that start or format a node with it.
-    pub(super) users: Vec<FileId>,
+    /// The scripts and systemd units that start or format a node with the file.
+    pub(super) used_by: Vec<FileId>,
     pub(super) verdict: FileVerdict,
 }
 
@@ -80,9 +71,10 @@ impl ServerFile {
     }
 
     pub(super) fn nodes(&self) -> impl Iterator<Item = &Node> {
-        std::iter::once(&self.node).chain(&self.further)
+        std::iter::once(&self.node).chain(&self.other_nodes)
     }
 
+    /// Returns `true` if the current verdict treats the file as an ordinary member of its cluster.
     pub(super) fn runs(&self) -> bool {
         matches!(
             self.verdict,
@@ -97,201 +89,119 @@ impl ServerFile {
         matches!(self.suspicion, Some(PathSuspicion::Copy(_)))
     }
 
+    /// Returns `true` if the user has named the file, or a script or systemd unit uses it.
     pub(super) fn is_known_to_run(&self) -> bool {
-        self.is_declared || !self.users.is_empty()
+        self.is_declared || !self.used_by.is_empty()
     }
 
-    /// Has it a node with the id of the other's?
+    /// Returns `true` if the user has named the file, or it [has a sign of use](Self::has_sign_of_use).
+    pub(super) fn is_declared_or_used(&self, reader: &Reader<'_>) -> bool {
+        self.is_declared || self.has_sign_of_use(reader)
+    }
+
+    /// Returns `true` if a script uses the file, an unresolved mount may refer to it, or a `[[cluster]]` covers it.
+    pub(super) fn has_sign_of_use(&self, reader: &Reader<'_>) -> bool {
+        let mut cluster_paths = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
+        !self.used_by.is_empty()
+            || reader.assumed.perhaps_mounted.contains(&self.path)
+            || cluster_paths.any(|folder| path::is_below(&self.path, folder))
+    }
+
+    /// Returns `true` if the file's path names a stage, such as `prod`, below the folder that it shares with `container`.
+    pub(super) fn is_for_other_stage_than(&self, container: &Node) -> bool {
+        let relative_path = self.path.strip_prefix(path::common(self.folder(), &container.folder));
+        relative_path.and_then(by_name::stage).is_some()
+    }
+
+    /// Returns `true` if any node of this file has the id of `other.node`. Two missing ids count as equal.
     pub(super) fn has_id_of(&self, other: &ServerFile) -> bool {
         self.nodes().any(|node| node.id() == other.node.id())
     }
 
-    pub(super) fn is_voter(&self, voter: &ControllerAddress<'_>) -> bool {
+    /// Returns `true` if a controller in the file has the voter's id, or its address if the voter has no id.
+    pub(super) fn defines_voter(&self, voter: &ControllerAddress<'_>) -> bool {
         let mut controllers = self.nodes().filter(|node| node.is_meant_as_controller());
-        controllers.any(|node| if voter.id.is_some() { node.id() == voter.id } else { is_at(node, voter) })
+        match voter.id {
+            Some(id) => controllers.any(|node| node.id() == Some(id)),
+            None => controllers.any(|node| listens_at(node, voter)),
+        }
     }
 }
 
-/// Do the listeners of the node have the address of this voter?
-pub(super) fn is_at(node: &Node, voter: &ControllerAddress<'_>) -> bool {
+/// Returns `true` if the node's listeners have the voter's host and port. `localhost` matches any host, and unknown ports match too.
+pub(super) fn listens_at(node: &Node, voter: &ControllerAddress<'_>) -> bool {
     let has_host = voter.host == "localhost" || same_node::hosts(node).any(|host| host == voter.host);
     has_host && same_node::ports(node).is_none_or(|ports| ports.contains(&voter.port))
 }
 
-/// The voters of `node` that have no file among `files`.
+/// Returns the voters of `node` that none of the `files` defines.
 pub(super) fn missing_voters<'n>(node: &'n Node, files: &[&ServerFile]) -> Vec<ControllerAddress<'n>> {
     let mut voters = node.quorum_addresses().unwrap_or_default();
-    voters.retain(|voter| !files.iter().any(|file| file.is_voter(voter)));
+    voters.retain(|voter| !files.iter().any(|file| file.defines_voter(voter)));
     voters
 }
 
+/// Returns `true` if the `files` include at least as many controllers as one of them lists voters.
+pub(super) fn have_all_controllers(files: &[&ServerFile]) -> bool {
+    let controllers = files.iter().filter(|file| file.node.is_meant_as_controller()).count();
+    files.iter().filter_map(|file| file.node.quorum_addresses()).any(|voters| voters.len() <= controllers)
+}
+
+/// All server files, with a budget that limits how often they are compared with each other.
 pub(super) struct ServerFiles {
-    /// Sorted by path.
+    /// The files, sorted by path.
     pub(super) all: Vec<ServerFile>,
     budget: Budget,
-    pub(super) left_out: Vec<InputGap>,
+    /// A gap for each time that the budget ran out while a file was being compared.
+    pub(super) budget_gaps: Vec<InputGap>,
 }
 
 impl ServerFiles {
-    pub(super) fn read(reader: &mut Reader<'_>, found: &FoundFiles) -> ServerFiles {
-        let near_copy = near_compose_copies(reader, found);
-
-        let mut all = Vec::new();
-        for (Candidate { path, role, .. }, file) in &found.files {
-            let mut nodes = match role {
-                Role::Properties => Vec::from_iter(of_properties(reader, path, *file)),
-                Role::Yaml if path::folders_above(path).any(|folder| near_copy.contains(folder)) => {
-                    of_compose(reader, path, *file)
-                }
-                _ => continue,
-            };
-            if nodes.is_empty() {
-                continue;
-            }
-
-            let first = nodes.iter().position(Node::is_meant_as_controller).unwrap_or(0);
-            all.push(ServerFile {
-                file: *file,
-                path: path.clone(),
-                node: nodes.remove(first),
-                further: nodes,
-                is_compose: *role == Role::Yaml,
-                suspicion: suspicion(reader, found, path),
-                is_declared: is_declared(reader, found, path, *file),
-                users: Vec::new(),
-                verdict: FileVerdict::Runs,
-            });
-        }
-        ServerFiles { all, budget: Budget::default(), left_out: Vec::new() }
+    /// Creates the collection from files that are sorted by path.
+    pub(super) fn new(all: Vec<ServerFile>) -> ServerFiles {
+        ServerFiles { all, budget: Budget::default(), budget_gaps: Vec::new() }
     }
 
-    pub(super) fn at(&self, path: &str) -> Option<&ServerFile> {
+    pub(super) fn find_by_path(&self, path: &str) -> Option<&ServerFile> {
         self.all.get(self.all.binary_search_by(|server| server.path.as_str().cmp(path)).ok()?)
     }
 
-    /// The positions of the files in `folder` and below it.
-    pub(super) fn range(&self, folder: &str) -> Range<usize> {
+    /// Returns the indices in `all` of the files in `folder` and its subfolders.
+    pub(super) fn indices_below(&self, folder: &str) -> Range<usize> {
         let prefix =
             if folder.is_empty() || folder.ends_with('/') { folder.to_owned() } else { format!("{folder}/") };
         let start = self.all.partition_point(|server| server.path < prefix);
         start..self.all.partition_point(|server| server.path < prefix || server.path.starts_with(&prefix))
     }
 
-    /// The files in `folder` and below it.
-    pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &ServerFile> {
-        self.all.get(self.range(folder)).unwrap_or_default().iter().take_while(|_| self.may_compare())
+    /// Iterates over the files in `folder` and its subfolders. Each file [costs one comparison](Self::charge_comparison).
+    pub(super) fn files_below(&self, folder: &str) -> impl Iterator<Item = &ServerFile> {
+        let files = self.all.get(self.indices_below(folder)).unwrap_or_default();
+        files.iter().take_while(|_| self.charge_comparison())
     }
 
-    /// Pays for one comparison. Only [`ServerFiles::decide`] may ask, because it reports the limit.
-    pub(super) fn may_compare(&self) -> bool {
-        self.budget.spend(COMPARISON)
+    /// Charges the budget for one comparison, and returns `false` if the budget has run out.
+    ///
+    /// Only call this from a callback of [`Self::assign_verdicts`], which reports an exhausted budget.
+    pub(super) fn charge_comparison(&self) -> bool {
+        self.budget.spend(COMPARISON_COST)
     }
 
-    /// Gives each file in turn its verdict, if `judge` has one. It sees the verdicts on the files before.
-    pub(super) fn decide(&mut self, judge: impl Fn(&ServerFiles, &ServerFile) -> Option<FileVerdict>) {
-        for at in 0..self.all.len() {
-            let outcome = self.budget.part(|| judge(self, self.all.get(at)?));
-            match (outcome, self.all.get_mut(at)) {
+    /// Gives each file the verdict that `decide` returns for it, if any. Each call sees the verdicts of the earlier calls.
+    pub(super) fn assign_verdicts(
+        &mut self,
+        decide: impl Fn(&ServerFiles, &ServerFile) -> Option<FileVerdict>,
+    ) {
+        for index in 0..self.all.len() {
+            let outcome = self.budget.part(|| decide(self, self.all.get(index)?));
+            match (outcome, self.all.get_mut(index)) {
                 (Ok((Some(verdict), _)), Some(server)) => server.verdict = verdict,
                 (Err(limit), Some(server)) => {
-                    let what = "this file was not compared with the others to see whether it is in use";
-                    self.left_out.push(beyond(limit, server.node.anchor, what));
+                    let message = "this file was not compared with the others to see whether it is in use";
+                    self.budget_gaps.push(beyond(limit, server.node.anchor, message));
                 }
                 _ => {}
             }
         }
     }
-}
-
-/// Compose files are many, and slow to read twice. They only matter below these folders, near one that may be a copy or a variant.
-fn near_compose_copies(reader: &Reader<'_>, found: &FoundFiles) -> HashSet<String> {
-    let mut folders = HashSet::default();
-    for (Candidate { path, .. }, file) in
-        found.files.iter().filter(|(candidate, _)| candidate.role == Role::Yaml)
-    {
-        let text = reader.sources.file(*file).bytes();
-        let folder = match &suspicion(reader, found, path) {
-            Some(PathSuspicion::Folder(folder)) => path::parent(folder).to_owned(),
-            Some(_) => path::parent(path::parent(path)).to_owned(),
-            None if may_be_variant_for_one_host(path::file_name(path), text) => path::parent(path).to_owned(),
-            None => continue,
-        };
-        if kafka_signs::may_be_compose_with_node(text) {
-            folders.insert(folder);
-        }
-    }
-    folders
-}
-
-/// Most variants have a whole cluster, and so stay apart anyway. This one has more voters than ids.
-fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
-    let is_for_numbered_host = || by_name::number(name).is_some() && by_name::variant(name).is_empty();
-    if compose::is_default_file(name) || !has_any(text, &["_QUORUM_VOTERS"]) || is_for_numbered_host() {
-        return false;
-    }
-    let ids = kafka_signs::lines(text).filter(|line| line.text.contains("_NODE_ID")).count();
-    kafka_signs::lines(text).any(|line| line.text.matches('@').count() > ids)
-}
-
-pub(super) fn is_declared(reader: &Reader<'_>, found: &FoundFiles, path: &str, file: FileId) -> bool {
-    let mut of_clusters = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
-    found.named.contains(&file) || of_clusters.any(|declared| declared == path)
-}
-
-fn suspicion(reader: &Reader<'_>, found: &FoundFiles, file: &str) -> Option<PathSuspicion> {
-    suspect_name(found, file).or_else(|| suspect_folder(reader, file))
-}
-
-pub(super) fn suspect_name(found: &FoundFiles, file: &str) -> Option<PathSuspicion> {
-    let copy = by_name::copy(file)?;
-    let has_original = found.files.binary_search_by(|(other, _)| other.path.cmp(&copy.original)).is_ok();
-    let has_usual_extension = matches!(role_of(file), Some(Role::Properties | Role::Yaml));
-
-    let original = path::file_name(&copy.original).to_owned();
-    if copy.is_backup && (has_original || !has_usual_extension) {
-        return Some(PathSuspicion::Backup(original));
-    }
-    // `compose.yml.prod` is no more a copy than `compose.prod.yml`.
-    let is_for_stage =
-        by_name::split_at_suffix(file).is_some_and(|(_, suffix)| by_name::stage(suffix).is_some());
-    (has_original && !is_for_stage).then_some(PathSuspicion::Copy(original))
-}
-
-fn suspect_folder(reader: &Reader<'_>, file: &str) -> Option<PathSuspicion> {
-    let depth = reader.names.below_root(file).matches('/').count();
-    let mut folders = path::folders_above(file).take(depth);
-    let is_suspect = |name: &str| by_name::is_of_backup(name) || by_name::original_of_copy(name).is_some();
-    let folder = folders.find(|folder| is_suspect(path::file_name(folder)))?;
-    Some(PathSuspicion::Folder(folder.to_owned()))
-}
-
-fn of_properties(reader: &mut Reader<'_>, name: &str, file: FileId) -> Option<Node> {
-    if !reader.mentions(file, &["node.id", "broker.id", "log.dirs", "controller."]) {
-        return None;
-    }
-    let parsed = reader.parse(file);
-    let is_server = matches!(owner::of(name, &parsed), Some(owner::PropertyFileOwner::Server));
-    is_server.then(|| standalone::node(file, name, path::parent(name), &parsed, VersionSet::all(), false))
-}
-
-fn of_compose(reader: &mut Reader<'_>, name: &str, file: FileId) -> Vec<Node> {
-    if !kafka_signs::may_be_compose_with_node(reader.sources.file(file).bytes()) {
-        return Vec::new();
-    }
-    let (folder, options) = (path::parent(name), reader.options.compose);
-    let project = compose::project(reader.files, &mut reader.sources, options, folder, &[file], &[]);
-
-    let own = project.services.iter().filter(|service| service.file == file);
-    own.map(|service| of_service(service, folder)).filter(|node| node.id().is_some()).collect()
-}
-
-/// The keys that are compared here have the same variables in all images, apart from the prefix.
-fn of_service(service: &ComposeService, folder: &str) -> Node {
-    let mut node = Node::new(service.name.as_str(), service.name.span(), folder, VersionSet::all());
-    for Variable { name, value, .. } in service.environment.iter() {
-        let Some((rest, value)) = without_prefix(name.as_str()).zip(value.clone()) else { continue };
-        let key = rest.to_ascii_lowercase().replace('_', ".");
-        node.settings.set(Setting::new(name.clone(), value, SettingOrigin::Environment).for_key(key));
-    }
-    node
 }

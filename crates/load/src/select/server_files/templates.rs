@@ -1,59 +1,78 @@
-//! Property files beside containers that only show what a node might look like: templates and examples that nothing uses.
+//! Finds the unused templates and examples among the property files next to containers.
 
-use super::drafts::is_claimed;
 use super::projects::NearbyProjects;
-use super::references;
+use super::references::find_referenced;
 use super::servers::{FileVerdict, ServerFile};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::words::is_listed;
 
-/// The words with which a name says that its file does not run.
-const FOR_EXAMPLES: &str =
+/// The words in a file or folder name that mark a file as an example, separated by spaces.
+const EXAMPLE_WORDS: &str =
     "deprecated doc docs example examples legacy reference sample samples template templates";
 
-/// Each of the `files` that is no node, with what it is instead.
+/// Returns the `files` that are templates or examples and that nothing refers to, each with its description for `--show-files`.
 pub(super) fn find_templates<'s>(
     reader: &Reader<'_>,
     model: &Model,
     projects: &NearbyProjects<'_>,
     files: &'s [ServerFile],
 ) -> Vec<(&'s ServerFile, &'static str)> {
-    let whole_files = files.iter().filter(|file| !matches!(file.verdict, FileVerdict::Excerpt));
-    let unclaimed = whole_files.filter(|file| !projects.may_read(file) && !is_claimed(reader, file));
-    let mut found = Vec::from_iter(unclaimed.filter_map(|file| Some((file, what_it_is(projects, file)?))));
-    if !found.is_empty() {
-        let used = references::find(reader, model, found.iter().map(|(file, _)| *file));
-        found.retain(|(file, _)| !used.contains(&file.file));
+    let mut templates = Vec::new();
+    for file in files {
+        if matches!(file.verdict, FileVerdict::Excerpt)
+            || projects.may_read(file)
+            || file.is_declared_or_used(reader)
+        {
+            continue;
+        }
+        if let Some(description) = describe_template(projects, file) {
+            templates.push((file, description));
+        }
     }
-    found
+
+    if !templates.is_empty() {
+        let referenced = find_referenced(reader, model, templates.iter().map(|(file, _)| *file));
+        templates.retain(|(file, _)| !referenced.contains(&file.file));
+    }
+    templates
 }
 
-fn what_it_is(projects: &NearbyProjects<'_>, file: &ServerFile) -> Option<&'static str> {
+/// Returns the description of a file that is a template or an example for the containers with which it shares a voter.
+fn describe_template(projects: &NearbyProjects<'_>, file: &ServerFile) -> Option<&'static str> {
     let containers = projects.containers_with_voter_of(file);
-    let folder = &containers.first().filter(|_| containers.iter().all(|one| one.id().is_some()))?.folder;
+    let container_folder = &containers.first()?.folder;
+    // A container whose id is unknown may run with this file.
+    if containers.iter().any(|container| container.id().is_none()) {
+        return None;
+    }
+
     if has_placeholders(&file.node) {
         return Some("a template that nothing uses");
     }
-    (is_named_like_example(file, folder) && !file.node.is_needed_by(&containers))
-        .then_some("an example that nothing uses")
+    let is_example = is_named_like_example(file, container_folder) && !file.node.is_needed_by(&containers);
+    is_example.then_some("an example that nothing uses")
 }
 
-/// Whether its id or its address is left to fill in.
+/// Returns `true` if the node's id or address is still to be filled in, as in `your.host.name`.
 fn has_placeholders(node: &Node) -> bool {
-    let mut written =
+    let mut settings =
         ["node.id", "advertised.listeners", "listeners"].into_iter().filter_map(|key| node.settings.get(key));
-    written.any(|setting| setting.value.known().is_none_or(placeholder::is_in))
+    settings.any(|setting| setting.value.known().is_none_or(placeholder::is_in))
         || same_node::hosts(node).any(|host| host.starts_with("your."))
 }
 
-/// Whether its name says so, or a folder that the compose file in `folder` is not in.
-pub(super) fn is_named_like_example(file: &ServerFile, folder: &str) -> bool {
-    let own_part = file.path.strip_prefix(path::common(file.folder(), folder)).unwrap_or(&file.path);
-    let is_telling = |word: &str| is_listed(&word.to_ascii_lowercase(), FOR_EXAMPLES);
-    // `docs-search` is no folder with docs, and `example.com` is a domain.
-    let mut folders = path::parent(own_part).split('/').filter_map(|name| name.rsplit(['-', '_']).next());
-    let name = path::file_name(own_part).replace("example.com", "");
-    folders.any(is_telling) || name.split(|c: char| !c.is_alphabetic()).any(is_telling)
+/// Returns `true` if the file's path has a word such as `example`, not counting the part that it shares with `container_folder`.
+pub(super) fn is_named_like_example(file: &ServerFile, container_folder: &str) -> bool {
+    let relative_path =
+        file.path.strip_prefix(path::common(file.folder(), container_folder)).unwrap_or(&file.path);
+    let is_example_word = |word: &str| is_listed(&word.to_ascii_lowercase(), EXAMPLE_WORDS);
+
+    // Only the last word of a folder's name counts: `docs-search` holds no documentation.
+    let mut folder_words =
+        path::parent(relative_path).split('/').filter_map(|name| name.rsplit(['-', '_']).next());
+    // `kafka1.example.com.properties` is named after a host.
+    let name = path::file_name(relative_path).replace("example.com", "");
+    folder_words.any(is_example_word) || name.split(|c: char| !c.is_alphabetic()).any(is_example_word)
 }
