@@ -10,11 +10,15 @@ use kraftlint_model::Platform;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::source::role_of;
 
-/// A step in YAML is only parsed if it has a word of a command that somebody asks for.
+/// The keywords of the commands that rules and doubts search for. A step in a YAML file is only parsed if it contains one.
 const SIGNS: [&[&str]; 5] = [
+    // Edits to configuration files.
     &[".properties", "perl ", "sed ", "yq "],
+    // Owners and permissions.
     &["chgrp", "chmod", "chown", "install -d", "install -o", "mkdir -m", "setfacl"],
+    // Host names and tunnels.
     &["/etc/hosts", "cloudflared", "port-forward", "socat", "ssh "],
+    // Containers.
     &[
         "compose ",
         "docker cp",
@@ -25,65 +29,86 @@ const SIGNS: [&[&str]; 5] = [
         "stack deploy",
         "docker stack up",
     ],
+    // Administration tools, and commands that load variables.
     &["add-controller", "kafka-configs", "kafka-topics", "keytool", "source ", "xargs"],
 ];
-const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 
+/// The keywords that are searched for in addition to [`SIGNS`] if there is a Kubernetes deployment.
+const KUBERNETES_SIGNS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
+
+/// Stores the list of commands in `model`, along with the commands in CI jobs that start a Compose project.
+// RENAME add_to_model
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
-    let all = list(reader, model);
-    let in_jobs = known_starts::find(reader, model)
-        .into_iter()
-        .filter(|(_, call, _)| call.origin == CommandOrigin::Job);
-    let starts = in_jobs.map(|(.., start)| start).collect();
+    let mut commands = script_commands(reader, model);
+    add_yaml_steps(reader, model, &mut commands);
 
-    (model.commands, model.compose.starts_in_jobs) = (all, starts);
+    let starts_in_jobs = known_starts::find(reader, model)
+        .into_iter()
+        .filter(|(_, call, _)| call.origin == CommandOrigin::Job)
+        .map(|(.., start)| start)
+        .collect();
+
+    model.commands = commands;
+    model.compose.starts_in_jobs = starts_in_jobs;
 }
 
-fn list(reader: &Reader<'_>, model: &Model) -> Vec<(CommandOrigin, Arc<Script>)> {
-    let mut all = Vec::new();
+/// Returns the commands of the scripts that have already been parsed.
+fn script_commands(reader: &Reader<'_>, model: &Model) -> Vec<(CommandOrigin, Arc<Script>)> {
+    let mut commands = Vec::new();
     for script in model.scripts.iter() {
-        let is_inside = reader.in_containers.contains(&script.file);
-        let origin = if is_inside {
+        let origin = if reader.in_containers.contains(&script.file) {
             CommandOrigin::Container
         } else {
             CommandOrigin::of_file(reader.sources.name(script.file))
         };
-        all.push((origin, Arc::clone(&script.actions)));
+        commands.push((origin, Arc::clone(&script.actions)));
     }
-
-    let mut words = SIGNS.concat();
-    if model.deployments.iter().any(Deployment::is_kubernetes) {
-        words.extend(SIGNS_FOR_PODS);
-    }
-    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
-    let of_compose: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
-
-    for file in reader.sources.ids() {
-        if of_compose.contains(&file) || role_of(reader.sources.name(file)) != Some(Role::Yaml) {
-            continue;
-        }
-        // What a manifest runs stays in its pod, unless it calls the API.
-        let words = if reader.mentions(file, &["\nkind:"]) && reader.mentions(file, &["\nmetadata:"]) {
-            &["kubectl"]
-        } else {
-            words.as_slice()
-        };
-        let words = Vec::from_iter(words.iter().copied().filter(|word| starts_word(reader, file, word)));
-        all.extend(reader.steps_with(file, &words, &|_| true));
-    }
-    all
+    commands
 }
 
-/// `sed ` is also the end of `Licensed `.
-fn starts_word(reader: &Reader<'_>, file: FileId, sign: &str) -> bool {
+/// Adds the steps that contain a keyword, from all YAML files that are not part of a Compose project.
+fn add_yaml_steps(reader: &Reader<'_>, model: &Model, commands: &mut Vec<(CommandOrigin, Arc<Script>)>) {
+    let mut all_signs = SIGNS.concat();
+    if model.deployments.iter().any(Deployment::is_kubernetes) {
+        all_signs.extend(KUBERNETES_SIGNS);
+    }
+
+    let projects =
+        model.deployments.iter().filter(|deployment| matches!(deployment.platform, Platform::Compose));
+    let compose_files: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
+
+    for file in reader.sources.ids() {
+        if compose_files.contains(&file) || role_of(reader.sources.name(file)) != Some(Role::Yaml) {
+            continue;
+        }
+
+        // A command in a Kubernetes manifest only affects its own pod, unless it calls the API with kubectl.
+        let is_manifest = reader.mentions(file, &["\nkind:"]) && reader.mentions(file, &["\nmetadata:"]);
+        let signs = if is_manifest { &["kubectl"] } else { all_signs.as_slice() };
+        let signs_in_file =
+            Vec::from_iter(signs.iter().copied().filter(|sign| contains_sign(reader, file, sign)));
+        commands.extend(reader.steps_with(file, &signs_in_file, &|_| true));
+    }
+}
+
+/// Returns `true` if `file` contains `sign`. A sign that often ends other words, as `sed ` ends `Licensed `, must start a word.
+fn contains_sign(reader: &Reader<'_>, file: FileId, sign: &str) -> bool {
     if !reader.mentions(file, &[sign]) {
         return false;
     }
+    if !matches!(sign, "oc " | "sed " | "source ") {
+        return true;
+    }
+
     let text = reader.sources.file(file).bytes();
-    let is_end_of_word = |at: usize| match text.get(..at).unwrap_or_default() {
-        [.., b'\\', b'n'] => false,
-        [.., last] => last.is_ascii_alphabetic(),
-        [] => false,
-    };
-    !matches!(sign, "oc " | "sed " | "source ") || !memchr::memmem::find_iter(text, sign).all(is_end_of_word)
+    memchr::memmem::find_iter(text, sign).any(|offset| is_word_start(text, offset))
+}
+
+/// Returns `true` if no letter precedes `offset` in `text`.
+fn is_word_start(text: &[u8], offset: usize) -> bool {
+    match text.get(..offset).unwrap_or_default() {
+        // The `n` of an escaped line break, as in `"cd conf\nsed -i …"`, is not a letter.
+        [] | [.., b'\\', b'n'] => true,
+        [.., previous] => !previous.is_ascii_alphabetic(),
+    }
 }

@@ -1,4 +1,6 @@
-//! What is unknown: input that was not read, and doubts about what was read.
+//! Records what is unknown: input that was not read, and doubts about what was read.
+//!
+//! Each module may only use the modules that are declared above it.
 
 pub(crate) mod partial_input;
 

@@ -1,11 +1,14 @@
-//! What the nodes of the model account for: their lines, and whatever describes one of them again.
+//! Recognises the settings that the nodes in the model account for: their own lines, and other lines that describe the same nodes.
 
 use super::written::WrittenIdentity;
 use crate::shared::prelude::*;
 use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 
-/// The lines that reach a node, also those that a later line replaces.
-pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
+/// A file and the number of a line in it.
+pub(super) type LineInFile = (FileId, usize);
+
+/// Returns the lines that set the identity of a node, including lines that a later line overrides.
+pub(super) fn identity_lines(model: &Model, sources: &Sources) -> HashSet<LineInFile> {
     let mut places = Vec::new();
     for node in &model.nodes {
         for setting in node.settings.iter().filter(|setting| IdentityKey::of(setting.key()).is_some()) {
@@ -13,82 +16,96 @@ pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)
             places.extend(setting.value.slice().spans());
             places.extend(&setting.overrides);
         }
-        for variable in variables(model, node).filter(|one| IdentityKey::of(one.name.as_str()).is_some()) {
-            places.push(variable.name.span());
-            places.extend(&variable.overrides);
+
+        let Some(process) = model.process_of(node) else { continue };
+        for variable in &process.environment {
+            if IdentityKey::of(variable.name.as_str()).is_some() {
+                places.push(variable.name.span());
+                places.extend(&variable.overrides);
+            }
         }
     }
     places.into_iter().map(|place| sources.line(sources.origin(place))).collect()
 }
 
-fn variables<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Variable> + use<'m> {
-    model.process_of(node).into_iter().flat_map(|process| &process.environment)
-}
-
-/// What tells nodes apart. A value that is not an address, such as a variable, counts as it is written.
+/// A part of a setting's value by which two descriptions of a node are matched.
 #[derive(PartialEq, Eq, Hash)]
-enum Mark {
+enum Token {
+    /// A host in lower case, and a port.
     Address(String, u16),
+    /// The whole value as it is written, which also matches ids and unexpanded variables.
     Text(String),
 }
 
-/// Each voter, with the advertised addresses and the ids of the nodes that list it.
-pub(super) struct CheckedIdentities(HashMap<Mark, HashSet<Mark>>);
+/// The identities of the nodes that kraftlint checks, grouped by quorum.
+pub(super) struct CheckedIdentities {
+    /// For each voter, the advertised listeners and ids of the nodes that list it.
+    members_by_voter: HashMap<Token, HashSet<Token>>,
+}
 
 impl CheckedIdentities {
-    pub(super) fn of(model: &Model, sources: &Sources) -> CheckedIdentities {
-        /// The first few show which quorum it is.
-        const MOST_VOTERS: usize = 9;
+    pub(super) fn new(model: &Model, sources: &Sources) -> CheckedIdentities {
+        /// The first few tokens of a list of voters are enough to identify the quorum.
+        const MAX_VOTER_TOKENS: usize = 9;
 
-        let mut all: HashMap<Mark, HashSet<Mark>> = HashMap::default();
+        let mut members_by_voter: HashMap<Token, HashSet<Token>> = HashMap::default();
         for node in &model.nodes {
-            let own = [node.settings.get("advertised.listeners"), node.id_setting()];
-            let voters = node.quorum_list().map(|list| marks_of_text(list, sources)).unwrap_or_default();
-            for voter in voters.into_iter().take(MOST_VOTERS) {
-                all.entry(voter)
-                    .or_default()
-                    .extend(own.iter().flatten().flat_map(|one| marks_of_text(&one.value, sources)));
+            let Some(voters) = node.quorum_list() else { continue };
+            let identifying_settings = [node.settings.get("advertised.listeners"), node.id_setting()];
+
+            for voter in written_and_expanded_tokens(voters, sources).into_iter().take(MAX_VOTER_TOKENS) {
+                let members = members_by_voter.entry(voter).or_default();
+                for setting in identifying_settings.iter().flatten() {
+                    members.extend(written_and_expanded_tokens(&setting.value, sources));
+                }
             }
         }
-        CheckedIdentities(all)
+        CheckedIdentities { members_by_voter }
     }
 
-    /// Is each of its nodes a checked one, with the same voters and the same advertised address? Without an address, the id counts.
-    pub(super) fn include(&self, written: &WrittenIdentity) -> bool {
-        let voters = HashSet::from_iter(written.values(IdentityKey::Voters).flat_map(marks));
-        let peers = Vec::from_iter(voters.iter().filter_map(|voter| self.0.get(voter)));
-        let is_checked =
-            |value| telling_marks(value).iter().any(|mark| peers.iter().any(|known| known.contains(mark)));
+    /// Returns `true` if each node that `identity` describes shares a voter and an advertised address with a checked node.
+    ///
+    /// If `identity` has no advertised listeners, the ids are compared instead.
+    pub(super) fn contains(&self, identity: &WrittenIdentity) -> bool {
+        let voters = HashSet::from_iter(identity.values(IdentityKey::Voters).flat_map(tokens));
+        let quorums = Vec::from_iter(voters.iter().filter_map(|voter| self.members_by_voter.get(voter)));
+        if quorums.is_empty() {
+            return false;
+        }
 
+        let is_member = |token: &Token| quorums.iter().any(|members| members.contains(token));
         let key =
-            if written.has(IdentityKey::Advertised) { IdentityKey::Advertised } else { IdentityKey::Id };
-        !peers.is_empty() && written.values(key).all(is_checked)
+            if identity.has_key(IdentityKey::Advertised) { IdentityKey::Advertised } else { IdentityKey::Id };
+        identity.values(key).all(|value| distinguishing_tokens(value).iter().any(is_member))
     }
 }
 
-/// Those of its value, and of its line before the variables were filled in.
-fn marks_of_text(text: &Text, sources: &Sources) -> Vec<Mark> {
-    let written = sources.text(text.place());
-    let mut all = marks(written.rsplit('=').next().unwrap_or_default().trim_matches(['"', '\'']));
-    all.extend(marks(text.as_str()));
-    all
+/// Returns the tokens of `value`, both before and after its variables were expanded.
+fn written_and_expanded_tokens(value: &Text, sources: &Sources) -> Vec<Token> {
+    let source_text = sources.text(value.place());
+    let written_value = source_text.rsplit('=').next().unwrap_or_default().trim_matches(['"', '\'']);
+
+    let mut all_tokens = tokens(written_value);
+    all_tokens.extend(tokens(value.as_str()));
+    all_tokens
 }
 
-/// Each node may also advertise `localhost`.
-fn telling_marks(value: &str) -> Vec<Mark> {
-    let mut all = marks(value);
+/// Returns the tokens of `value`, without loopback addresses if it has another address. Any node may also advertise `localhost`.
+fn distinguishing_tokens(value: &str) -> Vec<Token> {
+    let mut tokens = tokens(value);
     if addresses(value).any(|(host, _)| !address::is_loopback(host)) {
-        all.retain(|mark| !matches!(mark, Mark::Address(host, _) if address::is_loopback(host)));
+        tokens.retain(|token| !matches!(token, Token::Address(host, _) if address::is_loopback(host)));
     }
-    all
+    tokens
 }
 
-fn marks(value: &str) -> Vec<Mark> {
-    let mut all = vec![Mark::Text(value.trim().to_owned())];
-    all.extend(
-        addresses(value)
-            .filter(|(host, _)| !host.is_empty())
-            .map(|(host, port)| Mark::Address(host.to_ascii_lowercase(), port)),
-    );
-    all
+/// Returns a token for the whole `value`, followed by one for each address in it that has a host.
+fn tokens(value: &str) -> Vec<Token> {
+    let mut tokens = vec![Token::Text(value.trim().to_owned())];
+    for (host, port) in addresses(value) {
+        if !host.is_empty() {
+            tokens.push(Token::Address(host.to_ascii_lowercase(), port));
+        }
+    }
+    tokens
 }

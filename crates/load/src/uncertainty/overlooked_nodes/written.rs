@@ -1,130 +1,168 @@
-//! What a file or a container says about a node, in any syntax.
+//! Extracts the id, roles, voters and advertised listeners of nodes from a file or a container, whatever its syntax.
 
-use crate::shared::programs::limit_names::is_in_name;
 use std::ops::Range;
 
 use crate::shared::prelude::*;
+use crate::shared::programs::limit_names::is_in_name;
 use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::text::HOLE;
 
-/// A text without any of these sets neither roles nor voters. `kafka_process_roles` is only a variable for a template.
-pub(super) const SIGNS: [&str; 4] =
+/// A text without any of these keywords sets neither roles nor voters.
+///
+/// Spellings such as `kafka_process_roles` are left out, because they only name variables for a template.
+pub(super) const ROLE_AND_VOTER_KEYWORDS: [&str; 4] =
     ["process.roles", "PROCESS_ROLES", "controller.quorum.", "CONTROLLER_QUORUM_"];
 
+/// One assignment to a setting that identifies a node.
 pub(super) struct IdentityEntry {
     pub(super) key: IdentityKey,
-    /// The place of its name.
+    /// The location of the setting's name.
     pub(super) place: Span,
     pub(super) value: String,
 }
 
-pub(super) struct WrittenIdentity(pub(super) Vec<IdentityEntry>);
+/// The identity settings in one file or container, which may describe several nodes.
+pub(super) struct WrittenIdentity {
+    pub(super) entries: Vec<IdentityEntry>,
+}
 
 impl WrittenIdentity {
-    /// `code` has neither comments nor prose.
-    pub(super) fn in_file(file: FileId, code: &[u8]) -> WrittenIdentity {
-        WrittenIdentity(entries(code, &|range| Span::new(file, range)))
+    /// Finds the settings in `code`, which is the text of `file` with its comments and prose blanked out.
+    pub(super) fn from_file(file: FileId, code: &[u8]) -> WrittenIdentity {
+        WrittenIdentity { entries: find_entries(code, &|range| Span::new(file, range)) }
     }
 
-    pub(super) fn in_variables(process: &Process) -> WrittenIdentity {
+    /// Finds the settings in the environment variables of `process`.
+    pub(super) fn from_environment(process: &Process) -> WrittenIdentity {
         let mut entries = Vec::new();
         for Variable { name, value, .. } in &process.environment {
-            if let Some((key, value)) = IdentityKey::of(name.as_str()).zip(value.as_ref())
-                && is_plausible(key, value.as_str())
+            if let Some(key) = IdentityKey::of(name.as_str())
+                && let Some(value) = value
+                && is_plausible_value(key, value.as_str())
             {
                 entries.push(IdentityEntry { key, place: name.span(), value: value.as_str().to_owned() });
             }
         }
-        WrittenIdentity(entries)
+        WrittenIdentity { entries }
     }
 
+    /// Adds the settings in the command of `process`, if that command mentions roles or voters.
     pub(super) fn add_command(&mut self, process: &Process) {
-        if !process.words().any(|word| contains_any(word.as_str(), &SIGNS)) {
+        if !process.words().any(|word| contains_any(word.as_str(), &ROLE_AND_VOTER_KEYWORDS)) {
             return;
         }
         for word in process.words() {
             let code = script::without_prose(word);
-            self.0.extend(entries(code.as_str().as_bytes(), &|range| code.slice().range(range).span()));
+            self.entries
+                .extend(find_entries(code.as_str().as_bytes(), &|range| code.slice().range(range).span()));
         }
     }
 
-    /// The first place that sets roles or voters.
-    pub(super) fn place(&self) -> Option<Span> {
-        self.0.iter().find(|entry| entry.key.makes_node()).map(|entry| entry.place)
+    /// Returns the first place that sets roles or voters.
+    pub(super) fn roles_or_voters_place(&self) -> Option<Span> {
+        self.entries.iter().find(|entry| entry.key.makes_node()).map(|entry| entry.place)
     }
 
     pub(super) fn values(&self, key: IdentityKey) -> impl Iterator<Item = &str> {
-        self.0.iter().filter(move |entry| entry.key == key).map(|entry| entry.value.as_str())
+        self.entries.iter().filter(move |entry| entry.key == key).map(|entry| entry.value.as_str())
     }
 
-    pub(super) fn has(&self, key: IdentityKey) -> bool {
+    pub(super) fn has_key(&self, key: IdentityKey) -> bool {
         self.values(key).next().is_some()
     }
 
-    /// Does it say which node it is for? The file of a format step only has a computed id.
-    pub(super) fn names_node(&self) -> bool {
-        self.values(IdentityKey::Id).any(|id| id.starts_with(|sign: char| sign.is_ascii_digit()))
-            || self.has(IdentityKey::Id) && self.has(IdentityKey::Advertised)
+    /// Returns `true` if there is a literal id, or a computed id together with advertised listeners.
+    ///
+    /// A computed id alone is not enough, because a file that is only written to format a disk has one, too.
+    pub(super) fn identifies_node(&self) -> bool {
+        self.values(IdentityKey::Id).any(starts_with_digit)
+            || (self.has_key(IdentityKey::Id) && self.has_key(IdentityKey::Advertised))
     }
 
+    /// Returns the distinct hosts and ports of the voters, with the hosts in lower case.
     pub(super) fn voters(&self) -> Vec<(String, u16)> {
-        distinct(
-            self.values(IdentityKey::Voters)
-                .flat_map(addresses)
-                .map(|(host, port)| (host.to_ascii_lowercase(), port)),
-        )
+        let voters = self.values(IdentityKey::Voters).flat_map(addresses);
+        distinct(voters.map(|(host, port)| (host.to_ascii_lowercase(), port)))
     }
 }
 
-fn entries(code: &[u8], place: &dyn Fn(Range<usize>) -> Span) -> Vec<IdentityEntry> {
-    let mut found = Vec::new();
+/// Returns the identity settings in `code`. `to_span` converts a byte range in `code` to its location.
+fn find_entries(code: &[u8], to_span: &dyn Fn(Range<usize>) -> Span) -> Vec<IdentityEntry> {
+    let mut entries = Vec::new();
     let mut lines = kafka_signs::lines(code).peekable();
     while let Some(line) = lines.next() {
-        let next = lines.peek().map_or("", |next| next.text);
-        for (key, name, value) in assignments(line.text, next) {
-            found.push(IdentityEntry { key, place: place(line.place(name)), value: value.to_owned() });
+        let next_line = lines.peek().map_or("", |next| next.text);
+        for (key, name) in identity_names(line.text) {
+            if let Some(value) = assigned_value(name, line.text, next_line)
+                && is_plausible_value(key, value)
+            {
+                entries.push(IdentityEntry {
+                    key,
+                    place: to_span(line.place(name)),
+                    value: value.to_owned(),
+                });
+            }
         }
     }
-    found
+    entries
 }
 
-/// Each key in a line, with its name and its value. After `name: KEY`, the value may be in the `next` line.
-fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(IdentityKey, &'t str, &'t str)> {
-    const MOST_IN_LINE: usize = 16;
-    const BETWEEN: [char; 8] = [' ', '\t', '"', '\'', '=', ':', ',', '['];
+/// Returns the first few words in `line` that name an identity setting, each with its key.
+fn identity_names(line: &str) -> impl Iterator<Item = (IdentityKey, &str)> {
+    const MAX_NAMES_PER_LINE: usize = 16;
 
-    let mut found = Vec::new();
-    let names = line.split(|sign| !is_in_name(sign)).filter_map(|name| Some((IdentityKey::of(name)?, name)));
-    for (key, name) in names.take(MOST_IN_LINE) {
-        let Some((before, after)) = line.split_once(name) else { continue };
-        if before.trim_end_matches(['{', '(']).ends_with('$') {
-            continue;
-        }
+    let words = line.split(|c| !is_in_name(c));
+    words.filter_map(|name| Some((IdentityKey::of(name)?, name))).take(MAX_NAMES_PER_LINE)
+}
 
-        let rest = match after.trim_start_matches(BETWEEN) {
-            "" => next.trim_start_matches('"').strip_prefix("value").unwrap_or_default(),
-            rest => rest.strip_prefix("value").unwrap_or(rest),
-        };
-        let value = rest.trim_start_matches(BETWEEN).split(['"', '\'']).next().unwrap_or_default();
-        if is_plausible(key, value) {
-            found.push((key, name, value));
-        }
+/// Returns the value that follows `name` in `line`, or `None` if the name is only expanded there, as in `${KAFKA_NODE_ID}`.
+///
+/// After Kubernetes' `name: KAFKA_NODE_ID`, the value is in a `value` field, which may be on the next line.
+fn assigned_value<'t>(name: &str, line: &'t str, next_line: &'t str) -> Option<&'t str> {
+    const SEPARATORS: [char; 8] = [' ', '\t', '"', '\'', '=', ':', ',', '['];
+
+    let (before, after) = line.split_once(name)?;
+    if before.trim_end_matches(['{', '(']).ends_with('$') {
+        return None;
     }
-    found
+
+    let rest = match after.trim_start_matches(SEPARATORS) {
+        "" => next_line.trim_start_matches('"').strip_prefix("value").unwrap_or_default(),
+        rest => rest.strip_prefix("value").unwrap_or(rest),
+    };
+    rest.trim_start_matches(SEPARATORS).split(['"', '\'']).next()
 }
 
-/// Tools get `KAFKA_PROCESS_ROLES: ignored`, and a list of keys has no values at all.
-fn is_plausible(key: IdentityKey, value: &str) -> bool {
-    let first = value.split_whitespace().next().unwrap_or_default();
-    if first.starts_with(['$', '{', '%', HOLE]) {
+/// Returns `true` if `value` is computed, or looks like a real value for `key`.
+///
+/// This rules out dummies such as `KAFKA_PROCESS_ROLES: ignored` in a container for tools, and lists of keys without values.
+fn is_plausible_value(key: IdentityKey, value: &str) -> bool {
+    let first_word = value.split_whitespace().next().unwrap_or_default();
+    if first_word.starts_with(['$', '{', '%', HOLE]) {
         return true;
     }
     match key {
         IdentityKey::Roles => {
-            matches!(first.split([',', ']', '}', ';']).next(), Some("broker" | "controller"))
+            matches!(first_word.split([',', ']', '}', ';']).next(), Some("broker" | "controller"))
         }
-        IdentityKey::Voters | IdentityKey::Advertised => first.contains([':', '@']),
-        IdentityKey::Id => first.starts_with(|sign: char| sign.is_ascii_digit()),
+        IdentityKey::Voters | IdentityKey::Advertised => first_word.contains([':', '@']),
+        IdentityKey::Id => starts_with_digit(first_word),
+    }
+}
+
+fn starts_with_digit(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_digit())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_the_value_of_an_assignment() {
+        assert_eq!(assigned_value("node.id", "node.id=1", ""), Some("1"));
+        assert_eq!(assigned_value("KAFKA_NODE_ID", "- name: KAFKA_NODE_ID", "value: \"2\""), Some("2"));
+        assert_eq!(assigned_value("KAFKA_NODE_ID", "echo ${KAFKA_NODE_ID}", ""), None);
     }
 }

@@ -1,43 +1,47 @@
-//! The folders in which tests keep their data.
+//! Recognises the folders in which tests keep their data, such as `testdata` and `src/test/resources`.
 
 use crate::shared::prelude::*;
 
-/// A file in such a folder.
+/// A file in a folder for test data.
 pub(super) struct DataFile<'a> {
     pub(super) path: &'a str,
-    /// The outermost such folder: `shop/src/test/resources`.
-    folder: &'a str,
+    /// The outermost folder for test data that contains the file, such as `shop/src/test/resources`.
+    data_folder: &'a str,
 }
 
 impl<'a> DataFile<'a> {
-    /// Only the folders below the nearest root count, so whoever names the folder gets it checked.
+    /// Returns `None` unless there is a folder for test data between `file` and the nearest of the `roots`.
+    ///
+    /// A root itself is never test data, so a user who runs kraftlint on `testdata/` gets that folder checked.
     pub(super) fn new(file: &'a str, roots: &HashSet<&str>) -> Option<DataFile<'a>> {
         let mut outermost = None;
         for folder in path::upwards(file) {
             if roots.contains(folder) {
-                return Some(DataFile { path: file, folder: outermost? });
+                return Some(DataFile { path: file, data_folder: outermost? });
             }
-            if folder != file && is_for_data(folder, roots) {
+            if folder != file && is_data_folder(folder, roots) {
                 outermost = Some(folder);
             }
         }
         None
     }
 
-    /// The file, and the folders above it up to the one for data.
-    pub(super) fn places(&self) -> impl Iterator<Item = &'a str> {
-        path::upwards(self.path).take_while(|place| place.len() >= self.folder.len())
+    /// Returns the path of the file, followed by its ancestors up to and including the data folder.
+    pub(super) fn paths_up_to_data_folder(&self) -> impl Iterator<Item = &'a str> {
+        path::upwards(self.path).take_while(|ancestor| ancestor.len() >= self.data_folder.len())
     }
 }
 
-fn is_for_data(folder: &str, roots: &HashSet<&str>) -> bool {
-    let (name, above) = (path::file_name(folder), path::parent(folder));
-    by_name::is_for_test_data(name, if roots.contains(above) { "" } else { path::file_name(above) })
+fn is_data_folder(folder: &str, roots: &HashSet<&str>) -> bool {
+    // The name of a root is ignored, so that `data/` in a checkout at `/home/test` is not mistaken for `test/data`.
+    let parent = path::parent(folder);
+    let parent_name = if roots.contains(parent) { "" } else { path::file_name(parent) };
+    by_name::is_for_test_data(path::file_name(folder), parent_name)
 }
 
-/// Is a folder for data a part of this path?
-pub(super) fn leads_through_data(path: &str) -> bool {
-    path::upwards(path).any(|folder| is_for_data(folder, &HashSet::default()))
+/// Returns `true` if `path` or one of its ancestors is a folder for test data.
+pub(super) fn contains_data_folder(path: &str) -> bool {
+    path::upwards(path).any(|folder| is_data_folder(folder, &HashSet::default()))
 }
 
 #[cfg(test)]
@@ -63,7 +67,7 @@ mod tests {
             ("", "src/main/resources/kafka.yaml", None),
         ] {
             let found = DataFile::new(file, &HashSet::from_iter([root]));
-            assert_eq!(found.map(|file| file.folder), folder, "{file} below {root}");
+            assert_eq!(found.map(|file| file.data_folder), folder, "{file} below {root}");
         }
     }
 }

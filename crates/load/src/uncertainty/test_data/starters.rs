@@ -1,60 +1,65 @@
-//! The paths that are named by tests, scripts and pipelines that start containers or servers, or apply manifests.
+//! Collects the paths that are mentioned by tests, scripts and pipelines which start containers or servers, or apply manifests.
 //!
-//! Code is not parsed. A path anywhere in such a file counts, so that a doubt keeps a finding.
+//! The code is not parsed, and any path in such a file is treated as started. That errs on the side of keeping findings.
 
-use super::folder::{DataFile, leads_through_data};
+use super::folder::{DataFile, contains_data_folder};
 use crate::shared::prelude::*;
 use crate::shared::search::source_code;
 use kraftlint_reading::comments;
 
-/// The paths as they are written, without what leads to them: `../testdata/` is `testdata`.
+/// The paths that may be started, without their relative prefixes: `../testdata/` is stored as `testdata`.
 pub(super) struct StartedPaths(HashSet<String>);
 
 impl StartedPaths {
     pub(super) fn find(reader: &Reader<'_>) -> StartedPaths {
         let mut paths = HashSet::default();
-        for name in reader.files.listed(&|_| true).iter().filter(|name| is_runner(reader, name)) {
+        for name in reader.files.listed(&|_| true).iter().filter(|name| may_run_commands(reader, name)) {
             let Some(content) = source_code::with_sign(reader, name) else { continue };
             let text = content.as_str();
             let code = comments::blank(name, text);
             if source_code::starts_something(&code) {
-                paths.extend(paths_in(&code).map(str::to_owned));
+                paths.extend(mentioned_paths(&code).map(str::to_owned));
             }
         }
         StartedPaths(paths)
     }
 
-    /// Is the file named, or one of its folders? The path of a folder must show that it is for data: `io/shop` may mean anything.
+    /// Returns `true` if a started path matches the end of the path of `file`, or of one of its folders.
+    ///
+    /// A match with a folder must include the data folder, because a path such as `io/shop` could refer to anything.
     pub(super) fn includes(&self, file: &DataFile<'_>) -> bool {
-        let folders = file.places().skip(1).flat_map(endings).filter(|end| leads_through_data(end));
-        endings(file.path).chain(folders).any(|end| self.0.contains(end))
+        let folders = file.paths_up_to_data_folder().skip(1);
+        let folder_suffixes = folders.flat_map(path_suffixes).filter(|suffix| contains_data_folder(suffix));
+        path_suffixes(file.path).chain(folder_suffixes).any(|suffix| self.0.contains(suffix))
     }
 }
 
-fn is_runner(reader: &Reader<'_>, file: &str) -> bool {
+/// Returns `true` for source code, scripts, Maven's build file and other files with commands.
+fn may_run_commands(reader: &Reader<'_>, file: &str) -> bool {
     by_name::is_source(file)
         || by_name::has_commands(reader.names.below_root(file))
         || file.ends_with("pom.xml")
         || reader.is_script(file)
 }
 
-fn paths_in(code: &str) -> impl Iterator<Item = &str> {
+/// Returns every word in `code` that could be a path, without its relative prefix.
+fn mentioned_paths(code: &str) -> impl Iterator<Item = &str> {
     let words = code.split(|c: char| !c.is_alphanumeric() && !"$/._-".contains(c));
-    words.map(without_start).filter(|path| !path.is_empty())
+    words.map(strip_relative_prefix).filter(|path| !path.is_empty())
 }
 
-/// Leaves out `./`, `../` and `$HERE/`.
-fn without_start(word: &str) -> &str {
-    let mut rest = word.trim_matches('/');
-    while let Some((first, later)) = rest.split_once('/')
+/// Removes the slashes around `word`, and leading components such as `./`, `../` and `$HERE/`.
+fn strip_relative_prefix(word: &str) -> &str {
+    let mut path = word.trim_matches('/');
+    while let Some((first, rest)) = path.split_once('/')
         && (matches!(first, "." | "..") || first.contains('$'))
     {
-        rest = later;
+        path = rest;
     }
-    rest
+    path
 }
 
-/// `a/b/c`, `b/c` and `c`.
-fn endings(path: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(Some(path), |rest| Some(rest.split_once('/')?.1))
+/// Returns `a/b/c`, `b/c` and `c` for the path `a/b/c`.
+fn path_suffixes(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(path), |suffix| Some(suffix.split_once('/')?.1))
 }

@@ -1,4 +1,4 @@
-//! The comments for kraftlint that no reader has found. A finding may point into a file in any language.
+//! Collects the `kraftlint:` comments that no reader has found, because a finding may point into a file in any language.
 
 use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
@@ -6,27 +6,33 @@ use kraftlint_reading::comments::{directive, template};
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::role_of;
 
-/// Adds the comments for kraftlint in the files with a gap, unless a reader has found those already.
+/// Collects the comments in the files that have a gap or an unread deployment, unless a reader has already found comments there.
+// RENAME collect_from_files_with_gaps
 pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
-    let problems = model.problems.iter().filter_map(|problem| match problem {
+    let node_gaps = model.nodes.iter().filter_map(|node| node.incomplete.as_ref());
+    let compose_gaps = model.problems.iter().filter_map(|problem| match problem {
         ComposeProblem::NotSeen(gap) => Some(gap),
         _ => None,
     });
-    let gaps = model.nodes.iter().filter_map(|node| node.incomplete.as_ref()).chain(&model.left_out);
-    let places = gaps.chain(problems).map(|gap| gap.span).chain(model.unread.iter().map(|one| one.span));
+    let gaps = node_gaps.chain(&model.left_out).chain(compose_gaps);
+    let places = gaps.map(|gap| gap.span).chain(model.unread.iter().map(|unread| unread.span));
 
-    let mut done: HashSet<FileId> = reader.log.comments.iter().map(|comment| comment.file).collect();
+    let mut searched_files: HashSet<FileId> =
+        reader.log.comments.iter().map(|comment| comment.file).collect();
     for file in places.map(|place| reader.sources.origin(place).file) {
-        if reader.sources.file(file).may_have_directive() && done.insert(file) {
+        if reader.sources.file(file).may_have_directive() && searched_files.insert(file) {
             reader.log.comments.extend(directives(&reader.sources, file));
         }
     }
 }
 
-/// Adds those of all other files, once the last one is read.
+/// Collects the comments in all open files that were not rendered. This must run after the last file has been opened.
+///
+/// Source code that sets a producer's size limit is treated as checked. The comments in the other files go to [`Model::other_comments`].
+// RENAME collect_from_all_files
 pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
     let producers = model.size_limits.producers.values().flatten();
-    let with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));
+    let files_with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));
 
     for file in reader.sources.ids() {
         let source = reader.sources.file(file);
@@ -34,9 +40,9 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
             continue;
         }
 
-        let mut comments = in_file(reader, file);
+        let mut comments = find_comments(reader, file);
         comments.extend(template::find(file, source));
-        if with_limit.contains(&file) && by_name::is_program(source.name()) {
+        if files_with_limit.contains(&file) && by_name::is_program(source.name()) {
             reader.log.comments.extend(comments);
         } else {
             model.other_comments.extend(comments);
@@ -44,16 +50,20 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
     }
 }
 
-fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<Span> {
+/// Returns the comments that may be directives. Scripts and valid YAML are parsed, and other files are only scanned.
+fn find_comments(reader: &Reader<'_>, file: FileId) -> Vec<Span> {
     let source = reader.sources.file(file);
     if by_name::is_script(source) {
         return reader.whole_script(file).comments.clone();
     }
+
     if role_of(source.name()) == Some(Role::Yaml) && reader.yaml(file).problems().is_empty() {
-        let mut all = directives(&reader.sources, file);
-        all.retain(|comment| directive::is_in_literal_block(source, *comment));
-        all.extend(reader.yaml(file).comments());
-        return all;
+        // To the YAML parser, the comments of a script or a file that is embedded in a literal block are part of a value.
+        let mut comments = directives(&reader.sources, file);
+        comments.retain(|comment| directive::is_in_literal_block(source, *comment));
+        comments.extend(reader.yaml(file).comments());
+        return comments;
     }
+
     directive::find(file, source)
 }

@@ -1,30 +1,37 @@
-//! Inventories of Ansible with hosts for Kafka.
+//! Finds Ansible inventories that seem to have hosts for Kafka, although no node was read from them.
 
 use crate::platform::ansible::inventories::FOLDERS;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::{self, says_kafka};
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 
-/// An inventory counts if it says Kafka, or if one of `files` near it is a Jinja template with the settings of a server.
+/// Returns the `inventories` that mention Kafka, or whose project has a Jinja template with server settings among `files`.
 pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) -> Vec<UnreadDeployment> {
-    let sources = files.iter().map(|file| reader.sources.file(*file));
-    let templates = sources.filter(|file| {
-        by_name::extension(file.name()) == "j2" && kafka_signs::server_settings(file.bytes()).is_some()
-    });
-    let homes: HashSet<String> =
-        templates.map(|file| above(file.name(), &["roles", "playbooks", "templates"]).to_owned()).collect();
-    let is_for_kafka = |name: &str, text: &[u8]| {
-        homes.contains(above(name, &FOLDERS)) || kafka_signs::lines(text).any(|line| says_kafka(line.text))
-    };
-    let found = inventories
-        .iter()
-        .filter(|sign| is_for_kafka(reader.sources.name(sign.file), reader.sources.file(sign.file).bytes()));
-    found.map(|span| UnreadDeployment { span: *span, form: UnreadKind::Inventory }).collect()
+    let mut kafka_projects = HashSet::default();
+    for file in files {
+        let source = reader.sources.file(*file);
+        if by_name::extension(source.name()) == "j2" && kafka_signs::server_settings(source.bytes()).is_some()
+        {
+            kafka_projects.insert(project_folder(source.name(), &["roles", "playbooks", "templates"]));
+        }
+    }
+
+    let mut unread = Vec::new();
+    for inventory in inventories {
+        let source = reader.sources.file(inventory.file);
+        if kafka_projects.contains(project_folder(source.name(), &FOLDERS))
+            || kafka_signs::lines(source.bytes()).any(|line| says_kafka(line.text))
+        {
+            unread.push(UnreadDeployment { span: *inventory, form: UnreadKind::Inventory });
+        }
+    }
+    unread
 }
 
-/// The folder of a file, or that above the outermost one with one of these `names`.
-fn above<'f>(file: &'f str, names: &[&str]) -> &'f str {
-    path::parent(
-        path::upwards(file).filter(|folder| names.contains(&path::file_name(folder))).last().unwrap_or(file),
-    )
+/// Returns the parent of the outermost component of `file` that is one of the `subfolders`, or else the folder of `file`.
+///
+/// With the subfolders `roles` and `templates`, the project of `infra/roles/kafka/templates/server.j2` is `infra`.
+fn project_folder<'f>(file: &'f str, subfolders: &[&str]) -> &'f str {
+    let outermost = path::upwards(file).filter(|folder| subfolders.contains(&path::file_name(folder))).last();
+    path::parent(outermost.unwrap_or(file))
 }

@@ -1,7 +1,9 @@
-//! The literal settings in templates and scripts that were not followed to the end. They make no node, but
-//! two of them may still contradict each other.
+//! Extracts the literal settings from templates and scripts that could not be read completely.
+//!
+//! These settings do not make a node of the model, but two of them may still contradict each other.
 
 mod parts;
+mod sections;
 mod surroundings;
 mod tags;
 mod values;
@@ -15,61 +17,54 @@ use kraftlint_reading::jinja;
 use kraftlint_reading::text::ValueEncoding;
 use surroundings::ExcerptContext;
 
+/// Returns the excerpts of all partly read files, and collects the `kraftlint:` comments in those files.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Excerpt> {
-    let files = open_files(reader, model);
-    let surroundings = ExcerptContext::new(reader, model);
+    let files = partly_read_files(reader, model);
+    let context = ExcerptContext::new(reader, model);
 
-    let mut found = Vec::new();
+    let mut excerpts = Vec::new();
     for (file, part_of) in &files {
-        found.extend(in_file(reader, &surroundings, *file, *part_of));
+        excerpts.extend(excerpts_in_file(reader, &context, *file, *part_of));
     }
 
-    let with_comments: HashSet<FileId> = reader.log.comments.iter().map(|comment| comment.file).collect();
-    for file in files.into_keys().filter(|file| !with_comments.contains(file)) {
+    let files_with_comments: HashSet<FileId> =
+        reader.log.comments.iter().map(|comment| comment.file).collect();
+    for file in files.into_keys().filter(|file| !files_with_comments.contains(file)) {
         let source = reader.sources.file(file);
         if source.may_have_directive() {
             reader.log.comments.extend(script::comment_lines(file, source.as_str()));
         }
     }
-    found
+    excerpts
 }
 
-/// The files with unknown parts, each with its node if it has one.
-fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<NodeRef>> {
+/// Returns the files that have unread settings, each with the node that was read from it, if any. Rendered files and tests are left out.
+fn partly_read_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<NodeRef>> {
     let sources = &reader.sources;
-    let (mut files, mut of_charts) = (BTreeMap::new(), HashSet::default());
+    let mut files = BTreeMap::new();
     for unread in &model.unread {
-        let file = unread.span.file;
-        match unread.form {
-            UnreadKind::Template
-            | UnreadKind::Settings
-            | UnreadKind::Pod
-            | UnreadKind::BrokenManifest(..) => _ = files.insert(file, None),
-            UnreadKind::Chart(_) => {
-                _ = of_charts.insert(path::child(path::parent(sources.name(file)), "templates"))
-            }
-            _ => {}
+        if matches!(
+            unread.form,
+            UnreadKind::Template | UnreadKind::Settings | UnreadKind::Pod | UnreadKind::BrokenManifest(..)
+        ) {
+            files.insert(unread.span.file, None);
         }
     }
 
-    let mut first_nodes = HashMap::default();
+    // A file from which nodes were read is only kept if it has exactly one node, and that node is a template.
+    let mut first_node_by_file = HashMap::default();
     for node in &model.nodes {
         let file = node.anchor.file;
-        if *first_nodes.entry(file).or_insert(node.at) == node.at && is_open(reader, node) {
+        let is_first_in_file = *first_node_by_file.entry(file).or_insert(node.at) == node.at;
+        if is_first_in_file && is_unfilled_template(reader, node) {
             files.insert(file, Some(node.at));
         } else {
             files.remove(&file);
         }
     }
 
-    if !of_charts.is_empty() {
-        for file in sources.ids() {
-            let is_of_chart =
-                path::folders_above(sources.name(file)).any(|folder| of_charts.contains(folder));
-            if is_of_chart && kafka_signs::server_settings(sources.file(file).bytes()).is_some() {
-                files.insert(file, first_nodes.get(&file).copied());
-            }
-        }
+    for file in unread_chart_templates(sources, model) {
+        files.insert(file, first_node_by_file.get(&file).copied());
     }
 
     files.retain(|file, _| {
@@ -79,17 +74,65 @@ fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<Nod
     files
 }
 
-fn is_open(reader: &Reader<'_>, node: &Node) -> bool {
+/// Returns the templates with server settings in the charts that were not read.
+fn unread_chart_templates(sources: &Sources, model: &Model) -> Vec<FileId> {
+    let charts = model.unread.iter().filter(|unread| matches!(unread.form, UnreadKind::Chart(_)));
+    let template_folders: HashSet<String> =
+        charts.map(|chart| path::child(path::parent(sources.name(chart.span.file)), "templates")).collect();
+    if template_folders.is_empty() {
+        return Vec::new();
+    }
+
+    sources
+        .ids()
+        .filter(|file| {
+            path::folders_above(sources.name(*file)).any(|folder| template_folders.contains(folder))
+        })
+        .filter(|file| kafka_signs::server_settings(sources.file(*file).bytes()).is_some())
+        .collect()
+}
+
+/// Returns `true` if `node` has no container or host, and was read from a Jinja template or from a file with unfilled placeholders.
+fn is_unfilled_template(reader: &Reader<'_>, node: &Node) -> bool {
     if node.process.is_some() || node.host.is_some() {
         return false;
     }
+
     let file = node.anchor.file;
-    let has_holes = node.settings.iter().any(|setting| setting.value.known().is_none());
-    jinja::is_template(reader.sources.name(file)) || has_holes && reader.says(file, &["$", "{{"])
+    let has_unknown_values = node.settings.iter().any(|setting| setting.value.known().is_none());
+    jinja::is_template(reader.sources.name(file)) || (has_unknown_values && reader.says(file, &["$", "{{"]))
 }
 
-/// In a template, `#}` and `//` do not start comments, so only a script loses its comments and messages here.
-fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
+/// Returns an excerpt for each group of settings in `file` that take effect together. `part_of` is the node that was read from the file.
+fn excerpts_in_file(
+    reader: &Reader<'_>,
+    context: &ExcerptContext<'_>,
+    file: FileId,
+    part_of: Option<NodeRef>,
+) -> Vec<Excerpt> {
+    let text = searchable_text(reader, file);
+    let has_line =
+        |prefix: &str| kafka_signs::lines(text.as_str().as_bytes()).any(|line| line.text.starts_with(prefix));
+    // With profiles, the services of a compose file need not run together.
+    let services_run_together = has_line("services:") && !has_line("profiles:");
+
+    let mut excerpts = Vec::new();
+    for part in parts::split(&text) {
+        let node = incomplete_node(reader, file, part.settings);
+        excerpts.push(Excerpt {
+            part_of,
+            is_branch: part.is_branch,
+            is_service: services_run_together && part.is_unconditional,
+            is_shared: !part.is_branch && context.is_shared_by_hosts(&node),
+            may_forward: context.may_forward_to_controller_port(&node),
+            node,
+        });
+    }
+    excerpts
+}
+
+/// Returns the text of `file`. Only a script loses its comments and messages, because `#}` and `//` do not start comments in a template.
+fn searchable_text(reader: &Reader<'_>, file: FileId) -> Text {
     let source = reader.sources.file(file);
     if by_name::is_script(source) {
         return reader.code(file);
@@ -97,37 +140,18 @@ fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
     Text::literal(source.as_str(), Span::new(file, 0..source.bytes().len()), ValueEncoding::default())
 }
 
-fn in_file(
-    reader: &Reader<'_>,
-    surroundings: &ExcerptContext<'_>,
-    file: FileId,
-    part_of: Option<NodeRef>,
-) -> Vec<Excerpt> {
-    let (name, text) = (reader.sources.name(file), text_of(reader, file));
-    let has_line =
-        |start: &str| kafka_signs::lines(text.as_str().as_bytes()).any(|line| line.text.starts_with(start));
-    let has_services = has_line("services:") && !has_line("profiles:");
-
-    let mut found = Vec::new();
-    for part in parts::of(&text) {
-        let (shown, anchor) = (reader.names.below_root(name), Span::new(file, 0..0));
-        let node = Node {
-            settings: part.settings,
-            incomplete: Some(InputGap::new(
-                anchor,
-                GapCause::Placeholder,
-                "only its literal settings are known",
-            )),
-            ..Node::new(shown, anchor, path::parent(name), reader.options_in(file).versions())
-        };
-        found.push(Excerpt {
-            part_of,
-            is_branch: part.is_branch,
-            is_service: has_services && part.is_unconditional,
-            is_shared: !part.is_branch && surroundings.is_shared(&node),
-            may_forward: surroundings.may_forward(&node),
-            node,
-        });
+/// Creates a node that has these `settings`, and whose other settings are unknown.
+fn incomplete_node(reader: &Reader<'_>, file: FileId, settings: KafkaSettings) -> Node {
+    let name = reader.sources.name(file);
+    let anchor = Span::new(file, 0..0);
+    Node {
+        settings,
+        incomplete: Some(InputGap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
+        ..Node::new(
+            reader.names.below_root(name),
+            anchor,
+            path::parent(name),
+            reader.options_in(file).versions(),
+        )
     }
-    found
 }

@@ -1,147 +1,149 @@
-//! Which settings of a file take effect together. A file has sections, such as services and here-documents,
-//! and branches of conditions.
+//! Groups the settings of a file into parts that take effect together.
 //!
-//! Lines in different parts are not compared, except for the size limits of one script. A key that may be set twice is unknown.
+//! A file has sections, such as services and here-documents, and the branches of conditions. Settings in different parts are not
+//! compared, except for the size limits of topics and producers. A key that may be set twice has an unknown value.
 
-use super::tags::{self, STATEMENT, TagEffect, TextWithoutTags};
+use super::sections::SectionTracker;
+use super::tags::{self, BranchEffect, MaskedText};
 use super::values::{self, KeyMention};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, BareLine};
+use crate::shared::search::kafka_signs;
 
-/// Every setting is compared with every branch, so a file with more is left alone.
-const MOST_SETTINGS: usize = 256;
+/// A file with more settings is skipped, because every setting is compared with every branch.
+const MAX_SETTINGS: usize = 256;
 
-/// These are meant for topics and producers, so they count for all sections.
-const FOR_WHOLE_FILE: [&str; 2] = ["max.message.bytes", "max.request.size"];
+/// The keys that configure topics and producers, and therefore apply to all sections of a file.
+const FILE_WIDE_KEYS: [&str; 2] = ["max.message.bytes", "max.request.size"];
 
+/// The settings that are in effect in one branch of one section.
 pub(super) struct ExcerptPart {
     pub(super) settings: KafkaSettings,
-    /// Its section has settings outside of its condition, or in another branch.
+    /// Whether the section has settings outside this part's branch, or the file has settings in an alternative branch.
     pub(super) is_branch: bool,
+    /// Whether the part is outside all conditions and loops.
     pub(super) is_unconditional: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct Branch {
-    /// The position of its condition.
-    condition: usize,
-    number: usize,
+/// Returns a part for each branch of each section that has a setting, or nothing if the file has too many settings.
+pub(super) fn split(file: &Text) -> Vec<ExcerptPart> {
+    let settings = find_settings(file, &tags::mask(file.as_str())).unwrap_or_default();
+    let mut seen_scopes = HashSet::default();
+    let scopes = settings.iter().map(|setting| &setting.scope).filter(|scope| seen_scopes.insert(*scope));
+    scopes.map(|scope| build_part(scope, &settings)).collect()
 }
 
+/// One branch of a condition, or the body of a loop.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Branch {
+    /// The byte offset of the statement that opens the condition.
+    condition_offset: usize,
+    /// 0 for the first branch, and one more for each `else`.
+    index: usize,
+}
+
+/// The section and the branches that a line is in.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
-struct Place {
+struct Scope {
     section: usize,
-    /// From the outside in.
+    /// The enclosing branches, outermost first.
     branches: Vec<Branch>,
 }
 
-impl Place {
-    fn take(&mut self, turn: TagEffect, position: usize) {
-        match (turn, self.branches.last_mut()) {
-            (TagEffect::Open, _) => self.branches.push(Branch { condition: position, number: 0 }),
-            (TagEffect::Else, Some(last)) => last.number += 1,
-            (TagEffect::Else, None) => self.section += 1,
-            (TagEffect::Close, _) => _ = self.branches.pop(),
+impl Scope {
+    /// Moves past the statement at `offset`.
+    fn apply(&mut self, effect: BranchEffect, offset: usize) {
+        match (effect, self.branches.last_mut()) {
+            (BranchEffect::Open, _) => self.branches.push(Branch { condition_offset: offset, index: 0 }),
+            (BranchEffect::Else, Some(innermost)) => innermost.index += 1,
+            // The start of the condition was not recognised, but the lines after an `else` are still separate from those before it.
+            (BranchEffect::Else, None) => self.section += 1,
+            (BranchEffect::Close, _) => _ = self.branches.pop(),
         }
     }
 
-    fn excludes(&self, other: &Place) -> bool {
-        self.branches.iter().zip(&other.branches).any(|(a, b)| a.condition == b.condition && a != b)
+    /// Returns `true` if the two scopes are in different branches of the same condition.
+    fn excludes(&self, other: &Scope) -> bool {
+        self.branches
+            .iter()
+            .zip(&other.branches)
+            .any(|(a, b)| a.condition_offset == b.condition_offset && a != b)
+    }
+
+    /// Returns `true` if this scope is inside all the branches that `other` is in.
+    fn is_within_branches_of(&self, other: &Scope) -> bool {
+        self.branches.starts_with(&other.branches)
     }
 }
 
-struct Entry {
-    place: Place,
+struct ScopedSetting {
+    scope: Scope,
     setting: Setting,
+    /// Whether the line changes a file that another section may have written, as `sed` does.
     is_edit: bool,
 }
 
-/// One for each branch of each section that has a setting.
-pub(super) fn of(file: &Text) -> Vec<ExcerptPart> {
-    let entries = entries(file, &tags::cover(file.as_str())).unwrap_or_default();
-    let mut seen = HashSet::default();
-    let places = entries.iter().map(|entry| &entry.place).filter(|place| seen.insert(*place));
-    places.map(|place| part_at(place, &entries)).collect()
-}
+/// Collects the settings that may be in effect in `part_scope`. A setting that is not certain to apply there gets an unknown value.
+fn build_part(part_scope: &Scope, all_settings: &[ScopedSetting]) -> ExcerptPart {
+    let mut settings = KafkaSettings::default();
+    let mut is_branch = false;
 
-fn part_at(place: &Place, entries: &[Entry]) -> ExcerptPart {
-    let (mut settings, mut is_branch) = (KafkaSettings::default(), false);
-    for Entry { place: own, setting, is_edit } in entries {
-        let is_here = own.section == place.section || FOR_WHOLE_FILE.contains(&setting.key());
-        is_branch |= place.excludes(own) || is_here && !own.branches.starts_with(&place.branches);
-        if !(is_here || *is_edit) || place.excludes(own) {
+    for ScopedSetting { scope, setting, is_edit } in all_settings {
+        if part_scope.excludes(scope) {
+            is_branch = true;
             continue;
         }
 
-        let is_certain =
-            is_here && place.branches.starts_with(&own.branches) && settings.get(setting.key()).is_none();
+        let applies_to_section =
+            scope.section == part_scope.section || FILE_WIDE_KEYS.contains(&setting.key());
+        if !applies_to_section && !is_edit {
+            continue;
+        }
+        is_branch |= applies_to_section && !scope.is_within_branches_of(part_scope);
+
+        let is_certain = applies_to_section
+            && part_scope.is_within_branches_of(scope)
+            && settings.get(setting.key()).is_none();
         let value = if is_certain { setting.value.clone() } else { Text::hole(setting.value.span()) };
         settings.set(Setting { value, ..setting.clone() });
     }
-    ExcerptPart { settings, is_branch, is_unconditional: place.branches.is_empty() }
+    ExcerptPart { settings, is_branch, is_unconditional: part_scope.branches.is_empty() }
 }
 
-fn entries(file: &Text, covered: &TextWithoutTags) -> Option<Vec<Entry>> {
-    let lines = Vec::from_iter(kafka_signs::lines(covered.text.as_bytes()));
-    let mut turns = covered.turns.iter().peekable();
-    let (mut place, mut sections, mut found) = (Place::default(), Sections::default(), Vec::new());
+/// Returns each setting in `file` with its scope, or `None` if there are more than [`MAX_SETTINGS`].
+fn find_settings(file: &Text, masked: &MaskedText) -> Option<Vec<ScopedSetting>> {
+    let lines = Vec::from_iter(kafka_signs::lines(masked.text.as_bytes()));
+    let mut statements = masked.statements.iter().peekable();
+    let mut scope = Scope::default();
+    let mut sections = SectionTracker::default();
+    let mut settings = Vec::new();
 
-    for (number, line) in lines.iter().enumerate() {
-        let mention = values::mention(*line, lines.get(number + 1));
-        let start = mention.as_ref().map_or(line.place(""), KeyMention::bytes).start;
-        while let Some((position, turn)) = turns.next_if(|(position, _)| *position < start) {
-            place.take(*turn, *position);
+    for (index, line) in lines.iter().enumerate() {
+        let mention = values::find_mention(*line, lines.get(index + 1));
+        let start = mention.as_ref().map_or(line.place(""), KeyMention::range).start;
+        while let Some(statement) = statements.next_if(|statement| statement.offset < start) {
+            scope.apply(statement.effect, statement.offset);
         }
-        place.section += usize::from(sections.begins_at(*line, &covered.text, mention.is_some()));
+        if sections.advance(*line, &masked.text, mention.as_ref()) {
+            scope.section += 1;
+        }
 
         if let Some(mut mention) = mention {
-            let mut inside = turns.clone().take_while(|(position, _)| mention.bytes().contains(position));
-            if inside.any(|(_, turn)| *turn == TagEffect::Else) {
+            // `node.id={% if first %}1{% else %}2{% endif %}` has no single value.
+            let mut inner_statements =
+                statements.clone().take_while(|statement| mention.range().contains(&statement.offset));
+            if inner_statements.any(|statement| statement.effect == BranchEffect::Else) {
                 mention.forget_value();
             }
-            let setting = mention.setting(file, &covered.text);
-            found.push(Entry { place: place.clone(), setting, is_edit: mention.is_edit });
+            let setting = mention.to_setting(file, &masked.text);
+            settings.push(ScopedSetting { scope: scope.clone(), setting, is_edit: mention.is_edit });
         }
-        if let Some(turn) = tags::turn_of_shell(line.text) {
-            place.take(turn, start);
+
+        if let Some(effect) = tags::shell_branch_effect(line.text) {
+            scope.apply(effect, start);
         }
-        if found.len() > MOST_SETTINGS {
+        if settings.len() > MAX_SETTINGS {
             return None;
         }
     }
-    Some(found)
-}
-
-/// What the first setting of the current section looks like.
-#[derive(Default)]
-struct Sections<'t> {
-    indentation: Option<usize>,
-    /// The file that its command writes to.
-    target: &'t str,
-}
-
-impl<'t> Sections<'t> {
-    fn begins_at(&mut self, line: BareLine<'t>, whole: &str, has_setting: bool) -> bool {
-        let before = whole.get(..line.place("").start).unwrap_or_default();
-        let indentation = before.len() - before.trim_end_matches([' ', '\t']).len();
-        let is_tag = line.text.starts_with([STATEMENT, tags::VALUE]) && !line.text.ends_with(':');
-        let is_outside = !is_tag && self.indentation.is_some_and(|first| indentation < first);
-
-        let is_command = contains_any(line.text, &["echo ", "printf ", "sed "]);
-        let target = line.text.rsplit(' ').next().filter(|last| is_command && !last.contains('='));
-        let target = target.unwrap_or_default();
-
-        let is_border = line.text.starts_with("---")
-            || line.text.contains("<<") && !line.text.starts_with("<<:")
-            || line.text.bytes().all(|byte| byte.is_ascii_uppercase());
-        let begins = is_outside || is_border || has_setting && target != self.target;
-        if begins {
-            self.indentation = None;
-        }
-        if has_setting {
-            self.indentation.get_or_insert(indentation);
-            self.target = target;
-        }
-        begins
-    }
+    Some(settings)
 }
