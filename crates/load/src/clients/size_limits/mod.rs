@@ -4,7 +4,7 @@
 //! cluster that the producer may reach, and is marked as a guess. Any other limit gives no finding, but can keep the check of message
 //! sizes from passing.
 //!
-//! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit, [`target`] picks the
+//! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit, [`producer_targets`] picks the
 //! clusters that the program may write to, and [`collector`] records the results for the model.
 
 mod builds;
@@ -20,12 +20,12 @@ mod mention;
 mod mentions;
 mod outline;
 mod owner;
+mod producer_targets;
 mod programs;
 mod references;
 mod search;
 mod sends;
 mod spring;
-mod target;
 mod topics;
 mod value;
 

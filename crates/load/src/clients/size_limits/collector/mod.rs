@@ -11,10 +11,10 @@ use super::cluster_client::ClientLimit;
 use super::known::KnownLimitLines;
 use super::mention::LimitMention;
 use super::owner::LimitOwner;
+use super::producer_targets::ProducerTargets;
 use super::programs::LimitedPrograms;
 use super::references::LimitReferences;
 use super::spring::SpringApplication;
-use super::target::ProducerTargets;
 use crate::shared::prelude::*;
 use kraftlint_model::clients::size_limits::{
     DefaultProducer, LikelyTopic, NamedSizeLimits, NearbyLimits, ProducerDoubt, ProducerReach,

@@ -4,7 +4,7 @@ use super::LimitCollector;
 use crate::clients::size_limits::libraries::ForeignLimit;
 use crate::clients::size_limits::mention::LimitMention;
 use crate::clients::size_limits::owner::LimitOwner;
-use crate::clients::size_limits::target::ProducerTarget;
+use crate::clients::size_limits::producer_targets::ProducerTarget;
 use kraftlint_model::ClusterRef;
 use kraftlint_model::clients::size_limits::NearbyLimits;
 

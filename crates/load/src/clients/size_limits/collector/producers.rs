@@ -3,8 +3,8 @@
 use super::LimitCollector;
 use crate::clients::size_limits::cluster_client::ClusterClient;
 use crate::clients::size_limits::mention::{LimitMention, MentionedSize};
+use crate::clients::size_limits::producer_targets::ProducerTarget;
 use crate::clients::size_limits::programs::LimitedProgram;
-use crate::clients::size_limits::target::ProducerTarget;
 use crate::clusters::assign_clients::adjacent;
 use kraftlint_model::ClusterRef;
 use kraftlint_model::clients::size_limits::{LikelyProducer, NearbyLimits, ProducerReach};
