@@ -11,6 +11,7 @@ use std::net::IpAddr;
 #[derive(Debug, Clone, Default)]
 pub struct CertificateNames {
     /// The common name (`CN`) of the certificate's subject.
+    // RENAME common_name
     pub common: Vec<Text>,
     /// The subject alternative names of type `DNS`.
     pub hosts: Vec<Text>,
@@ -20,6 +21,7 @@ pub struct CertificateNames {
 
 impl CertificateNames {
     /// Returns the names that clients compare with a host. The common name only applies if there are no `DNS` names.
+    // RENAME compared_names
     pub fn counted(&self) -> impl Iterator<Item = &Text> {
         self.host_names().iter().chain(&self.addresses)
     }
@@ -29,6 +31,7 @@ impl CertificateNames {
     }
 
     /// Returns Java's error message if the certificate is not valid for `host`.
+    // RENAME verification_error
     pub fn refusal(&self, host: &str) -> Option<String> {
         match host.parse::<IpAddr>() {
             Ok(address) => self.refusal_of_address(host, address),
@@ -65,6 +68,7 @@ fn matches_host(name: &str, host: &str) -> bool {
 }
 
 /// Returns `true` if `place` is the path of a file or folder for certificates. No image looks for settings there.
+// RENAME is_certificate_path
 pub fn is_store(place: &str) -> bool {
     const FOLDERS: [&str; 8] =
         ["certificates", "certs", "keystore", "pki", "ssl", "stores", "tls", "truststore"];

@@ -7,6 +7,7 @@ use std::ops::Range;
 const PREFIXES: [&str; 4] = ["openjdk-", "/java-", " java-", "temurin-"];
 
 /// Returns every Java release that `text` names, with the range of its name, in the order of the text.
+// RENAME mentioned_releases
 pub fn releases(text: &str) -> Vec<(u32, Range<usize>)> {
     let mut found = Vec::new();
     for (at, prefix) in PREFIXES.iter().flat_map(|prefix| text.match_indices(prefix)) {

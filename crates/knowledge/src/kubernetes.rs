@@ -13,6 +13,7 @@ pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, POD_INDEX_LABEL];
 
 /// Decodes a base64 value under `data` in a Secret. Returns `None` unless the result is valid UTF-8.
+// RENAME decode_secret_value
 pub fn decoded(value: &str) -> Option<String> {
     String::from_utf8(base64::decode(&base64::BASIC, &value.replace(['\r', '\n'], ""))?).ok()
 }
@@ -85,6 +86,7 @@ const DROPPED_LATER: [(&str, (u32, u32, u32)); 8] = [
 ];
 
 /// Returns `true` if Strimzi drops the user's setting `key` for all of the Kafka `versions`, because the operator manages that setting.
+// RENAME is_dropped_by_strimzi
 pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
     if KEPT_SINCE_0_48.contains(&key) {
         return versions.within(VersionSet::before((4, 0, 0)));

@@ -157,6 +157,7 @@ fn decode_escape(text: &str) -> Option<char> {
 }
 
 /// Substrings of which every secret key contains at least one, unless an escape or a quote hides it.
+// RENAME SECRET_SUBSTRINGS
 pub const PARTS: [&str; 19] = [
     "auth",
     "bearer",
@@ -196,6 +197,7 @@ const fn parts_by_letter(position: usize) -> [u32; 256] {
 
 /// Returns `true` if `text` contains one of the [`PARTS`], ignoring case. This runs for every key and every line, so it takes
 /// one pass over the text and needs no setup at run time.
+// RENAME has_secret_substring
 pub fn has_part(text: &str) -> bool {
     static TABLES: [[u32; 256]; 3] = [parts_by_letter(0), parts_by_letter(1), parts_by_letter(2)];
     let parts = |table: &[u32; 256], byte: u8| table.get(usize::from(byte)).copied().unwrap_or(0);

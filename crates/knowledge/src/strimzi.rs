@@ -97,16 +97,19 @@ impl StrimziRelease {
     }
 
     /// Returns the supported Kafka releases, oldest first. The last one is the default.
+    // RENAME kafka_releases
     pub fn kafka(self) -> impl Iterator<Item = &'static str> {
         self.kafka.split(' ')
     }
 
     /// Returns `true` if this operator supports exactly the release `kafka`.
+    // RENAME supports_kafka
     pub fn runs(self, kafka: &str) -> bool {
         self.kafka().any(|supported| supported == kafka)
     }
 
     /// Returns `true` if this operator serves the API version `api`, such as `v1` or `v1beta2`.
+    // RENAME serves_api
     pub fn serves(self, api: &str) -> bool {
         if api == "v1" { self.name >= "0.49" } else { self.name < "1" }
     }

@@ -83,12 +83,14 @@ pub struct Model {
     /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
     pub doubts: Doubts,
     /// Property files with Kafka configuration, for rules that check their text.
+    // RENAME property_files
     pub documents: Vec<PropertyFile>,
     /// Every Kafka node.
     pub nodes: Table<NodeRef, Node>,
     /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
     pub hole_sources: HoleSources,
     /// What the files saved from running nodes have added.
+    // RENAME snapshots
     pub finished: NodeSnapshots,
     /// An index of the Kubernetes resources by name. Built on first use.
     pub(crate) kubernetes: OnceLock<ResourceIndex>,
@@ -129,6 +131,7 @@ pub struct Model {
     /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
     pub tools: Vec<ToolInvocation>,
     /// An index of the host names and addresses of nodes and services.
+    // RENAME host_names
     pub places: HostNameIndex,
     /// The nodes in each folder or below it. Built on first use, which must come after all nodes are added.
     pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
@@ -139,14 +142,17 @@ pub struct Model {
     /// Problems in files that do not belong to any project.
     pub problems: Vec<ComposeProblem>,
     /// Mistakes in the files of Ansible, Helm and Kustomize.
+    // RENAME template_mistakes
     pub slips: Vec<TemplateMistakes>,
     /// What looks like a deployment, but was not read.
+    // RENAME unread_deployments
     pub unread: Vec<UnreadDeployment>,
     /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
     pub other_comments: Vec<Span>,
     /// The input that readers skipped to stay within a limit.
+    // RENAME skipped_input
     pub left_out: Vec<InputGap>,
     /// What exists at the paths that deployments mount or include.
     pub paths: ReferencedPaths,
@@ -279,16 +285,20 @@ pub struct Cluster {
     /// The long name, which is unique in the run.
     pub name: String,
     /// Whether the cluster has a node for every voter or bootstrap server that its nodes list.
+    // RENAME is_complete
     pub complete: bool,
     /// Whether the user has declared that the cluster has no other nodes.
+    // RENAME is_declared
     pub declared: bool,
     /// Why these nodes are one cluster, for display.
     pub evidence: Vec<String>,
     pub nodes: Vec<NodeRef>,
     pub clients: Vec<usize>,
     /// The bootstrap settings that point to this cluster, in clients that belong to other clusters.
+    // RENAME foreign_bootstraps
     pub guests: Vec<BootstrapRef>,
     /// The bootstrap settings of this cluster's clients that point to another cluster, each with that cluster. Sorted.
+    // RENAME outgoing_bootstraps
     pub elsewhere: Vec<(BootstrapRef, ClusterRef)>,
     /// The known programs that run next to the brokers.
     pub neighbours: Vec<usize>,
@@ -306,6 +316,7 @@ pub struct Cluster {
 }
 
 /// Creates a value that is not in any file, such as a setting that an image or Kafka adds. Findings show it at `anchor`.
+// RENAME implicit_value
 pub fn given(value: &str, anchor: Span) -> Text {
     Text::decoded(value, anchor)
 }

@@ -117,6 +117,7 @@ pub const SETTINGS_OF_22: &[(&str, &str, &str)] = &[
 ];
 
 /// Returns the default of a key such as `controller.replicaCount`, or an empty string if it has none.
+// RENAME default_value
 pub fn default(key: &str, version: ChartVersion) -> &'static str {
     if let Some(value) = listed_default(key, version) {
         return value;

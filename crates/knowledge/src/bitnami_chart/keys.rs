@@ -71,6 +71,7 @@ pub struct UnreadKeyReason {
     /// The version that added or removed the key.
     pub changed_in: ChartVersion,
     /// What the version in use has in place of the key.
+    // RENAME replacement
     pub instead: KeyReplacement,
 }
 
@@ -86,6 +87,7 @@ pub enum KeyReplacement {
 }
 
 /// Returns why `version` does not read `key`, if other versions of the chart do.
+// RENAME why_unread
 pub fn unknown(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
     if key.is_empty() {
         return None;
@@ -115,6 +117,7 @@ fn replacement(key: &'static str, version: ChartVersion) -> KeyReplacement {
 }
 
 /// Returns the first version that reads `key`.
+// RENAME first_version_with
 pub fn first_with(key: &str) -> ChartVersion {
     REPLACED.iter().find(|(.., new)| *new == key).map_or(ChartVersion::FIRST, |(_, since, _)| *since)
 }
@@ -122,6 +125,7 @@ pub fn first_with(key: &str) -> ChartVersion {
 /// Returns `true` if a values file is evidently for this chart. `has` tells whether the file has a key.
 ///
 /// Other charts share some of the typical keys, so at least two are required.
+// RENAME has_typical_keys
 pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
     const TYPICAL_KEYS: [&str; 11] = [
         "broker.minId",

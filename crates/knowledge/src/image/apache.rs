@@ -156,6 +156,7 @@ fn configure(run: &mut EntrypointRun<'_>) {
 }
 
 /// Converts a variable name to a property key, as `KafkaDockerWrapper` does.
+// RENAME property_for_variable
 pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
     let rest = name.strip_prefix("KAFKA_")?;
     let is_excluded = match rest {

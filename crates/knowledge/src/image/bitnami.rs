@@ -221,6 +221,7 @@ fn kept_sample_settings(versions: VersionSet) -> Vec<(&'static str, &'static str
 }
 
 /// Converts a variable name to a property key, as `kafka_configure_from_environment_variables` does.
+// RENAME property_for_variable
 pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
     let rest = name.strip_prefix("KAFKA_")?;
     let rest = rest.strip_prefix("CFG_").or_else(|| alias_target(rest, versions)?.strip_prefix("CFG_"))?;

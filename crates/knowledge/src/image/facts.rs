@@ -22,28 +22,36 @@ pub struct ImageFacts {
     /// The name in messages, such as "the Bitnami image".
     pub title: &'static str,
     /// The vendor's repositories: namespace and name.
+    // RENAME official_repositories
     pub(super) official: &'static [(&'static str, &'static str)],
     /// Other repositories with this entrypoint. The namespace `*` matches any namespace.
+    // RENAME other_repositories
     pub(super) others: &'static [(&'static str, &'static str)],
     /// Recognises this image's tags in a repository that another image lists, such as `ubuntu/kafka:4.3`.
+    // RENAME claims_tag
     pub(super) claims: Option<fn(&ImageReference<'_>) -> bool>,
     /// The Kafka release that the tag names.
+    // RENAME release_of_tag
     pub(super) release: fn(&ImageReference<'_>) -> Option<NamedReleases>,
     /// The releases that the image may contain if the tag names none.
+    // RENAME releases_without_tag
     pub(super) unnamed: fn(&ImageReference<'_>) -> VersionSet,
 
     // Variables
     /// The prefix of the variables that become settings. `None` if no variable does.
     pub prefix: Option<&'static str>,
     /// Converts a variable name to a property key. Returns `None` if the variable is not a setting.
+    // RENAME variable_to_key
     pub(super) property: fn(&str, VersionSet) -> Option<String>,
     /// Converts a property key to a variable name, which may not convert back to that key.
+    // RENAME key_to_variable
     pub(super) variable: fn(&str) -> String,
     /// The variable for the cluster id.
     pub(super) cluster_id_variable: fn(VersionSet) -> &'static str,
     /// The variable that sets the data directory.
     pub log_dirs_variable: &'static str,
     /// The variables that the entrypoint requires, apart from the cluster id, which KL131 checks.
+    // RENAME required_variables
     pub(super) demands: &'static [&'static [RequiredVariable]],
     /// Variables that stop the entrypoint in every release unless they are empty, each with the entrypoint's name for it.
     pub refused_variables: &'static [(&'static str, &'static str)],
@@ -52,10 +60,13 @@ pub struct ImageFacts {
 
     // The entrypoint
     /// Simulates the entrypoint.
+    // RENAME simulate_entrypoint
     pub(super) start: fn(&mut EntrypointRun<'_>),
     /// Given the first word of the command, returns whether the entrypoint starts a server. `None` if it runs the command instead.
+    // RENAME command_starts_server
     pub(super) command: fn(&str) -> Option<bool>,
     /// The scripts by which a command may run the entrypoint, or a part of it.
+    // RENAME entrypoint_scripts
     pub(super) entrypoint: &'static [&'static str],
     /// The script in `entrypoint` that runs all steps of the entrypoint.
     pub(super) whole_entrypoint: Option<&'static str>,
@@ -82,6 +93,7 @@ pub struct ImageFacts {
     /// The file that the entrypoint uses if none of `config_files` exists and no variable becomes a setting.
     pub default_file: Option<&'static str>,
     /// The variable that names another folder in which to look for the configuration file.
+    // RENAME config_folder_variable
     pub config_folder: Option<&'static str>,
     /// If one of `config_files` exists, the entrypoint ignores the variables and writes no file of its own.
     pub file_replaces_variables: bool,
@@ -92,6 +104,7 @@ pub struct ImageFacts {
 
     // Data
     /// The data directory that advice recommends.
+    // RENAME data_folder
     pub data: Option<DataFolder>,
     /// What the entrypoint does about `log.dirs`.
     pub log_dirs: LogDirs,
@@ -105,6 +118,7 @@ pub struct ImageFacts {
     /// The image only has a natively compiled server, without Java. `tools` then describes a separate container.
     pub is_native: bool,
     /// The server accepts keys that Apache Kafka does not have, or only has in later releases.
+    // RENAME accepts_vendor_keys
     pub has_own_keys: bool,
     /// The server has no plugins from other vendors.
     pub has_only_kafkas_classes: bool,
@@ -208,11 +222,13 @@ impl ImageFacts {
     }
 
     /// The property that the variable `name` becomes, if any.
+    // RENAME key_for_variable
     pub fn property(&self, name: &str, versions: VersionSet) -> Option<String> {
         (self.property)(name, versions)
     }
 
     /// The variable that becomes `key`, if there is one.
+    // RENAME variable_for_key
     pub fn variable(&self, key: &str, versions: VersionSet) -> Option<String> {
         let name = (self.variable)(key);
         (self.property(&name, versions).as_deref() == Some(key)).then_some(name)
@@ -229,11 +245,13 @@ impl ImageFacts {
     }
 
     /// The variables without which the entrypoint stops, apart from the cluster id.
+    // RENAME required_variables
     pub fn demands(&self) -> impl Iterator<Item = &'static RequiredVariable> + use<> {
         self.demands.iter().copied().flatten()
     }
 
     /// Whether the entrypoint starts a server if the command begins with `word`. `None` if it runs the command instead.
+    // RENAME starts_server
     pub fn serves(&self, word: &str) -> Option<bool> {
         (self.command)(word)
     }

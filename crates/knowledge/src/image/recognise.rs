@@ -13,8 +13,10 @@ pub struct RecognisedImage {
     /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
     /// True if the tag gives the version.
+    // RENAME is_version_from_tag
     pub tagged: bool,
     /// True for a Kafka before 3.0; `versions` then follows the rule in [`NamedReleases`].
+    // RENAME is_before_3_0
     pub early: bool,
 }
 

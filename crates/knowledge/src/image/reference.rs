@@ -13,12 +13,14 @@ pub struct ImageReference<'r> {
     /// Everything before the tag.
     pub repository: &'r str,
     /// The namespace: the segment before the name. Empty if there is none.
+    // RENAME namespace
     pub space: &'r str,
     /// The last segment.
     pub name: &'r str,
     /// The part after the colon.
     pub tag: Option<&'r str>,
     /// True if there is a digest.
+    // RENAME has_digest
     pub digest: bool,
 }
 
@@ -80,6 +82,7 @@ impl<'r> ImageReference<'r> {
     }
 
     /// The leading numbers of the tag: `[3, 6]` for `3.6-debian-12`. Empty if they are unknown.
+    // RENAME version_numbers
     pub fn numbers(&self) -> Vec<u32> {
         let tag = self.tag.unwrap_or("");
         let tag = tag.strip_prefix('v').unwrap_or(tag);

@@ -32,6 +32,7 @@ pub struct RequiredVariable {
     pub when: RequiredWhen,
     pub variable: &'static str,
     /// Other variables that are accepted instead.
+    // RENAME alternatives
     pub others: &'static [&'static str],
     /// The Kafka key that the variable sets.
     pub key: &'static str,
@@ -45,9 +46,11 @@ impl RequiredVariable {
 }
 
 /// A lower bound for all releases.
+// RENAME FIRST_RELEASE
 pub(super) const FIRST: VersionNumbers = (0, 0, 0);
 
 /// An upper bound for all releases.
+// RENAME NO_LAST_RELEASE
 pub(super) const EVER: VersionNumbers = (99, 0, 0);
 
 /// What `configure` of apache/kafka and of Confluent's images requires for TLS and SASL.

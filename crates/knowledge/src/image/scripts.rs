@@ -138,6 +138,7 @@ fn may_add_programs(command: &Command) -> bool {
 }
 
 /// Returns `true` if `command` changes none of the scripts and settings that an image reads when it starts.
+// RENAME leaves_startup_unchanged
 pub fn keeps_start(command: &Command) -> bool {
     if matches!(command.program(), "cd" | "pushd") {
         return !command.texts().skip(1).any(has_start_scripts);
@@ -239,6 +240,7 @@ pub fn never_runs(image: &ImageFacts, file: &str) -> bool {
 }
 
 /// If `mount` hides `/etc/kafka`, returns the path at which its host folder `source` must have the start scripts of Apache's images.
+// RENAME start_scripts_path
 pub fn start_scripts(mount: &Mount, source: &str) -> Option<String> {
     (mount.target.as_str().trim_end_matches('/') == "/etc/kafka").then(|| path::child(source, "docker"))
 }

@@ -21,6 +21,7 @@ pub struct EntrypointInput<'c> {
     /// The variables that the entrypoint receives.
     pub environment: &'c ContainerEnvironment<'c>,
     /// Why the entrypoint may receive variables that are not in `environment`.
+    // RENAME variables_gap
     pub more_variables: Option<&'c InputGap>,
     /// The configuration file that is mounted where the entrypoint looks for one.
     pub file: Option<ConfigFile>,
@@ -35,6 +36,7 @@ pub struct ConfigFile {
     /// True if the file certainly has nothing except white space.
     pub is_blank: bool,
     /// Why the file may have more settings.
+    // RENAME gap
     pub incomplete: Option<InputGap>,
 }
 
@@ -46,12 +48,14 @@ pub struct EntrypointResult {
     /// The settings of the server.
     pub settings: KafkaSettings,
     /// The variables that did not become settings, in order. Empty unless `is_server` is true.
+    // RENAME unused_variables
     pub unused: Vec<Variable>,
     /// The cluster id with which the entrypoint formats the server's directories.
     pub cluster_id: Option<NodeClusterId>,
     /// What the entrypoint does if there is no cluster id.
     pub missing_id: MissingId,
     /// Why there may be more settings.
+    // RENAME gap
     pub incomplete: Option<InputGap>,
 }
 
@@ -108,6 +112,7 @@ pub(super) struct EntrypointRun<'c> {
     pub(super) anchor: Span,
     pub(super) has_file: bool,
     pub(super) has_blank_file: bool,
+    // RENAME result
     pub(super) out: EntrypointResult,
     /// The image's variable for the cluster id.
     id_variable: &'static str,
@@ -115,6 +120,7 @@ pub(super) struct EntrypointRun<'c> {
     received: &'c ContainerEnvironment<'c>,
     /// The variables with the entrypoint's changes, without those that have become settings.
     environment: ContainerEnvironment<'c>,
+    // RENAME variables_gap
     pub(super) more_variables: Option<&'c InputGap>,
     overrides: &'c [(Text, Text)],
 }
@@ -159,6 +165,7 @@ impl<'c> EntrypointRun<'c> {
     /// Returns `value`, the default for an unset variable, or an unknown value if the container may receive more variables.
     ///
     /// Do not use this for the data directory. It must stay known, so that a change that loses the data there is still reported.
+    // RENAME default_or_unknown
     pub(super) fn fallback(&self, value: Text) -> Text {
         if self.more_variables.is_some() { Text::hole(value.span()) } else { value }
     }
@@ -213,6 +220,7 @@ impl<'c> EntrypointRun<'c> {
     }
 
     /// Takes the cluster id from the image's `cluster_id_variable`. Returns false if there certainly is none.
+    // RENAME read_cluster_id
     pub(super) fn cluster_id(&mut self) -> bool {
         self.cluster_id_from(&[self.id_variable])
     }

@@ -34,6 +34,7 @@ pub fn of_variable(name: &str) -> &'static ImageFacts {
 }
 
 /// The image whose naming convention applies by default: `apache/kafka`.
+// RENAME default_convention
 pub fn usual() -> &'static ImageFacts {
     &apache::KAFKA
 }

@@ -8,6 +8,7 @@ pub struct ToolPaths {
     /// The suffix of the tools' file names, such as `.sh`.
     pub suffix: &'static str,
     /// Returns `true` if calling a tool by this name or path certainly fails.
+    // RENAME is_wrong_call
     pub is_wrong: fn(&str) -> bool,
     /// A title for all images that name the tools like this, to use instead of the image's own.
     pub shared_title: Option<&'static str>,

@@ -17,6 +17,7 @@ pub(super) const SERVER_VARIABLES: [&str; 6] = [
 
 /// True for a variable that only a Kafka server uses, whatever its image is called. Includes variables for
 /// ZooKeeper mode.
+// RENAME is_server_variable
 pub fn names_server(name: &str) -> bool {
     const MORE: [&str; 4] = ["BROKER_ID", "LISTENERS", "ZOOKEEPER_CONNECT", "LOG_DIRS"];
     without_prefix(name).is_some_and(|rest| SERVER_VARIABLES.contains(&rest) || MORE.contains(&rest))
@@ -70,6 +71,7 @@ pub fn is_for_scripts(name: &str) -> bool {
 }
 
 /// Converts `NODE_ID` to `node.id`.
+// RENAME to_dotted_key
 pub(super) fn dotted(name: &str) -> String {
     if !name.is_ascii() {
         return name.to_lowercase().replace('_', ".");
@@ -80,11 +82,13 @@ pub(super) fn dotted(name: &str) -> String {
 }
 
 /// Converts `key` to a variable name without escapes: `node.id` becomes `prefix` followed by `NODE_ID`.
+// RENAME to_unescaped_name
 pub(super) fn plain(prefix: &str, key: &str) -> String {
     format!("{prefix}{}", key.replace('.', "_").to_uppercase())
 }
 
 /// Converts `key` to a `KAFKA_…` variable name in which `__` stands for an underscore and `___` for a dash.
+// RENAME to_escaped_name
 pub(super) fn escaped(key: &str) -> String {
     plain("KAFKA_", &key.replace('_', "__").replace('-', "___"))
 }

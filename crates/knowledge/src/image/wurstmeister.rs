@@ -32,6 +32,7 @@ fn start(run: &mut EntrypointRun<'_>) {
 }
 
 /// Converts `KAFKA_BROKER_ID` to `broker.id`. There are no escapes for underscores or dashes.
+// RENAME property_for_variable
 pub(super) fn property(name: &str, _: VersionSet) -> Option<String> {
     const EXCEPTIONS: [&str; 11] = [
         "VERSION",

@@ -12,12 +12,15 @@ pub struct ValueAcceptance {
     /// The releases that know the key.
     pub known: VersionSet,
     /// The releases that reject the value.
+    // RENAME rejecting
     pub refusing: VersionSet,
     /// The releases that reject the value because of its type or the validator. Excludes wrong class names.
     malformed: VersionSet,
     /// The latest definition that rejects the value, and the reason.
+    // RENAME rejection
     pub why: Option<(&'static ConfigDef, String)>,
     /// The releases for which it is unknown whether they accept the value.
+    // RENAME undecided
     pub open: VersionSet,
 }
 

@@ -24,6 +24,7 @@ pub struct HostPort<'t> {
     /// The port's digits, or a hole.
     pub port: Slice<'t>,
     /// The prefix before the host that [`lax_releases`] silently skip, and others reject.
+    // RENAME skipped_prefix
     pub skipped: Option<Slice<'t>>,
 }
 
@@ -131,11 +132,13 @@ pub fn is_in_subnet(ip: Ipv4Addr, subnet: &str) -> Option<bool> {
 }
 
 /// Returns `true` for a host name without dots or colons, such as the name of a container or of a machine on the local network.
+// RENAME is_single_label_host
 pub fn is_plain(host: &str) -> bool {
     !host.contains(['.', ':'])
 }
 
 /// Returns `host` in lower case. Most hosts already are, and need no allocation.
+// RENAME to_lower_case
 pub fn lower(host: &str) -> Cow<'_, str> {
     // A fold without an early exit is faster here than `all`.
     let is_lower = host.bytes().fold(true, |all, b| all & b.is_ascii() & !b.is_ascii_uppercase());

@@ -83,6 +83,7 @@ pub fn is_misspelt(name: &str) -> bool {
 ///
 /// A package is wrong if a letter or two differ, as in `corg.apache.kafka…`, if a segment is missing, or if a login module is in
 /// another package of Kafka or Java. Shaded copies of Kafka's classes have longer names, so they do not match.
+// RENAME intended_class
 pub fn meant(name: &str) -> Option<&'static str> {
     let (package, class) = name.rsplit_once('.')?;
     let is_builtin_login_module = class.ends_with("LoginModule")
@@ -125,6 +126,7 @@ fn innermost_name(name: &str) -> &str {
 }
 
 /// Returns `true` if `name` is a fully qualified class name. A class without a package is not a plugin, because Java cannot import it.
+// RENAME is_qualified_name
 pub fn is_name(name: &str) -> bool {
     name.contains('.') && name.split('.').all(is_identifier)
 }

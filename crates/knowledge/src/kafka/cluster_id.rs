@@ -10,6 +10,7 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// The variables that people set by mistake for an image that only reads `CLUSTER_ID`.
+// RENAME MISTAKEN_VARIABLES
 pub const OTHER_VARIABLES: [&str; 3] = ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CFG_CLUSTER_ID"];
 
 /// A cluster id for a node.
@@ -44,11 +45,13 @@ pub enum IdSource {
 }
 
 /// Returns the releases that require the cluster id to be a UUID.
+// RENAME releases_requiring_uuid
 pub fn checking_releases() -> VersionSet {
     VersionSet::before((3, 7, 0))
 }
 
 /// Derives a valid cluster id from a hash of `texts`, so that the same input always gives the same id.
+// RENAME derive_from
 pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
     // FNV-1a with 128 bits.
     let mut hash: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
@@ -68,6 +71,7 @@ pub fn canonical(id: &str) -> Result<String, String> {
 }
 
 /// Parses `id` as Kafka's `Uuid.fromString` does. The errors are those of [`canonical`].
+// RENAME parse_uuid
 pub(super) fn uuid(id: &str) -> Result<u128, String> {
     if id.len() > 24 {
         return Err(format!("has {} characters; a base64 UUID has 22", id.len()));
@@ -85,6 +89,7 @@ pub(super) fn uuid(id: &str) -> Result<u128, String> {
 /// Returns the id that a node stores when it is formatted with `id`.
 ///
 /// Returns `None` if the id is rejected, or if the result differs between `releases`.
+// RENAME stored_form
 pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
     if !releases.meets(checking_releases()) {
         return Some(id.to_owned());

@@ -32,10 +32,12 @@ const LIST_KEY_SUFFIXES: [&str; 9] = [
 #[derive(Debug)]
 pub struct FullWidthCharacter {
     /// The byte range in the value.
+    // RENAME range
     pub at: Range<usize>,
     /// The full-width character.
     pub written: &'static str,
     /// The ASCII equivalent.
+    // RENAME ascii
     pub meant: &'static str,
     /// The name for messages, such as "a full-width comma".
     pub name: &'static str,
@@ -44,6 +46,7 @@ pub struct FullWidthCharacter {
 /// Returns the full-width punctuation in the value of `key`, in order.
 ///
 /// Returns nothing if the value also has other non-ASCII characters, as a trailing comment in Chinese does.
+// RENAME find_punctuation
 pub fn signs(key: &str, value: &str) -> Vec<FullWidthCharacter> {
     if value.is_ascii() || !LIST_KEY_SUFFIXES.iter().any(|suffix| key.ends_with(suffix)) {
         return Vec::new();

@@ -42,6 +42,7 @@ fn is_same_state(a: &KeyHistoryStep, b: &KeyHistoryStep) -> bool {
 }
 
 /// Describes the values that a key's validator accepts, such as "1 or more". Empty if all values of the type are valid.
+// RENAME describe_validator
 pub fn words(def: &ConfigDef) -> String {
     let text = def.validator.get();
     // `inter.broker.protocol.version` lists every version, so its validator differs between releases.
@@ -78,6 +79,7 @@ fn describe_range(text: &str) -> Option<String> {
 }
 
 /// Returns the values that a key's validator lists, or nothing if the validator is not a list of values.
+// RENAME listed_values
 pub fn accepted(def: &ConfigDef) -> Vec<String> {
     let description = words(def);
     let Some(mut list) = description.strip_prefix("of ") else { return Vec::new() };
@@ -92,6 +94,7 @@ pub fn accepted(def: &ConfigDef) -> Vec<String> {
 /// Returns the URL of a key in Kafka's documentation, for the newest of `releases` that documents the key.
 ///
 /// The anchors come from `ConfigDef.toHtml`, with prefixes from its callers (`KafkaConfig.main`, `AdminClientConfig.main` and so on).
+// RENAME documentation_url
 pub fn documentation(scope: ConfigScope, key: &str, releases: VersionSet) -> Option<String> {
     let public = catalog::defs(scope, key).iter().filter(|def| !def.internal);
     let releases = VersionSet::from_bits(public.fold(0, |all, def| all | def.releases)).and(releases);

@@ -15,6 +15,7 @@ pub struct HostedServicePorts {
     /// Whether a client may authenticate with a certificate, without SASL.
     pub takes_certificates: bool,
     /// The only replication factor that the service allows for a topic.
+    // RENAME replication_factor
     pub replicas: Option<u32>,
 }
 
@@ -61,6 +62,7 @@ static SERVICES: [HostedServicePorts; 5] = [
 
 impl HostedServicePorts {
     /// Describes the other ports of this service for which `fits` is true: "port 9096, or 9196 for public access".
+    // RENAME describe_other_ports
     pub fn sibling(&self, fits: impl Fn(&HostedServicePorts) -> bool) -> Option<String> {
         let other = SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && fits(s))?;
         let [private, public] = other.ports else { return None };

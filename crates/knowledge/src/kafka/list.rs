@@ -28,6 +28,7 @@ pub fn place_of<'t>(entry: Slice<'t>, all: Slice<'t>) -> Slice<'t> {
 
 /// Returns the non-empty elements, as Kafka up to 4.1 reads `listeners` and similar keys
 /// (`CoreUtils.parseCsvList`).
+// RENAME non_empty_elements
 pub fn filled(value: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
     elements(value).filter(|e| !e.is_empty())
 }

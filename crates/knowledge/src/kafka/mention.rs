@@ -22,6 +22,7 @@ pub struct ReleaseMention {
 const VARIABLES: [&str; 4] = ["kafka_version", "kafka_release", "confluent_version", "cp_version"];
 
 /// Returns every release that `text` names, in order.
+// RENAME find_releases
 pub fn releases(text: &str) -> Vec<ReleaseMention> {
     // Fast path: most texts have no number with a dot.
     let is_dotted_number =
@@ -127,6 +128,7 @@ fn end_of_number(text: &str, start: usize) -> usize {
 }
 
 /// Returns `true` if `text` contains "kafka", ignoring case.
+// RENAME contains_kafka
 pub fn says_kafka(text: &str) -> bool {
     let mut starts = memchr::memchr2_iter(b'k', b'K', text.as_bytes());
     starts.any(|at| text.get(at..at + 5).is_some_and(|word| word.eq_ignore_ascii_case("kafka")))

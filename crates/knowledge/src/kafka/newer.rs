@@ -75,6 +75,7 @@ impl NewerRelease {
     }
 
     /// Returns `true` for a new patch, or a release in the minor series that directly follows the catalog.
+    // RENAME directly_follows_catalog
     pub(crate) fn is_next(self) -> bool {
         let (major, minor, _) = self.judged_as.parts();
         self.major == major && self.minor <= minor + 1

@@ -9,12 +9,14 @@ use kraftlint_reading::jinja;
 use kraftlint_reading::text::Text;
 
 /// Returns `true` if `text` has a placeholder, or an empty value to fill in, such as `password=""`.
+// RENAME has_placeholder
 pub fn is_in(text: &str) -> bool {
     let has_empty_value = text.contains('=') && ["=\"\"", "=''"].iter().any(|empty| text.contains(empty));
     has_empty_value || find(text).is_some()
 }
 
 /// Returns `true` if the whole value was redacted before the file was shared: `XXXXXXXX`, `changeme` or `<cluster id>`.
+// RENAME is_redacted
 pub fn is_blanked(text: &str) -> bool {
     let mut characters = text.chars();
     let first = characters.next();
@@ -25,6 +27,7 @@ pub fn is_blanked(text: &str) -> bool {
 }
 
 /// Returns `value` with a hole in place of each placeholder.
+// RENAME replace_with_holes
 pub fn unknown(value: &Text) -> Text {
     let value = &jinja::with_holes(value);
     let text = value.as_str();

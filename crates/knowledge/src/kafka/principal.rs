@@ -11,6 +11,7 @@ pub fn entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
 }
 
 /// Returns `true` if `users`, a value of `super.users`, lists the user `name`.
+// RENAME is_super_user
 pub fn is_among(name: &str, users: &Text) -> bool {
     entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
 }
@@ -18,6 +19,7 @@ pub fn is_among(name: &str, users: &Text) -> bool {
 /// Returns the user name that `rules` derive from `name`, the distinguished name of a certificate.
 ///
 /// Returns `None` if the name stays the same, or if a rule uses syntax that kraftlint does not support, such as an escaped slash.
+// RENAME apply_mapping_rules
 pub fn mapped(rules: &str, name: &str) -> Option<String> {
     let mut rest = rules.trim();
     // Each rule has the form `RULE:pattern/replacement/L`. The loop ends at `DEFAULT`, which keeps the name.

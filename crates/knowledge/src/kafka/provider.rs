@@ -6,6 +6,7 @@ use kraftlint_reading::text::{Holes as _, Slice, Text};
 use std::ops::Range;
 
 /// Returns `true` if `name` is a common name for a configuration provider, so that `${name:…}` is probably meant for Kafka.
+// RENAME is_common_name
 pub fn is_usual(name: &str) -> bool {
     const NAMES: [&str; 10] = [
         "file",
@@ -23,6 +24,7 @@ pub fn is_usual(name: &str) -> bool {
 }
 
 /// Returns the usual class of the provider `name`, or a description of what to write, for use in help text.
+// RENAME suggested_class
 pub fn usual_class(name: &str) -> &'static str {
     match name {
         "file" => "org.apache.kafka.common.config.provider.FileConfigProvider",
@@ -33,6 +35,7 @@ pub fn usual_class(name: &str) -> &'static str {
 }
 
 /// Returns `true` if `config.providers` lists the provider `name`, without surrounding spaces, and the provider has a class.
+// RENAME is_configured
 pub fn resolves(settings: &KafkaSettings, name: &str) -> bool {
     settings
         .get("config.providers")

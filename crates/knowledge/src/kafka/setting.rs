@@ -38,11 +38,13 @@ pub struct Setting {
     /// The name in the file: the key of a property, or the name of a variable.
     pub name: Text,
     /// The Kafka key that the variable `name` becomes; `None` for a property.
+    // RENAME mapped_key
     pub mapped: Option<Box<str>>,
     /// The value that Kafka receives.
     pub value: Text,
     pub origin: SettingOrigin,
     /// The locations of the earlier values that this setting overrides, starting with the earliest.
+    // RENAME overridden
     pub overrides: Vec<Span>,
 }
 

@@ -14,6 +14,7 @@ pub const GROUPS: [&[(&str, i64)]; 4] = [
 ];
 
 /// Returns the group of synonyms that contains `key`, and the unit of `key`.
+// RENAME group_of
 pub fn of(key: &str) -> Option<(&'static [(&'static str, i64)], i64)> {
     for group in GROUPS {
         if let Some((_, unit)) = group.iter().find(|(synonym, _)| *synonym == key) {

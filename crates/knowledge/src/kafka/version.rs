@@ -138,11 +138,13 @@ impl VersionSet {
     }
 
     /// Returns `true` if every release of this set is in `other`. The empty set is in every set.
+    // RENAME is_subset_of
     pub fn within(self, other: VersionSet) -> bool {
         self.0 & !other.0 == 0
     }
 
     /// Returns `true` if the two sets have a release in common.
+    // RENAME intersects
     pub fn meets(self, other: VersionSet) -> bool {
         self.0 & other.0 != 0
     }
@@ -263,11 +265,13 @@ pub struct NamedReleases {
     pub versions: VersionSet,
     /// Whether the version is older than the catalog. In that case, `versions` has the catalog's first release, which reads
     /// settings like the last 2.x release.
+    // RENAME is_before_catalog
     pub early: bool,
 }
 
 impl NamedReleases {
     /// Stands for any release before 3.0.
+    // RENAME before_catalog
     pub fn early() -> NamedReleases {
         NamedReleases { versions: KafkaRelease(0).into(), early: true }
     }

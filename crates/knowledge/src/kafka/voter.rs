@@ -69,6 +69,7 @@ struct ReadVoter {
 
 impl ReadVoters {
     /// Parses a voter list.
+    // RENAME parse
     pub fn of(value: &Text) -> ReadVoters {
         let mut out = ReadVoters { voters: Vec::with_capacity(3), faults: Vec::new(), incomplete: false };
         for (index, entry) in list::elements(value.slice()).enumerate() {
@@ -91,6 +92,7 @@ impl ReadVoters {
     }
 
     /// Returns a view of the list. `text` must be the value that was parsed.
+    // RENAME view
     pub fn over<'t>(&'t self, text: &'t Text) -> VoterList<'t> {
         VoterList { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
     }
@@ -103,6 +105,7 @@ pub struct VoterList<'t> {
     voters: &'t [ReadVoter],
     faults: &'t [(SliceBounds, VoterError)],
     /// True if an unknown part may contain more entries.
+    // RENAME may_have_more
     pub incomplete: bool,
 }
 
@@ -133,6 +136,7 @@ impl<'t> VoterList<'t> {
     }
 
     /// The entries that no release accepts.
+    // RENAME invalid_entries
     pub fn faults(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, VoterError)> + use<'t> {
         let text = self.text;
         self.faults.iter().map(move |(entry, fault)| (text.part(*entry), *fault))

@@ -20,6 +20,7 @@ const fn module(servers: &'static str) -> ProgramConnection {
 /// Copies the SASL and TLS settings of each client profile to the modules that use it, as `MODULE.login.KEY`.
 ///
 /// For example, `cluster.local.client-profile` names a profile, which in turn names a `[sasl.…]` and a `[tls.…]` table.
+// RENAME apply_client_profiles
 pub fn follow_profiles(settings: &mut KafkaSettings) {
     let mut copies = Vec::new();
     for profile in settings.iter() {

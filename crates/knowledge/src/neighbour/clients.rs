@@ -44,6 +44,7 @@ impl EmbeddedClients {
     }
 
     /// Returns Kafka's key for the program's `key`, or `None` if the program does not pass the setting to these clients unchanged.
+    // RENAME kafka_key
     pub fn key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
         if !key_pattern::may_fit(self.prefix, key) {
             return None;

@@ -30,17 +30,21 @@ pub enum SchemeHandling {
 #[derive(Debug)]
 pub struct ProgramConnection {
     /// The component that connects, for messages: `its connectors`. `None` for the program itself.
+    // RENAME component
     pub who: Option<&'static str>,
     /// The key pattern of the bootstrap servers.
+    // RENAME servers_key
     pub servers: &'static str,
     pub login: LoginKeys,
 }
 
 impl ProgramConnection {
+    // RENAME with_kafka_keys
     pub(super) const fn kafka(servers: &'static str, prefixes: &'static [&'static str]) -> ProgramConnection {
         ProgramConnection { who: None, servers, login: LoginKeys::Kafka(prefixes) }
     }
 
+    // RENAME with_own_keys
     pub(super) const fn own(servers: &'static str, keys: OwnLoginKeys) -> ProgramConnection {
         ProgramConnection { who: None, servers, login: LoginKeys::Own(keys) }
     }
@@ -50,6 +54,7 @@ impl ProgramConnection {
     }
 
     /// Attributes the connection to a component of the program.
+    // RENAME for_component
     pub(super) const fn of(self, who: &'static str) -> ProgramConnection {
         ProgramConnection { who: Some(who), ..self }
     }
@@ -65,7 +70,9 @@ pub struct RequiredVariables {
     /// The releases that have the requirement.
     pub releases: ReleaseRange,
     /// A key that makes the variables unnecessary, such as the path of a configuration file; empty if no file can replace them.
+    // RENAME alternative_key
     pub or_file: &'static str,
+    // RENAME if_missing
     pub without: WithoutVariable,
 }
 
@@ -83,6 +90,7 @@ pub enum WithoutVariable {
 }
 
 /// Requires one of `variables` in all releases. Without any, the start script exits.
+// RENAME require_one_of
 pub(super) const fn demand(variables: &'static [&'static str]) -> RequiredVariables {
     RequiredVariables {
         variables,
@@ -102,8 +110,10 @@ pub struct RefusedSetting {
     /// The releases that refuse the setting.
     pub releases: ReleaseRange,
     /// The program's error message.
+    // RENAME error_message
     pub says: &'static str,
     /// What to do instead.
+    // RENAME remedy
     pub instead: &'static str,
 }
 
@@ -113,6 +123,7 @@ pub struct ZooKeeper {
     /// The key that makes the program look for ZooKeeper; `None` if it always does.
     pub key: Option<&'static str>,
     /// The program is not reported if this key is set to anything but `PLAINTEXT`.
+    // RENAME exempting_protocol_key
     pub unless_secured: Option<&'static str>,
     /// The releases that need ZooKeeper.
     pub releases: ReleaseRange,
@@ -121,6 +132,7 @@ pub struct ZooKeeper {
     /// What happens without ZooKeeper, as a sentence.
     pub effect: &'static str,
     /// What to do instead, as a sentence.
+    // RENAME remedy
     pub instead: &'static str,
 }
 
@@ -152,18 +164,23 @@ pub enum TopicCreationTime {
 #[derive(Debug)]
 pub struct WorkerGroup {
     /// The group as a noun phrase, for messages: `one Connect cluster`.
+    // RENAME description
     pub what: &'static str,
     /// The key with the name of the group, and its default.
     pub id: (&'static str, Option<&'static str>),
     /// The keys with the topics that belong to the group, and their defaults.
     pub topics: &'static [(&'static str, Option<&'static str>)],
     /// The key with the host name or URL that each member advertises to the others; empty if there is none.
+    // RENAME advertised_host_key
     pub host: &'static str,
     /// What fails if the other members cannot reach the advertised host, as a sentence.
+    // RENAME unreachable_effect
     pub unreachable: &'static str,
     /// The usual plugin folders. Workers with different plugins are taken to be separate groups.
+    // RENAME plugin_folders
     pub plugins: &'static [&'static str],
     /// Keys whose values differ only between separate groups.
+    // RENAME distinguishing_keys
     pub differs: &'static [&'static str],
 }
 
@@ -173,6 +190,7 @@ pub struct ProtocolVersionKey {
     /// The keys, in order of precedence.
     pub keys: &'static [&'static str],
     /// The lowest value that works with Kafka 4.
+    // RENAME lowest_supported
     pub lowest: &'static [u32],
     /// A default that is too low, and the releases of the program that have it.
     pub default: Option<(&'static str, ReleaseRange)>,

@@ -3,6 +3,7 @@
 /// Returns `true` if `key` matches `pattern`, which is a whole key or a prefix that ends with a dot.
 ///
 /// The pattern `->` matches all keys that contain it, such as MirrorMaker's `a->b.enabled`.
+// RENAME matches
 pub fn fits(key: &str, pattern: &str) -> bool {
     match pattern {
         "->" => key.contains("->"),
@@ -12,6 +13,7 @@ pub fn fits(key: &str, pattern: &str) -> bool {
 }
 
 /// Returns `false` if `key` differs from `pattern` before the first `*`. This is a fast path, as most keys differ after a few bytes.
+// RENAME may_match
 pub(super) fn may_fit(pattern: &str, key: &str) -> bool {
     let literal = pattern.bytes().take_while(|byte| *byte != b'*');
     literal.zip(key.bytes()).all(|(expected, actual)| expected == actual)
@@ -20,6 +22,7 @@ pub(super) fn may_fit(pattern: &str, key: &str) -> bool {
 /// Matches `key` against a pattern in which `*` stands for one segment, and returns the key up to the dot after the last `*`.
 ///
 /// For `kafka.clusters.*.name`, that may be `kafka.clusters.0.`. It is empty for a pattern without `*`.
+// RENAME matched_prefix
 pub fn base<'k>(pattern: &str, key: &'k str) -> Option<&'k str> {
     if !may_fit(pattern, key) {
         return None;

@@ -123,65 +123,83 @@ pub struct KnownProgram {
     /// Pairs of a variable and the key that it sets. If the variable ends with `_`, both are prefixes: `("CONNECT_", "")`.
     variables: &'static [(&'static str, &'static str)],
     /// Keys whose value is a whole property file for the Kafka client.
+    // RENAME property_file_keys
     pub packed: &'static [&'static str],
     /// The variable with the JVM options; empty if that is unknown, or if the program does not run on a JVM.
+    // RENAME java_options_variable
     pub java_options: &'static str,
     /// Whether the program takes settings as command-line options, such as `--sasl.enabled`.
     pub takes_options: bool,
     /// The options that take no value, not even `true`.
     pub switches: &'static [&'static str],
     /// The extensions of the configuration files; empty if the program only has variables or options.
+    // RENAME file_extensions
     pub formats: &'static [&'static str],
     /// Where the image looks for its configuration file.
+    // RENAME config_paths
     pub files: &'static [&'static str],
     /// Variables with a whole configuration file in YAML.
     pub file_variables: &'static [&'static str],
     /// The variable that lets the program write its own configuration file, which then overrides the variables; empty if there is none.
     pub writes_file_with: &'static str,
     /// Whether the program produces the user's own messages, which may be large.
+    // RENAME produces_user_messages
     pub carries_data: bool,
     /// Whether the program uses port 9092 for an address without a port.
+    // RENAME has_default_port
     pub adds_port: bool,
     /// Whether the option for the brokers takes a single address, and must be repeated for more.
     pub takes_one_address: bool,
     /// The HTTP port, unless `listeners` sets another.
     pub web_port: Option<u16>,
     /// The variable with the host to listen on, and its default. Only set if other containers cannot reach that default.
+    // RENAME listen_host_variable
     pub own_host: Option<(&'static str, &'static str)>,
     pub scheme: SchemeHandling,
     pub connections: &'static [ProgramConnection],
     /// The variables and options that the program or its start script requires.
+    // RENAME required_variables
     pub demands: &'static [RequiredVariables],
     /// Variables with the program's own port. Kubernetes sets them to something else if a Service has the matching name.
     pub port_variables: &'static [(&'static str, ReleaseRange)],
     /// The package prefixes of the connectors and converters in the image; empty if they are unknown.
+    // RENAME bundled_plugins
     pub plugins: &'static [(&'static str, ReleaseRange)],
     /// The error with which the program exits if Kafka is not up yet; empty if it retries.
+    // RENAME startup_error
     pub gives_up: &'static str,
     /// The settings with which the program does not start.
+    // RENAME refused_settings
     pub refusals: &'static [RefusedSetting],
     /// The conditions under which the program needs ZooKeeper.
+    // RENAME needs_zookeeper
     pub zookeeper: &'static [ZooKeeper],
     /// The key pattern of a name that each configured cluster needs, and that must be unique; empty if there is none.
+    // RENAME cluster_name_key
     pub names_each: &'static str,
     /// The topics that the program creates, if their replication factor matters.
     pub topics: &'static [ProgramTopic],
     /// How several instances form one group.
     pub group: Option<WorkerGroup>,
     /// The setting that selects the version of Kafka's protocol.
+    // RENAME protocol_version
     pub protocol: Option<ProtocolVersionKey>,
     /// The first release whose first connection works with Kafka 4; empty if all releases do, or if that is unknown.
     pub for_kafka_4: &'static [u32],
     /// Pairs of an authentication key that the program does not read, and the key to use instead. A key that ends with a dot is a prefix.
+    // RENAME ignored_login_keys
     pub ignored: &'static [(&'static str, &'static str)],
     /// Variables that some releases only read under another name.
+    // RENAME renamed_variables
     pub renamed: &'static [RenamedVariables],
     /// The ways in which values are changed before the program uses them.
+    // RENAME value_rewrites
     pub changes: &'static [ValueRewrite],
     /// The most important keys, for detecting misspellings.
     pub main_keys: &'static [&'static str],
     /// Keys that look right but have no effect: the wrong prefix, its replacement, and an explanation. If the first field has a `*`,
     /// it is a whole key, and the replacement applies to what follows its [`base`].
+    // RENAME ineffective_keys
     pub unread: &'static [(&'static str, &'static str, &'static str)],
 }
 
@@ -262,6 +280,7 @@ impl KnownProgram {
     }
 
     /// Returns `true` if the value of `key` is a whole property file.
+    // RENAME holds_property_file
     pub fn is_packed(&self, key: &str) -> bool {
         self.packed.iter().any(|pattern| base(pattern, key).is_some())
     }
@@ -272,6 +291,7 @@ impl KnownProgram {
     }
 
     /// Returns the key that the variable `name` sets.
+    // RENAME key_for_variable
     pub fn key(&self, name: &str) -> Option<String> {
         if !self.variables.iter().any(|(variable, _)| may_fit(variable, name)) {
             return None;
@@ -289,6 +309,7 @@ impl KnownProgram {
     }
 
     /// Returns the variable or option that sets `key`, for messages. Returns the key itself if there is neither.
+    // RENAME variable_for_key
     pub fn variable(&self, key: &str) -> String {
         // For a key inside a packed property file: `sasl.mechanism in KAFKA_PROPERTIES`.
         for (dot, _) in key.match_indices('.') {

@@ -64,6 +64,7 @@ pub fn may_be_for_framework(top: &str) -> bool {
 }
 
 /// Returns `true` if a file with this name and text may configure a known program. Unlike [`of_servers`], it needs no parsing.
+// RENAME may_configure_program
 pub fn may_read(file: &str, text: &str) -> bool {
     // The first segment of a key occurs literally in YAML and TOML, but a `.conf` file may spell it differently.
     let may_have_servers = |connection: &ProgramConnection| {

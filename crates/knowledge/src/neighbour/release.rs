@@ -21,6 +21,7 @@ impl ReleaseRange {
     }
 
     /// Returns whether the range contains a release, or `None` if its `numbers` are too imprecise: `7` may or may not be before 7.4.
+    // RENAME contains
     pub fn has(self, numbers: &[u32]) -> Option<bool> {
         let is_from_start = if self.from.is_empty() { Some(true) } else { is_since(numbers, self.from) };
         let is_before_end = if self.before.is_empty() {

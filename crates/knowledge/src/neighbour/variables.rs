@@ -29,6 +29,7 @@ const SERVERS_SUFFIXES: [&str; 11] = [
 ];
 
 /// Lowercases a key or variable and removes `.`, `-` and `_`, to compare names as Spring's relaxed binding does.
+// RENAME relaxed_name
 pub fn bare(name: &str) -> String {
     let mut bare = name.to_lowercase().into_bytes();
     bare.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
@@ -64,6 +65,7 @@ pub fn without_index(name: &str) -> &str {
 /// Returns `true` if the variable or key `name` may contain bootstrap servers.
 ///
 /// Case is ignored, and `_`, `-` and `.` are equivalent, as in Spring's relaxed binding, kafka-ui and Conduktor.
+// RENAME may_hold_servers
 pub fn names_servers(name: &str) -> bool {
     let name = without_index(name);
     // Fast path: the last letter rules out nearly all variables.
@@ -76,6 +78,7 @@ pub fn names_servers(name: &str) -> bool {
 }
 
 /// Returns `true` if the program that reads the variable or key `name` uses port 9092 for an address without a port.
+// RENAME has_default_port
 pub fn adds_port(name: &str) -> bool {
     to_variable_name(without_index(name)).replace("_STREAMS_", "_").ends_with(BINDER_SUFFIX)
 }

@@ -18,6 +18,7 @@ pub struct ToolOption {
     pub letter: char,
     pub takes_value: bool,
     /// Whether the option belongs to the tool's mutually exclusive group.
+    // RENAME is_exclusive
     pub excludes: bool,
 }
 
@@ -27,6 +28,7 @@ pub struct ToolGrammar {
     /// The accepted options. Parsing ends at the one named `help`.
     pub options: &'static [&'static ToolOption],
     /// `@FILE` is replaced with the lines of that file.
+    // RENAME expands_argument_files
     pub files: bool,
 }
 
@@ -40,6 +42,7 @@ pub struct GivenOption {
     /// Always `Some` if the option takes a value.
     pub value: Option<Text>,
     /// The value is the output of `kafka-storage random-uuid`.
+    // RENAME is_random_uuid
     pub random: bool,
     /// From the option to its value.
     pub span: Span,

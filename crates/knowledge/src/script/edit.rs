@@ -18,6 +18,7 @@ pub struct ScriptEdit {
     /// The file whose content the command copies or filters. `None` for an edit in place.
     pub source: Option<Text>,
     /// False for a plain copy.
+    // RENAME changes_content
     pub changes: bool,
     /// The command's words. A setting that they mention may be changed.
     pub words: Vec<Text>,
@@ -29,6 +30,7 @@ pub struct ScriptEdit {
     /// `sed … FILE > FILE`: the file is emptied before it is read.
     pub empties_its_source: bool,
     /// The command certainly writes, if it runs.
+    // RENAME certainly_writes
     pub is_evident: bool,
     /// The command may not run, or may run at another time than its position suggests.
     pub is_conditional: bool,
@@ -87,6 +89,7 @@ impl ScriptEdit {
     }
 
     /// Returns `true` if the command may change the line `key=value`: it mentions the key or the value, or replaces a part of the line.
+    // RENAME may_change
     pub fn speaks_of(&self, key: &str, value: &str) -> bool {
         let line = format!("{key}={value}");
         let mentions =
@@ -95,6 +98,7 @@ impl ScriptEdit {
     }
 
     /// Returns the arguments of a `cat` that has several, and nothing for any other command.
+    // RENAME concatenated_files
     pub fn parts(&self) -> &[Text] {
         match self.words.split_first() {
             Some((first, parts)) if program(first) == "cat" && parts.len() > 1 => parts,

@@ -39,6 +39,7 @@ impl FileEffect<'_> {
     }
 
     /// Returns `true` if the command certainly writes when it runs.
+    // RENAME certainly_writes
     pub(super) fn is_evident(&self) -> bool {
         !matches!(self, FileEffect::Spoil(_) | FileEffect::Unseen)
     }
@@ -246,12 +247,14 @@ fn only_converts_scripts(sed: &SedCall<'_>) -> bool {
 }
 
 /// Returns `true` if a call of `tar` creates an archive.
+// RENAME creates_archive
 pub(super) fn packs(command: &Command) -> bool {
     let first = command.texts().nth(1).unwrap_or_default();
     first == "--create" || first.contains('c') && first.chars().all(|letter| "-Jacfjpvz".contains(letter))
 }
 
 /// Splits the arguments of `program` into options and operands. Known options with a value, such as `install -m 644`, are dropped.
+// RENAME split_options
 pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
     let (mut options, mut operands) = (Vec::new(), Vec::new());
     let mut words = words.iter().copied();

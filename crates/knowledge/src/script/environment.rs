@@ -10,6 +10,7 @@ pub(super) struct InheritedVariables {
     /// The value of each variable, or `None` if the value is unknown.
     pub(super) values: HashMap<String, Option<Text>>,
     /// Whether `values` lists every variable, apart from those that [the system may set](may_be_given).
+    // RENAME is_complete
     pub(super) is_whole: bool,
 }
 

@@ -27,6 +27,7 @@ impl Script {
     /// Returns the variables whose values in the environment are unknown at the end of the script.
     ///
     /// The last command for such a variable is a conditional `export`, an assignment without `export`, `read` or `unset`.
+    // RENAME uncertain_variables
     pub fn uncertain(&self) -> impl Iterator<Item = &Text> {
         let mut last: HashMap<&str, (&Text, bool)> = HashMap::default();
         for command in self.commands.iter().filter(|command| !command.has_own_shell) {

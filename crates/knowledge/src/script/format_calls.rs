@@ -10,6 +10,7 @@ const MAX_REMOVED_FOLDERS: usize = 16;
 
 impl Script {
     /// Returns the calls of `kafka-storage format`.
+    // RENAME format_calls
     pub fn formats(&self) -> Vec<FormatCall> {
         let looks_for_meta = self.mentions("meta.properties");
         let mut uuid_calls: Vec<&Command> =

@@ -33,6 +33,7 @@ pub(super) enum GrepOutput {
 
 impl<'w> LineFilter<'w> {
     /// Parses the words of `command`. Returns `None` unless it is a supported filter.
+    // RENAME parse
     pub(super) fn of(command: &[&'w Text]) -> Option<LineFilter<'w>> {
         let words: Vec<&str> = command.iter().map(|word| word.known()).collect::<Option<_>>()?;
         let last = command.last()?;

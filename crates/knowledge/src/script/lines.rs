@@ -7,9 +7,11 @@ use kraftlint_reading::text::Text;
 use std::collections::BTreeSet;
 
 /// The work budget for simulating edits, roughly in bytes. Once it is spent, the edited files are unknown.
+// RENAME EDIT_BUDGET
 pub(super) const WORK: usize = 2_000_000;
 
 /// Returns the gap for a command that changes `file`. `is_evident` means that the command certainly writes if it runs.
+// RENAME gap_for_change
 pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
     let why = match file.as_str() {
         name if is_evident && name.ends_with(".properties") => {
@@ -21,6 +23,7 @@ pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
 }
 
 /// Returns the lines that the `sed` or `envsubst` call in `words` removes from `lines` or adds to them, or `None` if they are unknown.
+// RENAME lines_changed_by
 pub(super) fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut usize) -> Option<Vec<String>> {
     let (first, rest) = words.split_first()?;
     if program(first) == "envsubst" {

@@ -125,8 +125,10 @@ pub struct Command {
     /// The standard input. The text of a here-document is only known with [`ShellOptions::repeats`].
     pub input: Option<CommandInput>,
     /// The command only starts other commands (`ssh`, `docker exec`, `bash -c`), which are also in the list.
+    // RENAME only_starts_commands
     pub delegates: bool,
     /// If the command fails, the commands after it do not run: `&&` follows, or `set -e` applies.
+    // RENAME stops_on_failure
     pub is_needed: bool,
     /// The command may not run: it is in a branch, a loop or a function, or follows a test.
     pub is_conditional: bool,
@@ -166,6 +168,7 @@ pub struct Command {
     /// The number of `&` and `|` before the command in its script. Each runs what it follows in a subshell.
     pub(crate) forks: u32,
     /// For a command in a systemd unit: the first piece of syntax that only a shell would understand.
+    // RENAME shell_syntax
     pub shell_sign: Option<Text>,
 }
 
@@ -291,6 +294,7 @@ pub struct ShellOptions<'v> {
     /// No other variables are set, so `${NAME:-default}` has its default.
     pub has_no_others: bool,
     /// Lists the commands of a loop for each item, and those of a function for each call. If that takes too long, the script is empty.
+    // RENAME unrolls
     pub repeats: bool,
 }
 
@@ -421,6 +425,7 @@ pub fn parse_argv(words: &[Text]) -> Script {
 }
 
 /// Returns `true` for `exit`, `exit 0` and a command that starts a Kafka server.
+// RENAME is_successful_end
 pub fn ends_well(command: &Command) -> bool {
     command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]) || starts_server(command)
 }

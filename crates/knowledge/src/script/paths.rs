@@ -24,6 +24,7 @@ pub fn may_hold_settings(file: &str) -> bool {
 }
 
 /// Returns `true` if `path` ends in a hole or `*`, so that the file's type is unknown.
+// RENAME has_unknown_ending
 pub(super) fn is_vague(path: &str) -> bool {
     path.ends_with([HOLE, '*'])
 }
@@ -35,6 +36,7 @@ pub(super) fn is_backup(path: &str) -> bool {
 }
 
 /// Returns `true` if `written` may have the file name of `path` once the unknown parts of both are filled in.
+// RENAME may_have_name_of
 pub(super) fn may_become(written: &str, path: &str) -> bool {
     let (name, other) = (path::file_name(written), path::file_name(path));
     let is_too_short = !other.contains(WILDCARD_BOUNDS) && other.len() < name.replace(HOLE, "").len();
@@ -42,6 +44,7 @@ pub(super) fn may_become(written: &str, path: &str) -> bool {
 }
 
 /// Returns `true` if `written` may expand to `name`. Only the text before the first and after the last hole or wildcard is compared.
+// RENAME may_expand_to
 pub fn fits(written: &str, name: &str) -> bool {
     match written.split_once(WILDCARD_BOUNDS).zip(written.rsplit_once(WILDCARD_BOUNDS)) {
         Some(((start, _), (_, end))) => name.starts_with(start) && name.ends_with(end),
@@ -71,6 +74,7 @@ pub fn may_be_same(a: &str, b: &str) -> bool {
 }
 
 /// Returns `true` if two paths are equal, or if one is relative and its known end, such as `config/server.properties`, ends the other.
+// RENAME is_same_file
 pub(super) fn is_same(a: &str, b: &str) -> bool {
     let is_end_of = |short: &str, long: &str| {
         let tail = short.rsplit(HOLE).next().unwrap_or(short).trim_start_matches('/');
@@ -82,6 +86,7 @@ pub(super) fn is_same(a: &str, b: &str) -> bool {
 }
 
 /// Returns `true` if `word` names a usual folder for Kafka's property files, or all entries of such a folder.
+// RENAME is_settings_folder
 pub(super) fn holds_settings(word: &str) -> bool {
     let folder = word.trim_end_matches(['/', '.', '*']);
     matches!(path::file_name(folder), "config" | "kraft") || folder == "/etc/kafka"
@@ -91,6 +96,7 @@ pub(super) fn holds_settings(word: &str) -> bool {
 ///
 /// Even without `is_folder`, `target` is a folder if its last component is empty, `.` or `..`, or if it has no extension and `source` is a
 /// property file.
+// RENAME copy_target
 pub(super) fn copy_of(source: &Text, target: &Text, is_folder: bool) -> Text {
     let (name, mut file) = (path::file_name(source.as_str()), target.clone());
     let end = target.as_str().rsplit('/').next().unwrap_or_default();

@@ -29,6 +29,7 @@ impl CharacterClass {
         self.0.into_iter().flatten().collect()
     }
 
+    // RENAME contains
     pub(super) fn has(&self, byte: u8) -> bool {
         self.0.iter().any(|range| range.contains(&byte))
     }

@@ -23,6 +23,7 @@ struct TrackedEdit<'e> {
 
 impl<'e> PossibleEdits<'e> {
     /// Follows a file through `edits`, and into its copies. `is_file` recognises the file's path.
+    // RENAME for_file
     pub fn about(
         is_file: impl Fn(&Text) -> bool,
         edits: impl IntoIterator<Item = &'e ScriptEdit>,
@@ -80,6 +81,7 @@ impl<'e> PossibleEdits<'e> {
     }
 
     /// Follows the file at `path` through `edits`, and into its copies.
+    // RENAME for_path
     pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
         PossibleEdits::about(
             |file| {

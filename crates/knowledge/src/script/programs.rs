@@ -117,6 +117,7 @@ pub(super) fn is_silent(command: &Command) -> bool {
 }
 
 /// Returns `true` if the program adds packages or users to the system.
+// RENAME is_installer
 pub fn installs(name: &str) -> bool {
     matches!(
         name,

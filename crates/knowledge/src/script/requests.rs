@@ -20,8 +20,10 @@ pub struct ConnectRequest {
     /// The value of `-d`: a text, or `@FILE`. Unknown if the script writes that file.
     pub body: Text,
     /// The shape of the body, if the body is the JSON of a connector.
+    // RENAME body_shape
     pub envelope: Option<ConnectorJsonShape>,
     /// The request certainly has no `Content-Type` header.
+    // RENAME lacks_content_type
     pub lacks_type: bool,
 }
 
@@ -48,6 +50,7 @@ impl ConnectorJsonShape {
 
 impl Script {
     /// Returns the script's requests that create or change a connector.
+    // RENAME connect_requests
     pub fn requests(&self) -> Vec<ConnectRequest> {
         // A function called `curl` may add any arguments.
         if self.functions.contains("curl") {

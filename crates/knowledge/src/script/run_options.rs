@@ -27,6 +27,7 @@ pub struct DockerRun {
     /// Each `--mount` that `--volume` cannot express.
     pub mounts: Vec<Text>,
     /// `--health-cmd`.
+    // RENAME health_command
     pub health: Option<Text>,
     /// `-u`, `--user`.
     pub user: Option<Text>,
@@ -35,6 +36,7 @@ pub struct DockerRun {
     /// The values of `--network-alias`.
     pub aliases: Vec<Text>,
     /// The name and the address of each `--add-host`.
+    // RENAME extra_hosts
     pub hosts: Vec<(Text, Text)>,
     /// `--entrypoint`.
     pub entrypoint: Option<Text>,
@@ -47,6 +49,7 @@ pub struct DockerRun {
     /// The outermost host on which the command runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
+    // RENAME has_unknown_argument
     pub open: bool,
     /// The whole command.
     pub span: Span,

@@ -27,6 +27,7 @@ pub(super) enum WrappedCommand {
 
 impl WrappedCommand {
     /// Returns the range that the wrapped command takes up in `all`, the words of the wrapper.
+    // RENAME range_in
     pub(super) fn among(&self, all: &[ShellWord]) -> Range<usize> {
         match self {
             WrappedCommand::Nothing => 0..0,
@@ -128,6 +129,7 @@ impl<'w> ShellCall<'w> {
 }
 
 /// Strips the leading wrappers that only start another command on the same host, such as `sudo`, `exec` and `env A=b`.
+// RENAME without_wrappers
 pub fn bare(mut words: &[ShellWord]) -> &[ShellWord] {
     while let Some((first, arguments)) = words.split_first() {
         let name = program(&first.text);
@@ -196,6 +198,7 @@ fn is_assignment(word: &str) -> bool {
 }
 
 /// Returns `true` if `name` is a valid name for a shell variable.
+// RENAME is_variable_name
 pub(super) fn is_name(name: &str) -> bool {
     !name.starts_with(|c: char| c.is_ascii_digit())
         && !name.is_empty()
@@ -203,6 +206,7 @@ pub(super) fn is_name(name: &str) -> bool {
 }
 
 /// Returns the command or script that the command in `all_words` starts.
+// RENAME wrapped_command
 pub(super) fn inner(all_words: &[ShellWord]) -> WrappedCommand {
     let words = bare(all_words);
     let Some((first, rest)) = words.split_first() else { return WrappedCommand::Nothing };

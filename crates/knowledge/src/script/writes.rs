@@ -70,6 +70,7 @@ impl CreatedFiles {
     }
 
     /// Returns `true` if a script may create `file`.
+    // RENAME may_create
     pub fn has(&self, file: &str) -> bool {
         let mut suffixes =
             file.match_indices('/').map(|(i, _)| file.get(i + 1..).unwrap_or("")).chain([file]);

@@ -39,6 +39,7 @@ pub struct UsedLibrary {
     /// Whether the library's version is known.
     pub is_exact: bool,
     /// Whether the application seems to retry if Kafka is not up yet.
+    // RENAME retries_at_startup
     pub is_patient: bool,
     /// If the brokers' address starts with a scheme that the library does not accept: the key of the address, and the scheme.
     pub refused_scheme: Option<(Text, Text)>,
@@ -48,8 +49,10 @@ pub struct UsedLibrary {
 #[derive(Debug)]
 pub struct MisnamedVariable {
     /// The name in the code.
+    // RENAME name_in_code
     pub read: Text,
     /// The name in the container.
+    // RENAME name_in_container
     pub set: Text,
 }
 
@@ -68,6 +71,7 @@ pub struct OutgoingRequests {
     /// The addresses from which the process collects metrics.
     pub scrapes: Vec<ScrapeTarget>,
     /// The Schema Registry URLs in the process's image, each as a key and its value.
+    // RENAME registry_urls
     pub registries: Vec<(Text, Text)>,
 }
 
@@ -86,8 +90,10 @@ pub struct OwnCode {
     /// The listeners that may lack a setting. Only recorded for the first configuration file of an application.
     pub listeners: Vec<SpringListener>,
     /// The class of a serializer that needs a schema registry and is given none.
+    // RENAME serializer_without_registry
     pub without_registry: Option<Text>,
     /// If the code defines topics: their replication factors, from the classes that have no profile or condition.
+    // RENAME replication_factors
     pub replicas: Option<Vec<Text>>,
     /// Whether a ksqlDB statement creates or lists connectors.
     pub manages_connectors: bool,

@@ -61,16 +61,20 @@ pub struct Client {
     /// The settings with bootstrap servers, each as the name of the key or variable and its value.
     pub bootstrap: Vec<(Text, Text)>,
     /// Whether nothing names the brokers, so that `bootstrap` holds the library's default, with the span of something else.
+    // RENAME uses_default_bootstrap
     pub asks_default: bool,
     /// The client's settings; empty for a service.
     pub settings: KafkaSettings,
     /// The settings of the clients inside a service, by kind.
+    // RENAME embedded_clients
     pub parts: Vec<(ClientKind, KafkaSettings)>,
     /// The authentication settings of an application that has its own names for them.
     pub login: KafkaSettings,
     /// Whether nothing else in the client's files mentions authentication or encryption.
+    // RENAME has_all_security_settings
     pub is_whole: bool,
     /// Why the client may have more settings than the files show.
+    // RENAME settings_gap
     pub incomplete: Option<InputGap>,
     /// The client's container, if it runs in one.
     pub process: Option<ProcessRef>,
@@ -92,6 +96,7 @@ pub struct ProducerOutput {
     /// Whether the client writes with Kafka's Java producer.
     pub has_java_producer: bool,
     /// Whether a setting may limit the size of the client's messages, under any name.
+    // RENAME may_set_size_limit
     pub names_limit: bool,
 }
 
@@ -143,6 +148,7 @@ impl Client {
 
     /// Whether a person or another program still has to fill in the value of `key`. If `bootstrap.servers` is empty, this is true for
     /// every empty value.
+    // RENAME is_left_to_fill_in
     pub fn is_to_fill(&self, key: &str) -> bool {
         self.all_settings().any(|settings| {
             let is_empty = |key: &str| settings.get(key).is_some_and(|s| s.value.as_str().trim().is_empty());
@@ -195,6 +201,7 @@ impl ToolInvocation {
     }
 
     /// The settings in the tool's configuration file. Command-line settings are left out, because they may use librdkafka's names.
+    // RENAME file_settings
     pub fn file(&self) -> Option<&KafkaSettings> {
         if self.call.file.is_some() { self.settings.as_deref() } else { None }
     }
@@ -226,6 +233,7 @@ pub struct Topic {
 
 impl Topic {
     /// The topic that a `command` in `folder` creates. `None` if the command names no topic.
+    // RENAME from_command
     pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
         let CreateTopic {
             name,

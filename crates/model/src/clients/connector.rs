@@ -20,6 +20,7 @@ pub struct Connector {
     /// The configuration providers that the settings refer to, each with the key of the setting.
     pub providers: Vec<(Text, String)>,
     /// The shape of the connector's file, if that is a JSON file with nothing else in it.
+    // RENAME json_shape
     pub envelope: Option<ConnectorJsonShape>,
 }
 
@@ -64,6 +65,7 @@ impl Connector {
     }
 
     /// The keys that are only set under their Debezium 1 name, each with its name since Debezium 2.
+    // RENAME outdated_keys
     pub fn old_settings(&self) -> impl Iterator<Item = (&Text, &'static str)> {
         let is_debezium = self.class.as_str().contains("io.debezium.");
         let without_new_name = RENAMED_IN_DEBEZIUM_2

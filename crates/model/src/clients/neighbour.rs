@@ -40,6 +40,7 @@ pub struct Neighbour {
     /// The location and message of a YAML syntax error in the program's file.
     pub syntax_error: Option<(Span, String)>,
     /// The JAAS file that the program is told to read, if that is available.
+    // RENAME jaas_file
     pub login_file: Option<Text>,
     /// The commands of each `RUN` in the program's Dockerfile.
     pub build_steps: Vec<Text>,
@@ -55,6 +56,7 @@ pub struct NeighbourConnection<'n> {
     /// The setting with the brokers' addresses.
     pub servers: &'n Setting,
     /// The part of the key that distinguishes this connection from others; see [`neighbour::base`].
+    // RENAME key_prefix
     pub base: &'n str,
 }
 
@@ -67,11 +69,13 @@ impl fmt::Display for Neighbour {
 
 impl Neighbour {
     /// The setting of `key`, unless it is blank.
+    // RENAME non_blank_setting
     pub fn get(&self, key: &str) -> Option<&Setting> {
         neighbour::login::filled(&self.settings, key)
     }
 
     /// The settings whose keys fit a pattern with `*`.
+    // RENAME settings_matching
     pub fn all<'n>(&'n self, pattern: &'n str) -> impl Iterator<Item = &'n Setting> {
         self.settings.iter().filter(move |s| neighbour::base(pattern, s.key()).is_some())
     }
@@ -83,6 +87,7 @@ impl Neighbour {
     }
 
     /// The program's connections for which the brokers' addresses are set.
+    // RENAME connections
     pub fn links(&self) -> impl Iterator<Item = NeighbourConnection<'_>> {
         self.program.connections.iter().flat_map(move |connection| {
             let found = self.settings.iter().filter(|s| !s.value.as_str().trim().is_empty());
@@ -174,6 +179,7 @@ impl Neighbour {
     }
 
     /// Whether anything may set the security protocol of any of the program's connections.
+    // RENAME may_set_protocol
     pub fn names_protocol(&self) -> bool {
         self.has_other_login || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
     }

@@ -12,6 +12,7 @@ pub struct NamedSizeLimits {
     /// The producers that may write to each cluster.
     pub producers: HashMap<ClusterRef, Vec<LikelyProducer>>,
     /// For a cluster whose brokers have the limit of a producer: code that starts a producer without one.
+    // RENAME default_producers
     pub with_default: HashMap<ClusterRef, DefaultProducer>,
     /// The limits that code or another tool may give to the topics of each cluster.
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
@@ -22,6 +23,7 @@ pub struct NamedSizeLimits {
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
     /// The client settings that are expressions rather than plain numbers, and whose results are among these limits.
+    // RENAME evaluated_expressions
     pub worked_out: HashSet<Span>,
     /// How the applications that write to a cluster use the limit on a line, by cluster, file and line.
     uses: HashMap<(ClusterRef, (FileId, usize)), LimitUse>,
@@ -114,6 +116,7 @@ pub struct DefaultProducer {
     /// The library's name for the limit.
     pub key: &'static str,
     /// Whether the code names the brokers and takes no settings from elsewhere.
+    // RENAME has_all_settings
     pub is_whole: bool,
 }
 
@@ -129,10 +132,12 @@ pub struct LikelyTopic {
 #[derive(Debug, Default, Clone, Copy)]
 pub struct NearbyLimits {
     /// The highest limit that may be a producer's.
+    // RENAME highest_producer_limit
     pub most_sent: Option<LooseLimit>,
     /// Whether at least one of the limits is a producer's.
     pub has_producer: bool,
     /// The lowest limit that may be a topic's or a broker's.
+    // RENAME lowest_accepting_limit
     pub least_accepted: Option<LooseLimit>,
     /// The first limit under a key that the producer's library does not have.
     pub foreign: Option<ForeignKey>,

@@ -41,10 +41,13 @@ pub struct LaunchCommand {
     pub place: Span,
     pub options: StartOptions,
     /// The options as they are written in the command, such as `-p prod`.
+    // RENAME written_options
     pub written: String,
     /// False if the command starts the same files for another host or stage.
+    // RENAME is_for_this_project
     pub is_own: bool,
     /// The env files of the command that are not in the repository. `disks` does not show what they change.
+    // RENAME unread_env_files
     pub unread: Vec<String>,
     /// The disks that the services mount when this command starts them.
     pub disks: Arc<MountedDisks>,

@@ -20,8 +20,10 @@ pub struct Stage {
     /// The last file that not all other stages have.
     pub own_file: Option<FileId>,
     /// The project of the first of the stages that start these nodes.
+    // RENAME first_project
     pub first: DeploymentRef,
     /// The evidence that the project is started this way.
+    // RENAME evidence
     pub basis: StartEvidence,
     pub kind: StageKind,
 }
@@ -42,6 +44,7 @@ pub enum StageKind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordedStart {
     /// The evidence that the project is started this way.
+    // RENAME evidence
     pub basis: StartEvidence,
     /// The file that contains the command, and the target or job in that file.
     pub routine: Option<(String, String)>,
@@ -156,6 +159,7 @@ impl Stages {
     }
 
     /// Returns `true` if the containers of `own` may reach those of `other`. A project without stages only reaches the first stage.
+    // RENAME may_reach
     pub fn meet(&self, own: DeploymentRef, other: DeploymentRef) -> bool {
         match (self.all.get(&own), self.all.get(&other)) {
             (_, None) => true,
@@ -172,6 +176,7 @@ impl Stage {
     }
 
     /// Returns `true` if the stage is named like production. Saved files that fit several stages are probably from there.
+    // RENAME is_production
     pub fn is_live(&self) -> bool {
         kraftlint_reading::compose::stage_in(&self.name)
             .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))

@@ -38,6 +38,7 @@ impl Node {
     }
 
     /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
+    // RENAME has_unchanged_settings
     pub fn keeps_settings(&self) -> bool {
         self.is_complete() || self.shows_all_files && self.incomplete.is_some()
     }

@@ -56,6 +56,7 @@ impl Platform {
     }
 
     /// The notation in which the platform reads memory sizes.
+    // RENAME size_notation
     pub fn units(&self) -> SizeNotation {
         match self {
             Platform::Kubernetes(_) => SizeNotation::Kubernetes,
@@ -75,8 +76,10 @@ pub struct Deployment {
     /// The folder from which relative paths are resolved.
     pub folder: String,
     /// The folder in which the deployment is started, if that is not `folder`. Several folders may start the same files.
+    // RENAME start_folder
     pub home: Option<String>,
     /// Whether a chart or an overlay generated the deployment. If so, `folder` is only a name and may not exist: `chart/values-dev`.
+    // RENAME is_generated
     pub is_made: bool,
     /// The machine for which the templates of the deployment were rendered.
     pub host: Option<Arc<Host>>,
@@ -96,6 +99,7 @@ pub struct Deployment {
     /// The volumes that the deployment declares.
     pub volumes: Vec<ComposeVolume>,
     /// Whether the deployment may refer to things that other deployments define.
+    // RENAME is_fragment
     pub fragment: bool,
     /// The Kubernetes namespace, if it is certain and decides which host names resolve.
     pub namespace: Option<String>,
@@ -134,6 +138,7 @@ pub struct Process {
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
+    // RENAME environment_gap
     pub environment_incomplete: Option<InputGap>,
     /// `volumes` and `configs`, in order.
     pub mounts: Vec<Mount>,
@@ -158,10 +163,12 @@ pub struct Process {
     /// `deploy.resources.limits.memory`, otherwise `mem_limit`.
     pub memory: Option<Text>,
     /// Whether the service has `pre_start` steps, which may prepare its volumes.
+    // RENAME has_pre_start
     pub is_prepared: bool,
     /// The mount points of volumes that start empty, and that no other container writes to.
     pub empty_folders: Vec<Text>,
     /// Whether an operator creates the container from a resource, so that the files have no image, command or variables for it.
+    // RENAME is_created_by_operator
     pub is_operated: bool,
     /// The containers that run before this one, in order, if they can leave files for it.
     pub preparations: Vec<Process>,
@@ -225,6 +232,7 @@ impl Deployment {
     }
 
     /// The name of the Helm release or Kustomize overlay that generated the deployment.
+    // RENAME generator_name
     pub fn maker(&self) -> Option<&str> {
         self.is_made.then_some(&self.folder)
     }
@@ -240,6 +248,7 @@ impl Deployment {
     }
 
     /// Returns `true` if the variable comes from an env file that several services load. Each service may need only a part of such a file.
+    // RENAME is_from_shared_env_file
     pub fn shares(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
         let loads_file = |process: &&Process| {
@@ -400,11 +409,13 @@ impl Process {
     }
 
     /// Returns `true` if other containers know the process as `host`, on any of its networks.
+    // RENAME has_host_name
     pub fn is_called(&self, host: &str) -> bool {
         self.names().any(|name| name.eq_ignore_ascii_case(host))
     }
 
     /// The host names by which other containers find the process.
+    // RENAME host_names
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.endpoints()
             .iter()
@@ -436,6 +447,7 @@ impl Process {
     }
 
     /// The name of the other process in the deployment whose addresses and ports this one shares, if any.
+    // RENAME network_owner
     pub fn joined(&self) -> Option<&str> {
         match self.networking() {
             Networking::Of(name) => Some(name),
@@ -445,6 +457,7 @@ impl Process {
     }
 
     /// Returns `true` if `number` occurs in the value of an environment variable, and not just as a part of a longer number.
+    // RENAME mentions_number
     pub fn names_number(&self, number: u16) -> bool {
         let mut numbers = self.values().flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit()));
         numbers.any(|n| n.parse() == Ok(number))

@@ -40,6 +40,7 @@ pub struct Hosts {
     /// The firewalls of the hosts of inventories, by machine.
     pub firewalls: HashMap<String, Vec<Firewall>>,
     /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
+    // RENAME stand_in_folders
     pub unlisted: HashSet<String>,
     /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
     pub outcomes: HashMap<String, Vec<TaskOutcome>>,

@@ -15,6 +15,7 @@ pub struct Workload {
     /// The Compose profiles of the workload. If there are any, it only runs when one of them is enabled.
     pub profiles: Vec<Text>,
     /// The place of a setting that only Swarm uses.
+    // RENAME swarm_setting
     pub swarm: Option<Span>,
     /// Whether other workloads extend this one, and it is never started itself.
     pub is_template: bool,
@@ -113,11 +114,13 @@ impl Workload {
 
 impl Instance {
     /// Creates an instance that is named after its workload, and has no endpoints yet.
+    // RENAME from_workload
     pub fn of(workload: Workload) -> Instance {
         Instance::copy_of(Arc::new(workload), None)
     }
 
     /// Like [`Instance::of`], but for one of several replicas that share a workload.
+    // RENAME replica_of
     pub fn copy_of(workload: Arc<Workload>, ordinal: Option<u32>) -> Instance {
         Instance {
             name: workload.name.clone(),

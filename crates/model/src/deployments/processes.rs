@@ -66,6 +66,7 @@ impl Model {
     /// then runs in a container, where variables override its file.
     ///
     /// The name matters because Jib and Spring Boot build `shop/auth-service:1` from `auth_service/src/main` without Compose.
+    // RENAME is_built_into_image
     pub fn is_built(&self, folder: &str) -> bool {
         let BuiltFrom { contexts, images } = self.built_from.get_or_init(|| self.collect_built_from());
         let module = folder.split_once("/src/main").map(|(top, _)| bare(path::file_name(top)));

@@ -16,11 +16,13 @@ pub struct ReferencedPaths {
 
 impl ReferencedPaths {
     /// Returns `true` if `file` is one of the files in the mounted folders.
+    // RENAME contains
     pub fn has(&self, file: &str) -> bool {
         self.below(file).next().is_some_and(|first| first == file)
     }
 
     /// The files in a mounted folder, at any depth.
+    // RENAME files_below
     pub fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
         path::all_below(&self.files, folder)
     }
@@ -30,14 +32,18 @@ impl ReferencedPaths {
 #[derive(Debug, Clone, Default)]
 pub struct MissingFileFacts {
     /// Whether a `.gitignore` keeps the file out of the repository.
+    // RENAME is_git_ignored
     pub ignored: bool,
     /// A template next to the missing file that is meant to be copied, such as `.env.example`.
     pub sample: Option<String>,
     /// Whether the file would be in a repository: there is a `.gitignore` or `.git` above it.
+    // RENAME is_in_repository
     pub repository: bool,
     /// Whether a script of the repository creates the file.
+    // RENAME is_created_by_script
     pub written: bool,
     /// The only file with the same name, in another folder.
+    // RENAME namesake
     pub elsewhere: Option<String>,
     /// The folder above the project from which the same relative path leads to a file, and the correct path to that file.
     pub seen_from: Option<(String, String)>,

@@ -12,6 +12,7 @@ pub struct StartCommands {
     /// The user's scripts that the commands call, in the order of their first calls.
     pub called: Vec<StartScriptCall>,
     /// The unfiltered commands. Only collected to compare two revisions.
+    // RENAME unfiltered
     pub whole: WholeStart,
     /// The unfiltered commands of each init container.
     pub preparations: Vec<WholeStart>,
@@ -20,6 +21,7 @@ pub struct StartCommands {
 /// The unfiltered start commands of a container. Unlike [`StartCommands::script`], they include messages, and the user's scripts that the
 /// checks treat as an entrypoint or a known helper.
 #[derive(Debug, Default)]
+// RENAME UnfilteredStart
 pub struct WholeStart {
     pub script: Script,
     /// The words of the container's command, and the text of each script that was followed.

@@ -45,6 +45,7 @@ impl Variant {
 #[derive(Debug, Default)]
 pub struct Variants {
     /// Overlays and releases of charts.
+    // RENAME generated
     pub made: BTreeMap<String, Variant>,
     pub inventories: BTreeMap<String, Variant>,
 }

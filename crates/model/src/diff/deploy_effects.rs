@@ -22,8 +22,10 @@ pub struct DeployEffects {
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
     /// A digest of the code in `scripts`, without comments and messages.
+    // RENAME code_digest
     pub code: u64,
     /// A digest of the commands that `scripts` run, with the values of their variables.
+    // RENAME commands_digest
     pub commands: u64,
     /// The values of the variables that `scripts` read, by container name and variable name.
     pub read_variables: BTreeMap<(String, String), Text>,

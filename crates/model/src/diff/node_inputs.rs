@@ -27,6 +27,7 @@ pub struct InputPart {
     /// What is compared.
     pub content: InputContent,
     /// What is needed for a change to take effect.
+    // RENAME takes_effect
     pub takes: TakesEffect,
     pub subject: InputSubject,
     /// For a ConfigMap, a Secret or a file: the paths of the fields that name it.

@@ -40,6 +40,7 @@ const IDENTITY_KEYS: [IdentityKeys; 14] = [
 ];
 
 /// Maps each node of `after` to the same node in `before`, if there is one.
+// RENAME pair_nodes
 pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Node> {
     let (old_stages, new_stages) = (&before.compose.stages, &after.compose.stages);
     let mut pairs = taken_over_by_containers(before, after);

@@ -26,8 +26,10 @@ pub struct ContradictingCopy {
     /// The Kafka key.
     pub key: &'static str,
     /// The value in the copy.
+    // RENAME copy_value
     pub of_copy: Text,
     /// The value in the container.
+    // RENAME container_value
     pub of_container: Text,
     pub container: ProcessRef,
 }
@@ -38,6 +40,7 @@ pub struct SetAside {
     /// The span that would define the node.
     pub place: Span,
     /// What the file seems to be: `a copy of server.properties`.
+    // RENAME description
     pub what: String,
     /// Whether somebody may still run the file, in which case a hint says that it was not checked.
     pub is_guess: bool,

@@ -37,6 +37,7 @@ pub enum LoginResult<'n> {
 /// Why a listener refuses the credentials.
 #[derive(Debug, Clone)]
 pub struct LoginRefusal<'n> {
+    // RENAME rejected_part
     pub why: RejectedLoginPart,
     /// Where the listener's mechanisms or users are configured.
     pub place: Slice<'n>,
@@ -146,6 +147,7 @@ impl Node {
     }
 
     /// Whether the listener (upper case) accepts these credentials. The listener must use SASL.
+    // RENAME check_login
     pub fn answer(&self, listener: &str, login: &SaslLogin<'_>) -> LoginResult<'_> {
         if self.may_have_more() {
             return LoginResult::Unknown;
@@ -240,6 +242,7 @@ impl Node {
     }
 
     /// The login module of a listener for a mechanism, if it is known.
+    // RENAME login_module
     pub fn module(&self, listener: &str, mechanism: &str) -> Option<LoginModule<'_>> {
         let (listener, mechanism) = (listener.to_lowercase(), mechanism.to_lowercase());
         if let Some(setting) =

@@ -109,6 +109,7 @@ pub struct MetaProperties {
 #[derive(Debug)]
 pub struct Node {
     /// The reference to this node in the model. `Model::add` sets it.
+    // RENAME node_ref
     pub at: NodeRef,
     /// The long name, which is unique in the run: `host1/kafka`.
     pub name: String,
@@ -123,14 +124,17 @@ pub struct Node {
     /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
     pub unknown_image: Option<Span>,
     /// False for a container whose image is unknown. Such an image may contain more settings.
+    // RENAME is_image_known
     pub image_known: bool,
     /// The Kafka releases that the node may run.
     pub versions: VersionSet,
     /// The evidence for the node's Kafka release, strongest first.
+    // RENAME release_evidence
     pub evidence: Vec<ReleaseEvidence>,
     /// The container that runs the node, if any.
     pub process: Option<ProcessRef>,
     /// The node's position in its cluster, if an operator creates the node.
+    // RENAME operator_member
     pub member: Option<Box<OperatorMember>>,
     /// The machine for which a template was rendered to produce this node.
     pub host: Option<Arc<Host>>,
@@ -145,12 +149,15 @@ pub struct Node {
     /// The settings that Kafka gets, each with its origin.
     pub settings: KafkaSettings,
     /// Why the node may have more settings than the files show.
+    // RENAME settings_gap
     pub incomplete: Option<InputGap>,
     /// The cluster ids that the files give to this node in particular.
     pub cluster_ids: Vec<NodeClusterId>,
     /// The settings that refer to a configuration provider, as they are written. In `settings`, the reference is a hole.
+    // RENAME provider_settings
     pub provided: Vec<Setting>,
     /// The `kafka-storage format` commands for the node's directories.
+    // RENAME format_calls
     pub formats: Vec<FormatCall>,
     /// The commands in scripts and systemd units that start Kafka with the node's property file.
     pub starts: Vec<ServerStart>,
@@ -163,15 +170,19 @@ pub struct Node {
     /// What the node's image does if it gets no cluster id.
     pub missing_id: MissingId,
     /// The `meta.properties` of the node's formatted log directories.
+    // RENAME meta_properties
     pub metas: Vec<MetaProperties>,
     /// Log directories that are available next to formatted ones but have no `meta.properties`; written as in
     /// `log.dirs`.
+    // RENAME unformatted_dirs
     pub unformatted: Vec<String>,
     /// What the image's entrypoint receives apart from settings. `None` if the entrypoint does not run, or if something may change its
     /// input.
+    // RENAME entrypoint
     pub entry: Option<Box<ImageEntrypoint>>,
     /// If a command starts Kafka without the entrypoint: the container's variables that Kafka's own scripts read, and that the command
     /// leaves unchanged.
+    // RENAME script_variables
     pub for_scripts: Vec<Variable>,
     /// The JAAS file of the node's JVM, if the JVM options name one that is available.
     pub jaas: Option<Box<JaasFile>>,
@@ -186,6 +197,7 @@ pub struct Node {
     /// The node's `server.properties`, if it is embedded in another file.
     pub inline_file: Option<Arc<Properties>>,
     /// The invisible characters that were removed from the node's variables.
+    // RENAME invisible_characters
     pub invisible: Vec<InvisibleCharacter>,
     /// For a node that a property file defines: the `--volume` options of the `docker run` in whose container it runs.
     pub run_volumes: Vec<Text>,
@@ -196,8 +208,10 @@ pub struct Node {
     /// Whether the user has changed the image's scripts, but only in a way that leaves all settings as they are.
     pub has_known_patch: bool,
     /// Whether the container's command only runs the image's start script if a test passes.
+    // RENAME has_guarded_start
     pub has_guard: bool,
     /// Whether a `server.properties` saved from the running node has filled in its settings. If so, it has no unknown settings.
+    // RENAME is_completed_by_snapshot
     pub is_finished: bool,
     /// For a saved controller that replaces a container which does not publish its port: the place of that container.
     pub unpublished_by: Option<Span>,
@@ -216,14 +230,17 @@ pub struct Node {
     /// The places where the node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
     pub set_in_examples: Vec<(Span, String)>,
     /// What scripts probably do on the node's machine.
+    // RENAME machine_setup
     pub scripted: MachineSetup,
     /// The side effects of deploying and starting the node.
+    // RENAME deploy_effects
     pub handling: DeployEffects,
     /// The base images of the node's image, if they are also built from these files. Only collected for a plan.
     pub base_images: Vec<(Text, ServiceBuild)>,
     /// Everything that reaches the node, such as variables and files. Only collected for a plan.
     pub inputs: InputParts,
     /// A cache of parsed settings that many rules need. It is filled on first use, when the settings are complete.
+    // RENAME cache
     pub known: NodeCache,
 }
 
@@ -278,6 +295,7 @@ pub struct AdvertisedListener<'m> {
     pub setting: &'m Setting,
     pub listener: Listener<'m>,
     /// The listener with this name that the broker opens.
+    // RENAME opened_listener
     pub opened: Listener<'m>,
 }
 
@@ -422,6 +440,7 @@ impl Node {
     }
 
     /// Why the node may have more settings, unless the reason is that an installer adds them.
+    // RENAME gap_unless_installer
     pub fn owners_gap(&self) -> Option<&InputGap> {
         if self.never_added.is_empty() { self.incomplete.as_ref() } else { None }
     }
@@ -683,6 +702,7 @@ impl Node {
     }
 
     /// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
+    // RENAME clear_cache
     pub fn forget_answers(&mut self) {
         self.known = NodeCache::default();
     }

@@ -20,6 +20,7 @@ pub struct NodeNameParts {
 
 impl NodeNameParts {
     /// Splits a path, one component at a time.
+    // RENAME of_path
     pub fn of(path: &str) -> NodeNameParts {
         let mut parts = NodeNameParts::default();
         for component in path.split('/') {

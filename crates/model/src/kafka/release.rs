@@ -12,11 +12,13 @@ impl Node {
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
     /// settings in the same way, and later features are not checked.
+    // RENAME is_before_3_0
     pub fn is_early(&self) -> bool {
         self.evidence.last().is_some_and(|evidence| evidence.named.early)
     }
 
     /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
+    // RENAME add_release_evidence
     pub fn conclude(&mut self, evidence: ReleaseEvidence) {
         self.versions = evidence.named.versions;
         // Few nodes have more than one piece of evidence.

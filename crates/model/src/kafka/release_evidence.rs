@@ -40,8 +40,10 @@ impl ReleaseEvidenceKind {
 /// A piece of evidence for the release.
 #[derive(Debug, Clone)]
 pub struct ReleaseEvidence {
+    // RENAME kind
     pub witness: ReleaseEvidenceKind,
     /// The text that indicates the release: a tag, a path or a key.
+    // RENAME text
     pub words: String,
     /// The location of the evidence; `None` for the command line and for the name of a jar.
     pub span: Option<Span>,

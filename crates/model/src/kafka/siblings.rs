@@ -74,6 +74,7 @@ impl Model {
     }
 
     /// Whether the node's workload is scaled to zero, and no command scales it up.
+    // RENAME is_scaled_to_zero
     pub fn is_parked(&self, node: &Node) -> bool {
         if self.replicas(node) != Some(0) || self.is_in_doubt(node, DoubtAspect::Count, None) {
             return false;

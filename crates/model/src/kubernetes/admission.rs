@@ -40,6 +40,7 @@ pub struct BadValue {
     /// The span of the whole object.
     pub object: Span,
     pub value: Text,
+    // RENAME reason
     pub fault: BadValueReason,
 }
 

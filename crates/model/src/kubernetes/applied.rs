@@ -81,6 +81,7 @@ pub struct Placement {
 /// One way in which an object is applied.
 #[derive(Debug)]
 pub struct ApplyTarget {
+    // RENAME applier
     pub by: Arc<ManifestApplier>,
     /// The namespace that the object is applied to, if the files determine it.
     pub namespace: Option<Text>,
@@ -112,6 +113,7 @@ pub struct ObjectLocation {
     /// Empty if the object has no namespace.
     pub namespace: String,
     /// Whether a chart or an overlay generated the object.
+    // RENAME is_generated
     pub is_made: bool,
 }
 

@@ -16,6 +16,7 @@ pub struct BitnamiRelease {
     /// Whether the name or the namespace of the release is unknown, so that its Services may have other names.
     pub is_unnamed: bool,
     /// Whether no file installs the release, so that its values were only recognised by their keys.
+    // RENAME is_installed_by_hand
     pub is_by_hand: bool,
     /// The chart versions that the release may use, the oldest first.
     pub versions: Vec<ChartVersion>,
@@ -24,6 +25,7 @@ pub struct BitnamiRelease {
     /// The keys with non-empty values, each before the keys nested in it.
     pub values: Vec<ChartValue>,
     /// Why the nodes of the release are unknown, or only partly known.
+    // RENAME missing_input
     pub lack: Option<MissingReleaseInput>,
 }
 

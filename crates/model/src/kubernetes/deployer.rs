@@ -24,6 +24,7 @@ impl Model {
 #[derive(Debug, Clone, Copy)]
 pub struct NamespaceMove<'m> {
     /// The title of the applier in the later revision.
+    // RENAME applier
     pub by: &'m str,
     /// The namespace in the earlier revision.
     pub from: &'m Text,
@@ -32,6 +33,7 @@ pub struct NamespaceMove<'m> {
 }
 
 /// Returns the first move of an object out of a namespace that it was applied to.
+// RENAME find_namespace_move
 pub fn moved<'m>(old: &'m Placement, new: &'m Placement) -> Option<NamespaceMove<'m>> {
     let is_new = |target: &&ApplyTarget| old.targets.iter().all(|was| was.by.title != target.by.title);
     let added = Vec::from_iter(new.targets.iter().filter(is_new));

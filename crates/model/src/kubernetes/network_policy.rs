@@ -34,11 +34,13 @@ pub struct NetworkPolicyPeer {
     /// The labels of the pods.
     pub labels: Vec<(String, String)>,
     /// Whether the entry has no `namespaceSelector`, so that it only matches pods in the namespace of the policy.
+    // RENAME is_same_namespace
     pub is_local: bool,
 }
 
 impl NetworkPolicy {
     /// Returns `true` if the policy selects all pods of its namespace.
+    // RENAME selects_all_pods
     pub fn is_for_all(&self) -> bool {
         self.pods.as_ref().is_some_and(Vec::is_empty)
     }

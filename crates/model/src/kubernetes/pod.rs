@@ -35,6 +35,7 @@ pub struct Pod {
     /// Whether the image, the variables or the command show that the container has Kafka.
     pub has_kafka: bool,
     /// The locations of the variables whose values are unknown, but differ in each pod: the pod's uid and its address.
+    // RENAME per_pod_values
     pub own_values: Vec<Span>,
     /// The host name, unless Kubernetes generates one.
     pub hostname: Option<Text>,
@@ -54,20 +55,24 @@ pub struct Pod {
     /// The commands of the init containers and of the main container.
     pub commands: Vec<PodCommand>,
     /// The StatefulSet that numbers the pod, if its names are known.
+    // RENAME stateful_set
     pub set: Option<StatefulSet>,
     /// The fields that no update can change, if the pod belongs to a StatefulSet.
+    // RENAME fixed_spec
     pub fixed: Option<FixedSpec>,
     /// The references to variables that Kubernetes does not replace, with their places.
     pub shell_variables: Vec<(Span, String)>,
     /// The variables that hold the name of the pod.
     pub name_variables: Vec<String>,
     /// The pod may change who owns its disks: with `fsGroup`, as root, or in an init container.
+    // RENAME may_change_disk_owner
     pub is_prepared: bool,
     /// Whether the pod has an `fsGroup`, so that it can write to a new disk.
     pub has_fs_group: bool,
     /// Whether one of the commands deals with the `lost+found` folder of a new disk.
     pub removes_lost_found: bool,
     /// The file that the container executes, if it comes from a ConfigMap without a file mode and so is not executable.
+    // RENAME non_executable_file
     pub plain_file: Option<Text>,
     /// The labels by which Services select the pod; empty if another container in the pod may answer.
     pub labels: Vec<(String, String)>,
@@ -87,11 +92,13 @@ pub struct Pod {
 
 impl Pod {
     /// Returns `true` if `host` is the pod's own host name, which it resolves without a Service.
+    // RENAME has_host_name
     pub fn is_called(&self, host: &str) -> bool {
         self.hostname.as_ref().is_some_and(|name| name.as_str() == host)
     }
 
     /// Returns `true` if the pod's command may change the settings of its `node` in unknown ways.
+    // RENAME may_change_settings
     pub fn may_change(&self, node: &Node) -> bool {
         self.script.is_some() && !node.is_complete()
     }
@@ -138,6 +145,7 @@ pub struct StatefulSet {
     /// The Service that gives the pods their names.
     pub service: Text,
     /// The ordinal of the first pod: `ordinals.start`, or 0.
+    // RENAME first_ordinal
     pub first: u32,
 }
 

@@ -17,6 +17,7 @@ pub struct KubernetesService {
     /// Whether the Service only leads to pods that are ready.
     pub is_ready_only: bool,
     /// Whether no template, patch or command changes the Service.
+    // RENAME is_unpatched
     pub is_final: bool,
     /// The ports whose numbers are known.
     pub ports: Vec<ServicePort>,

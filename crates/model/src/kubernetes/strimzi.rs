@@ -52,6 +52,7 @@ pub struct StrimziCluster {
     /// `spec.kafka.config`.
     pub config: Vec<(Text, Text)>,
     /// Whether the resource has the annotations `strimzi.io/kraft` and `strimzi.io/node-pools`, which releases up to 0.45 need for KRaft.
+    // RENAME has_kraft_annotations
     pub is_annotated: bool,
     /// Whether a template, an overlay or a command may add the annotations for KRaft and node pools.
     pub may_get_annotations: bool,
@@ -60,6 +61,7 @@ pub struct StrimziCluster {
     /// `spec.kafka.listeners`, if all of them are known.
     pub listeners: Option<Vec<StrimziListener>>,
     /// The value of the annotation `strimzi.io/kraft`.
+    // RENAME kraft_annotation
     pub mode: Option<Text>,
     /// `spec.kafka.authorization.type`.
     pub authorization: Option<Text>,
@@ -73,6 +75,7 @@ pub struct StrimziCluster {
     /// Whether a patch may change the resource.
     pub is_patched: bool,
     /// Whether no template or patch changes the resource.
+    // RENAME is_unpatched
     pub is_final: bool,
 }
 
@@ -91,6 +94,7 @@ impl StrimziCluster {
     /// Returns `true` if Strimzi ignores this key of `spec.kafka.config`.
     ///
     /// A key for a listener is only kept if it has the listener's name and port, as in `listener.name.tls-9093.`.
+    // RENAME drops_key
     pub fn drops(&self, key: &str, versions: VersionSet) -> bool {
         if is_dropped(key, versions) {
             return true;
@@ -111,6 +115,7 @@ impl StrimziCluster {
     /// Returns `true` if `address` is the cluster's bootstrap Service.
     ///
     /// A cluster without a namespace is assumed to be in `kafka`, as in Strimzi's guides.
+    // RENAME has_bootstrap_address
     pub fn is_at(&self, address: &str) -> bool {
         let rest =
             address.strip_prefix(self.name.as_str()).and_then(|rest| rest.strip_prefix("-kafka-bootstrap"));
@@ -254,12 +259,15 @@ pub struct StrimziWorker {
     /// `spec.bootstrapServers`.
     pub servers: Option<Text>,
     /// Whether the resource has, or may get, the annotation that makes Strimzi manage its connectors through `KafkaConnector` resources.
+    // RENAME uses_connector_resources
     pub takes_resources: bool,
     /// The keys for the replication factors of the three internal topics, each with its value if it is set.
+    // RENAME replication_factors
     pub factors: Vec<(String, Option<Text>)>,
     /// `group.id`, if it is set.
     pub group: Option<Text>,
     /// Whether no template or patch changes the resource.
+    // RENAME is_unpatched
     pub is_final: bool,
 }
 
@@ -270,6 +278,7 @@ pub struct StrimziConnector {
     /// The value of the label that names the connector's `KafkaConnect`.
     pub worker: Text,
     /// Whether no template or patch changes the resource.
+    // RENAME is_unpatched
     pub is_final: bool,
 }
 
@@ -279,7 +288,9 @@ pub struct StrimziMirror {
     /// The aliases in `spec.clusters`.
     pub aliases: Vec<Text>,
     /// The aliases that are referred to: `connectCluster`, and the source and target of each mirror.
+    // RENAME used_aliases
     pub used: Vec<Text>,
     /// Whether no template or patch changes the resource.
+    // RENAME is_unpatched
     pub is_final: bool,
 }

@@ -27,6 +27,7 @@ pub struct TopicResource {
     /// Whether the operator manages the topic. Strimzi ignores a resource without a cluster label, or with `strimzi.io/managed: "false"`.
     pub is_managed: bool,
     /// Whether no template or patch changes the resource.
+    // RENAME is_unpatched
     pub is_final: bool,
 }
 

@@ -17,6 +17,7 @@ pub struct PodVolume {
     /// The `subPath` as a single hole, if a template fills it in.
     pub unknown_folder: Option<Text>,
     /// `subPath`: only a folder of the volume is mounted.
+    // RENAME has_sub_path
     pub is_part: bool,
     /// The claim for the disk behind the volume, which outlives the pod.
     pub claim: Option<VolumeClaim>,
@@ -61,5 +62,6 @@ pub struct VolumeClaim {
     /// `storageClassName`, if it is in the manifests.
     pub class: Option<Text>,
     /// Whether the storage class has no provisioner, so that its volumes are prepared by hand.
+    // RENAME is_provisioned_by_hand
     pub is_by_hand: bool,
 }

@@ -26,6 +26,7 @@ pub struct ScriptFile {
     /// Whether the file mode allows the script to be executed.
     pub is_executable: bool,
     /// The Windows line endings or encoding that the script was saved with.
+    // RENAME encoding_problem
     pub saved: Option<ScriptEncodingProblem>,
     /// The requests that create connectors. If a container runs the script, they are stored with that process instead.
     pub requests: Vec<ConnectRequest>,
@@ -38,6 +39,7 @@ pub struct ScriptFile {
     /// The Kafka releases that the script names.
     pub releases: Vec<(Span, NamedReleases)>,
     /// The Java releases that the script names, unless it removes them.
+    // RENAME java_releases
     pub javas: Vec<(Span, u32)>,
 }
 
@@ -74,6 +76,7 @@ impl ScriptFile {
     }
 
     /// Returns `true` if the script names at least one Kafka release, and all that it names are within `versions`.
+    // RENAME only_names_releases
     pub fn only_names(&self, versions: VersionSet) -> bool {
         !self.releases.is_empty()
             && self.releases.iter().all(|(_, named)| !named.early && named.versions.within(versions))
@@ -124,6 +127,7 @@ impl Scripts {
     }
 
     /// The scripts that grant ACLs with `--allow-principal`.
+    // RENAME granting_acls
     pub fn granting(&self) -> impl Iterator<Item = &ScriptFile> {
         self.granting.iter().filter_map(|at| self.rows.get(*at))
     }

@@ -12,9 +12,11 @@ pub struct MachineSetup {
     /// The only format command that may be meant for the node, if none names the node.
     pub format: Option<FormatCall>,
     /// The node's cluster id, if a script generates a different one for each node.
+    // RENAME random_id
     pub drawn_id: Option<DrawnId>,
     /// The directory ids of the initial controllers, if a script generates different ones for each node. This is not a guess if the format
     /// command names the node.
+    // RENAME random_directories
     pub drawn_directories: Option<DrawnDirectories>,
     /// The firewalls of the node's machine. Machines that run the same commands share them.
     pub firewalls: Option<Arc<[Firewall]>>,
@@ -22,6 +24,7 @@ pub struct MachineSetup {
 
 /// A list of initial controllers that has a new id for each directory.
 #[derive(Debug)]
+// RENAME RandomDirectoryIds
 pub struct DrawnDirectories {
     /// Where the first id is generated.
     pub place: Span,
@@ -35,6 +38,7 @@ pub struct DrawnDirectories {
 
 /// A cluster id that is new for each node.
 #[derive(Debug, Clone)]
+// RENAME RandomClusterId
 pub struct DrawnId {
     /// Where the id is generated.
     pub place: Span,

@@ -24,6 +24,7 @@ pub enum DirectoryBacking {
 
 impl Node {
     /// The storage behind `path` in the node's container.
+    // RENAME backing_of
     pub fn keeper(&self, process: &Process, path: &str) -> DirectoryBacking {
         let mount = process.mount_at(path);
         // A volume that the image declares hides that part of a volume mounted at a parent folder.

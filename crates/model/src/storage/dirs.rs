@@ -11,6 +11,7 @@ pub struct StorageDir<'n> {
     /// The path, without a trailing slash.
     pub path: &'n str,
     /// The value that sets the directory; `None` for a default.
+    // RENAME value_span
     pub set: Option<Span>,
     /// The key or variable that sets the directory; `None` if its value lists several directories.
     pub setting: Option<&'n str>,

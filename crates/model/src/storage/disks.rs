@@ -52,6 +52,7 @@ pub struct DataDir<'m> {
     pub path: &'m str,
     pub disk: Disk,
     /// The path on `disk`; empty for the root of a volume.
+    // RENAME path_on_disk
     pub inside: String,
     /// What the holes in `disk` and `inside` refer to, such as `${DATA}`.
     pub references: Vec<String>,
@@ -62,6 +63,7 @@ pub struct DataDir<'m> {
     /// The mount that provides `path`.
     pub mount: Option<&'m Mount>,
     /// The value that sets `path`; `None` for a default.
+    // RENAME value_span
     pub set: Option<Span>,
     /// Whether the directory is one of `log.dirs`.
     pub has_partitions: bool,
@@ -71,11 +73,13 @@ pub struct DataDir<'m> {
 
 impl DataDir<'_> {
     /// Whether the directory's files certainly survive a restart.
+    // RENAME is_persistent
     pub fn lasts(&self) -> bool {
         !matches!(self.disk, Disk::Temporary | Disk::Unknown)
     }
 
     /// Whether the directory [lasts](DataDir::lasts), or is in a machine's `/tmp`, which is only emptied now and then.
+    // RENAME may_be_persistent
     pub fn may_last(&self) -> bool {
         self.lasts() || (self.disk == Disk::Temporary && !self.inside.is_empty())
     }

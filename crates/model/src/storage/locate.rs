@@ -393,6 +393,7 @@ fn may_be_below_other_mount(process: &Process, own: Option<&Mount>, path: &Partl
 
 impl Deployment {
     /// Describes the volume or host folder that a container mounts, such as `the volume shop_data`. `None` if it is unknown.
+    // RENAME describe_mount_source
     pub fn behind_mount(&self, mount: &Mount) -> Option<String> {
         let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
         let key = match &mount.source {

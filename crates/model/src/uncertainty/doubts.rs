@@ -249,11 +249,13 @@ impl Doubt {
     }
 
     /// Limits the doubt to one subject, if that is known.
+    // RENAME with_subject
     pub fn subject(self, subject: Option<&str>) -> Doubt {
         Doubt { subject: subject.map(str::to_owned), ..self }
     }
 
     /// Limits the doubt to one workload, if that is known.
+    // RENAME with_workload
     pub fn workload(self, name: Option<&str>) -> Doubt {
         Doubt { workload: name.map(str::to_owned), ..self }
     }

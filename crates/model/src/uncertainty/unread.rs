@@ -9,6 +9,7 @@ use kraftlint_reading::source::{FileId, Span};
 pub struct UnreadDeployment {
     /// The text by which the deployment was recognised.
     pub span: Span,
+    // RENAME kind
     pub form: UnreadKind,
 }
 

@@ -8,6 +8,7 @@ pub(super) struct Instruction {
     /// The keyword, in upper case.
     pub(super) name: String,
     /// The text after the name.
+    // RENAME arguments
     pub(super) rest: Text,
     /// The here-documents that follow the instruction.
     pub(super) documents: Vec<DockerfileHeredoc>,
@@ -50,6 +51,7 @@ impl Instruction {
 }
 
 /// Returns the escape character, which also continues a line: a backslash, unless an `escape` directive at the top chooses a backtick.
+// RENAME escape_character
 pub(super) fn escape_sign(text: &str) -> char {
     let mut directives = text.lines().map_while(|line| {
         let (name, value) = line.trim_start().strip_prefix('#')?.split_once('=')?;

@@ -41,6 +41,7 @@ pub struct BuiltImage {
     /// Files from `COPY` and `ADD`, the last one first, in the form of mounts.
     pub files: Vec<Mount>,
     /// The paths to which `COPY --chmod` copies files.
+    // RENAME chmod_targets
     pub with_mode: Vec<Text>,
     /// Whether the image has a health check: false after `HEALTHCHECK NONE`, and `None` if the base image decides.
     pub health_check: Option<bool>,
@@ -48,14 +49,17 @@ pub struct BuiltImage {
     pub health_test: Option<CommandWords>,
     health_script: OnceLock<Script>,
     /// There is a `RUN`, which may change anything.
+    // RENAME has_run_instruction
     pub is_changed: bool,
     pub runs: Vec<RunInstruction>,
     /// The last `USER`.
     user: Option<Text>,
     /// Strings that may name the installed release: `NAME=value` of `ARG` and `ENV`, commands of `RUN`,
     /// addresses of `ADD`.
+    // RENAME release_mentions
     pub releases: Vec<Text>,
     /// The last `WORKDIR`, or `/` if there is none.
+    // RENAME workdir
     pub folder: String,
     /// The first use of a variable that would have added too much text.
     too_long: Option<Span>,
@@ -75,6 +79,7 @@ pub struct RunInstruction {
     /// The `ARG` and `ENV` variables in effect whose names occur in `text`.
     pub variables: Vec<(Text, Text)>,
     /// The `WORKDIR` in effect.
+    // RENAME workdir
     pub folder: String,
     script: OnceLock<Script>,
     actions: OnceLock<Script>,
@@ -109,6 +114,7 @@ pub fn run_words(run: &RunInstruction) -> Vec<Text> {
 }
 
 /// The entrypoint and the command with which a container starts. Overriding the entrypoint also discards the image's command.
+// RENAME start_command
 pub fn start<'s>(
     entrypoint: Option<&'s CommandWords>,
     command: Option<&'s CommandWords>,

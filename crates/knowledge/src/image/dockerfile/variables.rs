@@ -38,6 +38,7 @@ impl DockerfileVariables {
     }
 
     /// The first place at which a limit was reached.
+    // RENAME limit_reached_at
     pub(super) fn too_long(&self) -> Option<Span> {
         self.too_long.get()
     }
@@ -114,6 +115,7 @@ impl DockerfileVariables {
     }
 
     /// Expands the variables in a here-document or in an item of a JSON list. Quotes are kept, and a backslash protects a `$`.
+    // RENAME expand_document
     pub(super) fn document(&self, text: &Text) -> Text {
         let (mut out, mut rest) = (Text::at(text.place()), text.slice());
         while let Some(at) = rest.as_str().find("\\$") {

@@ -26,16 +26,19 @@ pub struct KeyChange {
 
 impl KeyChange {
     /// Returns the keys that replace this key, or that Kafka falls back to.
+    // RENAME replacements
     pub fn instead(&self) -> impl Iterator<Item = &'static str> {
         self.instead.split_ascii_whitespace().map(|key| key.trim_start_matches('=')).filter(|k| !k.is_empty())
     }
 
     /// Returns the key's new name, if the replacement takes exactly the same value.
+    // RENAME new_name
     pub fn renamed(&self) -> Option<&'static str> {
         self.instead.strip_prefix('=').filter(|key| !key.is_empty())
     }
 
     /// Returns `true` for a new default that changes nothing.
+    // RENAME is_equivalent_default
     pub fn is_same(&self) -> bool {
         self.instead == "="
     }

@@ -228,6 +228,7 @@ pub fn keys(scope: ConfigScope) -> impl Iterator<Item = &'static str> {
 /// Returns the server key that sets the default for a topic key, such as `log.retention.ms` for `retention.ms`.
 ///
 /// Sources: `TopicConfig`, `ServerTopicConfigSynonyms`.
+// RENAME server_key_for_topic_key
 pub fn broker_default(topic: &str) -> Option<&'static str> {
     let server_key = match topic {
         "max.message.bytes" => "message.max.bytes",
@@ -263,6 +264,7 @@ pub struct KafkaClass {
 
 impl KafkaClass {
     /// Returns `true` if the class is of this kind, such as `principal-builder` or `assignor`. `oracle/kafka` defines the kinds.
+    // RENAME is_of_kind
     pub fn is(&self, kind: &str) -> bool {
         self.kinds.get().split(',').any(|k| k == kind)
     }

@@ -35,6 +35,7 @@ pub struct NearestKey {
     /// The first of the requested scopes that has the key.
     pub scope: ConfigScope,
     /// Whether the misspelt name only differs from the key in letter case.
+    // RENAME differs_only_in_case
     pub only_case: bool,
 }
 
@@ -76,6 +77,7 @@ pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<Near
 
 /// Returns up to `most` keys of any scope that look like `name`, most similar first: the key that [`nearest`] returns, then
 /// keys that differ in a few letters, then keys that contain `name`.
+// RENAME similar_keys
 pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
     if name.len() > LONGEST_NAME || !name.is_ascii() {
         return Vec::new();

@@ -19,6 +19,7 @@ pub struct JaasEntry {
 
 impl JaasEntry {
     /// Returns the missing option, `username` or `password`, that a PLAIN or SCRAM module needs to authenticate as a client.
+    // RENAME missing_option
     pub fn lacks(&self) -> Option<&'static str> {
         let needs_credentials = matches!(
             self.module.strip_prefix("org.apache.kafka.common.security."),
@@ -116,6 +117,7 @@ pub fn place_of_option(text: &str, key: &str) -> Option<Range<usize>> {
 pub struct JaasSection {
     pub name: String,
     /// The byte offset of the name in the text.
+    // RENAME offset
     pub at: usize,
     /// The section's login modules.
     pub entries: Vec<JaasEntry>,
@@ -124,6 +126,7 @@ pub struct JaasSection {
 /// Returns `true` if a hole or a placeholder may change the structure of `text`.
 ///
 /// Inside double quotes, a hole or a placeholder only changes a value. A `{{` template tag may change the structure anywhere.
+// RENAME has_unknown_structure
 pub fn is_open(text: &str) -> bool {
     const PLACEHOLDER_STARTS: [char; 4] = [kraftlint_reading::text::HOLE, '$', '<', '%'];
     if text.contains("{{") {

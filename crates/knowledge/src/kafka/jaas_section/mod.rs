@@ -14,8 +14,10 @@ use std::ops::Range;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JaasMistake {
     /// The byte range in the text.
+    // RENAME range
     pub at: Range<usize>,
     /// What is wrong, as a phrase that follows "in the section …,".
+    // RENAME problem
     pub what: String,
     /// The name of the section.
     pub section: String,
@@ -61,6 +63,7 @@ fn is_in_block_comment(text: &str, at: usize) -> bool {
 }
 
 /// Returns the range of the login module, if `text` is a single section that lacks its opening line, such as `KafkaServer {`.
+// RENAME unnamed_section
 pub fn without_name(text: &str) -> Option<Range<usize>> {
     let module = text
         .split_whitespace()

@@ -7,8 +7,10 @@ use std::ops::Range;
 
 pub(super) struct JaasSyntaxError {
     /// The byte range of the token to point at.
+    // RENAME range
     pub(super) at: Range<usize>,
     /// What is wrong, as a phrase that follows "in the section …,".
+    // RENAME problem
     pub(super) what: String,
 }
 

@@ -34,6 +34,7 @@ impl<'t> Listener<'t> {
     }
 
     /// The port as Kafka parses it, which may be out of range; `None` if it is unknown or does not fit a Java `int`.
+    // RENAME port_as_int
     pub fn number(&self) -> Option<i32> {
         self.port_text.known()?.parse().ok()
     }
@@ -88,6 +89,7 @@ impl UpperCaseName {
 
 impl ReadListeners {
     /// Parses a list of listeners.
+    // RENAME parse
     pub fn of(value: &Text) -> ReadListeners {
         let mut out =
             ReadListeners { listeners: Vec::with_capacity(2), faults: Vec::new(), incomplete: false };
@@ -102,6 +104,7 @@ impl ReadListeners {
     }
 
     /// Returns a view of the list. `text` must be the value that was parsed.
+    // RENAME view
     pub fn over<'t>(&'t self, text: &'t Text) -> ListenerList<'t> {
         let faults = Slices::new(text, &self.faults);
         ListenerList { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
@@ -114,8 +117,10 @@ pub struct ListenerList<'t> {
     text: Option<&'t Text>,
     listeners: &'t [ReadListener],
     /// Entries that no release can parse.
+    // RENAME invalid_entries
     pub faults: Slices<'t>,
     /// True if an unknown part may contain more entries.
+    // RENAME may_have_more
     pub incomplete: bool,
 }
 
@@ -188,6 +193,7 @@ fn without_brackets(host: Slice<'_>) -> Slice<'_> {
 }
 
 /// Returns `name` in upper case, without allocating if it is already upper-case ASCII.
+// RENAME to_upper_case
 pub fn upper(name: &str) -> Cow<'_, str> {
     let is_upper = |b: u8| b.is_ascii() && !b.is_ascii_lowercase();
     if name.bytes().all(is_upper) { name.into() } else { name.to_uppercase().into() }

@@ -34,6 +34,7 @@ struct ReadMapping {
 impl ReadProtocolMap {
     /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
     /// is not (`CoreUtils.parseCsvMap`).
+    // RENAME parse
     pub fn of(value: &Text) -> ReadProtocolMap {
         let mut out = ReadProtocolMap { mappings: Vec::new(), faults: Vec::new(), incomplete: false };
         let entries: Vec<_> = list::elements(value.slice()).collect();
@@ -62,6 +63,7 @@ impl ReadProtocolMap {
     }
 
     /// Returns a view of the map. `text` must be the value that was parsed.
+    // RENAME view
     pub fn over<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
         ProtocolMap {
             text,
@@ -78,8 +80,10 @@ pub struct ProtocolMap<'t> {
     text: &'t Text,
     mappings: &'t [ReadMapping],
     /// The entries without a `:`, including empty ones that are not at the end.
+    // RENAME invalid_entries
     pub faults: Slices<'t>,
     /// True if an unknown part may contain more entries.
+    // RENAME may_have_more
     pub incomplete: bool,
 }
 

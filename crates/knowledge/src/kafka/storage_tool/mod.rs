@@ -84,6 +84,7 @@ pub enum FormatErrorKind {
 pub struct FormatError {
     pub kind: FormatErrorKind,
     /// The rejected argument or `meta.properties` value; `None` if something is missing or the problem is elsewhere.
+    // RENAME rejected_text
     pub at: Option<Text>,
     /// What is wrong, starting in lower case.
     pub message: String,
@@ -108,6 +109,7 @@ impl FormatError {
 }
 
 /// Returns the errors of `kafka-storage format` followed by `words`, each with the subset of `releases` that reports it.
+// RENAME format_errors
 pub fn faults(
     words: &[ShellWord],
     server: &StorageToolInput<'_>,

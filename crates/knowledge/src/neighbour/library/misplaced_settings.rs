@@ -14,8 +14,10 @@ pub struct MisplacedClientSetting {
     excluding_markers: &'static [&'static str],
     key: &'static str,
     /// The help text, as a sentence.
+    // RENAME remedy
     pub instead: &'static str,
     /// The client's error message.
+    // RENAME error_message
     pub says: &'static str,
 }
 

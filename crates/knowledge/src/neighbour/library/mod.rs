@@ -23,6 +23,7 @@ pub struct ClientLibrary {
     /// Whether the library bundles the librdkafka release of the same number.
     pub is_librdkafka: bool,
     /// The error with which a client exits if Kafka is not up yet; empty if the library retries.
+    // RENAME startup_error
     pub gives_up: &'static str,
     pub scheme: SchemeHandling,
 }
@@ -180,6 +181,7 @@ fn skip_extras(text: &str) -> &str {
 }
 
 /// Returns `true` unless the offset `start` is on a line that begins with a comment marker.
+// RENAME is_outside_comment
 pub fn is_line(text: &str, start: usize) -> bool {
     let before = text.get(..start).unwrap_or("").rsplit('\n').next().unwrap_or("").trim_start();
     !starts_with_any(before, &["#", "//", "/*", "*"])

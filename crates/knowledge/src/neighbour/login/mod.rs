@@ -201,6 +201,7 @@ fn kafka_client_credentials<'s>(
 }
 
 /// Returns the setting of `key`, unless its value is blank.
+// RENAME non_blank_setting
 pub fn filled<'s>(settings: &'s KafkaSettings, key: &str) -> Option<&'s Setting> {
     settings.get(key).filter(|setting| !is_blank(setting))
 }
@@ -210,6 +211,7 @@ fn is_blank(setting: &Setting) -> bool {
 }
 
 /// Returns `true` if `value` turns a boolean setting on.
+// RENAME is_true
 pub fn is_on(value: &str) -> bool {
     matches!(value.trim().to_ascii_lowercase().as_str(), "true" | "1" | "t" | "yes" | "on")
 }

@@ -15,6 +15,7 @@ const LIBRDKAFKA_OPTIONS: &str = "librdkafka_options.";
 #[derive(Debug)]
 pub struct OwnLoginKeys {
     /// The boolean key that enables SASL; empty if a user or a mechanism is enough.
+    // RENAME sasl_switch
     pub switch: &'static str,
     pub user: &'static str,
     pub password: &'static str,
@@ -66,6 +67,7 @@ impl OwnLoginKeys {
     }
 
     /// Returns the setting that turns TLS off, whatever the other TLS settings are.
+    // RENAME setting_that_disables_tls
     pub fn without_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
         let has_ca = || self.tls_settings(base, settings).any(|setting| setting.key().contains(".ca_"));
         self.tls_settings(base, settings).find(|setting| {

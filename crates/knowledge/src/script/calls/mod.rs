@@ -19,6 +19,7 @@ pub struct BrokerToolCall {
     /// The bootstrap addresses.
     pub servers: Text,
     /// The other arguments, concatenated. Calls with the same task may be alternative attempts, of which only one has to succeed.
+    // RENAME other_arguments
     pub task: String,
     /// The option that takes a file with client settings, such as `--command-config`.
     pub file_option: &'static str,
@@ -27,14 +28,17 @@ pub struct BrokerToolCall {
     /// The settings on the command line, if the call has no file: `-X key=value`, `--producer-property key=value`.
     pub properties: Vec<(Text, Text)>,
     /// Whether the script itself writes `file`.
+    // RENAME is_file_written_by_script
     pub is_written: bool,
     /// The topic that a console producer or consumer uses.
     pub topic: Option<Text>,
     /// The URL of the Schema Registry, if it is known. The default URL has the span of the tool's name.
     pub registry: Option<Text>,
     /// Whether the call certainly has no client settings, and so uses PLAINTEXT.
+    // RENAME has_no_settings
     pub is_plain: bool,
     /// Whether the tool connects to the advertised addresses after bootstrapping. `kcat -L` only prints them.
+    // RENAME follows_advertised_addresses
     pub goes_on: bool,
     /// Whether the call is in a branch, a loop or a function.
     pub is_conditional: bool,

@@ -94,6 +94,7 @@ struct PlacedPath {
 }
 
 /// Returns a gap that names the size limit, if a property file on the `disk` has outgrown it.
+// RENAME size_limit_gap
 pub fn overgrown(disk: &SimulatedDisk) -> Option<InputGap> {
     Some(beyond(TOO_LARGE, disk.overgrown?, "the file that this command writes was not checked"))
 }
@@ -122,6 +123,7 @@ pub fn last_known(
 /// Records that a file or folder is copied or mounted to `path` now, so no earlier command has changed it.
 ///
 /// If it is read-only, later commands that do not name it cannot change it either.
+// RENAME record_mount
 pub fn place(disk: &mut SimulatedDisk, path: &str, is_read_only: bool) {
     let first_suspect = if is_read_only { usize::MAX } else { disk.suspects.len() };
     disk.placed.push(PlacedPath { path: path.to_owned(), first_suspect });
@@ -173,6 +175,7 @@ impl SimulatedDisk {
     }
 
     /// Makes all files unknown.
+    // RENAME forget_all
     pub fn lose(&mut self) {
         for file in &mut self.files {
             file.content = None;
@@ -190,11 +193,13 @@ impl SimulatedDisk {
     }
 
     /// Returns `true` if a command has written to the file.
+    // RENAME was_written
     pub fn has(&self, name: &str) -> bool {
         self.find(&self.path(name)).is_some()
     }
 
     /// Returns the paths of the files that were written.
+    // RENAME written_paths
     pub fn written(&self) -> Vec<String> {
         self.files.iter().map(|file| file.path.clone()).collect()
     }

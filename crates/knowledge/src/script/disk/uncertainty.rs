@@ -18,6 +18,7 @@ pub struct FileUncertainty {
     /// The command that made the whole file uncertain, or else the first uncertain edit.
     pub edit: Option<InputGap>,
     /// The first program that was not read, and that may have rewritten the file without naming it.
+    // RENAME unread_program
     pub unread: Option<Span>,
     /// The lines that may or may not be in the file. A line that is only a hole stands for any line.
     lines: BTreeSet<String>,

@@ -21,6 +21,7 @@ const ONLY_MENTIONING: &[&str] = &[
 ];
 
 /// Finds the first word of `command` that names `tool`, and returns that word and the words after it.
+// RENAME find_tool
 pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c ShellWord, &'c [ShellWord])> {
     // This is a shortcut: most commands have no word that is long enough.
     if command.words.iter().all(|word| word.text.as_str().len() < tool.len()) {
@@ -34,6 +35,7 @@ pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c ShellW
 /// Finds the first word that names a tool known to `lookup`, and returns the result of `lookup`, that word and the words after it.
 ///
 /// Returns `None` if the command only mentions the tool, as `echo` or `chmod` would.
+// RENAME find_any_tool
 pub(super) fn behind_any<T>(
     command: &Command,
     lookup: impl Fn(&str) -> Option<T>,

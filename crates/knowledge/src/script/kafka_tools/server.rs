@@ -20,6 +20,7 @@ pub struct ServerStart {
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
+    // RENAME has_unknown_argument
     pub open: bool,
     /// Whether the call may be skipped, as in a branch or a function.
     pub is_conditional: bool,
@@ -29,11 +30,13 @@ pub struct ServerStart {
 
 impl ServerStart {
     /// Returns the value that `--override` gives to `key`.
+    // RENAME override_value
     pub fn value(&self, key: &str) -> Option<&Text> {
         self.overrides.iter().rfind(|(name, _)| name.as_str() == key).map(|(_, value)| value)
     }
 
     /// Returns the node id that `--override` sets, or `None` if the id in the properties file applies.
+    // RENAME overridden_id
     pub fn id(&self) -> Option<&Text> {
         self.value("node.id").or_else(|| self.value("broker.id"))
     }

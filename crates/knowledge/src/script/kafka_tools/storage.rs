@@ -43,18 +43,21 @@ pub struct FormatCall {
     /// The script mentions `meta.properties`, so it may only format directories that are not formatted yet.
     pub looks_for_meta: bool,
     /// The folders that the script removes before the call. A long list is replaced with a hole.
+    // RENAME removed_folders
     pub removed: Vec<Text>,
     /// The call always runs, no folder is removed before it, and the commands after it do not run if it fails.
     pub is_final: bool,
     /// The call may not run, or the script continues if it fails.
     pub is_optional: bool,
     /// The call runs several times, each time with a new random cluster id.
+    // RENAME repeats_with_random_id
     pub draws_again: bool,
     /// Every word after `format`.
     pub words: Vec<ShellWord>,
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
+    // RENAME has_unknown_argument
     pub open: bool,
     /// The whole command.
     pub span: Span,
@@ -62,6 +65,7 @@ pub struct FormatCall {
 
 impl FormatCall {
     /// Returns `true` if the call names the initial voters of a dynamic quorum.
+    // RENAME names_initial_voters
     pub fn makes_voters(&self) -> bool {
         self.standalone.is_some() || self.initial_controllers.is_some()
     }
@@ -83,6 +87,7 @@ const FORMAT_OPTIONS: &[OptionSpec] = &[
 /// Parses `command` if it is a call of `kafka-storage format`.
 ///
 /// The fields that depend on the rest of the script are left for [`Script::formats`](crate::script::Script::formats) to fill in.
+// RENAME parse_format_call
 pub(in crate::script) fn format(command: &Command) -> Option<FormatCall> {
     let (tool, rest) = behind(command, "kafka-storage")?;
     let (verb, rest) = rest.split_first()?;

@@ -22,6 +22,7 @@ pub struct CreateTopic {
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
+    // RENAME has_unknown_argument
     pub open: bool,
     /// Whether the call runs through `ssh`, `kubectl` or `oc`.
     pub is_remote: bool,

@@ -29,6 +29,7 @@ impl FunctionEffects {
     }
 
     /// Returns `true` if any function sets this variable for its caller.
+    // RENAME is_set_by_function
     pub(super) fn shares(&self, name: &str) -> bool {
         self.shared.contains(name)
     }

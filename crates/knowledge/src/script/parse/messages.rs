@@ -53,6 +53,7 @@ impl OutputBlocks {
     }
 
     /// Records in each command which function it is in, and whether it only shows a message.
+    // RENAME mark_commands
     pub(super) fn mark(&self, script: &mut Script) {
         for command in &mut script.commands {
             command.function = self.function_of(command).map(Into::into);

@@ -64,6 +64,7 @@ impl ShellState<'_> {
         self.variables.extend(scope.folder.map(|folder| ("PWD".to_owned(), folder)));
     }
 
+    // RENAME innermost_scope
     pub(super) fn top(&self) -> Option<ShellScopeKind> {
         self.scopes.last().map(|s| s.kind)
     }
@@ -84,6 +85,7 @@ impl ShellState<'_> {
     }
 
     /// Returns `true` if a command at this point certainly does not run.
+    // RENAME is_unreachable
     pub(super) fn is_dead(&self) -> bool {
         self.scopes.last().is_some_and(|scope| scope.is_dead)
     }

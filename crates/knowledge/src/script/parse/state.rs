@@ -65,6 +65,7 @@ pub(super) struct ShellFunction {
 pub(super) struct LocalVariable {
     pub(super) name: String,
     /// The outer variable with the same name.
+    // RENAME shadowed
     pub(super) hidden: Option<ShellVariable>,
     /// Whether the name was in [`ShellState::touched`] before.
     pub(super) was_touched: bool,
@@ -124,6 +125,7 @@ pub(super) struct ShellScope {
     /// Whether the scope is a loop or inside one.
     pub(super) is_repeated: bool,
     /// Whether the scope is a subshell that has changed its working directory.
+    // RENAME has_changed_folder
     pub(super) has_moved: bool,
     /// `PWD` before the subshell changed its working directory.
     pub(super) folder: Option<ShellVariable>,
@@ -135,6 +137,7 @@ pub(super) struct ShellScope {
     /// If the last `grep` alone decides whether the scope runs: whether it must find a line.
     pub(super) guard: Option<bool>,
     /// Whether the commands at this point certainly do not run.
+    // RENAME is_unreachable
     pub(super) is_dead: bool,
 }
 
@@ -154,8 +157,10 @@ pub(super) struct ShellState<'f> {
     /// How many called or sourced script files are being read.
     pub(super) open_files: u32,
     /// The script files that have had their first pass.
+    // RENAME files_after_first_pass
     pub(super) learned: HashSet<Span>,
     /// The names of the files that commands have changed, without folders.
+    // RENAME changed_files
     pub(super) written: HashSet<String>,
     /// The folders that commands have copied.
     pub(super) folder_copies: Vec<FolderCopy>,
@@ -166,7 +171,9 @@ pub(super) struct ShellState<'f> {
     /// The index of the first command before which the current script may have exited.
     pub(super) first_exit: Option<usize>,
     /// The names of the variables with which the first shell began.
+    // RENAME initial_names
     pub(super) names: Vec<Text>,
+    // RENAME defined_functions
     pub(super) defined: Rc<HashMap<String, Rc<ShellFunction>>>,
     /// Whether the last command succeeded, if that is known.
     pub(super) status: Option<bool>,
@@ -196,20 +203,24 @@ pub(super) struct ShellState<'f> {
     /// How many `&` and `|` there were so far.
     pub(super) forks: u32,
     /// Variables that may not keep the text assigned to them, as after `declare -i`.
+    // RENAME opaque_variables
     pub(super) opaque: HashSet<String>,
     /// Once `IFS` is set: the characters that may or may not end a word.
     pub(super) separators: Vec<char>,
     /// The here-documents by offset, if [`super::documents`] asks for them. `None` marks one whose text varies.
     pub(super) documents: Option<HashMap<usize, Option<Text>>>,
     /// How many bytes expansions have inserted so far.
+    // RENAME expanded_bytes
     pub(super) expanded: usize,
     /// The hosts and containers that the current command runs in, from the outside in.
     pub(super) hosts: Vec<Text>,
     /// Whether `set -e` applies.
     pub(super) ends_on_failure: bool,
     /// What is left of [`WORK_BUDGET`], or 0 if commands are not repeated.
+    // RENAME remaining_budget
     pub(super) work: usize,
     /// The items of arrays.
+    // RENAME arrays
     pub(super) lists: HashMap<String, Vec<Text>>,
     /// The positional parameters of the current function or script, if they are known.
     pub(super) arguments: Option<Vec<Text>>,
@@ -227,8 +238,10 @@ pub(super) struct ShellState<'f> {
     /// `< <(env)` with the rest of its line, by the place where its loop begins.
     pub(super) loop_inputs: HashMap<Span, Text>,
     /// How often each variable is set in the whole script.
+    // RENAME assignment_counts
     pub(super) counts: HashMap<String, u32>,
     /// Variables that are set inside a loop.
+    // RENAME set_in_loops
     pub(super) looped: HashSet<String>,
 }
 

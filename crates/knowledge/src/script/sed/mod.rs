@@ -14,9 +14,11 @@ use instruction::{SedInstruction, skip_separator};
 use kraftlint_reading::text::{Slice, Text};
 
 /// The cost of compiling a pattern, as a number of bytes of text to process.
+// RENAME COST_PER_PATTERN
 pub(super) const PER_PATTERN: usize = 2000;
 
 /// The maximum length of a simulated text, in bytes.
+// RENAME MAX_TEXT_LENGTH
 pub(super) const LONGEST: usize = 512 << 10;
 
 /// The parsed arguments of a call of `sed`.
@@ -74,6 +76,7 @@ impl<'w> SedCall<'w> {
     }
 
     /// Compiles the scripts. Returns `None` if an option or a command is not supported, or if the budget in `work` runs out.
+    // RENAME compile
     pub(super) fn steps(&self, work: &mut usize) -> Option<SedCommands<'w>> {
         if self.has_unknown_option {
             return None;

@@ -10,6 +10,7 @@ pub(super) struct ExecCommand {
     /// The program and its arguments, up to the first shell operator. A command substitution is a hole.
     pub(super) words: Vec<Text>,
     /// The first piece of syntax that only a shell understands, such as `&&` or `$(`, unless it is passed to a shell.
+    // RENAME shell_syntax
     pub(super) shell_sign: Option<Text>,
 }
 

@@ -123,6 +123,7 @@ struct EntryPair<'p> {
 
 impl ConfiguredProgram<'_> {
     /// Each key that one of the two programs sets, with its value in both.
+    // RENAME zip_values
     pub fn beside<'p>(
         &'p self,
         after: &'p ConfiguredProgram<'_>,

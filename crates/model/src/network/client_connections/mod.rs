@@ -52,12 +52,15 @@ pub struct ClientConnection<'m> {
     /// The tool, if a container or a script runs one.
     pub tool: Option<&'m ToolInvocation>,
     /// Where the caller runs.
+    // RENAME location
     pub place: CallerLocation,
     /// The setting, variable or option that has the address.
     pub key: &'m str,
     /// The address of the bootstrap server, as written.
+    // RENAME address
     pub asked: Slice<'m>,
     /// What answers at the `asked` address.
+    // RENAME target
     pub route: AddressTarget<'m>,
 }
 
@@ -115,6 +118,7 @@ impl<'m> ClientConnection<'m> {
     }
 
     /// The connections of the known program in the caller's container that use this bootstrap setting.
+    // RENAME program_connections
     pub fn links(
         &self,
         model: &'m Model,
@@ -159,6 +163,7 @@ impl<'m> ClientConnection<'m> {
     }
 
     /// Where the caller ends up when it connects to the address that `broker` advertises.
+    // RENAME advertised_target
     pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> AdvertisedTarget {
         // A container with host networking still resolves the names in its `extra_hosts`.
         if self.place == CallerLocation::Host
@@ -172,6 +177,7 @@ impl<'m> ClientConnection<'m> {
 }
 
 /// Returns every connection to a cluster, both from its clients and from the tools that containers and scripts run.
+// RENAME of_cluster
 pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
     let mut connections = Vec::new();
     add_clients(model, cluster, &mut connections);

@@ -12,6 +12,7 @@ use kraftlint_reading::source::path;
 use kraftlint_reading::text::Slice;
 
 /// Returns what answers at `server`, and where the caller runs.
+// RENAME find_target
 pub(super) fn find<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
@@ -66,6 +67,7 @@ pub(super) fn find<'m>(
 /// Adjusts the `route` to the `asked` address for a tool that a script runs.
 ///
 /// Returns `None` unless a node answers, because a script may be meant for any cluster.
+// RENAME adjust_for_script
 pub(super) fn of_script<'m>(
     model: &Model,
     route: AddressTarget<'m>,

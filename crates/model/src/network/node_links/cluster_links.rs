@@ -26,6 +26,7 @@ pub struct ClusterLinks<'m> {
 
 impl<'m> ClusterLinks<'m> {
     /// Follows each link once.
+    // RENAME new
     pub fn of(model: &'m Model, cluster: &'m Cluster) -> ClusterLinks<'m> {
         let members = LinkMembers::of(model, cluster);
         ClusterLinks {

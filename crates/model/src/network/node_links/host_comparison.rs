@@ -5,6 +5,7 @@ use std::net::Ipv4Addr;
 use kraftlint_knowledge::kafka::address;
 
 /// Whether two specific hosts are different, and are both names or both IP addresses. A name may resolve to any IP address.
+// RENAME hosts_differ
 pub(super) fn differ(one: &str, other: &str) -> bool {
     let is_specific = |host| !address::is_wildcard(host) && !address::stays_on_machine(host);
     is_specific(one)
@@ -31,6 +32,7 @@ pub(super) fn are_neighbours(one: &str, other: &str) -> bool {
 }
 
 /// Whether two hosts are the same. Only the first label of a name is compared, because the domain may be omitted.
+// RENAME are_same_host
 pub(super) fn are_same(one: &str, other: &str) -> bool {
     one == other || !address::is_ip(one) && first_label(one).eq_ignore_ascii_case(first_label(other))
 }

@@ -31,6 +31,7 @@ pub(super) struct LinkMembers<'m> {
 }
 
 impl<'m> LinkMembers<'m> {
+    // RENAME new
     pub(super) fn of(model: &'m Model, cluster: &'m Cluster) -> LinkMembers<'m> {
         let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
         let mut controllers = nodes.clone();
@@ -83,6 +84,7 @@ impl<'m> LinkMembers<'m> {
         by_port
     }
 
+    // RENAME contains
     pub(super) fn has(&self, node: &Node) -> bool {
         self.cluster.nodes.binary_search(&node.at).is_ok()
     }

@@ -30,12 +30,14 @@ pub struct NodeLink<'m> {
     /// The node that connects. For an advertised address, this node represents all nodes that connect to it.
     pub from: &'m Node,
     /// The address that `from` connects to.
+    // RENAME address
     pub asked: LinkAddress<'m>,
     /// The intended target, if it is in the files.
     pub to: Option<&'m Node>,
     /// Whether the id or the address identifies `to`. Otherwise `to` represents any of the controllers.
     pub is_identified: bool,
     /// Where the connection ends.
+    // RENAME outcome
     pub way: LinkOutcome<'m>,
 }
 

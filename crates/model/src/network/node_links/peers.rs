@@ -36,11 +36,13 @@ impl<'m> PeerIndex<'m> {
     }
 
     /// A node that is certainly in another stack than `node`.
+    // RENAME node_in_other_stack
     pub fn apart_from(&self, model: &Model, node: &Node) -> Option<&'m Node> {
         self.candidates(node).find(|peer| *peer != node && !model.may_share_host(node, peer))
     }
 
     /// A node that is certainly in another stack than `node`, and runs at the same time.
+    // RENAME concurrent_node_in_other_stack
     pub fn elsewhere(&self, model: &Model, node: &Node) -> Option<&'m Node> {
         self.candidates(node).find(|peer| {
             // Two files with the same id are two versions of one node, or KL101 reports them.

@@ -11,6 +11,7 @@ use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
 use kraftlint_reading::container::PortMapping;
 
 /// The name by which a container addresses its machine.
+// RENAME DOCKER_HOST_NAME
 pub(super) const OWN_MACHINE: &str = "host.docker.internal";
 
 /// Where a host that is not a container name leads, for a caller on the same network as the target.
@@ -25,6 +26,7 @@ pub(super) enum PublishedTarget {
 }
 
 /// Decides where `host` leads when it is used to reach the container of `to`. `through` is where the port leads on its machine.
+// RENAME published_target
 pub(super) fn arrival(
     members: &LinkMembers<'_>,
     to: &Node,
@@ -72,6 +74,7 @@ pub(super) fn arrival(
 }
 
 /// Where `port` on the machine of `to` leads, for a caller that needs the kind of listener that `source` refers to.
+// RENAME follow_host_port
 pub(super) fn through<'m>(
     model: &'m Model,
     to: &Node,
@@ -99,6 +102,7 @@ fn may_be_container_address(ip: Ipv4Addr, deployment: &Deployment) -> bool {
 }
 
 /// Follows `port` at `host` into the container. `inside` continues from there, given the port mapping and the container port.
+// RENAME enter_container
 pub(super) fn enter<'m>(
     model: &'m Model,
     to: &Node,

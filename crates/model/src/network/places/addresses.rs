@@ -11,6 +11,7 @@ use kraftlint_knowledge::kafka::address;
 
 impl Model {
     /// The nodes that claim the outside address `host` (lower case): they advertise it, bind to it, or are in a folder named after it.
+    // RENAME nodes_claiming
     pub fn claimed(&self, host: &str) -> &[NodeRef] {
         self.places.claims.get(host).map_or(&[], Vec::as_slice)
     }
@@ -36,6 +37,7 @@ impl Model {
     }
 
     /// The nodes of `cluster` that claim the outside address `host` (lower case); if there are none, a few nodes of other clusters.
+    // RENAME cluster_nodes_claiming
     pub fn claimed_by(&self, cluster: &Cluster, host: &str) -> Vec<&Node> {
         const MAX_FROM_OTHER_CLUSTERS: usize = 16;
         let claimants = self.claimed(host);

@@ -55,6 +55,7 @@ impl Model {
     }
 
     /// Whether another container, such as a tunnel to a broker, may listen on the service's `localhost`.
+    // RENAME shares_localhost
     pub fn is_joined(&self, at: ProcessRef) -> bool {
         let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
             return true;
@@ -102,6 +103,7 @@ impl Model {
     /// Whether two nodes run at the same time.
     ///
     /// Services with different profiles are alternatives, unless both profiles are enabled. A service without containers never runs.
+    // RENAME run_together
     pub fn together(&self, a: &Node, b: &Node) -> bool {
         // A cluster that is scaled to zero as a whole also comes back as a whole.
         if self.is_parked(a) != self.is_parked(b) {
@@ -128,6 +130,7 @@ impl Model {
     }
 
     /// Whether two nodes share a network stack; `None` if that is unknown.
+    // RENAME share_network_stack
     pub fn same_stack(&self, a: &Node, b: &Node) -> Option<bool> {
         if a == b {
             return Some(true);

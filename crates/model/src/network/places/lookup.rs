@@ -50,6 +50,7 @@ impl Model {
     }
 
     /// The name of the container or script that runs a tool.
+    // RENAME runner_name
     pub fn runner<'m>(&'m self, tool: &'m ToolInvocation) -> &'m str {
         match (&tool.name, &tool.runner) {
             (Some(name), _) | (None, ToolRunner::Script { name, .. }) => name,

@@ -207,6 +207,7 @@ impl Model {
 
     /// Whether `host` (lower case) is neither defined in this project nor claimed by a node of another project. Other variants of the
     /// same stack are ignored.
+    // RENAME is_undefined_host
     pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
         let Some(names) = self.places.deployments.get(deployment) else { return false };
         let is_elsewhere = |node: &Node| match node.process.map(|at| at.deployment) {

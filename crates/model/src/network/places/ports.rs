@@ -28,6 +28,7 @@ impl Model {
     }
 
     /// Where `port` on the host of node `to` leads. If several entries publish the port, one that is open to other hosts is preferred.
+    // RENAME host_port_target
     pub fn through(&self, to: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_unless(to, port, &|process| {
             process.instance.ports_incomplete
@@ -36,6 +37,7 @@ impl Model {
     }
 
     /// Like [`Model::through`]. If no known mapping publishes the port, `has_unknown_mapping` decides between `Unknown` and `No`.
+    // RENAME host_port_target_unless
     pub(super) fn through_unless(
         &self,
         to: &Node,
@@ -121,6 +123,7 @@ impl Model {
 }
 
 /// Whether the port is only published on a loopback address of the host.
+// RENAME is_loopback_only
 pub fn is_local(port: &PortMapping) -> bool {
     port.host_ip.as_deref().is_some_and(address::stays_on_machine)
 }

@@ -41,8 +41,10 @@ pub(super) struct ServiceNames {
     /// The key and the id of each network that other projects also use, sorted by key.
     pub(super) shared_networks: Vec<(Box<str>, u32)>,
     /// The services and containers whose network stack another service uses.
+    // RENAME shared_stacks
     pub(super) joined: HashSet<String>,
     /// Whether a service has an unknown network mode, and so may use the network stack of any other service.
+    // RENAME has_unknown_network_mode
     pub(super) joined_unknown: bool,
     /// The single host ports that the services publish, sorted.
     pub(super) published: Vec<u16>,
@@ -105,6 +107,7 @@ impl ServiceNames {
     }
 
     /// The services that have the host name `name` (lower case), ordered by process.
+    // RENAME with_host_name
     pub(super) fn called(&self, name: &str) -> &[NamedService] {
         const MAX_LINEAR_SEARCH: usize = 16;
         // A linear search is faster for short lists, because `!=` rules out most names by their length.
