@@ -15,7 +15,7 @@ pub(crate) fn one_key(name: &str) -> Option<String> {
     let others =
         [Family::Confluent, Family::ConfluentServer, Family::Bitnami, Family::Wurstmeister].map(of_family);
     let images = [style::of_variable(name)].into_iter().chain(others);
-    images.filter_map(|image| image.property(name, VersionSet::all())).find(|key| is_known(key))
+    images.filter_map(|image| image.key_for_variable(name, VersionSet::all())).find(|key| is_known(key))
 }
 
 fn is_known(name: &str) -> bool {

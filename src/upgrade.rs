@@ -160,12 +160,12 @@ fn nodes(
 
 /// The nodes whose disks would be refused: up to 3.6, Kafka stores a hand-made cluster id with another last letter.
 fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Settings) -> Vec<Diagnostic> {
-    let old = cluster_id::checking_releases();
+    let old = cluster_id::releases_requiring_uuid();
     let keeps_data = |node: &kraftlint_model::Node| {
         node.process.and_then(|at| before.process(at)).is_none_or(|s| !s.mounts.is_empty())
     };
     let formatted =
-        before.nodes.iter().filter(|node| node.is_kraft() && node.versions.within(old) && keeps_data(node));
+        before.nodes.iter().filter(|node| node.is_kraft() && node.versions.is_subset_of(old) && keeps_data(node));
     let formatted: HashSet<&str> = formatted.map(|node| node.name.as_str()).collect();
     let refusal = |node: &kraftlint_model::Node| {
         // A container formats at each start. Elsewhere, the server runs on with the id on its disk.
@@ -180,7 +180,7 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
         Some(finding.severity(Severity::Error).node(&node.name).key("cluster.id"))
     };
     let upgraded =
-        after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
+        after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.intersects(old));
     let is_wanted = |node: &&kraftlint_model::Node| {
         settings.at(config_scope::of_node(&report.sources, node)).wants(Code::KL132)
     };
@@ -308,7 +308,7 @@ pub(crate) fn new_defaults(
         }
         let (was, is) = default(node, key).zip(default(then, key))?;
         let why: Vec<&KeyChange> = why(key, node.versions, then.versions).collect();
-        if was == is || why.last().is_some_and(|change| change.is_same()) {
+        if was == is || why.last().is_some_and(|change| change.is_equivalent_default()) {
             return None;
         }
         Some(NewDefault {
@@ -330,7 +330,7 @@ fn is_public(key: &str, versions: VersionSet) -> bool {
     // A new default is always listed if its effect is known.
     let told =
         catalog::key_changes(ConfigScope::Server, key).any(|change| change.kind == ChangeKind::Default);
-    versions.within(public) && (told || !versions.within(deprecated))
+    versions.is_subset_of(public) && (told || !versions.is_subset_of(deprecated))
 }
 
 /// The node's default for a key; `None` if the node sets the key or may set it.
@@ -354,8 +354,8 @@ fn why(key: &str, from: VersionSet, to: VersionSet) -> impl Iterator<Item = &'st
 const OLDEST_FOR_4: VersionNumbers = (3, 3, 0);
 
 fn is_too_far(nodes: &[Node], to: VersionSet) -> bool {
-    let is_too_old = |node: &Node| node.is_told && node.from.within(VersionSet::before(OLDEST_FOR_4));
-    to.within(VersionSet::since((4, 0, 0))) && nodes.iter().any(is_too_old)
+    let is_too_old = |node: &Node| node.is_told && node.from.is_subset_of(VersionSet::before(OLDEST_FOR_4));
+    to.is_subset_of(VersionSet::since((4, 0, 0))) && nodes.iter().any(is_too_old)
 }
 
 fn notes(nodes: &[Node], to: VersionSet) -> Vec<String> {

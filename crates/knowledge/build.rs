@@ -1,6 +1,7 @@
 //! Turns catalog/* into `$OUT_DIR/catalog.rs`: static tables, so that the program parses nothing when it starts.
 //!
-//! `src/kafka/catalog/mod.rs` includes the result and defines its types. A line that cannot be read stops the build with its file and number.
+//! `src/kafka/catalog/mod.rs` includes the result and defines its types.
+//! A line that cannot be read stops the build with its file and number.
 
 #![allow(
     clippy::exit,
@@ -19,6 +20,7 @@ mod letter_bag;
 
 use letter_bag::letter_bag;
 
+// These tables pair a word in the catalog with the name of its Rust variant.
 const SCOPES: [(&str, &str); 5] = [
     ("server", "Server"),
     ("topic", "Topic"),
@@ -41,12 +43,26 @@ const TYPES: [(&str, &str); 9] = [
 
 const IMPORTANCES: [(&str, &str); 3] = [("HIGH", "High"), ("MEDIUM", "Medium"), ("LOW", "Low")];
 
-/// One line of configs.tsv: one definition of one key.
-struct Row {
-    name: String,
-    first_release: usize,
-    /// The definition as Rust source.
-    source: String,
+fn main() {
+    let Some(out_dir) = std::env::var_os("OUT_DIR") else { return };
+    let out_dir = Path::new(&out_dir);
+    // With relative paths, cargo watches the files of the checkout that it builds, even if two checkouts share a target folder.
+    let folder = Path::new("catalog");
+    let releases = read_releases(&folder.join("releases.txt"));
+
+    let mut texts = Texts::default();
+    let mut out = String::from("// Written by build.rs out of catalog.\n\n");
+    write_releases(&releases, &mut out);
+    write_configs(&folder.join("configs.tsv"), &releases, &mut texts, &mut out);
+    write_classes(&folder.join("classes.tsv"), &releases, &mut texts, &mut out);
+    write_dynamic(&folder.join("dynamic.tsv"), &releases, &mut texts, &mut out);
+    write_extra(&folder.join("extra.tsv"), &mut out);
+    write_key_changes(&folder.join("key-changes.tsv"), &releases, &mut out);
+    let _ =
+        writeln!(out, "\n/// What every [`TableStr`] is a piece of.\nstatic TEXTS: &str = {:?};", texts.all);
+
+    write(&out_dir.join("catalog.rs"), &out);
+    write(&out_dir.join("levels.rs"), &levels_source(&folder.join("levels.tsv"), &releases));
 }
 
 /// One line of a table, for error messages.
@@ -58,7 +74,7 @@ struct Line<'a> {
 }
 
 impl Line<'_> {
-    fn refuse(&self, why: &str) -> ! {
+    fn reject(&self, why: &str) -> ! {
         fail(&format!("{}:{}: {why}: {:?}", self.path.display(), self.number, self.text))
     }
 }
@@ -69,40 +85,46 @@ fn fail(message: &str) -> ! {
     std::process::exit(1)
 }
 
-fn main() {
-    let Some(out_dir) = std::env::var_os("OUT_DIR") else { return };
-    let out_dir = Path::new(&out_dir);
-    // With relative paths, cargo watches the files of the checkout that it builds, even if two checkouts share a target folder.
-    let folder = Path::new("catalog");
-    let releases = read_releases(&folder.join("releases.txt"));
-
-    let mut texts = Texts::default();
-    let mut rows: [Vec<Row>; SCOPES.len()] = Default::default();
-    // Lower-cased name, then name → in which releases each scope has it.
-    let mut names: BTreeMap<(String, String), [u64; SCOPES.len()]> = BTreeMap::new();
-    read_table(&folder.join("configs.tsv"), 8, |line, columns| {
-        let scope = position(&SCOPES, columns[0], line, "unknown scope");
-        let name = unescape(columns[1], line);
-        let mask = release_mask(columns[2], &releases, line);
-        let masks = names.entry((name.to_ascii_lowercase(), name.clone())).or_default();
-        if masks[scope] & mask != 0 {
-            line.refuse("two definitions of one key in one release");
-        }
-        masks[scope] |= mask;
-        rows[scope].push(Row {
-            first_release: mask.trailing_zeros() as usize,
-            source: definition(scope, &name, mask, columns, line, &mut texts),
-            name,
-        });
-    });
-
-    let mut out = String::from("// Written by build.rs out of catalog.\n\n");
+fn write_releases(releases: &[String], out: &mut String) {
     let _ = writeln!(out, "/// The releases that the catalog knows, oldest first.");
     let _ = writeln!(out, "pub const RELEASES: &[&str] = &{releases:?};\n");
     let numbers: Vec<String> =
         releases.iter().map(|release| format!("({})", release.replace('.', ", "))).collect();
     let _ = writeln!(out, "/// Their major, minor and patch numbers.");
     let _ = writeln!(out, "pub const NUMBERS: &[(u32, u32, u32)] = &[{}];\n", numbers.join(", "));
+}
+
+/// One line of configs.tsv: one definition of one key.
+struct Row {
+    name: String,
+    first_release: usize,
+    /// The definition as Rust source.
+    source: String,
+}
+
+/// The bit mask of the releases that have a key in each scope, by the key's lower-case name and then its exact name.
+type ReleasesByKey = BTreeMap<(String, String), [u64; SCOPES.len()]>;
+
+/// Writes a table of definitions for each scope, and the table of all key names.
+fn write_configs(path: &Path, releases: &[String], texts: &mut Texts, out: &mut String) {
+    let mut rows: [Vec<Row>; SCOPES.len()] = Default::default();
+    let mut names = ReleasesByKey::new();
+    read_table(path, |line, [scope, name, ranges, properties @ ..]: [&str; 8]| {
+        let scope = position(&SCOPES, scope, line, "unknown scope");
+        let name = unescape(name, line);
+        let mask = release_mask(ranges, releases, line);
+        let masks = names.entry((name.to_ascii_lowercase(), name.clone())).or_default();
+        if masks[scope] & mask != 0 {
+            line.reject("two definitions of one key in one release");
+        }
+        masks[scope] |= mask;
+        rows[scope].push(Row {
+            first_release: mask.trailing_zeros() as usize,
+            source: definition_source(scope, &name, mask, properties, line, texts),
+            name,
+        });
+    });
+
     for ((_, variant), rows) in SCOPES.iter().zip(&mut rows) {
         rows.sort_by(|a, b| (a.name.as_bytes(), a.first_release).cmp(&(b.name.as_bytes(), b.first_release)));
         let _ = writeln!(out, "static {}: &[ConfigDef] = &[", variant.to_uppercase());
@@ -111,59 +133,53 @@ fn main() {
         }
         let _ = writeln!(out, "];\n");
     }
+    write_names(&names, texts, out);
+}
+
+fn write_names(names: &ReleasesByKey, texts: &mut Texts, out: &mut String) {
     let _ = writeln!(out, "static NAMES: &[PreparedKey] = &[");
-    for ((lower, name), masks) in &names {
+    for ((lower, name), masks) in names {
         let releases = masks.map(|mask| format!("{mask:#x}")).join(", ");
         let bag = letter_bag(lower.as_bytes());
+        let (name, lower) = (texts.add(name), texts.add(lower));
         let _ = writeln!(
             out,
-            "    PreparedKey {{ name: {}, lower: {}, bag: {bag:#x}, releases: [{releases}] }},",
-            texts.add(name),
-            texts.add(lower)
+            "    PreparedKey {{ name: {name}, lower: {lower}, bag: {bag:#x}, releases: [{releases}] }},"
         );
     }
     let _ = writeln!(out, "];\n");
-    write_classes(&folder.join("classes.tsv"), &releases, &mut texts, &mut out);
-    write_dynamic(&folder.join("dynamic.tsv"), &releases, &mut texts, &mut out);
-    write_extra(&folder.join("extra.tsv"), &mut out);
-    write_key_changes(&folder.join("key-changes.tsv"), &releases, &mut out);
-    let _ =
-        writeln!(out, "\n/// What every [`TableStr`] is a piece of.\nstatic TEXTS: &str = {:?};", texts.all);
-
-    write(&out_dir.join("catalog.rs"), &out);
-    write(&out_dir.join("levels.rs"), &levels(&folder.join("levels.tsv"), &releases));
 }
 
 fn write(target: &Path, text: &str) {
     fs::write(target, text).unwrap_or_else(|error| fail(&format!("{}: {error}", target.display())));
 }
 
-/// The levels of features, as `src/kafka/storage_tool/levels.rs` includes them.
-fn levels(path: &Path, releases: &[String]) -> String {
+/// Returns the table of feature levels, as `src/kafka/storage_tool/levels.rs` includes it.
+fn levels_source(path: &Path, releases: &[String]) -> String {
     let mut out = String::from("// Written by build.rs out of catalog.\n\nstatic LEVELS: &[Level] = &[\n");
-    read_table(path, 7, |line, columns| {
+    read_table(path, |line, [feature, number, name, since, needs, stable, unstable]| {
         let level = |text: &str| -> i16 {
-            text.parse().unwrap_or_else(|_| line.refuse("a level that is not a number"))
+            text.parse().unwrap_or_else(|_| line.reject("a level that is not a number"))
         };
-        let written = |text: &str| if text == "-" { String::new() } else { text.to_owned() };
+        let text_or_empty = |text: &str| if text == "-" { String::new() } else { text.to_owned() };
         let mask = |text: &str| if text == "-" { 0 } else { release_mask(text, releases, line) };
-        let since = if columns[3] == "-" { 0 } else { level(columns[3]) };
-        let needs: Vec<(String, i16)> = written(columns[4])
+        let since = if since == "-" { 0 } else { level(since) };
+        let needs: Vec<(String, i16)> = text_or_empty(needs)
             .split(',')
             .filter(|need| !need.is_empty())
             .map(|need| match need.split_once('=') {
                 Some((feature, wanted)) => (feature.to_owned(), level(wanted)),
-                None => line.refuse("a need without a level"),
+                None => line.reject("a need without a level"),
             })
             .collect();
         let _ = writeln!(
             out,
             "    Level {{ feature: {:?}, level: {}, name: {:?}, since: {since}, needs: &{needs:?}, stable: {:#x}, unstable: {:#x} }},",
-            columns[0],
-            level(columns[1]),
-            written(columns[2]),
-            mask(columns[5]),
-            mask(columns[6]),
+            feature,
+            level(number),
+            text_or_empty(name),
+            mask(stable),
+            mask(unstable),
         );
     });
     out.push_str("];\n");
@@ -174,18 +190,19 @@ fn levels(path: &Path, releases: &[String]) -> String {
 #[derive(Default)]
 struct Texts {
     all: String,
-    known: BTreeMap<String, String>,
+    /// The source of the `TableStr` for each text in `all`.
+    sources: BTreeMap<String, String>,
 }
 
 impl Texts {
-    /// The source of a `TableStr`.
+    /// Stores `text` unless it is already there, and returns the source of its `TableStr`.
     fn add(&mut self, text: &str) -> String {
-        if let Some(known) = self.known.get(text) {
+        if let Some(known) = self.sources.get(text) {
             return known.clone();
         }
         let source = format!("TableStr {{ start: {}, length: {} }}", self.all.len(), text.len());
         self.all.push_str(text);
-        self.known.insert(text.to_owned(), source.clone());
+        self.sources.insert(text.to_owned(), source.clone());
         source
     }
 }
@@ -202,10 +219,10 @@ fn read_releases(path: &Path) -> Vec<String> {
         let mut numbers = text.split('.');
         let well_formed = numbers.by_ref().take(3).filter(|part| part.parse::<u8>().is_ok()).count() == 3;
         if !well_formed || numbers.next().is_some() {
-            line.refuse("not a release");
+            line.reject("not a release");
         }
         if releases.iter().any(|known| known == text) {
-            line.refuse("a release twice");
+            line.reject("a release twice");
         }
         releases.push(text.to_owned());
     }
@@ -216,26 +233,27 @@ fn read_releases(path: &Path) -> Vec<String> {
     releases
 }
 
-/// Calls `row` with each line that is not a comment, split at tabs into exactly `columns` columns.
-fn read_table(path: &Path, columns: usize, mut row: impl FnMut(Line, &[&str])) {
+/// Calls `row` with each line that is not a comment, split at tabs into exactly `COLUMNS` columns.
+fn read_table<const COLUMNS: usize>(path: &Path, mut row: impl FnMut(Line, [&str; COLUMNS])) {
     for (index, text) in read(path).lines().enumerate() {
         if text.starts_with('#') {
             continue;
         }
         let line = Line { path, number: index + 1, text };
         let cells: Vec<&str> = text.split('\t').collect();
-        if cells.len() != columns {
-            line.refuse(&format!("{} columns instead of {columns}", cells.len()));
-        }
-        row(line, &cells);
+        let Ok(columns) = cells.as_slice().try_into() else {
+            line.reject(&format!("{} columns instead of {COLUMNS}", cells.len()));
+        };
+        row(line, columns);
     }
 }
 
+/// Returns the index of `word` in `table`, or stops the build with the message `why`.
 fn position(table: &[(&str, &str)], word: &str, line: Line, why: &str) -> usize {
-    table.iter().position(|(name, _)| *name == word).unwrap_or_else(|| line.refuse(why))
+    table.iter().position(|(name, _)| *name == word).unwrap_or_else(|| line.reject(why))
 }
 
-/// `\t`, `\n`, `\r` and `\\` to the characters they mean.
+/// Decodes the escapes `\t`, `\n`, `\r` and `\\`.
 fn unescape(cell: &str, line: Line) -> String {
     let mut text = String::new();
     let mut characters = cell.chars();
@@ -246,7 +264,7 @@ fn unescape(cell: &str, line: Line) -> String {
                 Some('n') => '\n',
                 Some('r') => '\r',
                 Some('\\') => '\\',
-                _ => line.refuse("unknown escape"),
+                _ => line.reject("unknown escape"),
             },
             other => other,
         });
@@ -254,10 +272,10 @@ fn unescape(cell: &str, line: Line) -> String {
     text
 }
 
-/// `3.0.0-3.2.3,3.9.2,4.0.0-` as bits, bit i = release i.
+/// Converts ranges such as `3.0.0-3.2.3,3.9.2,4.0.0-` to a bit mask, where bit i is for `releases[i]`.
 fn release_mask(cell: &str, releases: &[String], line: Line) -> u64 {
     let index = |release: &str| -> usize {
-        releases.iter().position(|known| known == release).unwrap_or_else(|| line.refuse("unknown release"))
+        releases.iter().position(|known| known == release).unwrap_or_else(|| line.reject("unknown release"))
     };
     let mut mask = 0;
     for range in cell.split(',') {
@@ -267,7 +285,7 @@ fn release_mask(cell: &str, releases: &[String], line: Line) -> u64 {
             Some((first, last)) => (index(first), index(last)),
         };
         if first > last {
-            line.refuse("a range that runs backwards");
+            line.reject("a range that runs backwards");
         }
         for release in first..=last {
             mask |= 1 << release;
@@ -276,48 +294,48 @@ fn release_mask(cell: &str, releases: &[String], line: Line) -> u64 {
     mask
 }
 
-fn definition(
+fn definition_source(
     scope: usize,
     name: &str,
     mask: u64,
-    columns: &[&str],
+    [ty, default, validator, importance, flags]: [&str; 5],
     line: Line,
     texts: &mut Texts,
 ) -> String {
-    let ty = TYPES[position(&TYPES, columns[3], line, "unknown type")].1;
-    let default = match columns[4] {
+    let ty = TYPES[position(&TYPES, ty, line, "unknown type")].1;
+    let default = match default {
         "<required>" => "Required".to_owned(),
         "<null>" => "Null".to_owned(),
         text => format!("Value({})", texts.add(&unescape(text, line))),
     };
-    let importance = IMPORTANCES[position(&IMPORTANCES, columns[6], line, "unknown importance")].1;
-    let (internal, deprecated) = match columns[7] {
+    let importance = IMPORTANCES[position(&IMPORTANCES, importance, line, "unknown importance")].1;
+    let (internal, deprecated) = match flags {
         "-" => (false, false),
         "internal" => (true, false),
         "deprecated" => (false, true),
         "internal,deprecated" => (true, true),
-        _ => line.refuse("unknown flags"),
+        _ => line.reject("unknown flags"),
     };
     format!(
         "ConfigDef {{ name: {}, scope: ConfigScope::{}, ty: ConfigType::{ty}, default: DefaultValue::{default}, validator: {}, \
          importance: ConfigImportance::{importance}, internal: {internal}, deprecated: {deprecated}, releases: {mask:#x} }}",
         texts.add(name),
         SCOPES[scope].1,
-        texts.add(&unescape(columns[5], line)),
+        texts.add(&unescape(validator, line)),
     )
 }
 
 fn write_classes(path: &Path, releases: &[String], texts: &mut Texts, out: &mut String) {
     let mut classes: BTreeMap<String, String> = BTreeMap::new();
-    read_table(path, 3, |line, columns| {
+    read_table(path, |line, [class, kinds, ranges]| {
         let source = format!(
             "KafkaClass {{ name: {}, kinds: {}, releases: {:#x} }}",
-            texts.add(columns[0]),
-            texts.add(columns[1]),
-            release_mask(columns[2], releases, line)
+            texts.add(class),
+            texts.add(kinds),
+            release_mask(ranges, releases, line)
         );
-        if classes.insert(columns[0].to_owned(), source).is_some() {
-            line.refuse("a class twice");
+        if classes.insert(class.to_owned(), source).is_some() {
+            line.reject("a class twice");
         }
     });
     let _ = writeln!(out, "static CLASSES: &[KafkaClass] = &[");
@@ -329,9 +347,9 @@ fn write_classes(path: &Path, releases: &[String], texts: &mut Texts, out: &mut 
 
 fn write_dynamic(path: &Path, releases: &[String], texts: &mut Texts, out: &mut String) {
     let _ = writeln!(out, "static DYNAMIC: &[(TableStr, u64)] = &[");
-    read_table(path, 2, |line, columns| {
-        let mask = release_mask(columns[1], releases, line);
-        let _ = writeln!(out, "    ({}, {mask:#x}),", texts.add(columns[0]));
+    read_table(path, |line, [key, ranges]| {
+        let mask = release_mask(ranges, releases, line);
+        let _ = writeln!(out, "    ({}, {mask:#x}),", texts.add(key));
     });
     let _ = writeln!(out, "];\n");
 }
@@ -340,16 +358,16 @@ fn write_extra(path: &Path, out: &mut String) {
     let kinds = [("key", "EXTRA_KEYS"), ("prefix", "EXTRA_PREFIXES"), ("suffix", "EXTRA_SUFFIXES")];
     let mut tables: [Vec<String>; 3] = Default::default();
     let mut whys = BTreeMap::new();
-    read_table(path, 3, |line, columns| {
-        let table = &mut tables[position(&kinds, columns[0], line, "unknown kind")];
-        let text = columns[1].to_owned();
-        if text.is_empty() || columns[2].is_empty() {
-            line.refuse("an empty column");
+    read_table(path, |line, [kind, pattern, why]| {
+        let table = &mut tables[position(&kinds, kind, line, "unknown kind")];
+        let text = pattern.to_owned();
+        if text.is_empty() || why.is_empty() {
+            line.reject("an empty column");
         }
         if table.contains(&text) {
-            line.refuse("a text twice");
+            line.reject("a text twice");
         }
-        whys.insert(text.clone(), columns[2].to_owned());
+        whys.insert(text.clone(), why.to_owned());
         table.push(text);
     });
     let whys: Vec<_> = whys.into_iter().collect();
@@ -370,19 +388,19 @@ fn write_key_changes(path: &Path, releases: &[String], out: &mut String) {
         ("fallback", "Fallback"),
     ];
     let mut rows: Vec<(String, usize, String)> = Vec::new();
-    read_table(path, 6, |line, columns| {
-        let scope = SCOPES[position(&SCOPES, columns[0], line, "unknown scope")].1;
-        let at = position(&key_changes, columns[2], line, "unknown change");
-        let mask = if columns[3] == "-" { 0 } else { release_mask(columns[3], releases, line) };
-        if columns[1].is_empty() || columns[4].is_empty() || columns[5].is_empty() {
-            line.refuse("an empty column");
+    read_table(path, |line, [scope, key, kind, ranges, instead, why]| {
+        let scope = SCOPES[position(&SCOPES, scope, line, "unknown scope")].1;
+        let kind_index = position(&key_changes, kind, line, "unknown change");
+        let mask = if ranges == "-" { 0 } else { release_mask(ranges, releases, line) };
+        if key.is_empty() || instead.is_empty() || why.is_empty() {
+            line.reject("an empty column");
         }
-        let instead = if columns[4] == "-" { "" } else { columns[4] };
+        let successor = successor_source(instead);
         let source = format!(
-            "KeyChange {{ scope: ConfigScope::{scope}, key: {:?}, kind: ChangeKind::{}, releases: {mask:#x}, instead: {instead:?}, why: {:?} }}",
-            columns[1], key_changes[at].1, columns[5]
+            "KeyChange {{ scope: ConfigScope::{scope}, key: {:?}, kind: ChangeKind::{}, releases: {mask:#x}, successor: KeySuccessor::{successor}, why: {:?} }}",
+            key, key_changes[kind_index].1, why
         );
-        rows.push((columns[1].to_owned(), line.number, source));
+        rows.push((key.to_owned(), line.number, source));
     });
     rows.sort();
     let _ = writeln!(out, "static KEY_CHANGES: &[KeyChange] = &[");
@@ -394,4 +412,14 @@ fn write_key_changes(path: &Path, releases: &[String], out: &mut String) {
         let _ = writeln!(out, "    {source},");
     }
     let _ = writeln!(out, "];");
+}
+
+/// Returns the source of the `KeySuccessor` variant for a cell in the column `instead` of key-changes.tsv.
+fn successor_source(cell: &str) -> String {
+    match cell.strip_prefix('=') {
+        Some("") => "EquivalentDefault".to_owned(),
+        Some(key) => format!("NewName({key:?})"),
+        None if cell == "-" => "Keys(&[])".to_owned(),
+        None => format!("Keys(&{:?})", Vec::from_iter(cell.split_ascii_whitespace())),
+    }
 }

@@ -114,8 +114,8 @@ pub(super) fn run(args: &CheckArgs) -> Result<Outcome, CommandError> {
             note(&output::plain(&line));
         }
         for file in &report.files {
-            let used = if file.used { "" } else { "not used: " };
-            note(&output::plain(&format!("{}: {used}{}", file.path, file.what)));
+            let used = if file.is_used { "" } else { "not used: " };
+            note(&output::plain(&format!("{}: {used}{}", file.path, file.description)));
         }
     }
 
@@ -313,13 +313,13 @@ pub(super) fn nothing_found(input: &RunInput, report: &Report) -> Outcome {
              that also contains its inventory or chart",
             first.path
         ),
-        [one] => format!("{} was examined ({}) but configures no Kafka server or client", one.path, one.what),
+        [one] => format!("{} was examined ({}) but configures no Kafka server or client", one.path, one.description),
         [first, ..] => format!(
             "{} files were examined, such as {} ({}), but none was recognised as Kafka server or client \
              configuration; --show-files lists them",
             report.files.len(),
             first.path,
-            first.what
+            first.description
         ),
     };
     note(&output::plain(&format!("kraftlint: no Kafka configuration found in {called}: {why}")));

@@ -101,7 +101,7 @@ fn unknown(name: &str) -> CommandError {
         ));
     }
     let typed = one_variable(name).unwrap_or_else(|| name.to_owned());
-    let near = catalog::similar(&typed, SUGGESTIONS);
+    let near = catalog::similar_keys(&typed, SUGGESTIONS);
     let near: Vec<String> = near.iter().map(|key| format!("`{key}`")).collect();
     match near.split_last() {
         Some((last, [])) => CommandError(format!("there is no key `{shown}`, did you mean {last}?")),
@@ -119,7 +119,7 @@ fn unknown(name: &str) -> CommandError {
 
 /// What a variable becomes, whoever reads it.
 fn one_variable(name: &str) -> Option<String> {
-    style::of_variable(name).property(name, VersionSet::all())
+    style::of_variable(name).key_for_variable(name, VersionSet::all())
 }
 
 #[cfg(test)]

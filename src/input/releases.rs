@@ -98,9 +98,9 @@ fn homes_if_named(revision: &Revision, node: &Node) -> Vec<String> {
 /// The tags of the user's own image may only look like releases. They probably do if the setting fits neither.
 fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String> {
     let (was, is, set) = (named(old)?, named(new)?, settings.kafka_version?);
-    let image = &new.evidence.first().filter(|evidence| evidence.witness == ReleaseEvidenceKind::Tag)?.words;
-    let is_own = !new.image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
-    if !is_own || was == is || set.meets(was.or(is)) {
+    let image = &new.release_evidence.first().filter(|evidence| evidence.kind == ReleaseEvidenceKind::Tag)?.text;
+    let is_own = !new.is_image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
+    if !is_own || was == is || set.intersects(was.or(is)) {
         return None;
     }
 
@@ -118,7 +118,7 @@ fn about_setting(settings: &Settings, earlier: &dyn Files) -> Option<String> {
     let (file, was) =
         settings.file.iter().chain(extended).find_map(|file| Some((file, in_earlier(&file.name)?)))?;
     let is = settings.kafka_version?;
-    if was.meets(is) || releases::in_file(&file.text) == Some(was) {
+    if was.intersects(is) || releases::in_file(&file.text) == Some(was) {
         return None;
     }
 

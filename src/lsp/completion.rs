@@ -103,7 +103,7 @@ fn place<'m>(
     }
 
     let file = sources.find(name)?;
-    let document = model.documents.iter().find(|document| document.file == file);
+    let document = model.property_files.iter().find(|document| document.file == file);
     if let Some(PropertyFileKind::Client(kind)) = document.map(|document| document.kind) {
         return Some(Place { scope: kind.scope()?, ..Place::default() });
     }
@@ -125,7 +125,7 @@ impl Place<'_> {
             Some(name) => {
                 let key = match context.form {
                     EntrySyntax::Properties | EntrySyntax::Config(_) => Some(name.clone()),
-                    _ => self.image().property(name, self.versions),
+                    _ => self.image().key_for_variable(name, self.versions),
                 };
                 key.map(|key| self.values(&key)).unwrap_or_default()
             }
@@ -135,7 +135,7 @@ impl Place<'_> {
 
     /// The variables of an unknown image are named as those of Apache's.
     fn image(&self) -> &'static ImageFacts {
-        self.node.map(|node| node.image.facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
+        self.node.map(|node| node.image.facts).filter(|image| !image.is_unknown()).unwrap_or(style::default_convention())
     }
 
     /// The newest definition of a key that one of the releases has.
@@ -151,7 +151,7 @@ impl Place<'_> {
             let def = self.def(key).filter(|def| !def.internal)?;
             let text = match form {
                 EntrySyntax::Properties | EntrySyntax::Config(_) => key.to_owned(),
-                _ => self.image().variable(key, self.versions)?,
+                _ => self.image().variable_for_key(key, self.versions)?,
             };
             Some(Choice { text, about: key::now(key, def), is_deprecated: deprecated(key) })
         };
@@ -191,7 +191,7 @@ impl Place<'_> {
                 add("true", "");
                 add("false", "");
             }
-            history::accepted(def).iter().for_each(|value| add(value, ""));
+            history::listed_values(def).iter().for_each(|value| add(value, ""));
             add(def.default.value().unwrap_or(""), "Kafka's default");
         }
         if !mask::is_secret_key(key) && !matches!(key, "node.id" | "broker.id") {

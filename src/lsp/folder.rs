@@ -253,7 +253,7 @@ fn is_bystander(name: &str, texts: [&[u8]; 2], whole: &EditorCheck, ties: &FileT
     let [old, new] = texts.map(|text| FileContent::decode(text).as_str().to_ascii_lowercase());
     let [old_lines, new_lines]: [BTreeSet<&str>; 2] = [old.lines().collect(), new.lines().collect()];
     let has_word = |text: &str| WORDS.iter().any(|word| text.contains(word));
-    let is_unused = whole.report.files.iter().any(|file| file.path == name && !file.used);
+    let is_unused = whole.report.files.iter().any(|file| file.path == name && !file.is_used);
     let is_near = |other: &str| other == name || !is_unused && path::parent(other) == path::parent(name);
     if ties.involved().any(is_near) || !is_unused && has_word(&old) {
         return false;

@@ -122,7 +122,7 @@ impl<'r> FileTies<'r> {
         region.above = region.paths().flat_map(path::folders_above).map(str::to_owned).collect();
         let in_clusters: HashSet<&str> = self.groups.iter().take(self.clusters).flatten().copied().collect();
         let others =
-            self.report.files.iter().filter(|file| file.used && !in_clusters.contains(file.path.as_str()));
+            self.report.files.iter().filter(|file| file.is_used && !in_clusters.contains(file.path.as_str()));
         let beside = others.filter(|file| region.above.contains(self.model.setup(&file.path)));
         region.beside = beside.map(|file| file.path.clone()).collect();
         region

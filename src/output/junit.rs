@@ -57,7 +57,7 @@ fn clean(report: &Report) -> BTreeSet<&str> {
     let labels = report.diagnostics.iter().flat_map(Diagnostic::labels);
     let mut mentioned = BTreeSet::new();
     mentioned.extend(labels.map(|(l, _)| report.sources.name(l.span.file)));
-    let used = report.files.iter().filter(|f| f.used).map(|f| f.path.as_str());
+    let used = report.files.iter().filter(|f| f.is_used).map(|f| f.path.as_str());
     used.filter(|path| !mentioned.contains(path)).collect()
 }
 
@@ -118,7 +118,7 @@ mod tests {
     use kraftlint_model::files::note::FileNote;
 
     fn read(path: &str) -> FileNote {
-        FileNote { path: path.to_owned(), used: true, what: "server properties".to_owned() }
+        FileNote { path: path.to_owned(), is_used: true, description: "server properties".to_owned() }
     }
 
     #[test]

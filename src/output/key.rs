@@ -145,7 +145,7 @@ impl Page<'_> {
 
 fn variables(key: &str, page: &Page<'_>, out: &mut String) {
     let is_servers = !catalog::defs(ConfigScope::Server, without_prefix(key).1).is_empty();
-    let variable = |family| of_family(family).variable(key, VersionSet::all());
+    let variable = |family| of_family(family).variable_for_key(key, VersionSet::all());
     let named = [(Family::Apache, "Apache, Confluent"), (Family::Bitnami, "Bitnami")];
     let names: Vec<String> = named
         .into_iter()
@@ -175,7 +175,7 @@ fn history(key: &str, scopes: &[ConfigScope], page: &Page<'_>, out: &mut String)
         page.heading(out, &title(&names));
         out.push_str(body);
         for scope in scopes {
-            if let Some(link) = history::documentation(*scope, key, VersionSet::all()) {
+            if let Some(link) = history::documentation_url(*scope, key, VersionSet::all()) {
                 page.dim(out, 2, &link);
             }
         }
@@ -209,13 +209,13 @@ fn of_scope(scope: ConfigScope, key: &str, page: &Page<'_>, out: &mut String) {
     }
     match scope {
         ConfigScope::Topic => {
-            if let Some(server) = catalog::broker_default(key) {
+            if let Some(server) = catalog::server_key_for_topic_key(key) {
                 page.line(out, 2, &format!("Topics that do not set it use the brokers' {server}."));
             }
         }
         ConfigScope::Server => {
             let topics =
-                catalog::keys(ConfigScope::Topic).find(|topic| catalog::broker_default(topic) == Some(key));
+                catalog::keys(ConfigScope::Topic).find(|topic| catalog::server_key_for_topic_key(topic) == Some(key));
             if let Some(topic) = topics {
                 page.line(out, 2, &format!("A topic can override it with {topic}."));
             }
@@ -233,7 +233,7 @@ fn of_scope(scope: ConfigScope, key: &str, page: &Page<'_>, out: &mut String) {
 
 /// `log.dir is used`, `log.retention.minutes is used, then log.retention.hours`.
 fn counts(change: &catalog::KeyChange) -> String {
-    let keys: Vec<&str> = change.instead().collect();
+    let keys: Vec<&str> = change.replacements().collect();
     match keys.split_first() {
         Some((first, [])) => format!("{first} is used"),
         Some((first, rest)) => format!("{first} is used, then {}", rest.join(", then ")),
@@ -308,7 +308,7 @@ fn change(scope: ConfigScope, key: &str, before: Option<&KeyHistoryStep>, step: 
 
 /// How the accepted values of two definitions differ.
 fn taken(old: &ConfigDef, new: &ConfigDef) -> Option<String> {
-    let (was, is) = (history::words(old), history::words(new));
+    let (was, is) = (history::describe_validator(old), history::describe_validator(new));
     if was == is {
         return None;
     }
@@ -342,7 +342,7 @@ fn taken(old: &ConfigDef, new: &ConfigDef) -> Option<String> {
 }
 
 fn instead(change: &catalog::KeyChange) -> String {
-    let keys: Vec<&str> = change.instead().filter(|key| !change.why.contains(key)).collect();
+    let keys: Vec<&str> = change.replacements().filter(|key| !change.why.contains(key)).collect();
     if keys.is_empty() { String::new() } else { format!("; use {}", keys.join(" and ")) }
 }
 
@@ -373,7 +373,7 @@ pub(crate) fn in_release(key: &str, releases: VersionSet) -> Option<String> {
 /// The link to its documentation for the newest of `releases`.
 pub(crate) fn link(key: &str, releases: VersionSet) -> Option<String> {
     let (_, own) = without_prefix(key);
-    history::documentation(scope_of(own)?, own, releases)
+    history::documentation_url(scope_of(own)?, own, releases)
 }
 
 fn scope_of(key: &str) -> Option<ConfigScope> {
@@ -391,7 +391,7 @@ pub(crate) fn now(key: &str, def: &ConfigDef) -> String {
         ConfigType::Class => "a class name",
         ConfigType::Password => "a secret string",
     };
-    let words = history::words(def);
+    let words = history::describe_validator(def);
     let words = match words.strip_prefix("of ") {
         Some(list) if def.ty != ConfigType::List => format!(", one of {list}"),
         _ if words.is_empty() => String::new(),
@@ -515,7 +515,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> KeyInFiles {
 
     for client in &model.clients {
         let parts =
-            std::iter::once(&client.settings).chain(client.parts.iter().map(|(_, settings)| settings));
+            std::iter::once(&client.settings).chain(client.embedded_clients.iter().map(|(_, settings)| settings));
         for setting in parts.flat_map(KafkaSettings::iter).filter(|s| is_it(s.key())) {
             let place = place(Some(setting.value.span()), setting.origin.name(), &views);
             let text = setting.value.as_str().replace(HOLE, "${…}");

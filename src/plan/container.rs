@@ -46,7 +46,7 @@ pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
 fn compare_parts(pair: &mut NodeDifferences<'_, '_>) {
     let with_data = Vec::from_iter([pair.old, pair.new].into_iter().flat_map(mounts_with_data));
     let (old, new) = (parts(pair.old, &with_data), parts(pair.new, &with_data));
-    let units = pair.new.model().platform(pair.new.node.process).units();
+    let units = pair.new.model().platform(pair.new.node.process).size_notation();
 
     for subject in distinct(old.keys().chain(new.keys())) {
         let [was, is] = [&old, &new].map(|parts| parts.get(subject).unwrap_or(&EffectiveValue::Unset));

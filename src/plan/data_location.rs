@@ -5,7 +5,7 @@ use kraftlint_model::storage::disks::DataDir;
 
 pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let [old_dirs, new_dirs] = [pair.old, pair.new].map(|side| side.model().data_dirs(side.node));
-    for was in old_dirs.iter().filter(|dir| dir.may_last()) {
+    for was in old_dirs.iter().filter(|dir| dir.may_be_persistent()) {
         if new_dirs.iter().any(|is| was.is_same(is) == Some(true)) {
             continue;
         }

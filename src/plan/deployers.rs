@@ -19,7 +19,7 @@ pub(super) fn doubts<'r>(
     before: &IndexedRevision<'r>,
     after: &IndexedRevision<'r>,
 ) -> BTreeMap<String, String> {
-    if before.model.nodes.is_empty() && before.model.unread.is_empty() {
+    if before.model.nodes.is_empty() && before.model.unread_deployments.is_empty() {
         return BTreeMap::new();
     }
     let (old, new) = (&before.model.applied.deployers, &after.model.applied.deployers);

@@ -29,7 +29,7 @@ pub(super) fn about_node(pair: &mut NodeDifferences<'_, '_>, comparison: &PartCo
     let is_for_volume =
         pair.new.is_in_kubernetes() && differs(|subject| matches!(subject, InputSubject::Mount(_)));
     let has_other_image =
-        !pair.new.node.image_known && differs(|subject| subject.field_path() == Some("image"));
+        !pair.new.node.is_image_known && differs(|subject| subject.field_path() == Some("image"));
     if (old != new && !is_for_volume) || has_other_image || starts_otherwise(pair) {
         pair.doubts.extend(new.or(old));
     }
@@ -53,8 +53,8 @@ pub(super) fn about_node(pair: &mut NodeDifferences<'_, '_>, comparison: &PartCo
 }
 
 fn starts_otherwise(pair: &NodeDifferences<'_, '_>) -> bool {
-    let (old, new) = (&pair.old.node.handling, &pair.new.node.handling);
-    let runs_other_code = (old.code, old.commands) != (new.code, new.commands);
+    let (old, new) = (&pair.old.node.deploy_effects, &pair.new.node.deploy_effects);
+    let runs_other_code = (old.code_digest, old.commands_digest) != (new.code_digest, new.commands_digest);
     let is_followed = |difference| pair.parts.get(difference).is_some_and(|part| is_start_script(pair, part));
 
     pair.differences.iter().any(|difference| match &difference.subject {
@@ -67,15 +67,15 @@ fn starts_otherwise(pair: &NodeDifferences<'_, '_>) -> bool {
 }
 
 fn other_namespace(old: NodeInRevision<'_, '_>, new: NodeInRevision<'_, '_>) -> Option<String> {
-    let moved = deployer::moved(old.model().placement_of(old.node)?, new.model().placement_of(new.node)?)?;
+    let moved = deployer::find_namespace_move(old.model().placement_of(old.node)?, new.model().placement_of(new.node)?)?;
     Some(format!("the steps do not cover the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.
 fn unknown_settings(side: NodeInRevision<'_, '_>) -> Option<String> {
-    match &side.node.incomplete {
+    match &side.node.settings_gap {
         Some(gap) => Some(mask::mask_message(&gap.why).into_owned()),
-        None if !side.node.image_known => Some("an unknown image may add settings".to_owned()),
+        None if !side.node.is_image_known => Some("an unknown image may add settings".to_owned()),
         None => None,
     }
 }
@@ -85,7 +85,7 @@ fn programs_with_gaps(side: NodeInRevision<'_, '_>) -> BTreeSet<FileId> {
     let sources = side.sources();
     // The inputs have all of a manifest, apart from the statements of a template that was not rendered.
     if side.is_in_kubernetes() {
-        let file = side.node.incomplete.as_ref().map(|gap| gap.span.file);
+        let file = side.node.settings_gap.as_ref().map(|gap| gap.span.file);
         return file.into_iter().filter(|file| side.is_template(*file)).collect();
     }
 
@@ -93,7 +93,7 @@ fn programs_with_gaps(side: NodeInRevision<'_, '_>) -> BTreeSet<FileId> {
     let variables = side.process().into_iter().flat_map(|process| process.values().chain(&process.image));
     let holes = written.map(|setting| &setting.value).chain(variables).filter(|text| text.known().is_none());
 
-    let gap = side.node.incomplete.iter().map(|gap| gap.span.file);
+    let gap = side.node.settings_gap.iter().map(|gap| gap.span.file);
     let mut files: BTreeSet<FileId> =
         holes.map(|text| text.file()).chain(gap).map(|file| sources.template_of(file)).collect();
     files.retain(|file| {
@@ -145,8 +145,8 @@ fn files_with_nuls<'r>(revision: &IndexedRevision<'r>) -> impl Iterator<Item = &
 /// A line for each new command with which a container deletes topics or records, unless KL974 reports it. Applying the
 /// files runs it.
 pub(super) fn about_tools(before: &IndexedRevision<'_>, after: &IndexedRevision<'_>) -> Vec<String> {
-    let earlier: HashSet<&str> = deleting(before.model).map(|tool| tool.call.task.as_str()).collect();
-    let new = deleting(after.model).filter(|tool| !earlier.contains(tool.call.task.as_str()));
+    let earlier: HashSet<&str> = deleting(before.model).map(|tool| tool.call.other_arguments.as_str()).collect();
+    let new = deleting(after.model).filter(|tool| !earlier.contains(tool.call.other_arguments.as_str()));
     let findings = after.report.diagnostics.iter().filter(|finding| finding.code == Code::KL974);
     let new =
         new.filter(|tool| !findings.clone().any(|finding| tool.call.span.contains(finding.primary.span)));
@@ -159,7 +159,7 @@ pub(super) fn about_tools(before: &IndexedRevision<'_>, after: &IndexedRevision<
 
 fn deleting(model: &Model) -> impl Iterator<Item = &ToolInvocation> {
     let deletes = |tool: &&ToolInvocation| match by_name::without_sh(&tool.call.tool) {
-        "kafka-topics" => tool.call.task.contains("--delete") && !tool.call.task.contains("--delete-config"),
+        "kafka-topics" => tool.call.other_arguments.contains("--delete") && !tool.call.other_arguments.contains("--delete-config"),
         name => name == "kafka-delete-records",
     };
     model.tools.iter().filter(|tool| tool.process().is_some()).filter(deletes)

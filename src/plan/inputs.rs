@@ -148,7 +148,7 @@ struct Understood<'s, 'r> {
 impl<'s, 'r> Understood<'s, 'r> {
     fn new(side: NodeInRevision<'s, 'r>) -> Understood<'s, 'r> {
         let mut found = Understood { side, values: HashSet::default(), properties: HashMap::default() };
-        for setting in side.node.settings.iter().chain(&side.node.provided) {
+        for setting in side.node.settings.iter().chain(&side.node.provider_settings) {
             if setting.origin == SettingOrigin::Image || setting.value.known().is_none() {
                 continue;
             }

@@ -136,7 +136,7 @@ impl<'s, 'r> NodeDifferences<'s, 'r> {
 /// What the unknown parts of a value refer to. `None` if it has none, or if the platform chooses them.
 fn source_of(side: NodeInRevision<'_, '_>, key: &str, value: &EffectiveValue) -> Option<BTreeSet<String>> {
     let EffectiveValue::Set(text, span) = value else { return None };
-    if side.node.provided.iter().any(|setting| setting.key() == key) {
+    if side.node.provider_settings.iter().any(|setting| setting.key() == key) {
         return Some([text.clone()].into());
     }
     if !text.contains(HOLE)

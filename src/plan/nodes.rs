@@ -84,7 +84,7 @@ impl<'r> ComparedNodes<'r> {
 
         self.handlers.compare(&mut pair);
         let applying = pair.apply();
-        self.applying.insert(node.at, applying);
+        self.applying.insert(node.node_ref, applying);
         if applying.restarts() {
             self.restarts.push(node);
         }

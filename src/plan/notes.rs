@@ -146,7 +146,7 @@ pub(super) fn on_temporary_data(
 ) -> Option<String> {
     // The first step looks into their new directories.
     let looked_at: HashSet<NodeRef> = match order {
-        RolloutOrder::AllAtOnce(moved) => moved.iter().map(|log| log.new.at).collect(),
+        RolloutOrder::AllAtOnce(moved) => moved.iter().map(|log| log.new.node_ref).collect(),
         _ => HashSet::default(),
     };
 
@@ -156,7 +156,7 @@ pub(super) fn on_temporary_data(
         steps.iter().filter(|step| matches!(step.action, RolloutAction::Restart | RolloutAction::Start));
     for node in starts.flat_map(|step| &step.nodes) {
         let Some((old, new)) = node.before.zip(node.after) else { continue };
-        if looked_at.contains(&new.at) {
+        if looked_at.contains(&new.node_ref) {
             continue;
         }
         if cluster.erases_data_of(old, new) {

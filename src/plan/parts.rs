@@ -74,7 +74,7 @@ impl<'s, 'r> PartComparison<'s, 'r> {
 
     fn part(&self, name: &'r str, old: Option<&'r InputPart>, new: Option<&'r InputPart>) -> Changes<'r> {
         let Some(part) = new.or(old) else { return Vec::new() };
-        let takes = old.iter().chain(&new).map(|part| part.takes).max().unwrap_or(TakesEffect::Restart);
+        let takes = old.iter().chain(&new).map(|part| part.takes_effect).max().unwrap_or(TakesEffect::Restart);
         let (old, new) = (old.map(|part| &part.content), new.map(|part| &part.content));
 
         let place = match (old, new) {

@@ -78,7 +78,7 @@ impl RolloutPlanner<'_> {
         let restarts = refs(&self.nodes.restarts);
         let rolling = self
             .cluster
-            .rolling_with_priority(|node| restarts.contains(&node.at), &|node| self.order.goes_first(node));
+            .rolling_with_priority(|node| restarts.contains(&node.node_ref), &|node| self.order.goes_first(node));
         let full_stop_helps = !rolling.refusals.is_empty()
             && rolling.refusals.iter().all(|refusal| self.cluster.is_cured_by_full_stop(refusal));
 
@@ -168,7 +168,7 @@ impl RolloutPlanner<'_> {
         let scaled = refs(&self.nodes.scaled);
         steps.extend(
             self.cluster
-                .step(RolloutAction::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.at))),
+                .step(RolloutAction::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.node_ref))),
         );
         if steps.is_empty() && self.nodes.differences.is_empty() {
             return self.without_changed_nodes();
@@ -316,5 +316,5 @@ fn without_steps(verdict: PlanVerdict, notes: Vec<String>) -> Rollout {
 }
 
 fn refs(nodes: &[&Node]) -> HashSet<NodeRef> {
-    nodes.iter().map(|node| node.at).collect()
+    nodes.iter().map(|node| node.node_ref).collect()
 }

@@ -20,7 +20,7 @@ type Table<'k> = BTreeMap<&'k str, (EffectiveValue, EffectiveValue)>;
 pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let (Some(old), Some(new)) = (pair.old.program(), pair.new.program()) else { return };
 
-    let mut table = old.beside(new);
+    let mut table = old.zip_values(new);
     // Ports are compared with the container, which also has their addresses.
     table.remove("ports");
     for group in synonyms::GROUPS {
@@ -46,7 +46,7 @@ fn classify(key: &str, pair: &NodeDifferences<'_, '_>) -> (DifferenceKind, Input
 /// Records a new release, and the defaults that change with it.
 fn compare_releases(pair: &mut NodeDifferences<'_, '_>) {
     let (old, new) = (pair.old.node, pair.new.node);
-    let may_be_same = old.versions.meets(new.versions) && old.newer_release() == new.newer_release();
+    let may_be_same = old.versions.intersects(new.versions) && old.newer_release() == new.newer_release();
     if !names_release(old) || !names_release(new) || may_be_same {
         return;
     }
@@ -56,7 +56,7 @@ fn compare_releases(pair: &mut NodeDifferences<'_, '_>) {
         new: PrintableValue::Set(new.describe_release()),
     };
     pair.add(DifferenceKind::Runtime, InputSubject::field("Kafka release"), Some(releases));
-    pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
+    pair.listed_new.extend(new.release_evidence.first().and_then(|evidence| evidence.span));
 
     for NewDefault { key, was, is, why, .. } in new_defaults(old, new) {
         if was.map(|text| normalise(key, text)) == is.map(|text| normalise(key, text)) {

@@ -140,7 +140,7 @@ impl<'s, 'r> NodeInRevision<'s, 'r> {
         let Model { nodes, clients, .. } = self.model();
         let all =
             nodes.iter().flat_map(|node| &node.files).chain(clients.iter().flat_map(|client| &client.files));
-        self.node.incomplete.is_none()
+        self.node.settings_gap.is_none()
             && self.sources().name(file).ends_with(".properties")
             && !self.node.files.contains(&file)
             && self.snapshot.configs.get_or_init(|| all.copied().collect()).contains(&file)
@@ -160,7 +160,7 @@ impl<'s, 'r> NodeInRevision<'s, 'r> {
 
     /// The settings and variables that the node runs with.
     pub(super) fn program(self) -> Option<&'s ConfiguredProgram<'r>> {
-        self.snapshot.programs.get(self.node.at.position())
+        self.snapshot.programs.get(self.node.node_ref.position())
     }
 
     /// `None` unless the value is known to be harmless, because a plan lists values that nobody asked for.

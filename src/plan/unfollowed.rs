@@ -34,7 +34,7 @@ pub(super) fn doubts<'r>(
     changes: &[ClusterChange<'_>],
 ) -> BTreeMap<String, String> {
     let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
-    let (old_nodes, new_nodes) = pairs.map(|(old, new)| (old.at, new.at)).unzip();
+    let (old_nodes, new_nodes) = pairs.map(|(old, new)| (old.node_ref, new.node_ref)).unzip();
     let old = Found { files: &before.model.applied.searched, kept: old_nodes };
     let new = Found { files: &after.model.applied.searched, kept: new_nodes };
 

@@ -11,8 +11,7 @@ use std::net::IpAddr;
 #[derive(Debug, Clone, Default)]
 pub struct CertificateNames {
     /// The common name (`CN`) of the certificate's subject.
-    // RENAME common_name
-    pub common: Vec<Text>,
+    pub common_name: Vec<Text>,
     /// The subject alternative names of type `DNS`.
     pub hosts: Vec<Text>,
     /// The subject alternative names of type `IP`.
@@ -21,25 +20,23 @@ pub struct CertificateNames {
 
 impl CertificateNames {
     /// Returns the names that clients compare with a host. The common name only applies if there are no `DNS` names.
-    // RENAME compared_names
-    pub fn counted(&self) -> impl Iterator<Item = &Text> {
+    pub fn compared_names(&self) -> impl Iterator<Item = &Text> {
         self.host_names().iter().chain(&self.addresses)
     }
 
     fn host_names(&self) -> &[Text] {
-        if self.hosts.is_empty() { &self.common } else { &self.hosts }
+        if self.hosts.is_empty() { &self.common_name } else { &self.hosts }
     }
 
     /// Returns Java's error message if the certificate is not valid for `host`.
-    // RENAME verification_error
-    pub fn refusal(&self, host: &str) -> Option<String> {
+    pub fn verification_error(&self, host: &str) -> Option<String> {
         match host.parse::<IpAddr>() {
-            Ok(address) => self.refusal_of_address(host, address),
-            Err(_) => self.refusal_of_name(host),
+            Ok(address) => self.address_error(host, address),
+            Err(_) => self.host_name_error(host),
         }
     }
 
-    fn refusal_of_name(&self, host: &str) -> Option<String> {
+    fn host_name_error(&self, host: &str) -> Option<String> {
         if self.host_names().iter().any(|name| matches_host(name.as_str(), host)) {
             return None;
         }
@@ -49,7 +46,7 @@ impl CertificateNames {
         Some(format!("No subject alternative DNS name matching {host} found"))
     }
 
-    fn refusal_of_address(&self, host: &str, address: IpAddr) -> Option<String> {
+    fn address_error(&self, host: &str, address: IpAddr) -> Option<String> {
         if self.addresses.iter().any(|name| name.as_str().parse() == Ok(address)) {
             return None;
         }
@@ -63,13 +60,13 @@ impl CertificateNames {
 /// Returns `true` if the certificate's `name` matches `host`, ignoring case. A `*` only matches within one label of the name.
 fn matches_host(name: &str, host: &str) -> bool {
     let (name, host) = (name.to_lowercase(), host.to_lowercase());
-    let fits = |(pattern, part)| wildcard::matches(pattern, '*', part);
-    name.split('.').count() == host.split('.').count() && name.split('.').zip(host.split('.')).all(fits)
+    let label_matches = |(pattern, part)| wildcard::matches(pattern, '*', part);
+    name.split('.').count() == host.split('.').count()
+        && name.split('.').zip(host.split('.')).all(label_matches)
 }
 
 /// Returns `true` if `place` is the path of a file or folder for certificates. No image looks for settings there.
-// RENAME is_certificate_path
-pub fn is_store(place: &str) -> bool {
+pub fn is_certificate_path(place: &str) -> bool {
     const FOLDERS: [&str; 8] =
         ["certificates", "certs", "keystore", "pki", "ssl", "stores", "tls", "truststore"];
     const EXTENSIONS: [&str; 6] = [".crt", ".jks", ".key", ".p12", ".pem", ".pfx"];

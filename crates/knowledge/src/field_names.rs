@@ -128,8 +128,7 @@ const CONFLUENT_SERVER: &[MappingFields] = &[
 const CONFLUENT_TOPIC: &[MappingFields] = &[("spec", "configs kafkaClusterRef partitionCount replicas")];
 
 /// Returns the fields of a kind of object, apart from its metadata and its pods. `api` is the object's `apiVersion`.
-// RENAME fields_of_kind
-pub fn of(api: &str, kind: &str) -> &'static [MappingFields] {
+pub fn fields_of_kind(api: &str, kind: &str) -> &'static [MappingFields] {
     match (api.split_once('/').map_or("", |(group, _)| group), kind) {
         ("", "Service") => SERVICE,
         ("apps", "StatefulSet") => STATEFUL_SET,

@@ -11,6 +11,7 @@ pub fn is_typo(written: &str, known: &str) -> bool {
     // `log4j2` is a different key from `log4j`.
     let has_other_digits = written.matches(char::is_numeric).ne(known.matches(char::is_numeric));
 
+    // The length limit avoids computing the edit distance for very long text.
     written != known
         && !has_other_digits
         && written.len() <= 2 * known.len()

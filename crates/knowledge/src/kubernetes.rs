@@ -1,7 +1,7 @@
 //! Built-in behaviour of Kubernetes and Strimzi: the labels that pods get, how Secrets are encoded, and which settings Strimzi drops.
 
 use crate::kafka::base64;
-use crate::kafka::version::VersionSet;
+use crate::kafka::version::{VersionNumbers, VersionSet};
 
 /// The label that holds the name of a StatefulSet's pod.
 pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
@@ -13,8 +13,7 @@ pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, POD_INDEX_LABEL];
 
 /// Decodes a base64 value under `data` in a Secret. Returns `None` unless the result is valid UTF-8.
-// RENAME decode_secret_value
-pub fn decoded(value: &str) -> Option<String> {
+pub fn decode_secret_value(value: &str) -> Option<String> {
     String::from_utf8(base64::decode(&base64::BASIC, &value.replace(['\r', '\n'], ""))?).ok()
 }
 
@@ -65,16 +64,21 @@ const KEPT_PREFIXES: [&str; 15] = [
     "zookeeper.connection.timeout.ms",
 ];
 
-/// The settings that Strimzi keeps since 0.48, which runs Kafka 4.0 and 4.1.
+/// The settings that Strimzi keeps since 0.48.
 const KEPT_SINCE_0_48: [&str; 3] =
     ["broker.heartbeat.interval.ms", "broker.session.timeout.ms", "controller.socket.timeout.ms"];
 
-/// The suffixes of the listener settings that Strimzi keeps since 0.51, which runs Kafka 4.1 and 4.2.
+/// The suffixes of the listener settings that Strimzi keeps since 0.51.
 const LISTENER_LIMITS: [&str; 3] =
     [".max.connections", ".max.connection.creation.rate", ".connections.max.reauth.ms"];
 
+/// The oldest Kafka release that Strimzi 0.48 runs.
+const OLDEST_KAFKA_OF_0_48: VersionNumbers = (4, 0, 0);
+/// The oldest Kafka release that Strimzi 0.51 runs.
+const OLDEST_KAFKA_OF_0_51: VersionNumbers = (4, 1, 0);
+
 /// The prefixes that only later Strimzi releases drop, each with the first Kafka release that needs such a Strimzi release.
-const DROPPED_LATER: [(&str, (u32, u32, u32)); 8] = [
+const DROPPED_LATER: [(&str, VersionNumbers); 8] = [
     ("zookeeper.metadata.migration.enable", (3, 7, 0)),
     ("client.quota.callback.static.kafka.admin.", (3, 7, 1)),
     ("client.quota.callback.static.produce", (3, 7, 1)),
@@ -86,16 +90,15 @@ const DROPPED_LATER: [(&str, (u32, u32, u32)); 8] = [
 ];
 
 /// Returns `true` if Strimzi drops the user's setting `key` for all of the Kafka `versions`, because the operator manages that setting.
-// RENAME is_dropped_by_strimzi
-pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
+pub fn is_dropped_by_strimzi(key: &str, versions: VersionSet) -> bool {
     if KEPT_SINCE_0_48.contains(&key) {
-        return versions.within(VersionSet::before((4, 0, 0)));
+        return versions.is_subset_of(VersionSet::before(OLDEST_KAFKA_OF_0_48));
     }
     if key.starts_with("listener.name.") && LISTENER_LIMITS.iter().any(|limit| key.ends_with(limit)) {
-        return versions.within(VersionSet::before((4, 1, 0)));
+        return versions.is_subset_of(VersionSet::before(OLDEST_KAFKA_OF_0_51));
     }
     if let Some((_, since)) = DROPPED_LATER.iter().find(|(prefix, _)| key.starts_with(prefix)) {
-        return versions.within(VersionSet::since(*since));
+        return versions.is_subset_of(VersionSet::since(*since));
     }
     DROPPED_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
         && !KEPT_PREFIXES.iter().any(|kept| key.starts_with(kept))

@@ -28,8 +28,7 @@ pub(crate) fn distance(a: &str, b: &str) -> usize {
 }
 
 /// Returns `true` if one host name is a typo for the other. `kafka1` and `kafka2` are different hosts, as are `kafka-a` and `kafka-b`.
-// RENAME is_host_typo
-pub fn is_slip(a: &str, b: &str) -> bool {
+pub fn is_host_typo(a: &str, b: &str) -> bool {
     let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
     let only_last_differs = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
     a.len().abs_diff(b.len()) < 2
@@ -40,8 +39,7 @@ pub fn is_slip(a: &str, b: &str) -> bool {
 }
 
 /// Returns the word of which `typed` is a misspelling. `known` has the candidates, separated by spaces.
-// RENAME intended_word
-pub fn meant<'k>(typed: &str, known: &'k str) -> Option<&'k str> {
+pub fn intended_word<'k>(typed: &str, known: &'k str) -> Option<&'k str> {
     // Below this length, two edits often give a different word, so only one is allowed.
     const LONG_WORD: usize = 12;
     if typed.len() < 3 || known.split(' ').any(|word| word == typed) {

@@ -7,15 +7,6 @@ use crate::version_number;
 /// The label with which a pool, a topic or a user names its cluster.
 pub const CLUSTER_LABEL: &str = "strimzi.io/cluster";
 
-/// A release of the operator.
-#[derive(Debug, Clone, Copy)]
-pub struct StrimziRelease {
-    /// The version number, such as `0.45.1`.
-    pub name: &'static str,
-    /// The supported Kafka releases, separated by spaces.
-    kafka: &'static str,
-}
-
 /// Each Strimzi release, oldest first, with the Kafka releases that it supports.
 const RELEASES: [(&str, &str); 26] = [
     ("0.36.0", "3.4.0 3.4.1 3.5.0"),
@@ -46,6 +37,11 @@ const RELEASES: [(&str, &str); 26] = [
     ("1.2.0", "4.2.0 4.2.1 4.3.0 4.3.1"),
 ];
 
+// These are compared with the names in `RELEASES` as text, which orders those names correctly.
+const FIRST_WITHOUT_ZOOKEEPER: &str = "0.46";
+const FIRST_WITH_V1: &str = "0.49";
+const FIRST_WITH_ONLY_V1: &str = "1";
+
 /// The prefixes of the keys that Strimzi considers relevant to a node that is only a controller, separated by spaces.
 ///
 /// Source: `CONTROLLER_RELEVANT_PROPERTIES` in `KafkaConfigurationDiff.java`.
@@ -62,10 +58,19 @@ pub fn concerns_controllers(key: &str) -> bool {
 }
 
 /// Returns `[1, 3, 0]` for `1.3.0` and `1.3.0-rc1`.
-fn numbers(name: &str) -> Option<[u32; 3]> {
+fn parse_version(name: &str) -> Option<[u32; 3]> {
     let name = name.replace('-', ".");
     let mut parts = version_number::parts(&name);
     Some([parts.next()??, parts.next()??, parts.next()??])
+}
+
+/// A release of the operator.
+#[derive(Debug, Clone, Copy)]
+pub struct StrimziRelease {
+    /// The version number, such as `0.45.1`.
+    pub name: &'static str,
+    /// The supported Kafka releases, separated by spaces.
+    kafka: &'static str,
 }
 
 impl StrimziRelease {
@@ -81,41 +86,41 @@ impl StrimziRelease {
 
     /// Returns the newest known release that is not newer than `name`. Support that this release has dropped is also missing in `name`.
     pub fn up_to(name: &str) -> Option<StrimziRelease> {
-        let wanted = numbers(name)?;
-        StrimziRelease::all().take_while(|release| numbers(release.name) <= Some(wanted)).last()
+        let wanted = parse_version(name)?;
+        StrimziRelease::all().take_while(|release| parse_version(release.name) <= Some(wanted)).last()
     }
 
     /// Returns `true` if the release `kafka` is older than all Kafka releases that this operator supports.
     pub fn has_dropped(self, kafka: &str) -> bool {
-        numbers(kafka).is_some_and(|kafka| self.kafka().all(|supported| Some(kafka) < numbers(supported)))
+        parse_version(kafka).is_some_and(|kafka| {
+            self.kafka_releases().all(|supported| Some(kafka) < parse_version(supported))
+        })
     }
 
     /// Returns `true` if `kafka` is an unsupported `major.minor.patch` release that is newer than the oldest supported one.
     pub fn is_too_old_for(self, kafka: &str) -> bool {
-        let is_plain = !kafka.contains('-') && kafka.split('.').count() == 3 && numbers(kafka).is_some();
-        is_plain && !self.runs(kafka) && !self.has_dropped(kafka)
+        let is_full_version =
+            !kafka.contains('-') && kafka.split('.').count() == 3 && parse_version(kafka).is_some();
+        is_full_version && !self.supports_kafka(kafka) && !self.has_dropped(kafka)
     }
 
     /// Returns the supported Kafka releases, oldest first. The last one is the default.
-    // RENAME kafka_releases
-    pub fn kafka(self) -> impl Iterator<Item = &'static str> {
+    pub fn kafka_releases(self) -> impl Iterator<Item = &'static str> {
         self.kafka.split(' ')
     }
 
     /// Returns `true` if this operator supports exactly the release `kafka`.
-    // RENAME supports_kafka
-    pub fn runs(self, kafka: &str) -> bool {
-        self.kafka().any(|supported| supported == kafka)
+    pub fn supports_kafka(self, kafka: &str) -> bool {
+        self.kafka_releases().any(|supported| supported == kafka)
     }
 
     /// Returns `true` if this operator serves the API version `api`, such as `v1` or `v1beta2`.
-    // RENAME serves_api
-    pub fn serves(self, api: &str) -> bool {
-        if api == "v1" { self.name >= "0.49" } else { self.name < "1" }
+    pub fn serves_api(self, api: &str) -> bool {
+        if api == "v1" { self.name >= FIRST_WITH_V1 } else { self.name < FIRST_WITH_ONLY_V1 }
     }
 
     /// Returns `true` if this operator supports clusters with ZooKeeper.
     pub fn has_zookeeper(self) -> bool {
-        self.name < "0.46"
+        self.name < FIRST_WITHOUT_ZOOKEEPER
     }
 }

@@ -146,7 +146,7 @@ fn complete_nodes(
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(reader, model);
     model.neighbours.extend(application::find_inline(model, &containers.unknown));
-    model.places = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
+    model.host_names = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
     setup_scripts::firewalls::read(reader, model, &platforms.other_files);
     setup_scripts::other_files::find(reader, model);
 }
@@ -163,10 +163,10 @@ fn find_unread_input(
     model.scripts.downloads = release::downloads(reader, model);
 
     let notes = reader.log.take_notes();
-    model.unread = unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
+    model.unread_deployments = unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
     model.excerpts = unread::excerpts::find(reader, model);
-    model.slips = std::mem::take(&mut reader.log.slips);
-    model.slips.push(kubernetes::kustomization_slips::find(reader, model, &manifests.objects));
+    model.template_mistakes = std::mem::take(&mut reader.log.slips);
+    model.template_mistakes.push(kubernetes::kustomization_slips::find(reader, model, &manifests.objects));
     notes
 }
 
@@ -231,8 +231,8 @@ fn account_for_files(
     model.problems = std::mem::take(&mut reader.log.problems);
 
     let mut reported_spans = HashSet::default();
-    model.left_out = std::mem::take(&mut reader.log.left_out);
-    model.left_out.retain(|gap| reported_spans.insert(gap.span));
+    model.skipped_input = std::mem::take(&mut reader.log.left_out);
+    model.skipped_input.retain(|gap| reported_spans.insert(gap.span));
     model.selection.set_aside = server_files.take_unused(&reader.sources, notes);
     model.selection.contradictions = std::mem::take(&mut server_files.contradictions);
 
@@ -260,7 +260,7 @@ fn drop_comments_of_unchecked_files(reader: &mut Reader<'_>, model: &Model) {
         .selection
         .contradictions
         .iter()
-        .map(|contradiction| contradiction.of_copy.span().file)
+        .map(|contradiction| contradiction.copy_value.span().file)
         .collect();
     reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
 }

@@ -15,7 +15,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> L
 
     // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
     // model of its own, so that neither hides a problem in the other.
-    let snapshots = &loaded.model.finished;
+    let snapshots = &loaded.model.snapshots;
     let views = [
         (SnapshotView::Source, !snapshots.files.is_empty()),
         (SnapshotView::Saved, !snapshots.differences.is_empty()),
@@ -28,7 +28,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> L
 
     // `.env.example` is not used for a plan, since editing it changes nothing that runs. Nor is it used if there is anything saved from
     // a running cluster, which is better evidence.
-    if options.is_for_plan || !options.states.is_empty() || !loaded.model.finished.files.is_empty() {
+    if options.is_for_plan || !options.states.is_empty() || !loaded.model.snapshots.files.is_empty() {
         return loaded;
     }
     add_dotenv_examples(loaded, files, roots, options)

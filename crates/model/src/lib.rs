@@ -23,24 +23,28 @@ pub use clients::application::{
     ApplicationCode, ClientFeature, ForeignSetting, MisnamedVariable, OutgoingRequests, OwnCode,
     ScrapeTarget, SpringListener, UsedLibrary,
 };
-pub use clients::client::{Client, ClientKind, ProducerOutput, ToolInvocation, ToolRunner, Topic, TopicFile};
+pub use clients::client::{Client, ClientKind, ProducerOutput, ToolInvocation, ToolRunner};
 pub use clients::connector::Connector;
 pub use clients::neighbour::{Neighbour, NeighbourConnection};
-pub use deployments::deployment::{
-    BuildSource, Deployment, EnvEntry, ParsedCommands, Platform, Process, ProcessPhase,
-};
+pub use clients::topic::{Topic, TopicFile};
+pub use deployments::deployment::{Deployment, EnvEntry, Platform};
 pub use deployments::entrypoint::ImageEntrypoint;
 pub use deployments::host::{FirstId, Host, HostNumbering, Hosts, OtherFile};
 pub use deployments::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use deployments::probe::{Probe, ProbeAction};
+pub use deployments::process::{BuildSource, ParsedCommands, Process, ProcessPhase};
 pub use deployments::referenced_paths::{MissingFileFacts, ReferencedPaths};
 pub use deployments::variant::{Variant, VariantKind, Variants};
 pub use deployments::workflow::STEPS;
+pub use files::property_file::{PropertyFile, PropertyFileKind};
 pub use kafka::jaas_file::JaasFile;
+pub use kafka::listeners::{AdvertisedListener, InterBroker};
 pub use kafka::login::{LoginModule, LoginRefusal, LoginResult, OwnLogin, RejectedLoginPart, SaslLogin};
-pub use kafka::node::{AdvertisedListener, InterBroker, MetaProperties, Node, NodeCache, SettingLookup};
+pub use kafka::meta_properties::MetaProperties;
+pub use kafka::node::{Node, NodeCache};
 pub use kafka::node_names::NodeNameParts;
 pub use kafka::release_evidence::{ReleaseEvidence, ReleaseEvidenceKind};
+pub use kafka::setting_lookup::SettingLookup;
 pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, MissingReleaseInput};
 pub use kubernetes::charts::{ChartNotes, MisspeltValue};
 pub use kubernetes::immutable_fields::{
@@ -58,11 +62,9 @@ pub use kubernetes::strimzi::{
 };
 pub use kubernetes::topic::TopicResource;
 pub use kubernetes::volume::{PodVolume, VolumeClaim, VolumeSource};
-pub use model::{
-    Cluster, ClusterGroup, Clusters, LoadedModel, Model, PropertyFile, PropertyFileKind, cluster_of, given,
-};
+pub use model::{Cluster, ClusterGroup, Clusters, LoadedModel, Model, cluster_of, implicit_value};
 pub use network::places::index::HostNameIndex;
-pub use network::places::{HostPortTarget, ResolvedHost, is_local};
+pub use network::places::{HostPortTarget, ResolvedHost, is_loopback_only};
 pub use network::stack::NetworkStack;
 pub use scripts::encoding_problems::{InvisibleCharacter, ScriptEncodingProblem};
 pub use scripts::files::{ComposeUpCall, KafkaDownload, ScriptFile, Scripts};

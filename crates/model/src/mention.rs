@@ -12,11 +12,14 @@ use std::sync::LazyLock;
 /// The first character of [`MARK`]. This character sorts before all text, so marked names keep their order.
 const START: char = '\u{1}';
 
+/// The first of the 256 private-use characters that encode the random bytes of [`MARK`].
+const PRIVATE_USE_BASE: u32 = 0xe100;
+
 /// The marker around a mention, which never reaches the output. A file can hold any character, so the marker has 64 random bits, encoded
 /// as private-use characters.
 static MARK: LazyLock<String> = LazyLock::new(|| {
     let bytes = RandomState::new().hash_one(START).to_le_bytes();
-    let random = bytes.into_iter().filter_map(|byte| char::from_u32(0xe100 + u32::from(byte)));
+    let random = bytes.into_iter().filter_map(|byte| char::from_u32(PRIVATE_USE_BASE + u32::from(byte)));
     [START].into_iter().chain(random).collect()
 });
 
@@ -25,6 +28,7 @@ thread_local!(static IS_MARKING: Cell<bool> = const { Cell::new(false) });
 /// Makes the current thread mark its mentions until the returned guard is dropped.
 #[must_use]
 pub fn marking() -> impl Sized {
+    /// Restores the previous value of `IS_MARKING`.
     struct Restore(bool);
     impl Drop for Restore {
         fn drop(&mut self) {
@@ -59,8 +63,8 @@ pub fn mention(name: &str) -> String {
 pub fn renamed<'t>(text: &'t str, mut rename: impl FnMut(Mention<'t>) -> Mention<'t>) -> String {
     let mut out = String::with_capacity(text.len());
     let mut pieces = text.split(MARK.as_str());
-    while let Some(words) = pieces.next() {
-        out.push_str(words);
+    while let Some(plain_text) = pieces.next() {
+        out.push_str(plain_text);
         if let Some(name) = pieces.next() {
             out += &rename(Mention { name, id: pieces.next().unwrap_or_default() }).to_string();
         }

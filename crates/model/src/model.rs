@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use crate::clients::application::ForeignSetting;
-use crate::clients::build_folders::BuiltFrom;
-use crate::clients::client::{Client, ClientKind, ToolInvocation, Topic, TopicFile};
+use crate::clients::build_folders::ApplicationImages;
+use crate::clients::client::{Client, ToolInvocation};
 use crate::clients::connector::Connector;
 use crate::clients::neighbour::Neighbour;
 use crate::clients::size_limits::NamedSizeLimits;
+use crate::clients::topic::{Topic, TopicFile};
 use crate::compose::launch::ProjectLaunch;
 use crate::compose::project_name::ProjectName;
 use crate::compose::projects::ComposeFacts;
@@ -21,6 +22,7 @@ use crate::deployments::variant::Variants;
 use crate::diff::accepted_deletions::AcceptedDeletions;
 use crate::diff::node_inputs::InputFile;
 use crate::files::note::FileNote;
+use crate::files::property_file::PropertyFile;
 use crate::files::selection::FileSelection;
 use crate::kafka::node::Node;
 use crate::kubernetes::applied::AppliedManifests;
@@ -42,7 +44,6 @@ use kraftlint_knowledge::script::{DynamicSetting, FormatCall, ScramUser, Script}
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::properties::Properties;
 use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::state::ClusterState;
 use kraftlint_reading::text::Text;
@@ -64,6 +65,7 @@ pub struct LoadedModel {
     pub other_views: Vec<(SnapshotView, LoadedModel)>,
     /// If a missing `.env` has an example file: the same files, loaded without the example's values if this model uses them, and with
     /// them otherwise. The checks move this model out.
+    // RENAME dotenv_alternative
     pub counterpart: Option<Box<LoadedModel>>,
 }
 
@@ -80,18 +82,16 @@ pub struct Model {
     pub hosts: Hosts,
     /// The files with server settings that are not checked as nodes.
     pub selection: FileSelection,
-    /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
+    /// The reasons why what runs may differ from the files. They make findings less certain.
     pub doubts: Doubts,
     /// Property files with Kafka configuration, for rules that check their text.
-    // RENAME property_files
-    pub documents: Vec<PropertyFile>,
+    pub property_files: Vec<PropertyFile>,
     /// Every Kafka node.
     pub nodes: Table<NodeRef, Node>,
     /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
     pub hole_sources: HoleSources,
     /// What the files saved from running nodes have added.
-    // RENAME snapshots
-    pub finished: NodeSnapshots,
+    pub snapshots: NodeSnapshots,
     /// An index of the Kubernetes resources by name. Built on first use.
     pub(crate) kubernetes: OnceLock<ResourceIndex>,
     /// For each file that was not read, the files that belong with it, such as the templates and values of a chart. Only collected for a
@@ -104,6 +104,7 @@ pub struct Model {
     /// Further facts about the Helm charts that were rendered.
     pub chart_notes: ChartNotes,
     /// The manifests with a syntax error that show no sign of a node.
+    // RENAME unparsable_manifests
     pub broken_beside_nodes: HashSet<FileId>,
     /// The values in manifests that every overlay replaces.
     pub replaced_values: BTreeSet<Span>,
@@ -131,29 +132,26 @@ pub struct Model {
     /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
     pub tools: Vec<ToolInvocation>,
     /// An index of the host names and addresses of nodes and services.
-    // RENAME host_names
-    pub places: HostNameIndex,
+    pub host_names: HostNameIndex,
     /// The nodes in each folder or below it. Built on first use, which must come after all nodes are added.
     pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
-    /// The folders from which the images of applications are built. Computed on first use.
-    pub(crate) built_from: OnceLock<BuiltFrom>,
+    /// The build contexts and image names of applications. Computed on first use.
+    pub(crate) application_images: OnceLock<ApplicationImages>,
     /// The dynamic broker settings that commands store in clusters. Computed on first use.
     pub(crate) dynamic_settings: OnceLock<Vec<DynamicSetting>>,
     /// Problems in files that do not belong to any project.
     pub problems: Vec<ComposeProblem>,
     /// Mistakes in the files of Ansible, Helm and Kustomize.
-    // RENAME template_mistakes
-    pub slips: Vec<TemplateMistakes>,
+    pub template_mistakes: Vec<TemplateMistakes>,
     /// What looks like a deployment, but was not read.
-    // RENAME unread_deployments
-    pub unread: Vec<UnreadDeployment>,
+    pub unread_deployments: Vec<UnreadDeployment>,
     /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
+    // RENAME comments_in_searched_files
     pub other_comments: Vec<Span>,
     /// The input that readers skipped to stay within a limit.
-    // RENAME skipped_input
-    pub left_out: Vec<InputGap>,
+    pub skipped_input: Vec<InputGap>,
     /// What exists at the paths that deployments mount or include.
     pub paths: ReferencedPaths,
     /// Shell scripts, systemd units and makefiles.
@@ -165,13 +163,15 @@ pub struct Model {
 }
 
 impl Model {
-    /// Adds a node, sets its [`Node::at`], and returns that reference.
+    /// Adds a node, sets its [`Node::node_ref`], and returns that reference.
+    // RENAME add_node
     pub fn add(&mut self, node: Node) -> NodeRef {
-        let at = self.nodes.next();
-        self.nodes.push(Node { at, ..node })
+        let node_ref = self.nodes.next();
+        self.nodes.push(Node { node_ref, ..node })
     }
 
     /// The files of all deployments that are not on Kubernetes, such as Compose projects.
+    // RENAME non_kubernetes_files
     pub fn files_of_deployments(&self) -> HashSet<FileId> {
         self.deployments
             .iter()
@@ -225,10 +225,44 @@ impl Model {
     }
 }
 
+/// The nodes that belong together, with their clients, topics and tools. Each `usize` is an index into the matching list of the
+/// [`Model`].
+#[derive(Debug, Default, Clone)]
+pub struct Cluster {
+    /// The long name, which is unique in the run.
+    pub name: String,
+    /// Whether the cluster has a node for every voter or bootstrap server that its nodes list.
+    pub is_complete: bool,
+    /// Whether the user has declared that the cluster has no other nodes.
+    pub is_declared: bool,
+    /// Why these nodes are one cluster, for display.
+    pub evidence: Vec<String>,
+    pub nodes: Vec<NodeRef>,
+    pub clients: Vec<usize>,
+    /// The bootstrap settings that point to this cluster, in clients that belong to other clusters.
+    pub foreign_bootstraps: Vec<BootstrapRef>,
+    /// The bootstrap settings of this cluster's clients that point to another cluster, each with that cluster. Sorted.
+    pub outgoing_bootstraps: Vec<(BootstrapRef, ClusterRef)>,
+    /// The known programs that run next to the brokers.
+    pub neighbours: Vec<usize>,
+    pub topics: Vec<usize>,
+    /// The Kafka tools that are run against the cluster.
+    pub tools: Vec<usize>,
+    /// Cluster ids in commands and files for this cluster that do not name a node.
+    pub ids: Vec<NodeClusterId>,
+    /// Format commands for this cluster that do not name a node.
+    pub formats: Vec<FormatCall>,
+    /// The SCRAM users that commands may create in the cluster.
+    pub scram_users: Vec<ScramUser>,
+    /// The saved output of Kafka's tools for the cluster (`--state`).
+    pub state: Option<Arc<ClusterState>>,
+}
+
 /// The clusters of a run.
 pub type Clusters = Table<ClusterRef, Cluster>;
 
 /// The cluster of each node.
+// RENAME cluster_by_node
 pub fn cluster_of(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
     let mut by_node: Table<_, _> = vec![None; model.nodes.len()].into();
     for (at, cluster) in clusters.entries() {
@@ -249,74 +283,7 @@ pub struct ClusterGroup {
     pub paths: Vec<String>,
 }
 
-/// A parsed property file.
-#[derive(Debug)]
-pub struct PropertyFile {
-    pub file: FileId,
-    pub properties: Arc<Properties>,
-    pub kind: PropertyFileKind,
-    /// The node that the file configures, if any.
-    pub node: Option<NodeRef>,
-    /// The index of the client that the file configures, if any.
-    pub client: Option<usize>,
-}
-
-impl PropertyFile {
-    /// The `server.properties` of a node.
-    pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> PropertyFile {
-        PropertyFile { file, properties, kind: PropertyFileKind::Server, node: Some(node), client: None }
-    }
-}
-
-/// What a property file configures.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PropertyFileKind {
-    /// A broker or controller.
-    Server,
-    Client(ClientKind),
-    /// A formatted log directory: the file is its `meta.properties`.
-    Meta,
-}
-
-/// The nodes that belong together, with their clients, topics and tools. Each `usize` is an index into the matching list of the
-/// [`Model`].
-#[derive(Debug, Default, Clone)]
-pub struct Cluster {
-    /// The long name, which is unique in the run.
-    pub name: String,
-    /// Whether the cluster has a node for every voter or bootstrap server that its nodes list.
-    // RENAME is_complete
-    pub complete: bool,
-    /// Whether the user has declared that the cluster has no other nodes.
-    // RENAME is_declared
-    pub declared: bool,
-    /// Why these nodes are one cluster, for display.
-    pub evidence: Vec<String>,
-    pub nodes: Vec<NodeRef>,
-    pub clients: Vec<usize>,
-    /// The bootstrap settings that point to this cluster, in clients that belong to other clusters.
-    // RENAME foreign_bootstraps
-    pub guests: Vec<BootstrapRef>,
-    /// The bootstrap settings of this cluster's clients that point to another cluster, each with that cluster. Sorted.
-    // RENAME outgoing_bootstraps
-    pub elsewhere: Vec<(BootstrapRef, ClusterRef)>,
-    /// The known programs that run next to the brokers.
-    pub neighbours: Vec<usize>,
-    pub topics: Vec<usize>,
-    /// The Kafka tools that are run against the cluster.
-    pub tools: Vec<usize>,
-    /// Cluster ids in commands and files for this cluster that do not name a node.
-    pub ids: Vec<NodeClusterId>,
-    /// Format commands for this cluster that do not name a node.
-    pub formats: Vec<FormatCall>,
-    /// The SCRAM users that commands may create in the cluster.
-    pub scram_users: Vec<ScramUser>,
-    /// The saved output of Kafka's tools for the cluster (`--state`).
-    pub state: Option<Arc<ClusterState>>,
-}
-
 /// Creates a value that is not in any file, such as a setting that an image or Kafka adds. Findings show it at `anchor`.
-// RENAME implicit_value
-pub fn given(value: &str, anchor: Span) -> Text {
+pub fn implicit_value(value: &str, anchor: Span) -> Text {
     Text::decoded(value, anchor)
 }

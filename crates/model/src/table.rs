@@ -12,6 +12,7 @@ pub trait RowRef: Copy {
     fn position(self) -> usize;
 }
 
+/// Defines a [`RowRef`] newtype for each name.
 macro_rules! references {
     ($($(#[$doc:meta])* $name:ident)*) => {$(
         $(#[$doc])*
@@ -60,11 +61,20 @@ pub struct ProcessRef {
     pub process: usize,
 }
 
+/// A reference to one of the settings in which a client names brokers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct BootstrapRef {
+    /// The index of the client in the model.
+    pub client: usize,
+    /// The index of the setting in the client's `bootstrap`.
+    pub setting: usize,
+}
+
 /// A list in which only references of type `R` find a row. Everything else works as with a slice.
 #[derive(Debug, Clone)]
 pub struct Table<R, T> {
     rows: Vec<T>,
-    refs: PhantomData<R>,
+    ref_type: PhantomData<R>,
 }
 
 impl<R: RowRef, T> Table<R, T> {
@@ -83,9 +93,9 @@ impl<R: RowRef, T> Table<R, T> {
         R::of(self.rows.len() - 1)
     }
 
-    /// Reserves room for `more` rows.
-    pub fn reserve(&mut self, more: usize) {
-        self.rows.reserve(more);
+    /// Reserves room for `additional` rows.
+    pub fn reserve(&mut self, additional: usize) {
+        self.rows.reserve(additional);
     }
 
     /// The reference that the next new row will have.
@@ -117,7 +127,7 @@ impl<R, T> Default for Table<R, T> {
 
 impl<R, T> From<Vec<T>> for Table<R, T> {
     fn from(rows: Vec<T>) -> Table<R, T> {
-        Table { rows, refs: PhantomData }
+        Table { rows, ref_type: PhantomData }
     }
 }
 
@@ -175,13 +185,4 @@ impl<'t, R, T> IntoIterator for &'t mut Table<R, T> {
     fn into_iter(self) -> Self::IntoIter {
         self.rows.iter_mut()
     }
-}
-
-/// A reference to one of the settings in which a client names brokers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct BootstrapRef {
-    /// The index of the client in the model.
-    pub client: usize,
-    /// The index of the setting in the client's `bootstrap`.
-    pub setting: usize,
 }

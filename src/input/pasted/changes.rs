@@ -30,7 +30,7 @@ pub(super) fn cast_doubt(pieces: &mut [PastedPiece<'_>]) {
                 "kraftlint assumes that the node does not get {key} from {}.",
                 places(&[change.bounds()])
             );
-            file.caveat.guesses.push(Doubt::assumed(about, guess).subject(Some(key)));
+            file.caveat.guesses.push(Doubt::assumed(about, guess).with_subject(Some(key)));
         }
     }
 }

@@ -53,7 +53,7 @@ fn make_unknown(line: &mut String, mut range: Range<usize>, kind: PieceKind) {
     let word = line.get(range.clone()).unwrap_or_default();
     let unknown = match kind {
         PieceKind::Compose | PieceKind::Script => as_variable(word),
-        PieceKind::Properties if word.len() > 2 && !(word.is_ascii() && placeholder::is_in(word)) => {
+        PieceKind::Properties if word.len() > 2 && !(word.is_ascii() && placeholder::has_placeholder(word)) => {
             format!("<{}>", "x".repeat(word.len() - 2))
         }
         _ => return,
@@ -80,7 +80,7 @@ fn asks_for_id(word: &str) -> bool {
     static REQUEST: LazyPattern = LazyPattern::new(
         r"^[A-Z]{2,20}$|^[A-Z]+(?:[_-][A-Z]+)+(?:[_-]?\d)?$|^[xX*-]{3,}$|[_-](?:here|above)$",
     );
-    REQUEST.is_match(word) || is_description(word) || placeholder::is_in(word)
+    REQUEST.is_match(word) || is_description(word) || placeholder::has_placeholder(word)
 }
 
 /// In a command, `uuid` and `my-cluster-id` do too.

@@ -17,7 +17,7 @@ const LONGEST_LINE: usize = 2000;
 pub(super) fn assign(lines: &[PastedLine<'_>], setups: &mut [Vec<PastedPiece<'_>>]) {
     let Some(release) = find(lines) else { return };
     // A migration from ZooKeeper comes before the upgrade to Kafka 4.
-    let is_upgrade = release.named.versions.within(VersionSet::since((4, 0, 0)))
+    let is_upgrade = release.named.versions.is_subset_of(VersionSet::since((4, 0, 0)))
         && setups.iter().flatten().any(|piece| piece.has("zookeeper.metadata.migration.enable"));
     for piece in setups.iter_mut().flatten().filter(|piece| !(is_upgrade && piece.has("zookeeper.connect"))) {
         piece.caveat.release = Some(release.clone());
@@ -36,7 +36,7 @@ fn find(lines: &[PastedLine<'_>]) -> Option<ReleaseEvidence> {
 fn downloaded(lines: &[&PastedLine<'_>]) -> Option<ReleaseEvidence> {
     static ARCHIVE: LazyPattern = LazyPattern::new(r"([\w.-]+\.(?:tgz|tar\.gz|zip))");
     let archives = lines.iter().flat_map(|line| ARCHIVE.groups(line.text));
-    archives.flat_map(in_paths).chain(in_variable(lines)).filter(|found| !found.named.early).reduce(
+    archives.flat_map(in_paths).chain(in_variable(lines)).filter(|found| !found.named.is_before_catalog).reduce(
         |first, other| ReleaseEvidence {
             named: NamedReleases::of(first.named.versions.or(other.named.versions)),
             ..first
@@ -63,11 +63,11 @@ fn only_named(lines: &[&PastedLine<'_>]) -> Option<ReleaseEvidence> {
     let numbers = prose.flat_map(|line| bare_numbers(line.text));
     let mut others = all.iter().map(|found| found.named.versions).chain(numbers);
     let versions = exact.named.versions;
-    (versions.within(with_kraft()) && others.all(|other| versions.within(other))).then(|| exact.clone())
+    (versions.is_subset_of(with_kraft()) && others.all(|other| versions.is_subset_of(other))).then(|| exact.clone())
 }
 
 fn in_paths(text: &str) -> impl Iterator<Item = ReleaseEvidence> {
-    mention::releases(text)
+    mention::find_releases(text)
         .into_iter()
         .filter_map(|found| Some(evidence(text.get(found.range)?, found.named)))
 }
@@ -98,5 +98,5 @@ fn bare_numbers(text: &str) -> impl Iterator<Item = VersionSet> {
 }
 
 fn evidence(words: &str, named: NamedReleases) -> ReleaseEvidence {
-    ReleaseEvidence { witness: ReleaseEvidenceKind::Path, words: words.to_owned(), span: None, named }
+    ReleaseEvidence { kind: ReleaseEvidenceKind::Path, text: words.to_owned(), span: None, named }
 }

@@ -65,7 +65,7 @@ impl<'t> NamedSamples<'t> {
                     "kraftlint assumes that the node in {} has its other settings from Kafka's sample file.",
                     places(&[piece.bounds()])
                 );
-                piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).subject(Some(key)));
+                piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).with_subject(Some(key)));
             }
         }
     }

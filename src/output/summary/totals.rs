@@ -194,7 +194,7 @@ pub(in crate::output) fn used_files(report: &Report) -> usize {
     if report.files.is_empty() {
         report.sources.len()
     } else {
-        report.files.iter().filter(|file| file.used).count()
+        report.files.iter().filter(|file| file.is_used).count()
     }
 }
 
@@ -202,7 +202,7 @@ pub(in crate::output) fn used_files(report: &Report) -> usize {
 fn checked_files(report: &Report) -> String {
     // The pieces of a pasted text are files to the engine alone.
     let sources = &report.sources;
-    let used = report.files.iter().filter(|file| file.used).filter_map(|file| sources.find(&file.path));
+    let used = report.files.iter().filter(|file| file.is_used).filter_map(|file| sources.find(&file.path));
     let pieces = Vec::from_iter(used.filter(|file| sources.template_of(*file) != *file));
     let texts = distinct(pieces.iter().map(|piece| sources.template_of(*piece)));
     let files = used_files(report).saturating_sub(pieces.len()) + texts.len();

@@ -95,7 +95,7 @@ pub(in crate::plan) fn is_start_script(pair: &NodeDifferences<'_, '_>, part: &Ch
         else {
             return false;
         };
-        side.node.handling.scripts.iter().any(|script| overlap(*script, whole))
+        side.node.deploy_effects.scripts.iter().any(|script| overlap(*script, whole))
     };
     part.old.is_none_or(|old| is_followed(pair.old, old))
         && part.new.is_none_or(|new| is_followed(pair.new, new))
@@ -163,8 +163,8 @@ fn is_known_variable(pair: &NodeDifferences<'_, '_>, name: &str) -> bool {
 
 /// The node's release of Kafka as its files write it: `3.9.1` in `kafka_2.13-3.9.1.tgz`.
 fn release_number<'r>(side: NodeInRevision<'_, 'r>) -> Option<&'r str> {
-    let evidence = side.node.evidence.first().filter(|_| side.node.is_release_told())?;
-    let numbers = evidence.words.split(|c: char| !c.is_ascii_digit() && c != '.');
+    let evidence = side.node.release_evidence.first().filter(|_| side.node.is_release_told())?;
+    let numbers = evidence.text.split(|c: char| !c.is_ascii_digit() && c != '.');
     numbers.map(|number| number.trim_matches('.')).rfind(|number| number.split('.').count() == 3)
 }
 

@@ -56,7 +56,7 @@ pub(super) fn not_understood(pair: &NodeDifferences<'_, '_>) -> Vec<String> {
         keys.push("its start-up commands".to_owned());
     }
 
-    let (old, new) = (&pair.old.node.handling, &pair.new.node.handling);
+    let (old, new) = (&pair.old.node.deploy_effects, &pair.new.node.deploy_effects);
     let owners = Vec::from_iter(
         open.iter().filter_map(|difference| pair.parts.get(difference)?.owner).map(|part| &part.subject),
     );
@@ -102,7 +102,7 @@ fn meaning(
         // Nobody knows what another service does with it.
         InputSubject::Variable(_) if owner.is_some() => Meaning::NotUnderstood,
         // The model follows what the image's own entrypoint does with each variable.
-        InputSubject::Variable(_) if part.is_none() && pair.new.node.entry.is_some() => Meaning::Judged,
+        InputSubject::Variable(_) if part.is_none() && pair.new.node.entrypoint.is_some() => Meaning::Judged,
         InputSubject::Variable(name) => fields::of_variable(pair, name),
         InputSubject::Field(path) => fields::meaning(pair, path),
         InputSubject::Command => by_commands(pair),
@@ -149,7 +149,7 @@ fn of_start_on_host(pair: &NodeDifferences<'_, '_>, difference: &PlanDifference)
 
 /// An edit of the start is understood if it only touches commands that are.
 fn by_commands(pair: &NodeDifferences<'_, '_>) -> Meaning {
-    Meaning::judged_if(pair.old.node.handling.unknown_commands == pair.new.node.handling.unknown_commands)
+    Meaning::judged_if(pair.old.node.deploy_effects.unknown_commands == pair.new.node.deploy_effects.unknown_commands)
 }
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.

@@ -57,7 +57,7 @@ impl<'s, 'r> FilePointers<'s, 'r> {
 
 impl NamedFiles {
     fn add_node(&mut self, side: NodeInRevision<'_, '_>) {
-        for setting in side.node.settings.iter().chain(&side.node.provided) {
+        for setting in side.node.settings.iter().chain(&side.node.provider_settings) {
             // No rule knows who is let in or locked out with another trust store, or what a plugin does with its file.
             let is_own_key = contains_any(setting.key(), &["ssl.key.", "ssl.keystore."]);
             for word in setting.value.as_str().split([' ', '"', ':', ',']) {

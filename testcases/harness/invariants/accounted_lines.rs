@@ -59,7 +59,7 @@ fn each_line(subject: &Subject, complaints: &mut Complaints) {
     for node in &model.nodes {
         for setting in node.settings.iter() {
             places.extend(
-                [setting.name.span()].iter().chain(&setting.value.slice().spans()).chain(&setting.overrides),
+                [setting.name.span()].iter().chain(&setting.value.slice().spans()).chain(&setting.overridden),
             );
         }
         for variable in model.process_of(node).into_iter().flat_map(|process| &process.environment) {

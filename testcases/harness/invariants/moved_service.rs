@@ -43,7 +43,7 @@ fn keeps_faults(subject: &Subject, complaints: &mut Complaints) {
         return;
     }
 
-    for node in model.nodes.iter().filter(|node| node.metas.is_empty() && has_own_address(node, &model)) {
+    for node in model.nodes.iter().filter(|node| node.meta_properties.is_empty() && has_own_address(node, &model)) {
         let Some((service, properties)) = model.process_of(node).zip(as_properties(node)) else { continue };
         let service = service.name.as_str();
         let mut files = changed(subject, |name, bytes| {

@@ -60,8 +60,8 @@ fn replay(c: &mut Complaints, project: &Value) {
         for (key, value) in real {
             let own = node.settings.get(key).map(|setting| setting.value.as_str());
             if key.starts_with("unknown.") || (key.starts_with("either.") && own != Some(value)) {
-                let fits = own.map_or(node.incomplete.is_some(), |own| {
-                    own.contains(HOLE) && kraftlint_knowledge::script::fits(own, value)
+                let fits = own.map_or(node.settings_gap.is_some(), |own| {
+                    own.contains(HOLE) && kraftlint_knowledge::script::may_expand_to(own, value)
                 });
                 c.check(fits, || format!("{key} of {host} is {value:?}, which {own:?} must leave open"));
             } else {

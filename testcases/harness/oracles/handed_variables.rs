@@ -43,7 +43,7 @@ fn recorded(c: &mut Complaints) {
         let answer: Value = serde_json::from_str(line).unwrap();
         let model = model_with(&answer["files"]);
         let is_assumed = |node: &&Node| {
-            model.stage_of(node.process).is_some_and(|stage| stage.basis == StartEvidence::Plain)
+            model.stage_of(node.process).is_some_and(|stage| stage.evidence == StartEvidence::Plain)
         };
         let node = model.nodes.iter().find(|node| !is_assumed(node)).unwrap();
 
@@ -71,7 +71,7 @@ fn model_with(recorded: &Value) -> Model {
 fn doubts_id(model: &Model, node: &Node) -> bool {
     let Some(id) = node.id_setting() else { return true };
     let doubts = &model.doubts;
-    let mut of_node = model.doubts_of(node).chain(doubts.about(DoubtTarget::Node(node.at)));
+    let mut of_node = model.doubts_of(node).chain(doubts.about(DoubtTarget::Node(node.node_ref)));
     doubts.at(id.value.span()).any(|doubt| doubt.may_replace_text())
         || of_node.any(|doubt| doubt.subject.as_deref() == Some("node.id"))
 }

@@ -47,10 +47,10 @@ fn facts_agree(complaints: &mut Complaints) {
         complaints.check(image.is_kafka() && namesakes == 1, || format!("{title} needs its own name"));
 
         let by_prefix = image.prefix.map(|prefix| format!("{prefix}LOG_DIRS"));
-        complaints.equal(&format!("log.dirs in {title}"), &by_prefix, &image.variable("log.dirs", all));
+        complaints.equal(&format!("log.dirs in {title}"), &by_prefix, &image.variable_for_key("log.dirs", all));
 
         if image.prefix.is_some() && image.log_dirs != LogDirs::Overwritten {
-            let key = image.property(image.log_dirs_variable, all);
+            let key = image.key_for_variable(image.log_dirs_variable, all);
             complaints.equal(&format!("log_dirs_variable of {title}"), &Some("log.dirs"), &key.as_deref());
         }
     }
@@ -125,7 +125,7 @@ fn start(case: &Value) -> EntrypointResult {
         versions: image.versions,
         anchor,
         environment: &environment,
-        more_variables: None,
+        variables_gap: None,
         file: case.get("mounted").map(|file| config_file(&at_anchor(text(&file["server.properties"])))),
         overrides: &[],
     })
@@ -138,13 +138,13 @@ fn config_file(text: &Text) -> ConfigFile {
     for Property { key: name, value, .. } in parsed.properties {
         settings.set(Setting {
             name,
-            mapped: None,
+            mapped_key: None,
             value,
             origin: SettingOrigin::File,
-            overrides: Vec::new(),
+            overridden: Vec::new(),
         });
     }
-    ConfigFile { settings, is_blank, incomplete: None }
+    ConfigFile { settings, is_blank, gap: None }
 }
 
 /// True if `found` is consistent with `real`; its holes stand for any text.

@@ -50,7 +50,7 @@ fn compare(case: &Value) -> Result<bool, String> {
     for key in node.settings.iter().map(|setting| setting.key()).chain(real.keys().copied()) {
         match node.settings.get(key).map(|setting| setting.value.known()) {
             Some(None) => is_known = false,
-            None if node.incomplete.is_some() => {}
+            None if node.settings_gap.is_some() => {}
             ours if ours.flatten() == real.get(key).copied() => {}
             ours => return Err(format!("{key} is {:?}, not {:?}", real.get(key), ours.flatten())),
         }

@@ -60,7 +60,7 @@ fn replay(part: usize, complaints: &mut Complaints) {
             .iter()
             .filter(|v| {
                 let stops = KafkaRelease::named(v.version)
-                    .is_some_and(|r| VersionSet::from_bits(1 << r.index()).within(refused));
+                    .is_some_and(|r| VersionSet::from_bits(1 << r.index()).is_subset_of(refused));
                 // A verdict that depends on a class that Kafka does not have remains undecided.
                 v.config != Config::Unknown && (v.config == Config::Refused) != stops
             })
@@ -116,7 +116,7 @@ fn count(case: &Value, report: &Report, counts: &mut BTreeMap<usize, Count>) {
     for verdict in report.nodes().flat_map(|n| &n.verdicts) {
         let Some(release) = KafkaRelease::named(verdict.version) else { continue };
         let count = counts.entry(release.index()).or_default();
-        let stops = VersionSet::from_bits(1 << release.index()).within(refused);
+        let stops = VersionSet::from_bits(1 << release.index()).is_subset_of(refused);
         match (verdict.config, stops) {
             (Config::Unknown, _) => count.open += 1,
             (Config::Accepted, false) => count.taken += 1,

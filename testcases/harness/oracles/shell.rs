@@ -125,7 +125,7 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
             Some(setting) => {
                 setting.value.known().is_some_and(|value| real.get(*key).is_none_or(|real| real != value))
             }
-            None => node.incomplete.is_none(),
+            None => node.settings_gap.is_none(),
         };
         if let Some(key) =
             node.settings.iter().map(|s| s.key()).chain(real.keys().map(String::as_str)).find(is_wrong)
@@ -136,7 +136,7 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
                 node.settings.get(key).map(|s| s.value.as_str())
             ));
         }
-        if node.incomplete.is_some() || node.settings.iter().any(|setting| setting.value.known().is_none()) {
+        if node.settings_gap.is_some() || node.settings.iter().any(|setting| setting.value.known().is_none()) {
             is_known = false;
             if report.diagnostics.iter().all(|finding| finding.code != Code::KL903) {
                 complain("nothing says what is unknown".to_owned());

@@ -79,7 +79,7 @@ fn agree(c: &mut Complaints) {
 fn after_kraftlint(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
-    let shell = ShellOptions { variables: &variables, has_no_others: true, repeats: true };
+    let shell = ShellOptions { variables: &variables, has_no_others: true, unrolls: true };
     let commands = shell.words(text(script).slice()).commands;
     let mut original = |path: &str| (path == NAME).then(|| text(ORIGINAL));
     let mut disk = SimulatedDisk::new(&variables);

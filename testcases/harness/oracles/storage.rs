@@ -17,7 +17,7 @@ fn replay(complaints: &mut Complaints) {
         let refusing = recorded::refused(case);
         let files = files(case);
         let real: Vec<bool> =
-            VersionSet::all().iter().map(|release| refusing.meets(release.into())).collect();
+            VersionSet::all().iter().map(|release| refusing.intersects(release.into())).collect();
         for (i, release) in RELEASES.iter().enumerate() {
             // Skips releases whose neighbours have the same result, to save time.
             let alike = |j: Option<usize>| j.and_then(|j| real.get(j)).is_some_and(|r| *r == real[i]);

@@ -131,7 +131,7 @@ impl<'m> FoundingContext<'m> {
     /// Makes sure that no voter is missing from the files.
     pub(crate) fn all_nodes(&self) -> Result<(), Inconclusive> {
         let Some(node) = self.kraft_nodes().next() else { return Ok(()) };
-        if self.cluster.complete || self.cluster.declared {
+        if self.cluster.is_complete || self.cluster.is_declared {
             return Ok(());
         }
 
@@ -171,7 +171,7 @@ impl<'m> FoundingContext<'m> {
     pub(crate) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Inconclusive> {
         let lookup = node.lookup(key);
         match lookup.known() {
-            Some(value) if lookup.set().is_some() || node.image_known => Ok(value),
+            Some(value) if lookup.set().is_some() || node.is_image_known => Ok(value),
             _ => Err(self.missing(node, key)),
         }
     }
@@ -197,12 +197,12 @@ impl<'m> FoundingContext<'m> {
         }
 
         let what = format!("{node} may get {key} from outside these files");
-        match &node.incomplete {
+        match &node.settings_gap {
             Some(gap) if gap_kinds::is_left_to_operator(node, key) => {
                 Inconclusive::beyond_files(what, gap.span, GapKind::OperatorDefault)
             }
             Some(gap) => Inconclusive::to_supply(what, gap.span, gap_kinds::settings(self, node)),
-            None if !node.image_known => Inconclusive::to_supply(
+            None if !node.is_image_known => Inconclusive::to_supply(
                 what,
                 node.unknown_image.unwrap_or(node.anchor),
                 gap_kinds::settings(self, node),

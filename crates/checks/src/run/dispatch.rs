@@ -129,7 +129,7 @@ pub(crate) fn search(
             }
             CheckScope::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx), out), |_| {}),
             CheckScope::File(look) => {
-                for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
+                for file in loaded.model.property_files.iter().map(|document| OneFile::new(&cx, document)) {
                     check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
                 }
             }

@@ -69,7 +69,7 @@ fn binding_ids(node: &Node) -> impl Iterator<Item = &str> {
 fn to_node(old: &Node, new: &Node, ids: &HashSet<&str>) -> Option<FixRegression> {
     // An id that the release refuses is on no disk.
     let may_be_formatted = binding_ids(old)
-        .any(|id| cluster_id::canonical(id).is_ok() || !old.versions.within(cluster_id::checking_releases()));
+        .any(|id| cluster_id::canonical(id).is_ok() || !old.versions.is_subset_of(cluster_id::releases_requiring_uuid()));
     if may_be_formatted && binding_ids(new).any(|id| !ids.contains(id)) {
         return Some(FixRegression::ClusterId(new.name.clone()));
     }

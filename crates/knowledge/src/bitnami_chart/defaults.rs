@@ -1,9 +1,9 @@
-//! The chart's default values, by version.
+//! The chart's default values by version, and the memory limits of its resource presets.
 
 use super::version::ChartVersion;
 
-const SMALL_HEAP: &str = "-Xmx1024m -Xms1024m";
-const SHARED_HEAP: &str = "-XX:InitialRAMPercentage=75 -XX:MaxRAMPercentage=75";
+const FIXED_HEAP: &str = "-Xmx1024m -Xms1024m";
+const PERCENTAGE_HEAP: &str = "-XX:InitialRAMPercentage=75 -XX:MaxRAMPercentage=75";
 
 /// Each key with its first default. A key without a role, such as `heapOpts`, also applies below `controller` and `broker`.
 const DEFAULTS: &[(&str, &str)] = &[
@@ -22,7 +22,7 @@ const DEFAULTS: &[(&str, &str)] = &[
     ("controller.replicaCount", "3"),
     ("externalAccess.service.ports.external", "9094"),
     ("externalAccess.service.type", "LoadBalancer"),
-    ("heapOpts", SMALL_HEAP),
+    ("heapOpts", FIXED_HEAP),
     ("image.repository", "bitnami/kafka"),
     ("image.tag", "3.4.0"),
     ("interBrokerListenerName", "INTERNAL"),
@@ -85,7 +85,7 @@ const CHANGES: &[(ChartVersion, &str, &str)] = &[
     (ChartVersion(30, 1, 8), "image.tag", "3.8.1"),
     (ChartVersion(31, 0, 0), "image.tag", "3.9.0"),
     (ChartVersion(32, 0, 0), "image.tag", "4.0.0"),
-    (ChartVersion(32, 3, 6), "heapOpts", SHARED_HEAP),
+    (ChartVersion(32, 3, 6), "heapOpts", PERCENTAGE_HEAP),
 ];
 
 /// The values that versions 22 and 23 pass on as Kafka settings: the key in the values, the setting and the default.
@@ -117,8 +117,7 @@ pub const SETTINGS_OF_22: &[(&str, &str, &str)] = &[
 ];
 
 /// Returns the default of a key such as `controller.replicaCount`, or an empty string if it has none.
-// RENAME default_value
-pub fn default(key: &str, version: ChartVersion) -> &'static str {
+pub fn default_value(key: &str, version: ChartVersion) -> &'static str {
     if let Some(value) = listed_default(key, version) {
         return value;
     }

@@ -6,63 +6,87 @@ use super::version::ChartVersion;
 const V24: ChartVersion = ChartVersion::WITH_ROLES;
 const V32: ChartVersion = ChartVersion::WITH_KAFKA_4;
 
-/// A key, the version that replaced it, and the new key. Either key is empty if there is none.
-const REPLACED: &[(&str, ChartVersion, &str)] = &[
-    ("advertisedListeners", V24, "listeners.advertisedListeners"),
-    ("auth.clientProtocol", V24, "listeners.client.protocol"),
-    ("auth.controllerProtocol", V24, "listeners.controller.protocol"),
-    ("auth.externalClientProtocol", V24, "listeners.external.protocol"),
-    ("auth.interBrokerProtocol", V24, "listeners.interbroker.protocol"),
-    ("auth.sasl", V24, "sasl"),
-    ("auth.tls", V24, "tls"),
-    ("containerPorts.client", V24, "listeners.client.containerPort"),
-    ("containerPorts.controller", V24, "listeners.controller.containerPort"),
-    ("containerPorts.external", V24, "listeners.external.containerPort"),
-    ("containerPorts.internal", V24, "listeners.interbroker.containerPort"),
-    ("externalAccess.service", V24, "externalAccess.controller.service"),
-    ("interBrokerListenerName", V24, "listeners.interbroker.name"),
-    ("kraft.controllerListenerNames", V24, "listeners.controller.name"),
-    ("kraft.processRoles", V24, "controller.controllerOnly"),
-    ("listenerSecurityProtocolMap", V24, "listeners.securityProtocolMap"),
-    ("affinity", V24, "controller.affinity"),
-    ("logPersistence", V24, "controller.logPersistence"),
-    ("minId", V24, "controller.minId"),
-    ("nodeSelector", V24, "controller.nodeSelector"),
-    ("persistence", V24, "controller.persistence"),
-    ("replicaCount", V24, "controller.replicaCount"),
-    ("resources", V24, "controller.resources"),
-    ("tolerations", V24, "controller.tolerations"),
-    ("", V24, "broker"),
-    ("", V24, "extraConfig"),
-    ("", V24, "controller.extraConfig"),
-    ("", ChartVersion(25, 1, 6), "secretConfig"),
-    ("", ChartVersion(25, 1, 6), "existingSecretConfig"),
-    ("", ChartVersion(25, 2, 0), "kraft.existingClusterIdSecret"),
-    ("", ChartVersion(26, 10, 0), "controller.resourcesPreset"),
-    ("", ChartVersion(26, 10, 0), "broker.resourcesPreset"),
-    ("", ChartVersion(29, 2, 0), "extraConfigYaml"),
-    ("", ChartVersion(29, 2, 0), "controller.extraConfigYaml"),
-    ("", ChartVersion(29, 2, 0), "broker.extraConfigYaml"),
-    ("extraConfig", V32, "overrideConfiguration"),
-    ("extraConfigYaml", V32, "overrideConfiguration"),
-    ("controller.extraConfig", V32, "controller.overrideConfiguration"),
-    ("controller.extraConfigYaml", V32, "controller.overrideConfiguration"),
-    ("broker.extraConfig", V32, "broker.overrideConfiguration"),
-    ("broker.extraConfigYaml", V32, "broker.overrideConfiguration"),
-    ("brokerRackAssignment", V32, "brokerRackAwareness"),
-    ("externalAccess.autoDiscovery.enabled", V32, "defaultInitContainers.autoDiscovery.enabled"),
-    ("extraInit", V32, "defaultInitContainers.prepareConfig.extraInit"),
-    ("kraft.clusterId", V32, "clusterId"),
-    ("kraft.controllerQuorumVoters", V32, "controller.quorumBootstrapServers"),
-    ("kraft.existingClusterIdSecret", V32, "existingKraftSecret"),
-    ("log4j", V32, "log4j2"),
-    ("volumePermissions.enabled", V32, "defaultInitContainers.volumePermissions.enabled"),
-    ("broker.zookeeperMigrationMode", V32, ""),
-    ("controller.zookeeperMigrationMode", V32, ""),
-    ("externalZookeeper.servers", V32, ""),
-    ("kraft.enabled", V32, ""),
-    ("zookeeper.enabled", V32, ""),
-    ("", ChartVersion(32, 3, 0), "kraftVersion"),
+/// A key of the values that a version of the chart added, renamed or removed.
+struct KeyRevision {
+    old: Option<&'static str>,
+    new: Option<&'static str>,
+    version: ChartVersion,
+}
+
+impl KeyRevision {
+    const fn added(key: &'static str, version: ChartVersion) -> KeyRevision {
+        KeyRevision { old: None, new: Some(key), version }
+    }
+
+    const fn renamed(old: &'static str, new: &'static str, version: ChartVersion) -> KeyRevision {
+        KeyRevision { old: Some(old), new: Some(new), version }
+    }
+
+    const fn removed(key: &'static str, version: ChartVersion) -> KeyRevision {
+        KeyRevision { old: Some(key), new: None, version }
+    }
+}
+
+const REVISIONS: &[KeyRevision] = &[
+    KeyRevision::renamed("advertisedListeners", "listeners.advertisedListeners", V24),
+    KeyRevision::renamed("auth.clientProtocol", "listeners.client.protocol", V24),
+    KeyRevision::renamed("auth.controllerProtocol", "listeners.controller.protocol", V24),
+    KeyRevision::renamed("auth.externalClientProtocol", "listeners.external.protocol", V24),
+    KeyRevision::renamed("auth.interBrokerProtocol", "listeners.interbroker.protocol", V24),
+    KeyRevision::renamed("auth.sasl", "sasl", V24),
+    KeyRevision::renamed("auth.tls", "tls", V24),
+    KeyRevision::renamed("containerPorts.client", "listeners.client.containerPort", V24),
+    KeyRevision::renamed("containerPorts.controller", "listeners.controller.containerPort", V24),
+    KeyRevision::renamed("containerPorts.external", "listeners.external.containerPort", V24),
+    KeyRevision::renamed("containerPorts.internal", "listeners.interbroker.containerPort", V24),
+    KeyRevision::renamed("externalAccess.service", "externalAccess.controller.service", V24),
+    KeyRevision::renamed("interBrokerListenerName", "listeners.interbroker.name", V24),
+    KeyRevision::renamed("kraft.controllerListenerNames", "listeners.controller.name", V24),
+    KeyRevision::renamed("kraft.processRoles", "controller.controllerOnly", V24),
+    KeyRevision::renamed("listenerSecurityProtocolMap", "listeners.securityProtocolMap", V24),
+    KeyRevision::renamed("affinity", "controller.affinity", V24),
+    KeyRevision::renamed("logPersistence", "controller.logPersistence", V24),
+    KeyRevision::renamed("minId", "controller.minId", V24),
+    KeyRevision::renamed("nodeSelector", "controller.nodeSelector", V24),
+    KeyRevision::renamed("persistence", "controller.persistence", V24),
+    KeyRevision::renamed("replicaCount", "controller.replicaCount", V24),
+    KeyRevision::renamed("resources", "controller.resources", V24),
+    KeyRevision::renamed("tolerations", "controller.tolerations", V24),
+    KeyRevision::added("broker", V24),
+    KeyRevision::added("extraConfig", V24),
+    KeyRevision::added("controller.extraConfig", V24),
+    KeyRevision::added("secretConfig", ChartVersion(25, 1, 6)),
+    KeyRevision::added("existingSecretConfig", ChartVersion(25, 1, 6)),
+    KeyRevision::added("kraft.existingClusterIdSecret", ChartVersion(25, 2, 0)),
+    KeyRevision::added("controller.resourcesPreset", ChartVersion(26, 10, 0)),
+    KeyRevision::added("broker.resourcesPreset", ChartVersion(26, 10, 0)),
+    KeyRevision::added("extraConfigYaml", ChartVersion(29, 2, 0)),
+    KeyRevision::added("controller.extraConfigYaml", ChartVersion(29, 2, 0)),
+    KeyRevision::added("broker.extraConfigYaml", ChartVersion(29, 2, 0)),
+    KeyRevision::renamed("extraConfig", "overrideConfiguration", V32),
+    KeyRevision::renamed("extraConfigYaml", "overrideConfiguration", V32),
+    KeyRevision::renamed("controller.extraConfig", "controller.overrideConfiguration", V32),
+    KeyRevision::renamed("controller.extraConfigYaml", "controller.overrideConfiguration", V32),
+    KeyRevision::renamed("broker.extraConfig", "broker.overrideConfiguration", V32),
+    KeyRevision::renamed("broker.extraConfigYaml", "broker.overrideConfiguration", V32),
+    KeyRevision::renamed("brokerRackAssignment", "brokerRackAwareness", V32),
+    KeyRevision::renamed(
+        "externalAccess.autoDiscovery.enabled",
+        "defaultInitContainers.autoDiscovery.enabled",
+        V32,
+    ),
+    KeyRevision::renamed("extraInit", "defaultInitContainers.prepareConfig.extraInit", V32),
+    KeyRevision::renamed("kraft.clusterId", "clusterId", V32),
+    KeyRevision::renamed("kraft.controllerQuorumVoters", "controller.quorumBootstrapServers", V32),
+    KeyRevision::renamed("kraft.existingClusterIdSecret", "existingKraftSecret", V32),
+    KeyRevision::renamed("log4j", "log4j2", V32),
+    KeyRevision::renamed("volumePermissions.enabled", "defaultInitContainers.volumePermissions.enabled", V32),
+    KeyRevision::removed("broker.zookeeperMigrationMode", V32),
+    KeyRevision::removed("controller.zookeeperMigrationMode", V32),
+    KeyRevision::removed("externalZookeeper.servers", V32),
+    KeyRevision::removed("kraft.enabled", V32),
+    KeyRevision::removed("zookeeper.enabled", V32),
+    KeyRevision::added("kraftVersion", ChartVersion(32, 3, 0)),
 ];
 
 /// Why a version does not read a key.
@@ -71,8 +95,7 @@ pub struct UnreadKeyReason {
     /// The version that added or removed the key.
     pub changed_in: ChartVersion,
     /// What the version in use has in place of the key.
-    // RENAME replacement
-    pub instead: KeyReplacement,
+    pub replacement: KeyReplacement,
 }
 
 /// What takes the place of a key.
@@ -87,20 +110,16 @@ pub enum KeyReplacement {
 }
 
 /// Returns why `version` does not read `key`, if other versions of the chart do.
-// RENAME why_unread
-pub fn unknown(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
-    if key.is_empty() {
-        return None;
-    }
+pub fn why_unread(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
     if version >= V24
         && let Some((_, setting, _)) = SETTINGS_OF_22.iter().find(|(name, ..)| *name == key)
     {
-        return Some(UnreadKeyReason { changed_in: V24, instead: KeyReplacement::Setting(setting) });
+        return Some(UnreadKeyReason { changed_in: V24, replacement: KeyReplacement::Setting(setting) });
     }
-    for &(old, changed_in, new) in REPLACED {
+    for &KeyRevision { old, new, version: changed_in } in REVISIONS {
         let (unread, counterpart) = if version >= changed_in { (old, new) } else { (new, old) };
-        if unread == key {
-            return Some(UnreadKeyReason { changed_in, instead: replacement(counterpart, version) });
+        if unread == Some(key) {
+            return Some(UnreadKeyReason { changed_in, replacement: replacement(counterpart, version) });
         }
     }
     None
@@ -109,24 +128,21 @@ pub fn unknown(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
 /// Returns what `version` reads for `key`, which may itself have been replaced.
 ///
 /// For example, `overrideConfiguration` leads back to `extraConfig`, which version 23 does not have either.
-fn replacement(key: &'static str, version: ChartVersion) -> KeyReplacement {
-    if key.is_empty() {
-        return KeyReplacement::Nothing;
-    }
-    unknown(key, version).map_or(KeyReplacement::Key(key), |reason| reason.instead)
+fn replacement(key: Option<&'static str>, version: ChartVersion) -> KeyReplacement {
+    let Some(key) = key else { return KeyReplacement::Nothing };
+    why_unread(key, version).map_or(KeyReplacement::Key(key), |reason| reason.replacement)
 }
 
-/// Returns the first version that reads `key`.
-// RENAME first_version_with
-pub fn first_with(key: &str) -> ChartVersion {
-    REPLACED.iter().find(|(.., new)| *new == key).map_or(ChartVersion::FIRST, |(_, since, _)| *since)
+/// Returns the first version that reads `key`. The empty key matches a removal, which has no new key.
+pub fn first_version_with(key: &str) -> ChartVersion {
+    let revision = REVISIONS.iter().find(|revision| revision.new.unwrap_or_default() == key);
+    revision.map_or(ChartVersion::FIRST, |revision| revision.version)
 }
 
-/// Returns `true` if a values file is evidently for this chart. `has` tells whether the file has a key.
+/// Returns `true` if a values file is evidently for this chart. `has_key` tells whether the file has a key.
 ///
 /// Other charts share some of the typical keys, so at least two are required.
-// RENAME has_typical_keys
-pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
+pub fn has_typical_keys(has_key: impl Fn(&str) -> bool) -> bool {
     const TYPICAL_KEYS: [&str; 11] = [
         "broker.minId",
         "controller.controllerOnly",
@@ -140,7 +156,7 @@ pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
         "sasl.client.users",
         "sasl.interbroker",
     ];
-    TYPICAL_KEYS.into_iter().filter(|key| has(key)).count() >= 2
+    TYPICAL_KEYS.into_iter().filter(|key| has_key(key)).count() >= 2
 }
 
 /// Returns the key of the values below which users add Kafka settings.
@@ -154,36 +170,43 @@ pub fn settings_key(version: ChartVersion) -> &'static str {
 
 /// Returns the keys from which the chart computes a Kafka setting, as a phrase for help text.
 pub fn source_of(setting: &str, version: ChartVersion) -> Option<&'static str> {
-    const MIN_IDS: &str = "controller.minId and broker.minId; choose them so that the ids do not overlap";
-    let [of_22, of_24, of_32] = match setting {
-        "node.id" | "broker.id" => ["minId", MIN_IDS, MIN_IDS],
-        "cluster.id" => ["kraft.clusterId", "kraft.clusterId", "clusterId"],
-        "process.roles" => ["kraft.processRoles", "controller.controllerOnly", "controller.controllerOnly"],
-        "controller.quorum.voters" => [
-            "kraft.controllerQuorumVoters, or else replicaCount",
-            "kraft.controllerQuorumVoters, or else controller.replicaCount",
-            "controller.quorumBootstrapServers, or else controller.replicaCount",
-        ],
-        "controller.quorum.bootstrap.servers" => [
-            "",
-            "",
-            "controller.quorumBootstrapServers, or else controller.replicaCount; since version 32.3, `kraftVersion: 0` gives a static voter list",
-        ],
-        "controller.listener.names" => {
-            ["kraft.controllerListenerNames", "listeners.controller.name", "listeners.controller.name"]
+    if version < V24 { source_before_24(setting) } else { source_since_24(setting, version) }
+}
+
+fn source_before_24(setting: &str) -> Option<&'static str> {
+    Some(match setting {
+        "node.id" | "broker.id" => "minId",
+        "cluster.id" => "kraft.clusterId",
+        "process.roles" => "kraft.processRoles",
+        "controller.quorum.voters" => "kraft.controllerQuorumVoters, or else replicaCount",
+        "controller.listener.names" => "kraft.controllerListenerNames",
+        "inter.broker.listener.name" => "interBrokerListenerName",
+        "listeners" | "advertised.listeners" => "containerPorts",
+        "listener.security.protocol.map" => "auth",
+        _ => return SETTINGS_OF_22.iter().find(|(_, name, _)| *name == setting).map(|(key, ..)| *key),
+    })
+}
+
+fn source_since_24(setting: &str, version: ChartVersion) -> Option<&'static str> {
+    Some(match setting {
+        "node.id" | "broker.id" => {
+            "controller.minId and broker.minId; choose them so that the ids do not overlap"
         }
-        "inter.broker.listener.name" => {
-            ["interBrokerListenerName", "listeners.interbroker.name", "listeners.interbroker.name"]
+        "cluster.id" if version >= V32 => "clusterId",
+        "cluster.id" => "kraft.clusterId",
+        "process.roles" => "controller.controllerOnly",
+        "controller.quorum.voters" if version >= V32 => {
+            "controller.quorumBootstrapServers, or else controller.replicaCount"
         }
-        "listeners" | "advertised.listeners" => ["containerPorts", "listeners", "listeners"],
-        "listener.security.protocol.map" => ["auth", "listeners.*.protocol", "listeners.*.protocol"],
-        "log.dir" => ["", "persistence.mountPath of each role", "persistence.mountPath of each role"],
-        _ => [SETTINGS_OF_22.iter().find(|(_, name, _)| *name == setting)?.0, "", ""],
-    };
-    let source = match version {
-        _ if version >= V32 => of_32,
-        _ if version >= V24 => of_24,
-        _ => of_22,
-    };
-    Some(source).filter(|source| !source.is_empty())
+        "controller.quorum.voters" => "kraft.controllerQuorumVoters, or else controller.replicaCount",
+        "controller.quorum.bootstrap.servers" if version >= V32 => {
+            "controller.quorumBootstrapServers, or else controller.replicaCount; since version 32.3, `kraftVersion: 0` gives a static voter list"
+        }
+        "controller.listener.names" => "listeners.controller.name",
+        "inter.broker.listener.name" => "listeners.interbroker.name",
+        "listeners" | "advertised.listeners" => "listeners",
+        "listener.security.protocol.map" => "listeners.*.protocol",
+        "log.dir" => "persistence.mountPath of each role",
+        _ => return None,
+    })
 }

@@ -7,8 +7,11 @@ mod keys;
 mod sections;
 mod version;
 
-pub use defaults::{SETTINGS_OF_22, default, memory_of_preset};
-pub use keys::{KeyReplacement, UnreadKeyReason, first_with, has_own_keys, settings_key, source_of, unknown};
+pub use defaults::{SETTINGS_OF_22, default_value, memory_of_preset};
+pub use keys::{
+    KeyReplacement, UnreadKeyReason, first_version_with, has_typical_keys, settings_key, source_of,
+    why_unread,
+};
 pub use sections::{is_path_as_key, keys_below, meant_key};
 pub use version::ChartVersion;
 

@@ -2,7 +2,7 @@
 
 use crate::kafka::catalog::{self, ConfigScope};
 
-/// The paths of sections that have the same keys, and those keys, separated by spaces.
+/// The paths of sections that have the same keys, and those keys, separated by spaces. The empty path is the top level.
 const SECTIONS: &[(&[&str], &str)] = &[
     (
         &[""],
@@ -122,6 +122,7 @@ pub fn keys_below(path: &str) -> impl Iterator<Item = &'static str> + use<> {
 }
 
 /// Returns the key that was meant, if the last key in `path` is a typo.
+// RENAME intended_key
 pub fn meant_key(path: &str) -> Option<&'static str> {
     let (section, key) = path.rsplit_once('.').unwrap_or(("", path));
     if keys_below(section).any(|known| known == key) {
@@ -143,7 +144,9 @@ pub fn is_path_as_key(section: &str, key: &str) -> bool {
 
     let mut path = section.to_owned();
     for step in key.split('.').filter(|step| !step.is_empty()) {
-        if keys_below(&path).next().is_some() && !keys_below(&path).any(|known| known == step) {
+        // Below a section that is not listed, any key is plausible.
+        let is_listed_section = keys_below(&path).next().is_some();
+        if is_listed_section && !keys_below(&path).any(|known| known == step) {
             return false;
         }
         path = if path.is_empty() { step.to_owned() } else { format!("{path}.{step}") };

@@ -18,7 +18,7 @@ impl ChartVersion {
     /// Returns the newest allowed version of each known major version, for a constraint such as `31.4.0`, `~31.1.1`, `30.x` or
     /// `>=29 <31`. A constraint that cannot be parsed allows all versions.
     pub fn allowed_by(constraint: &str) -> Vec<ChartVersion> {
-        let Bounds { lowest, highest } = Bounds::of_constraint(constraint).unwrap_or(Bounds::ANY);
+        let Bounds { lowest, highest } = Bounds::parse_constraint(constraint).unwrap_or(Bounds::ANY);
         let majors = ChartVersion::FIRST.0..=ChartVersion::WITH_KAFKA_4.0;
         let newest =
             majors.filter(|major| *major <= highest.0).map(|major| ChartVersion(major, NEWEST, NEWEST));
@@ -57,7 +57,7 @@ impl Bounds {
         Bounds { lowest: ChartVersion(0, 0, 0), highest: ChartVersion(NEWEST, NEWEST, NEWEST) };
 
     /// Parses a constraint in Helm's syntax (Masterminds/semver).
-    fn of_constraint(constraint: &str) -> Option<Bounds> {
+    fn parse_constraint(constraint: &str) -> Option<Bounds> {
         let mut bounds = Bounds::ANY;
         // A space may separate an operator from its version: `>= 29.1`.
         let mut pending_operator = "";
@@ -70,7 +70,7 @@ impl Bounds {
             if version.is_empty() {
                 continue;
             }
-            let allowed = Bounds::of_comparison(std::mem::take(&mut pending_operator), version)?;
+            let allowed = Bounds::parse_comparison(std::mem::take(&mut pending_operator), version)?;
             bounds.lowest = bounds.lowest.max(allowed.lowest);
             bounds.highest = bounds.highest.min(allowed.highest);
         }
@@ -78,7 +78,7 @@ impl Bounds {
     }
 
     /// Returns the versions that one comparison, such as `~31.1.1` or `<31`, allows. `>` is treated as `>=`.
-    fn of_comparison(operator: &str, version: &str) -> Option<Bounds> {
+    fn parse_comparison(operator: &str, version: &str) -> Option<Bounds> {
         let parts =
             version.trim_start_matches('v').split('.').take_while(|part| !["x", "X", "*"].contains(part));
         let parts: Vec<u16> = parts.map(|part| part.parse().ok()).collect::<Option<_>>()?;

@@ -14,24 +14,36 @@ pub enum BitnamiModeSelection {
     WithoutDefaults,
 }
 
-/// A release, its first revision with KRaft by default, and its first one without defaults.
-const REVISIONS: [(&str, u32, Option<u32>); 5] = [
-    ("3.2.3", 73, Some(161)),
-    ("3.3.2", 29, Some(176)),
-    ("3.4.0", 23, None),
-    ("3.4.1", 0, Some(50)),
-    ("3.5.0", 0, None),
+/// The revisions of one release in which the scripts changed. The revision is the number after `-r` in a tag.
+struct ScriptChanges {
+    release: &'static str,
+    /// The first revision with KRaft by default.
+    kraft_by_default: u32,
+    /// The first revision without defaults, if the release has one.
+    without_defaults: Option<u32>,
+}
+
+const SCRIPT_CHANGES: [ScriptChanges; 5] = [
+    ScriptChanges { release: "3.2.3", kraft_by_default: 73, without_defaults: Some(161) },
+    ScriptChanges { release: "3.3.2", kraft_by_default: 29, without_defaults: Some(176) },
+    ScriptChanges { release: "3.4.0", kraft_by_default: 23, without_defaults: None },
+    ScriptChanges { release: "3.4.1", kraft_by_default: 0, without_defaults: Some(50) },
+    ScriptChanges { release: "3.5.0", kraft_by_default: 0, without_defaults: None },
 ];
+
+/// Stands for the last revision of a release, whatever its number is.
+const LAST_REVISION: u32 = u32::MAX;
 
 impl BitnamiModeSelection {
     /// Returns the behaviour of the scripts in `image`. `None` for earlier and later images, and if the tag does not show it.
     pub fn of(image: &ImageReference<'_>) -> Option<BitnamiModeSelection> {
-        if image.digest {
+        if image.has_digest {
             return None;
         }
 
         let tag = image.tag?;
         let (name, rest) = tag.split_once('-').unwrap_or((tag, ""));
+        // A tag without a patch number points to the last patch release.
         let name = match name {
             "3.2" => "3.2.3",
             "3.3" => "3.3.2",
@@ -39,21 +51,19 @@ impl BitnamiModeSelection {
             name => name,
         };
 
-        let (_, by_default, without_defaults) =
-            REVISIONS.into_iter().find(|(release, ..)| *release == name)?;
+        let changes = SCRIPT_CHANGES.iter().find(|changes| changes.release == name)?;
+        let are_revisions_alike = changes.kraft_by_default == 0 && changes.without_defaults.is_none();
         let revision = match rest.rsplit_once("-r") {
             // Revision numbers restarted with Debian 12, as in `3.4.1-debian-12-r2`.
-            _ if rest.starts_with("debian-12") => u32::MAX,
+            _ if rest.starts_with("debian-12") => LAST_REVISION,
             Some((_, number)) => number.parse().ok()?,
             // `bitnamilegacy` has the last revision, and all revisions of 3.5.0 behave alike. Any other tag may be any revision.
-            None if image.space == "bitnamilegacy" || (by_default == 0 && without_defaults.is_none()) => {
-                u32::MAX
-            }
+            None if image.namespace == "bitnamilegacy" || are_revisions_alike => LAST_REVISION,
             None => return None,
         };
-        match without_defaults {
+        match changes.without_defaults {
             Some(first) if revision >= first => Some(BitnamiModeSelection::WithoutDefaults),
-            _ => (revision >= by_default).then_some(BitnamiModeSelection::KraftByDefault),
+            _ => (revision >= changes.kraft_by_default).then_some(BitnamiModeSelection::KraftByDefault),
         }
     }
 }
@@ -64,10 +74,10 @@ pub fn edits_mounted_file(image: &ImageReference<'_>) -> bool {
     if let Some(scripts) = BitnamiModeSelection::of(image) {
         return scripts == BitnamiModeSelection::KraftByDefault;
     }
-    match *image.numbers() {
+    match *image.version_numbers() {
         // Without a revision, these tags moved on to the later scripts.
         [3, 2..=4] | [3, 2, 3] | [3, 3, 2] | [3, 4, 1] => {
-            !image.digest && image.tag.is_some_and(|tag| tag.contains("-r"))
+            !image.has_digest && image.tag.is_some_and(|tag| tag.contains("-r"))
         }
         [0..=2, ..] | [3, 0..=4, ..] => true,
         _ => false,

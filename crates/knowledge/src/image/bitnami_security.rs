@@ -157,18 +157,18 @@ pub fn login_module<'t>(
         SaslListenerPurpose::Controllers => Vec::new(),
         SaslListenerPurpose::Brokers | SaslListenerPurpose::Clients => client_credentials(&get)?,
     };
-    let own = match purpose {
+    let node_login = match purpose {
         SaslListenerPurpose::Controllers => Some(node_credentials(&get, "CONTROLLER", "controller_user")?),
         SaslListenerPurpose::Brokers => Some(node_credentials(&get, "INTER_BROKER", "user")?),
         SaslListenerPurpose::Clients => None,
     };
 
     let mut options = Vec::new();
-    if let Some(own) = &own {
-        options.push((Some("username".to_owned()), own.user.to_owned()));
-        options.push((Some("password".to_owned()), own.password.to_owned()));
+    if let Some(node_login) = &node_login {
+        options.push((Some("username".to_owned()), node_login.user.to_owned()));
+        options.push((Some("password".to_owned()), node_login.password.to_owned()));
     }
-    for Credentials { user, password } in clients.into_iter().chain(own) {
+    for Credentials { user, password } in clients.into_iter().chain(node_login) {
         options.push((Some(format!("user_{user}")), password.to_owned()));
     }
     Some(JaasEntry { module: "org.apache.kafka.common.security.plain.PlainLoginModule".to_owned(), options })

@@ -4,15 +4,19 @@
 //! `include/etc/confluent/docker`, `kafka.properties.template` and `kafka-propertiesSpec.json`.
 
 use super::Family;
-use super::apache::{set_key_stores, with_wildcard_hosts};
-use super::contents::{ConfigFolder, ImageContents, USUAL};
+use super::configure_script::{set_key_stores, with_wildcard_hosts};
+use super::confluent_keys::{TemplateTool, key_in_confluent_local, key_in_cp_kafka, key_in_cp_server};
+use super::confluent_releases::{CP_7_4, CP_8_0, CP_8_1, CP_8_3};
+use super::contents::{ConfigFolder, DEFAULT_CONTENTS, ImageContents};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
-use super::required_variables::{CONTROLLER_SECRETS, EVER, FIRST, RequiredVariable, RequiredWhen, SECRETS};
+use super::required_variables::{
+    CONTROLLER_SECRETS, FIRST_RELEASE, NO_LAST_RELEASE, RequiredVariable, RequiredWhen, SECRETS,
+};
 use super::start::{EntrypointRun, MissingId, PropertyWriter};
 use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;
-use super::variable::{FOR_SCRIPTS, dotted, escaped};
+use super::variable::to_escaped_name;
 use crate::kafka::version::{NamedReleases, VersionSet};
 use kraftlint_reading::by_name;
 use kraftlint_reading::text::Text;
@@ -21,23 +25,23 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Confluent,
     name: "confluent",
     title: "cp-kafka",
-    official: &[("confluentinc", "cp-kafka"), ("confluentinc", "cp-enterprise-kafka")],
-    others: &[("*", "cp-kafka"), ("*", "cp-enterprise-kafka")],
-    release: |image| NamedReleases::parse_confluent(image.version()),
-    unnamed: |image| match image.name {
+    official_repositories: &[("confluentinc", "cp-kafka"), ("confluentinc", "cp-enterprise-kafka")],
+    other_repositories: &[("*", "cp-kafka"), ("*", "cp-enterprise-kafka")],
+    release_of_tag: |image| NamedReleases::parse_confluent(image.version()),
+    releases_without_tag: |image| match image.name {
         // The `latest` tag of this image was released long before Kafka 4.0, and cp-server has replaced it.
         "cp-enterprise-kafka" => VersionSet::all(),
-        _ if image.is_latest() => VersionSet::since((4, 0, 0)),
+        _ if image.is_latest() => VersionSet::since(CP_8_0),
         _ => VersionSet::all(),
     },
     prefix: Some("KAFKA_"),
-    property,
-    variable: escaped,
-    demands: &[&DEMANDS, &SECRETS],
-    refused_variables: &REFUSED,
-    refuses_advertised_on_controller: || VersionSet::since((3, 4, 0)),
-    start,
-    entrypoint: &["/etc/confluent/docker/launch", "/etc/confluent/docker/run"],
+    variable_to_key: key_in_cp_kafka,
+    key_to_variable: to_escaped_name,
+    required_variables: &[&REQUIRED_VARIABLES, &SECRETS],
+    refused_variables: &REFUSED_VARIABLES,
+    refuses_advertised_on_controller: || VersionSet::since(CP_7_4),
+    simulate_entrypoint: start,
+    entrypoint_scripts: &["/etc/confluent/docker/launch", "/etc/confluent/docker/run"],
     whole_entrypoint: Some("/etc/confluent/docker/run"),
     script_folders: &["/etc/confluent"],
     has_no_kraft_defaults: true,
@@ -45,12 +49,16 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     writes_no_jaas_file: true,
     ignores_other_files: true,
     written_folders: Some(WrittenFolders { config: "/etc/kafka", logs: "/var/log/kafka" }),
-    data: Some(DataFolder { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    data_folder: Some(DataFolder {
+        folder: "/var/lib/kafka/data",
+        user: CONTENTS.user,
+        kind: DataKind::Volume,
+    }),
     formatting: EntrypointFormatting::Plain,
     tools: ToolPaths {
         folder: None,
         suffix: "",
-        is_wrong: |program| by_name::is_sh(program),
+        is_wrong_call: |program| by_name::is_sh(program),
         shared_title: Some("Confluent's images"),
     },
     java: ImageJvm {
@@ -72,12 +80,12 @@ pub(super) const SERVER: ImageFacts = ImageFacts {
     family: Family::ConfluentServer,
     name: "confluent-server",
     title: "cp-server",
-    official: &[("confluentinc", "cp-server")],
-    others: &[("*", "cp-server")],
-    property: property_of_server,
-    demands: &[&DEMANDS, &SECRETS, &CONTROLLER_SECRETS],
-    start: start_server,
-    has_own_keys: true,
+    official_repositories: &[("confluentinc", "cp-server")],
+    other_repositories: &[("*", "cp-server")],
+    variable_to_key: key_in_cp_server,
+    required_variables: &[&REQUIRED_VARIABLES, &SECRETS, &CONTROLLER_SECRETS],
+    simulate_entrypoint: start_server,
+    accepts_vendor_keys: true,
     has_only_kafkas_classes: false,
     has_only_kafkas_connectors: false,
     ..KAFKA
@@ -87,20 +95,20 @@ pub(super) const LOCAL: ImageFacts = ImageFacts {
     family: Family::ConfluentLocal,
     name: "confluent-local",
     title: "confluent-local",
-    official: &[("confluentinc", "confluent-local")],
-    others: &[("*", "confluent-local")],
-    property: property_of_local,
-    demands: &[],
+    official_repositories: &[("confluentinc", "confluent-local")],
+    other_repositories: &[("*", "confluent-local")],
+    variable_to_key: key_in_confluent_local,
+    required_variables: &[],
     refused_variables: &[],
     refuses_advertised_on_controller: || VersionSet::NONE,
-    start: start_local,
+    simulate_entrypoint: start_local,
     has_built_in_id: true,
     has_no_kraft_defaults: false,
     opens_only_kafkas_ports: false,
     writes_no_jaas_file: false,
     tools: ToolPaths { suffix: "", ..ToolPaths::UNKNOWN },
     java: ImageJvm { reads_jmx_variables: false, log_folder: None, ..KAFKA.java },
-    has_own_keys: true,
+    accepts_vendor_keys: true,
     has_only_kafkas_classes: false,
     has_only_kafkas_connectors: false,
     package_managers: &[],
@@ -109,10 +117,10 @@ pub(super) const LOCAL: ImageFacts = ImageFacts {
 };
 
 /// confluentinc/kafka-images `kafka/Dockerfile.ubi*`, `server/Dockerfile.ubi*`; confluentinc/common-docker `base*/Dockerfile.ubi*`; 7.0
-/// to 8.3. 8.1 is based on a smaller image, 8.3 on an even smaller one.
+/// to 8.3. The base image has fewer tools in 8.1, and fewer still in 8.3.
 const CONTENTS: ImageContents = ImageContents {
     user: 1000,
-    folders: &[
+    writable_folders: &[
         "/var/lib/kafka",
         "/var/lib/kafka/data",
         "/etc/kafka",
@@ -121,21 +129,24 @@ const CONTENTS: ImageContents = ImageContents {
         "/home/appuser",
         "/tmp",
     ],
-    data: Some("/var/lib/kafka/data"),
-    programs: &[],
+    data_folder: Some("/var/lib/kafka/data"),
+    program_folders: &[],
     sh_is_bash: true,
-    config: Some(ConfigFolder { folder: "/etc/kafka", owner: 1000, group: 0 }),
-    missing: &[
-        (FIRST, &["netstat", "ss"]),
-        ((4, 1, 0), &["nc", "wget", "jps", "cub", "dub"]),
-        ((4, 3, 0), &["curl"]),
+    config_folder: Some(ConfigFolder { folder: "/etc/kafka", owner: 1000, group: 0 }),
+    missing_tools: &[
+        (FIRST_RELEASE, &["netstat", "ss"]),
+        (CP_8_1, &["nc", "wget", "jps", "cub", "dub"]),
+        (CP_8_3, &["curl"]),
     ],
-    ..USUAL
+    ..DEFAULT_CONTENTS
 };
 
 /// confluentinc/kafka-images `local/Dockerfile.ubi*`, 7.4 to 8.3.
 const CONTENTS_OF_LOCAL: ImageContents = ImageContents {
-    missing: &[(FIRST, &["nc", "wget", "netstat", "ss", "jps", "cub", "dub"]), ((4, 3, 0), &["curl"])],
+    missing_tools: &[
+        (FIRST_RELEASE, &["nc", "wget", "netstat", "ss", "jps", "cub", "dub"]),
+        (CP_8_3, &["curl"]),
+    ],
     ..CONTENTS
 };
 
@@ -168,7 +179,7 @@ const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
 ];
 
 /// Variables that stop the entrypoint, each with the entrypoint's name for it.
-const REFUSED: [(&str, &str); 4] = [
+const REFUSED_VARIABLES: [(&str, &str); 4] = [
     ("KAFKA_ADVERTISED_PORT", "advertised.port"),
     ("KAFKA_ADVERTISED_HOST", "advertised.host"),
     ("KAFKA_HOST", "host"),
@@ -176,65 +187,66 @@ const REFUSED: [(&str, &str); 4] = [
 ];
 
 fn start(run: &mut EntrypointRun<'_>) {
-    cluster_id(run);
+    resolve_cluster_id(run);
     run.set_defaults(&[DEFAULT_LOG_DIRS]);
     // Since 8.0, cp-kafka keeps an empty KAFKA_ADVERTISED_LISTENERS.
-    if !run.versions.within(VersionSet::since((4, 0, 0))) {
+    if !run.versions.is_subset_of(VersionSet::since(CP_8_0)) {
         unset_empty_advertised_listeners(run);
     }
     derive_listeners(run);
     if advertises_tls(run) {
         set_key_stores(run);
     }
-    write(run, property);
+    write_properties(run, key_in_cp_kafka);
 }
 
 fn start_server(run: &mut EntrypointRun<'_>) {
-    cluster_id(run);
+    resolve_cluster_id(run);
     run.set_defaults(&[DEFAULT_LOG_DIRS, ("KAFKA_CONFLUENT_BALANCER_ENABLE", "true")]);
     unset_empty_advertised_listeners(run);
     derive_listeners(run);
     let map = run.non_empty("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP").map_or("", Text::as_str);
-    let has_controller_tls = run.versions.within(VersionSet::since((4, 0, 0)))
+    let has_controller_tls = run.versions.is_subset_of(VersionSet::since(CP_8_0))
         && run.non_empty("KAFKA_PROCESS_ROLES").is_some()
         && ["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"].iter().any(|entry| map.contains(entry));
     if has_controller_tls || advertises_tls(run) {
         set_key_stores(run);
     }
-    write(run, property_of_server);
+    write_properties(run, key_in_cp_server);
 }
 
 fn start_local(run: &mut EntrypointRun<'_>) {
-    run.out.is_server = true;
-    run.cluster_id_or(CLUSTER_ID_OF_LOCAL);
+    run.result.is_server = true;
+    run.read_cluster_id_or(CLUSTER_ID_OF_LOCAL);
     for (name, value) in DEFAULTS_OF_LOCAL {
         if run.non_empty(name).is_none() {
             let value = Text::decoded(value, run.anchor);
             // The data directory stays known even if the container may receive more variables.
-            run.set(name, if name == "KAFKA_LOG_DIRS" { value } else { run.fallback(value) });
+            run.set(name, if name == "KAFKA_LOG_DIRS" { value } else { run.default_or_unknown(value) });
         }
     }
     unset_empty_advertised_listeners(run);
     if advertises_tls(run) {
         set_key_stores(run);
     }
-    run.write(PropertyWriter::Lines, property_of_local);
-    run.note_more_variables();
+    run.write(PropertyWriter::Lines, key_in_confluent_local);
+    run.note_variables_gap();
 }
 
-fn cluster_id(run: &mut EntrypointRun<'_>) {
+/// Records the cluster id, or what the entrypoint does without one.
+fn resolve_cluster_id(run: &mut EntrypointRun<'_>) {
     // Up to 7.3, the images did not format at all.
-    if !run.cluster_id() && run.versions.within(VersionSet::since((3, 4, 0))) {
+    if !run.read_cluster_id() && run.versions.is_subset_of(VersionSet::since(CP_7_4)) {
         // From 8.1 on, the scripts only check that the variable exists, and the image sets it to an empty string.
-        let may_accept_empty = run.versions.meets(VersionSet::since((4, 1, 0)));
-        run.out.missing_id = if may_accept_empty { MissingId::Empty } else { MissingId::Refused };
+        let may_accept_empty = run.versions.intersects(VersionSet::since(CP_8_1));
+        run.result.missing_id = if may_accept_empty { MissingId::Empty } else { MissingId::Refused };
     }
 }
 
-/// True for a node that is only a controller. The images do not support roles before 7.4.
+/// Returns `true` for a node that is only a controller. The images do not support roles before 7.4.
 fn is_controller(run: &EntrypointRun<'_>) -> bool {
     run.non_empty("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller")
-        && !run.versions.within(VersionSet::before((3, 4, 0)))
+        && !run.versions.is_subset_of(VersionSet::before(CP_7_4))
 }
 
 fn unset_empty_advertised_listeners(run: &mut EntrypointRun<'_>) {
@@ -243,153 +255,66 @@ fn unset_empty_advertised_listeners(run: &mut EntrypointRun<'_>) {
     }
 }
 
+/// Derives KAFKA_LISTENERS from the advertised listeners if it is not set.
 fn derive_listeners(run: &mut EntrypointRun<'_>) {
     if is_controller(run) || run.non_empty("KAFKA_LISTENERS").is_some() {
         return;
     }
     let Some(advertised) = run.non_empty("KAFKA_ADVERTISED_LISTENERS") else { return };
     // `ub listeners`, used since 8.1, converts the advertised listeners differently, and its result is not known for certain.
-    let may_use_ub = run.versions.meets(VersionSet::since((4, 1, 0)));
+    let may_use_ub = run.versions.intersects(VersionSet::since(CP_8_1));
     let listeners = if may_use_ub { Text::hole(advertised.span()) } else { with_wildcard_hosts(advertised) };
-    run.set("KAFKA_LISTENERS", run.fallback(listeners));
+    run.set("KAFKA_LISTENERS", run.default_or_unknown(listeners));
 }
 
 fn advertises_tls(run: &EntrypointRun<'_>) -> bool {
     run.non_empty("KAFKA_ADVERTISED_LISTENERS").is_some_and(|a| a.as_str().contains("SSL://"))
 }
 
-fn write(run: &mut EntrypointRun<'_>, property: fn(&str, VersionSet) -> Option<String>) {
+fn write_properties(run: &mut EntrypointRun<'_>, variable_to_key: fn(&str, VersionSet) -> Option<String>) {
     let writer = match TemplateTool::of(run.versions) {
         TemplateTool::Dub => PropertyWriter::Lines,
         // The Go templates write a blank line after each property.
         TemplateTool::Ub => PropertyWriter::SpacedLines,
     };
-    run.write(writer, property);
-    run.note_more_variables();
+    run.write(writer, variable_to_key);
+    run.note_variables_gap();
 }
 
-/// The program that renders Kafka's configuration from the variables.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum TemplateTool {
-    /// `dub`, written in Python: up to 8.0.
-    Dub,
-    /// `ub`, written in Go: since 8.1, and always in confluent-local.
-    Ub,
-}
-
-impl TemplateTool {
-    /// The tool of cp-kafka and cp-server. `Dub` unless all of `versions` have `ub`.
-    fn of(versions: VersionSet) -> TemplateTool {
-        if versions.within(VersionSet::since((4, 1, 0))) { TemplateTool::Ub } else { TemplateTool::Dub }
-    }
-}
-
-fn property(name: &str, versions: VersionSet) -> Option<String> {
-    let tool = TemplateTool::of(versions);
-    if let Some(rest) = name.strip_prefix("CONFLUENT_SUPPORT_") {
-        return Some(format!("confluent.support.{}", key(rest, tool)));
-    }
-    let rest = name.strip_prefix("KAFKA_")?;
-    // Up to 8.0, the list of exclusions lacks the comma between HEAP_OPTS and LOG4J_OPTS, so both become properties.
-    if FOR_SCRIPTS.contains(&rest) || (tool == TemplateTool::Ub && matches!(rest, "HEAP_OPTS" | "LOG4J_OPTS"))
-    {
-        return None;
-    }
-    Some(mixed_case_key(rest, versions).unwrap_or_else(|| key(rest, tool)))
-}
-
-fn property_of_server(name: &str, versions: VersionSet) -> Option<String> {
-    match name.strip_prefix("CONFLUENT_METRICS_") {
-        Some(rest) => Some(format!("confluent.metrics.{}", key(rest, TemplateTool::of(versions)))),
-        None => property(name, versions),
-    }
-}
-
-fn property_of_local(name: &str, versions: VersionSet) -> Option<String> {
-    // confluent-local lists its prefixes without an underscore, and skips whichever character follows `KAFKA`.
-    let rest = if name.starts_with("KAFKA") {
-        name.get(6..)?
-    } else if name.starts_with("CONFLUENT") {
-        name
-    } else {
-        return None;
-    };
-    if FOR_SCRIPTS.contains(&rest) || matches!(rest, "HEAP_OPT" | "LOG4J_OPTS") || rest.starts_with("REST_") {
-        return None;
-    }
-    Some(mixed_case_key(rest, versions).unwrap_or_else(|| key(rest, TemplateTool::Ub)))
-}
-
-/// Returns the one key with capital letters, which the images before 8.0 hard-code.
-fn mixed_case_key(rest: &str, versions: VersionSet) -> Option<String> {
-    (rest == "ZOOKEEPER_CLIENT_CNXN_SOCKET" && versions.within(VersionSet::before((4, 0, 0))))
-        .then(|| "zookeeper.clientCnxnSocket".to_owned())
-}
-
-/// Converts `rest`, a variable name without its prefix, to a property key.
-fn key(rest: &str, tool: TemplateTool) -> String {
-    let is_plain =
-        tool == TemplateTool::Dub && !rest.contains("__") && !rest.starts_with('_') && !rest.ends_with('_');
-    if is_plain { dotted(rest) } else { unescaped(&rest.to_lowercase(), tool) }
-}
-
-/// Replaces a single underscore between other characters with a dot, `___` with a dash, and `__` with an underscore.
-///
-/// `ub` matches three characters at a time, without overlaps, so it keeps the underscore after a one-letter word: `a_b_c_d`
-/// becomes `a.b_c.d`.
-fn unescaped(rest: &str, tool: TemplateTool) -> String {
-    let chars: Vec<char> = rest.chars().collect();
-    let is_word_char = |index: usize| chars.get(index).is_some_and(|c| *c != '_');
-    let mut dotted = String::with_capacity(rest.len());
-    let mut match_end = 0;
-    for (index, c) in chars.iter().enumerate() {
-        let is_single_underscore =
-            *c == '_' && index > 0 && is_word_char(index - 1) && is_word_char(index + 1);
-        let overlaps_last_match = tool == TemplateTool::Ub && index <= match_end;
-        if is_single_underscore && !overlaps_last_match {
-            dotted.push('.');
-            match_end = index + 2;
-        } else {
-            dotted.push(*c);
-        }
-    }
-    dotted.replace("___", "-").replace("__", "_")
-}
-
-const DEMANDS: [RequiredVariable; 4] = [
+const REQUIRED_VARIABLES: [RequiredVariable; 4] = [
     RequiredVariable {
-        from: (4, 0, 0),
-        until: EVER,
+        from: CP_8_0,
+        until: NO_LAST_RELEASE,
         when: RequiredWhen::Always,
         variable: "KAFKA_PROCESS_ROLES",
-        others: &[],
+        alternatives: &[],
         key: "process.roles",
     },
     RequiredVariable {
-        from: (3, 4, 0),
-        until: (4, 0, 0),
+        from: CP_7_4,
+        until: CP_8_0,
         when: RequiredWhen::Always,
         variable: "KAFKA_PROCESS_ROLES",
-        others: &["KAFKA_ZOOKEEPER_CONNECT"],
+        alternatives: &["KAFKA_ZOOKEEPER_CONNECT"],
         key: "process.roles",
     },
     RequiredVariable {
-        from: (3, 4, 0),
+        from: CP_7_4,
         // Since 8.1, the image sets the variable to an empty string, and `ub` only checks that it exists.
-        until: (4, 1, 0),
+        until: CP_8_1,
         when: RequiredWhen::NotController,
         variable: "KAFKA_ADVERTISED_LISTENERS",
-        others: &[],
+        alternatives: &[],
         key: "advertised.listeners",
     },
     RequiredVariable {
         // `ub listeners` derives the listeners from the advertised ones without their protocols, and Kafka rejects
         // `kafka:9092`.
-        from: (4, 1, 0),
-        until: EVER,
+        from: CP_8_1,
+        until: NO_LAST_RELEASE,
         when: RequiredWhen::NotController,
         variable: "KAFKA_LISTENERS",
-        others: &[],
+        alternatives: &[],
         key: "listeners",
     },
 ];

@@ -3,17 +3,17 @@
 //! From debezium/container-images, `kafka/2.7` to `kafka/3.7`.
 
 use super::Family;
-use super::apache::default_file;
-use super::contents::{ImageContents, USUAL};
+use super::contents::{DEFAULT_CONTENTS, ImageContents};
 use super::facts::ImageFacts;
 use super::java::ImageJvm;
 use super::reference::ImageReference;
-use super::required_variables::FIRST;
+use super::required_variables::FIRST_RELEASE;
+use super::sample_settings::default_file;
 use super::start::{EntrypointRun, PropertyWriter};
 use super::storage::{DataFolder, DataKind, LogDirs};
 use super::tools::ToolPaths;
-use super::variable::plain;
-use super::wurstmeister::property;
+use super::variable::to_unescaped_name;
+use super::wurstmeister::property_for_variable;
 use crate::kafka::version::{NamedReleases, VersionSet};
 use crate::version_number;
 use kraftlint_reading::gap::GapCause;
@@ -23,25 +23,25 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Debezium,
     name: "debezium",
     title: "debezium/kafka",
-    official: &[("debezium", "kafka")],
-    release,
+    official_repositories: &[("debezium", "kafka")],
+    release_of_tag: bundled_kafka_release,
     prefix: Some("KAFKA_"),
-    property,
-    variable: |key| plain("KAFKA_", key),
+    variable_to_key: property_for_variable,
+    key_to_variable: |key| to_unescaped_name("KAFKA_", key),
     log_dirs_variable: "KAFKA_DATA",
-    start,
-    command: |word| match word {
+    simulate_entrypoint: start,
+    command_starts_server: |word| match word {
         "start" => Some(true),
         "watch-topic" | "create-topic" | "list-topics" => Some(false),
         _ => None,
     },
-    entrypoint: &["docker-entrypoint.sh"],
+    entrypoint_scripts: &["docker-entrypoint.sh"],
     starts_from_sample: true,
     binds_own_address_without: Some(&["KAFKA_LISTENERS", "HOST_NAME", "KAFKA_HOST_NAME"]),
-    data: Some(DataFolder { folder: "/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    data_folder: Some(DataFolder { folder: "/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
     log_dirs: LogDirs::Overwritten,
     tools: ToolPaths::in_folder("/kafka/bin/"),
-    // The heap is not the usual one, because HEAP_OPTS sets it.
+    // The variable HEAP_OPTS also sets the heap, so KAFKA_HEAP_OPTS alone does not decide it.
     java: ImageJvm { oldest_since_kafka_3: 11, ..ImageJvm::UNKNOWN },
     contents: |_, _| Some(&CONTENTS),
     ..ImageFacts::NONE
@@ -50,34 +50,37 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
 /// debezium/container-images `kafka/*/Dockerfile`, 2.7 to 3.7.
 const CONTENTS: ImageContents = ImageContents {
     user: 1001,
-    folders: &["/kafka", "/kafka/data", "/kafka/logs", "/kafka/config", "/tmp"],
-    data: Some("/kafka/data"),
-    programs: &["/kafka"],
+    writable_folders: &["/kafka", "/kafka/data", "/kafka/logs", "/kafka/config", "/tmp"],
+    data_folder: Some("/kafka/data"),
+    program_folders: &["/kafka"],
     sh_is_bash: true,
-    missing: &[(FIRST, &["nc", "wget", "netstat"])],
-    ..USUAL
+    missing_tools: &[(FIRST_RELEASE, &["nc", "wget", "netstat"])],
+    ..DEFAULT_CONTENTS
 };
 
-/// The cluster id that images of 3.2 and later give to every container without one.
+/// The cluster id that images of Debezium 3.2 and later give to every container without one.
 const CLUSTER_ID: &str = "ldlg5yhkQeWtnUrZrC6edg";
 
 fn start(run: &mut EntrypointRun<'_>) {
-    if run.versions.within(VersionSet::since((4, 0, 0))) {
-        run.cluster_id_or(CLUSTER_ID);
+    if run.versions.is_subset_of(VersionSet::since((4, 0, 0))) {
+        run.read_cluster_id_or(CLUSTER_ID);
     } else {
-        run.cluster_id();
+        run.read_cluster_id();
     }
+
     let runs_kraft = runs_kraft(run);
     configure(run, runs_kraft);
     let has_known_sample =
-        runs_kraft == Some(true) && is_single_combined_node(run) && run.more_variables.is_none();
-    run.write(PropertyWriter::Lines, property);
+        runs_kraft == Some(true) && is_single_combined_node(run) && run.variables_gap.is_none();
+    run.write(PropertyWriter::Lines, property_for_variable);
+    // The sample file provides the settings that no variable has set.
     if has_known_sample {
         let mut sample = default_file(run.versions);
-        sample.retain(|(key, _)| run.out.settings.get(key).is_none());
+        sample.retain(|(key, _)| run.result.settings.get(key).is_none());
         run.add_file(&sample);
     }
-    run.out.is_server |= runs_kraft == Some(true);
+
+    run.result.is_server |= runs_kraft == Some(true);
     if runs_kraft != Some(false) && !has_known_sample {
         run.note_gap(
             run.anchor,
@@ -85,7 +88,7 @@ fn start(run: &mut EntrypointRun<'_>) {
             "the image has its own server.properties, which kraftlint cannot read",
         );
     }
-    run.note_more_variables();
+    run.note_variables_gap();
 }
 
 /// Returns `true` for a combined node with known listeners that is the only voter. Only then are the sample's settings known, because
@@ -101,10 +104,10 @@ fn is_single_combined_node(run: &EntrypointRun<'_>) -> bool {
 /// `None` if that depends on the release.
 fn runs_kraft(run: &EntrypointRun<'_>) -> Option<bool> {
     let since_4 = VersionSet::since((4, 0, 0));
-    if run.non_empty("CLUSTER_ID").is_some() || run.versions.within(since_4) {
+    if run.non_empty("CLUSTER_ID").is_some() || run.versions.is_subset_of(since_4) {
         return Some(true);
     }
-    if run.versions.meets(since_4) { None } else { Some(false) }
+    if run.versions.intersects(since_4) { None } else { Some(false) }
 }
 
 /// Sets and unsets the `KAFKA_…` variables as the script does before it writes Kafka's file.
@@ -153,7 +156,7 @@ fn set_id_and_data_folder(run: &mut EntrypointRun<'_>) {
     }
     data.push_decoded("/", id.span());
     data.push(id.slice());
-    let id = if given_id.is_some() { id } else { run.fallback(id) };
+    let id = if given_id.is_some() { id } else { run.default_or_unknown(id) };
     run.set("KAFKA_NODE_ID", id.clone());
     run.set("KAFKA_BROKER_ID", id);
     run.set("KAFKA_LOG_DIRS", data);
@@ -162,7 +165,7 @@ fn set_id_and_data_folder(run: &mut EntrypointRun<'_>) {
 /// Returns the `process.roles` of the sample file that NODE_ROLE selects.
 fn roles_of_sample(run: &EntrypointRun<'_>) -> Text {
     let Some(role) = run.non_empty("NODE_ROLE") else {
-        return run.fallback(Text::decoded("broker,controller", run.anchor));
+        return run.default_or_unknown(Text::decoded("broker,controller", run.anchor));
     };
     if role.slice().has_hole() {
         return Text::hole(role.span());
@@ -175,9 +178,9 @@ fn roles_of_sample(run: &EntrypointRun<'_>) -> Text {
 }
 
 /// Maps Debezium's version, which is in the tag, to the Kafka release in the image.
-fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
+fn bundled_kafka_release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let kafka = match version_number::major_minor(image.version())? {
-        (0, _) | (1, 0..=7) => return Some(NamedReleases::early()),
+        (0, _) | (1, 0..=7) => return Some(NamedReleases::before_catalog()),
         (1, _) | (2, 0..=6) => "3.0..3.7",
         (2, _) => "3.7",
         (3, 0..=1) => "3.9",

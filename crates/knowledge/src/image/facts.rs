@@ -22,37 +22,29 @@ pub struct ImageFacts {
     /// The name in messages, such as "the Bitnami image".
     pub title: &'static str,
     /// The vendor's repositories: namespace and name.
-    // RENAME official_repositories
-    pub(super) official: &'static [(&'static str, &'static str)],
+    pub(super) official_repositories: &'static [(&'static str, &'static str)],
     /// Other repositories with this entrypoint. The namespace `*` matches any namespace.
-    // RENAME other_repositories
-    pub(super) others: &'static [(&'static str, &'static str)],
+    pub(super) other_repositories: &'static [(&'static str, &'static str)],
     /// Recognises this image's tags in a repository that another image lists, such as `ubuntu/kafka:4.3`.
-    // RENAME claims_tag
-    pub(super) claims: Option<fn(&ImageReference<'_>) -> bool>,
+    pub(super) claims_tag: Option<fn(&ImageReference<'_>) -> bool>,
     /// The Kafka release that the tag names.
-    // RENAME release_of_tag
-    pub(super) release: fn(&ImageReference<'_>) -> Option<NamedReleases>,
+    pub(super) release_of_tag: fn(&ImageReference<'_>) -> Option<NamedReleases>,
     /// The releases that the image may contain if the tag names none.
-    // RENAME releases_without_tag
-    pub(super) unnamed: fn(&ImageReference<'_>) -> VersionSet,
+    pub(super) releases_without_tag: fn(&ImageReference<'_>) -> VersionSet,
 
     // Variables
     /// The prefix of the variables that become settings. `None` if no variable does.
     pub prefix: Option<&'static str>,
     /// Converts a variable name to a property key. Returns `None` if the variable is not a setting.
-    // RENAME variable_to_key
-    pub(super) property: fn(&str, VersionSet) -> Option<String>,
+    pub(super) variable_to_key: fn(&str, VersionSet) -> Option<String>,
     /// Converts a property key to a variable name, which may not convert back to that key.
-    // RENAME key_to_variable
-    pub(super) variable: fn(&str) -> String,
+    pub(super) key_to_variable: fn(&str) -> String,
     /// The variable for the cluster id.
     pub(super) cluster_id_variable: fn(VersionSet) -> &'static str,
     /// The variable that sets the data directory.
     pub log_dirs_variable: &'static str,
     /// The variables that the entrypoint requires, apart from the cluster id, which KL131 checks.
-    // RENAME required_variables
-    pub(super) demands: &'static [&'static [RequiredVariable]],
+    pub(super) required_variables: &'static [&'static [RequiredVariable]],
     /// Variables that stop the entrypoint in every release unless they are empty, each with the entrypoint's name for it.
     pub refused_variables: &'static [(&'static str, &'static str)],
     /// The releases whose entrypoint rejects KAFKA_ADVERTISED_LISTENERS if KAFKA_PROCESS_ROLES is `controller`.
@@ -60,19 +52,17 @@ pub struct ImageFacts {
 
     // The entrypoint
     /// Simulates the entrypoint.
-    // RENAME simulate_entrypoint
-    pub(super) start: fn(&mut EntrypointRun<'_>),
+    pub(super) simulate_entrypoint: fn(&mut EntrypointRun<'_>),
     /// Given the first word of the command, returns whether the entrypoint starts a server. `None` if it runs the command instead.
-    // RENAME command_starts_server
-    pub(super) command: fn(&str) -> Option<bool>,
+    pub(super) command_starts_server: fn(&str) -> Option<bool>,
     /// The scripts by which a command may run the entrypoint, or a part of it.
-    // RENAME entrypoint_scripts
-    pub(super) entrypoint: &'static [&'static str],
-    /// The script in `entrypoint` that runs all steps of the entrypoint.
+    pub(super) entrypoint_scripts: &'static [&'static str],
+    /// The script in `entrypoint_scripts` that runs all steps of the entrypoint.
     pub(super) whole_entrypoint: Option<&'static str>,
     /// The folders in which a mount replaces the entrypoint's scripts.
     pub(super) script_folders: &'static [&'static str],
     /// In every release, the entrypoint gives the same cluster id to all containers that have none.
+    // RENAME has_built_in_cluster_id
     pub has_built_in_id: bool,
     /// The entrypoint adds no roles, node id or quorum to the user's settings.
     pub has_no_kraft_defaults: bool,
@@ -93,8 +83,7 @@ pub struct ImageFacts {
     /// The file that the entrypoint uses if none of `config_files` exists and no variable becomes a setting.
     pub default_file: Option<&'static str>,
     /// The variable that names another folder in which to look for the configuration file.
-    // RENAME config_folder_variable
-    pub config_folder: Option<&'static str>,
+    pub config_folder_variable: Option<&'static str>,
     /// If one of `config_files` exists, the entrypoint ignores the variables and writes no file of its own.
     pub file_replaces_variables: bool,
     /// The entrypoint writes Kafka's configuration at each start, so a file outside `config_files` has no effect.
@@ -104,8 +93,7 @@ pub struct ImageFacts {
 
     // Data
     /// The data directory that advice recommends.
-    // RENAME data_folder
-    pub data: Option<DataFolder>,
+    pub data_folder: Option<DataFolder>,
     /// What the entrypoint does about `log.dirs`.
     pub log_dirs: LogDirs,
     /// How the entrypoint formats the data directories.
@@ -118,8 +106,7 @@ pub struct ImageFacts {
     /// The image only has a natively compiled server, without Java. `tools` then describes a separate container.
     pub is_native: bool,
     /// The server accepts keys that Apache Kafka does not have, or only has in later releases.
-    // RENAME accepts_vendor_keys
-    pub has_own_keys: bool,
+    pub accepts_vendor_keys: bool,
     /// The server has no plugins from other vendors.
     pub has_only_kafkas_classes: bool,
     /// Kafka Connect in this image has no connectors from other vendors.
@@ -134,15 +121,6 @@ pub struct ImageFacts {
     pub(super) contents: fn(&ImageReference<'_>, VersionSet) -> Option<&'static ImageContents>,
 }
 
-/// The folders that an image writes to at each start.
-#[derive(Debug, Clone, Copy)]
-pub struct WrittenFolders {
-    /// The folder for Kafka's configuration.
-    pub config: &'static str,
-    /// The folder for application logs.
-    pub logs: &'static str,
-}
-
 impl PartialEq for ImageFacts {
     fn eq(&self, other: &ImageFacts) -> bool {
         self.family == other.family && self.name == other.name
@@ -155,22 +133,22 @@ impl ImageFacts {
         family: Family::Unknown,
         name: "",
         title: "this image",
-        official: &[],
-        others: &[],
-        claims: None,
-        release: |_| None,
-        unnamed: |_| VersionSet::all(),
+        official_repositories: &[],
+        other_repositories: &[],
+        claims_tag: None,
+        release_of_tag: |_| None,
+        releases_without_tag: |_| VersionSet::all(),
         prefix: None,
-        property: |_, _| None,
-        variable: |_| String::new(),
+        variable_to_key: |_, _| None,
+        key_to_variable: |_| String::new(),
         cluster_id_variable: |_| "CLUSTER_ID",
         log_dirs_variable: "KAFKA_LOG_DIRS",
-        demands: &[],
+        required_variables: &[],
         refused_variables: &[],
         refuses_advertised_on_controller: || VersionSet::NONE,
-        start: |_| {},
-        command: |_| None,
-        entrypoint: &[],
+        simulate_entrypoint: |_| {},
+        command_starts_server: |_| None,
+        entrypoint_scripts: &[],
         whole_entrypoint: None,
         script_folders: &[],
         has_built_in_id: false,
@@ -182,17 +160,17 @@ impl ImageFacts {
         writes_no_jaas_file: false,
         config_files: &[],
         default_file: None,
-        config_folder: None,
+        config_folder_variable: None,
         file_replaces_variables: false,
         ignores_other_files: false,
         written_folders: None,
-        data: None,
+        data_folder: None,
         log_dirs: LogDirs::AsSet,
         formatting: EntrypointFormatting::Unknown,
         tools: ToolPaths::UNKNOWN,
         java: ImageJvm::UNKNOWN,
         is_native: false,
-        has_own_keys: false,
+        accepts_vendor_keys: false,
         has_only_kafkas_classes: false,
         has_only_kafkas_connectors: false,
         user_name: None,
@@ -222,21 +200,20 @@ impl ImageFacts {
     }
 
     /// The property that the variable `name` becomes, if any.
-    // RENAME key_for_variable
-    pub fn property(&self, name: &str, versions: VersionSet) -> Option<String> {
-        (self.property)(name, versions)
+    pub fn key_for_variable(&self, name: &str, versions: VersionSet) -> Option<String> {
+        (self.variable_to_key)(name, versions)
     }
 
     /// The variable that becomes `key`, if there is one.
-    // RENAME variable_for_key
-    pub fn variable(&self, key: &str, versions: VersionSet) -> Option<String> {
-        let name = (self.variable)(key);
-        (self.property(&name, versions).as_deref() == Some(key)).then_some(name)
+    pub fn variable_for_key(&self, key: &str, versions: VersionSet) -> Option<String> {
+        let name = (self.key_to_variable)(key);
+        (self.key_for_variable(&name, versions).as_deref() == Some(key)).then_some(name)
     }
 
     /// Returns `true` if the image's variables cannot express a key that contains an underscore.
     pub fn lacks_escapes(&self) -> bool {
-        self.prefix.is_some() && self.variable("two_words", VersionSet::all()).is_none()
+        // Any key with an underscore will do as a probe.
+        self.prefix.is_some() && self.variable_for_key("two_words", VersionSet::all()).is_none()
     }
 
     /// The variable from which the image reads the cluster id in all of `versions`.
@@ -245,25 +222,32 @@ impl ImageFacts {
     }
 
     /// The variables without which the entrypoint stops, apart from the cluster id.
-    // RENAME required_variables
-    pub fn demands(&self) -> impl Iterator<Item = &'static RequiredVariable> + use<> {
-        self.demands.iter().copied().flatten()
+    pub fn required_variables(&self) -> impl Iterator<Item = &'static RequiredVariable> + use<> {
+        self.required_variables.iter().copied().flatten()
     }
 
     /// Whether the entrypoint starts a server if the command begins with `word`. `None` if it runs the command instead.
-    // RENAME starts_server
-    pub fn serves(&self, word: &str) -> Option<bool> {
-        (self.command)(word)
+    pub fn starts_server(&self, word: &str) -> Option<bool> {
+        (self.command_starts_server)(word)
     }
 
     /// Simulates the entrypoint in `container`.
     pub fn start(&self, container: EntrypointInput<'_>) -> EntrypointResult {
-        start::run(self.start, self.cluster_id_variable(container.versions), container)
+        start::run(self.simulate_entrypoint, self.cluster_id_variable(container.versions), container)
     }
 
     /// The user, folders and tools of the image `reference`. `None` if they are unknown.
     pub fn contents(&self, reference: &str, versions: VersionSet) -> Option<&'static ImageContents> {
         let image = ImageReference::parse(reference);
-        (self.contents)(&image, versions).or_else(|| contents::of_other(&image))
+        (self.contents)(&image, versions).or_else(|| contents::of_unknown_image(&image))
     }
+}
+
+/// The folders that an image writes to at each start.
+#[derive(Debug, Clone, Copy)]
+pub struct WrittenFolders {
+    /// The folder for Kafka's configuration.
+    pub config: &'static str,
+    /// The folder for application logs.
+    pub logs: &'static str,
 }

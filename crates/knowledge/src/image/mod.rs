@@ -5,9 +5,13 @@
 
 mod apache;
 mod bitnami;
+mod bitnami_keys;
 pub mod bitnami_scripts;
 mod bitnami_security;
+mod configure_script;
 mod confluent;
+mod confluent_keys;
+mod confluent_releases;
 pub mod contents;
 mod debezium;
 pub mod dockerfile;
@@ -18,9 +22,11 @@ mod java;
 mod recognise;
 pub mod reference;
 pub mod required_variables;
+mod sample_settings;
 pub mod samples;
 pub mod scripts;
 mod start;
+mod startup_files;
 mod storage;
 pub mod style;
 mod tools;
@@ -30,12 +36,12 @@ pub mod variable;
 mod wurstmeister;
 
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
-pub use apache::sample_file;
 pub use bitnami_security::{SaslListenerPurpose, login_module};
 pub use environment::ContainerEnvironment;
 pub use facts::{ImageFacts, WrittenFolders};
 pub use java::ImageJvm;
 pub use recognise::{RecognisedImage, identify, recognise};
+pub use sample_settings::sample_file;
 pub use start::{ConfigFile, EntrypointInput, EntrypointResult, MissingId};
 pub use storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 pub use tools::ToolPaths;
@@ -55,7 +61,7 @@ pub const IMAGES: &[&ImageFacts] = &[
     &file_only::KAFKA,
 ];
 
-/// The entrypoint that a container runs. A new image needs no family: a row in [`IMAGES`] is enough.
+/// The entrypoint that a container runs. Rules use it to check for the quirks of particular scripts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Family {
     /// `apache/kafka`.

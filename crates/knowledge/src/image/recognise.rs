@@ -5,7 +5,7 @@ use super::{Family, IMAGES, ImageFacts, of_family};
 use crate::kafka::version::{NamedReleases, VersionSet};
 use kraftlint_reading::text::Text;
 
-/// What an image reference shows.
+/// The image that a reference names, and its Kafka releases.
 #[derive(Debug, Clone, Copy)]
 pub struct RecognisedImage {
     /// What is known about the image.
@@ -13,11 +13,9 @@ pub struct RecognisedImage {
     /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
     /// True if the tag gives the version.
-    // RENAME is_version_from_tag
-    pub tagged: bool,
+    pub is_version_from_tag: bool,
     /// True for a Kafka before 3.0; `versions` then follows the rule in [`NamedReleases`].
-    // RENAME is_before_3_0
-    pub early: bool,
+    pub is_before_3_0: bool,
 }
 
 impl RecognisedImage {
@@ -25,8 +23,8 @@ impl RecognisedImage {
         RecognisedImage {
             facts: of_family(Family::Unknown),
             versions: VersionSet::all(),
-            tagged: false,
-            early: false,
+            is_version_from_tag: false,
+            is_before_3_0: false,
         }
     }
 
@@ -36,23 +34,33 @@ impl RecognisedImage {
     }
 }
 
-/// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
-/// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
+/// Recognises the image that `reference` names, and the Kafka releases that it may contain.
+///
+/// Only the last segments count, because private mirrors change registry hosts and namespaces.
+/// `aliases` are repositories whose family the user gave, with or without the registry host.
 pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> RecognisedImage {
     let reference = ImageReference::parse(reference.as_str());
-    let facts = find(&reference, aliases);
-    match (facts.release)(&reference) {
-        Some(NamedReleases { versions, early }) => RecognisedImage { facts, versions, tagged: true, early },
-        None => RecognisedImage { facts, versions: (facts.unnamed)(&reference), tagged: false, early: false },
+    let facts = find_facts(&reference, aliases);
+    match (facts.release_of_tag)(&reference) {
+        Some(NamedReleases { versions, is_before_catalog }) => {
+            RecognisedImage { facts, versions, is_version_from_tag: true, is_before_3_0: is_before_catalog }
+        }
+        None => RecognisedImage {
+            facts,
+            versions: (facts.releases_without_tag)(&reference),
+            is_version_from_tag: false,
+            is_before_3_0: false,
+        },
     }
 }
 
 /// The facts about the image that [`recognise`] finds, for callers that do not need its Kafka release.
 pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static ImageFacts {
-    find(&ImageReference::parse(reference.as_str()), aliases)
+    find_facts(&ImageReference::parse(reference.as_str()), aliases)
 }
 
-fn find(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static ImageFacts {
+/// Looks `image` up in the user's aliases, then among the known tags, and then among the known repositories.
+fn find_facts(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static ImageFacts {
     for (alias, family) in aliases {
         if has_repository(image, alias) {
             return of_family(*family);
@@ -60,14 +68,14 @@ fn find(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static Im
     }
 
     for facts in IMAGES {
-        if facts.claims.is_some_and(|claims| claims(image)) {
+        if facts.claims_tag.is_some_and(|claims| claims(image)) {
             return facts;
         }
     }
 
     for facts in IMAGES {
-        for (space, name) in facts.official.iter().chain(facts.others) {
-            if *name == image.name && (*space == "*" || *space == image.space) {
+        for (namespace, name) in facts.official_repositories.iter().chain(facts.other_repositories) {
+            if *name == image.name && (*namespace == "*" || *namespace == image.namespace) {
                 return facts;
             }
         }
@@ -84,7 +92,7 @@ fn find(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static Im
 
 /// Returns `true` if `name`, the last segment of a repository, is that of a tool that runs next to Kafka.
 fn is_tool(name: &str) -> bool {
-    const EXACT: [&str; 14] = [
+    const TOOL_NAMES: [&str; 14] = [
         "console",
         "akhq",
         "kafdrop",
@@ -100,7 +108,7 @@ fn is_tool(name: &str) -> bool {
         "kowl",
         "burrow",
     ];
-    const PARTS: [&str; 13] = [
+    const TOOL_NAME_PARTS: [&str; 13] = [
         "kafka-ui",
         "kafka-connect",
         "schema-registry",
@@ -115,7 +123,8 @@ fn is_tool(name: &str) -> bool {
         "mirrormaker",
         "mirror-maker",
     ];
-    EXACT.contains(&name) || PARTS.iter().any(|part| part.len() <= name.len() && name.contains(part))
+    TOOL_NAMES.contains(&name)
+        || TOOL_NAME_PARTS.iter().any(|part| part.len() <= name.len() && name.contains(part))
 }
 
 #[cfg(test)]
@@ -126,7 +135,7 @@ mod tests {
     fn image(s: &str) -> (Family, String) {
         let aliases = [("corp/broker".to_owned(), Family::Bitnami)];
         let i = recognise(&Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 }), &aliases);
-        (i.family(), if i.early { "before 3.0".to_owned() } else { i.versions.describe() })
+        (i.family(), if i.is_before_3_0 { "before 3.0".to_owned() } else { i.versions.describe() })
     }
 
     #[test]

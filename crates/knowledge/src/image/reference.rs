@@ -7,49 +7,50 @@ use crate::version_number;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Holes as _};
 
-/// The parts of `host/space/name:tag@digest`.
+/// The parts of `host/namespace/name:tag@digest`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ImageReference<'r> {
     /// Everything before the tag.
     pub repository: &'r str,
     /// The namespace: the segment before the name. Empty if there is none.
-    // RENAME namespace
-    pub space: &'r str,
+    pub namespace: &'r str,
     /// The last segment.
     pub name: &'r str,
     /// The part after the colon.
     pub tag: Option<&'r str>,
     /// True if there is a digest.
-    // RENAME has_digest
-    pub digest: bool,
+    pub has_digest: bool,
 }
 
 impl<'r> ImageReference<'r> {
     /// Parses `reference`. Unknown parts remain as [`HOLE`].
     pub fn parse(reference: &'r str) -> ImageReference<'r> {
-        let whole = reference.trim();
-        let at_sign = memchr::memchr(b'@', whole.as_bytes());
-        let (whole, digest) = (at_sign.and_then(|at| whole.get(..at)).unwrap_or(whole), at_sign.is_some());
+        let trimmed = reference.trim();
+        let at_sign = memchr::memchr(b'@', trimmed.as_bytes());
+        let without_digest = at_sign.and_then(|at| trimmed.get(..at)).unwrap_or(trimmed);
+
         // The colon in `reg.corp:5000/kafka` starts a port, not a tag.
-        let (repository, tag) = match whole.bytes().rposition(|b| matches!(b, b':' | b'/')) {
-            Some(at) if whole.as_bytes().get(at) == Some(&b':') => {
-                (whole.get(..at).unwrap_or(""), whole.get(at + 1..))
+        let (repository, tag) = match without_digest.bytes().rposition(|b| matches!(b, b':' | b'/')) {
+            Some(at) if without_digest.as_bytes().get(at) == Some(&b':') => {
+                (without_digest.get(..at).unwrap_or(""), without_digest.get(at + 1..))
             }
-            _ => (whole, None),
+            _ => (without_digest, None),
         };
+
         let name = path::file_name(repository);
-        let above = repository.get(..repository.len().saturating_sub(name.len() + 1)).unwrap_or("");
-        let space = path::file_name(above);
-        ImageReference { repository, space, name, tag, digest }
+        let parent = repository.get(..repository.len().saturating_sub(name.len() + 1)).unwrap_or("");
+        let namespace = path::file_name(parent);
+        ImageReference { repository, namespace, name, tag, has_digest: at_sign.is_some() }
     }
 
-    /// True for a repository of the image's vendor, or a mirror with the same name. Its entrypoint is then
+    /// Returns `true` for a repository of the image's vendor, or a mirror with the same name. Its entrypoint is then
     /// known, because people who build their own image give it a different name.
     pub fn is_official(&self) -> bool {
-        IMAGES.iter().any(|image| image.official.contains(&(self.space, self.name)))
+        IMAGES.iter().any(|image| image.official_repositories.contains(&(self.namespace, self.name)))
     }
 
     /// Returns `true` if the image is pulled from Docker Hub.
+    // RENAME is_from_docker_hub
     pub fn is_of_docker_hub(&self) -> bool {
         let first = self.repository.split_once('/').map(|(first, _)| first);
         let host = first.filter(|first| first.contains(['.', ':']) || *first == "localhost");
@@ -59,7 +60,7 @@ impl<'r> ImageReference<'r> {
     /// Returns `true` if the tag starts with `latest`, or if there is neither a tag nor a digest.
     pub fn is_latest(&self) -> bool {
         // A digest alone does not show the release, so it need not be the newest.
-        self.tag.map_or(!self.digest, |tag| tag.starts_with("latest"))
+        self.tag.map_or(!self.has_digest, |tag| tag.starts_with("latest"))
     }
 
     /// The number in the tag: `3.9.0` for `3.9.0-debian-12` and `0.45.0-kafka-3.9.0`. Empty if it is unknown.
@@ -82,8 +83,7 @@ impl<'r> ImageReference<'r> {
     }
 
     /// The leading numbers of the tag: `[3, 6]` for `3.6-debian-12`. Empty if they are unknown.
-    // RENAME version_numbers
-    pub fn numbers(&self) -> Vec<u32> {
+    pub fn version_numbers(&self) -> Vec<u32> {
         let tag = self.tag.unwrap_or("");
         let tag = tag.strip_prefix('v').unwrap_or(tag);
         let end = tag.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(tag.len());
@@ -105,8 +105,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn takes_references_apart() {
-        for (reference, space, name, tag, digest) in [
+    fn parses_references() {
+        for (reference, namespace, name, tag, digest) in [
             ("apache/kafka", "apache", "kafka", None, false),
             ("docker.io/bitnami/kafka:3.6-debian-12", "bitnami", "kafka", Some("3.6-debian-12"), false),
             ("reg.corp:5000/kafka:1", "reg.corp:5000", "kafka", Some("1"), false),
@@ -114,9 +114,13 @@ mod tests {
             ("kafka", "", "kafka", None, false),
         ] {
             let r = ImageReference::parse(reference);
-            assert_eq!((r.space, r.name, r.tag, r.digest), (space, name, tag, digest), "{reference}");
+            assert_eq!(
+                (r.namespace, r.name, r.tag, r.has_digest),
+                (namespace, name, tag, digest),
+                "{reference}"
+            );
         }
-        assert_eq!(ImageReference::parse("a/b:3.6-x").numbers(), [3, 6]);
-        assert!(ImageReference::parse("a/b:3.6\u{fdd0}").numbers().is_empty());
+        assert_eq!(ImageReference::parse("a/b:3.6-x").version_numbers(), [3, 6]);
+        assert!(ImageReference::parse("a/b:3.6\u{fdd0}").version_numbers().is_empty());
     }
 }

@@ -1,5 +1,6 @@
 //! Variables that an image's entrypoint requires.
 
+use super::confluent_releases::CP_8_0;
 use crate::kafka::version::{VersionNumbers, VersionSet};
 
 /// When a variable is required.
@@ -32,8 +33,7 @@ pub struct RequiredVariable {
     pub when: RequiredWhen,
     pub variable: &'static str,
     /// Other variables that are accepted instead.
-    // RENAME alternatives
-    pub others: &'static [&'static str],
+    pub alternatives: &'static [&'static str],
     /// The Kafka key that the variable sets.
     pub key: &'static str,
 }
@@ -46,30 +46,35 @@ impl RequiredVariable {
 }
 
 /// A lower bound for all releases.
-// RENAME FIRST_RELEASE
-pub(super) const FIRST: VersionNumbers = (0, 0, 0);
+pub(super) const FIRST_RELEASE: VersionNumbers = (0, 0, 0);
 
 /// An upper bound for all releases.
-// RENAME NO_LAST_RELEASE
-pub(super) const EVER: VersionNumbers = (99, 0, 0);
+pub(super) const NO_LAST_RELEASE: VersionNumbers = (99, 0, 0);
+
+const KEYSTORE_FILE: RequiredVariable =
+    in_all_releases(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location");
+const KEY_PASSWORD: RequiredVariable =
+    in_all_releases(RequiredWhen::Ssl, "KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.password");
+const KEYSTORE_PASSWORD: RequiredVariable =
+    in_all_releases(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_CREDENTIALS", "ssl.keystore.password");
 
 /// What `configure` of apache/kafka and of Confluent's images requires for TLS and SASL.
 pub(super) const SECRETS: [RequiredVariable; 6] = [
-    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location"),
-    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.password"),
-    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_CREDENTIALS", "ssl.keystore.password"),
-    secret(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location"),
-    secret(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", "ssl.truststore.password"),
-    secret(RequiredWhen::Sasl, "KAFKA_OPTS", "sasl.jaas.config"),
+    KEYSTORE_FILE,
+    KEY_PASSWORD,
+    KEYSTORE_PASSWORD,
+    in_all_releases(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location"),
+    in_all_releases(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", "ssl.truststore.password"),
+    in_all_releases(RequiredWhen::Sasl, "KAFKA_OPTS", "sasl.jaas.config"),
 ];
 
-/// What cp-server requires from 8.0 on, also without TLS for clients.
+/// The key store variables, which cp-server also requires if only the controller listener has TLS.
 pub(super) const CONTROLLER_SECRETS: [RequiredVariable; 3] = [
-    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[0] },
-    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[1] },
-    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[2] },
+    RequiredVariable { from: CP_8_0, when: RequiredWhen::ControllerSsl, ..KEYSTORE_FILE },
+    RequiredVariable { from: CP_8_0, when: RequiredWhen::ControllerSsl, ..KEY_PASSWORD },
+    RequiredVariable { from: CP_8_0, when: RequiredWhen::ControllerSsl, ..KEYSTORE_PASSWORD },
 ];
 
-const fn secret(when: RequiredWhen, variable: &'static str, key: &'static str) -> RequiredVariable {
-    RequiredVariable { from: FIRST, until: EVER, when, variable, others: &[], key }
+const fn in_all_releases(when: RequiredWhen, variable: &'static str, key: &'static str) -> RequiredVariable {
+    RequiredVariable { from: FIRST_RELEASE, until: NO_LAST_RELEASE, when, variable, alternatives: &[], key }
 }

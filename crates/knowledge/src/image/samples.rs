@@ -2,14 +2,15 @@
 //!
 //! Source: those folders in the history of apache/kafka, since 2.8.
 
-use super::apache::{SAMPLE, SAMPLE_OF_4};
+use super::sample_settings::{ADDED_IN_KAFKA_4, COMMON_SETTINGS};
 use crate::kafka::setting::{KafkaSettings, Setting};
 
+/// The keys and values of a property file.
 type Lines = &'static [(&'static str, &'static str)];
 
-/// The samples for a combined node, a broker, a controller and ZooKeeper mode. Each has the lines of all releases, apart from
-/// the lines that the samples share.
+/// The server samples, without the lines that they share. A key is repeated if its value differs between releases.
 const SERVER_SAMPLES: [Lines; 4] = [
+    // A combined node.
     &[
         ("process.roles", "broker,controller"),
         ("node.id", "1"),
@@ -18,6 +19,7 @@ const SERVER_SAMPLES: [Lines; 4] = [
         ("advertised.listeners", "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093"),
         ("log.dirs", "/tmp/kraft-combined-logs"),
     ],
+    // A broker.
     &[
         ("process.roles", "broker"),
         ("node.id", "2"),
@@ -27,6 +29,7 @@ const SERVER_SAMPLES: [Lines; 4] = [
         ("advertised.listeners", "PLAINTEXT://localhost:9092"),
         ("log.dirs", "/tmp/kraft-broker-logs"),
     ],
+    // A controller.
     &[
         ("process.roles", "controller"),
         ("node.id", "1"),
@@ -37,6 +40,7 @@ const SERVER_SAMPLES: [Lines; 4] = [
         ("log.dirs", "/tmp/kraft-controller-logs"),
         ("log.dirs", "/tmp/raft-controller-logs"),
     ],
+    // A broker in ZooKeeper mode.
     &[
         ("broker.id", "0"),
         ("zookeeper.connect", "localhost:2181"),
@@ -46,7 +50,8 @@ const SERVER_SAMPLES: [Lines; 4] = [
     ],
 ];
 
-const SHARED: Lines = &[
+/// The lines that the KRaft samples share.
+const SHARED_KRAFT_LINES: Lines = &[
     ("controller.quorum.voters", "1@localhost:9093"),
     ("controller.quorum.bootstrap.servers", "localhost:9093"),
     ("controller.listener.names", "CONTROLLER"),
@@ -58,7 +63,7 @@ const SHARED: Lines = &[
 ];
 
 /// The sample of 4.0.0 still has 1, although Kafka's default is 2 by then.
-const RECOVERY: Lines =
+const RECOVERY_THREADS: Lines =
     &[("num.recovery.threads.per.data.dir", "1"), ("num.recovery.threads.per.data.dir", "2")];
 
 /// The files for clients and Connect, each with all of its lines.
@@ -88,19 +93,22 @@ const DISTRIBUTED: Lines = &[
 ];
 
 /// The keys and values of the sample for a client that has this file name.
+// RENAME client_sample
 pub fn of_client(name: &str) -> Option<Vec<(&'static str, &'static str)>> {
-    CLIENT_SAMPLES.iter().find(|(own, _)| *own == name).map(|(_, lines)| lines.concat())
+    CLIENT_SAMPLES.iter().find(|(file_name, _)| *file_name == name).map(|(_, lines)| lines.concat())
 }
 
 /// The value of `key` in the sample for a node with these `roles`.
+// RENAME sample_value
 pub fn value(roles: &str, key: &str) -> Option<&'static str> {
     let file = SERVER_SAMPLES.iter().find(|file| file.contains(&("process.roles", roles)))?;
-    file.iter().chain(SHARED).find(|(own, _)| *own == key).map(|(_, value)| *value)
+    file.iter().chain(SHARED_KRAFT_LINES).find(|(line_key, _)| *line_key == key).map(|(_, value)| *value)
 }
 
 /// Returns `true` if all settings are from one server sample. They must include `log.dirs`, because anybody may write `node.id=1`.
 pub fn is_sample(settings: &KafkaSettings) -> bool {
-    settings.get("log.dirs").is_some() && SERVER_SAMPLES.iter().any(|file| has_all(file, settings.iter()))
+    settings.get("log.dirs").is_some()
+        && SERVER_SAMPLES.iter().any(|file| contains_all(file, settings.iter()))
 }
 
 /// Returns `true` if all settings apart from `log.dirs` are from one of the KRaft samples.
@@ -108,22 +116,24 @@ pub fn is_sample_with_own_data(settings: &KafkaSettings) -> bool {
     const REQUIRED_KEYS: [&str; 4] = ["process.roles", "node.id", "listeners", "log.dirs"];
     let others = || settings.iter().filter(|setting| setting.key() != "log.dirs");
     REQUIRED_KEYS.iter().all(|key| settings.get(key).is_some())
-        && SERVER_SAMPLES.iter().any(|file| has_all(file, others()))
+        && SERVER_SAMPLES.iter().any(|file| contains_all(file, others()))
 }
 
 /// Returns `true` for a line of the server samples that is not specific to a node, such as `num.io.threads=8`.
 pub fn is_general_line(key: &str, value: &str) -> bool {
-    [RECOVERY, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&(key, value)))
+    [RECOVERY_THREADS, &COMMON_SETTINGS, &ADDED_IN_KAFKA_4].iter().any(|lines| lines.contains(&(key, value)))
 }
 
 /// Returns `true` if each setting is a line of `file`, or one that all server samples share.
-fn has_all<'s>(file: Lines, mut settings: impl Iterator<Item = &'s Setting>) -> bool {
+fn contains_all<'s>(file: Lines, mut settings: impl Iterator<Item = &'s Setting>) -> bool {
     settings.all(|setting| {
         let value = setting.value.as_str().trim();
         // Homebrew and other packages with a prefix move the data from `/tmp` to their own `var/lib`.
         let packaged = value.split_once("/var/lib/").filter(|(prefix, _)| !prefix.is_empty());
         let original = packaged.map(|(_, name)| format!("/tmp/{name}"));
         let line = (setting.key(), original.as_deref().unwrap_or(value));
-        [file, SHARED, RECOVERY, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&line))
+        [file, SHARED_KRAFT_LINES, RECOVERY_THREADS, &COMMON_SETTINGS, &ADDED_IN_KAFKA_4]
+            .iter()
+            .any(|lines| lines.contains(&line))
     })
 }

@@ -21,8 +21,7 @@ pub struct EntrypointInput<'c> {
     /// The variables that the entrypoint receives.
     pub environment: &'c ContainerEnvironment<'c>,
     /// Why the entrypoint may receive variables that are not in `environment`.
-    // RENAME variables_gap
-    pub more_variables: Option<&'c InputGap>,
+    pub variables_gap: Option<&'c InputGap>,
     /// The configuration file that is mounted where the entrypoint looks for one.
     pub file: Option<ConfigFile>,
     /// `--override key=value` after the entrypoint.
@@ -36,8 +35,7 @@ pub struct ConfigFile {
     /// True if the file certainly has nothing except white space.
     pub is_blank: bool,
     /// Why the file may have more settings.
-    // RENAME gap
-    pub incomplete: Option<InputGap>,
+    pub gap: Option<InputGap>,
 }
 
 /// The configuration that an entrypoint gives Kafka.
@@ -48,15 +46,13 @@ pub struct EntrypointResult {
     /// The settings of the server.
     pub settings: KafkaSettings,
     /// The variables that did not become settings, in order. Empty unless `is_server` is true.
-    // RENAME unused_variables
-    pub unused: Vec<Variable>,
+    pub unused_variables: Vec<Variable>,
     /// The cluster id with which the entrypoint formats the server's directories.
     pub cluster_id: Option<NodeClusterId>,
     /// What the entrypoint does if there is no cluster id.
     pub missing_id: MissingId,
     /// Why there may be more settings.
-    // RENAME gap
-    pub incomplete: Option<InputGap>,
+    pub gap: Option<InputGap>,
 }
 
 /// What happens to a container without a cluster id.
@@ -81,29 +77,31 @@ pub(super) fn run(
 ) -> EntrypointResult {
     let has_file = container.file.is_some();
     let file = container.file.unwrap_or_default();
-    let mut start = EntrypointRun {
+    let mut run = EntrypointRun {
         versions: container.versions,
         anchor: container.anchor,
         has_file,
         has_blank_file: file.is_blank,
         id_variable,
         received: container.environment,
-        more_variables: container.more_variables,
+        variables_gap: container.variables_gap,
         overrides: container.overrides,
         environment: container.environment.clone(),
-        out: EntrypointResult {
+        result: EntrypointResult {
             is_server: has_file,
             settings: file.settings,
-            incomplete: file.incomplete,
+            gap: file.gap,
             ..EntrypointResult::default()
         },
     };
-    entrypoint(&mut start);
-    if start.out.is_server {
-        start.out.unused = Vec::with_capacity(start.environment.0.len());
-        start.out.unused.extend(start.environment.0.into_iter().map(|unused| unused.variable.into_owned()));
+    entrypoint(&mut run);
+
+    let EntrypointRun { mut result, environment, .. } = run;
+    if result.is_server {
+        result.unused_variables = Vec::with_capacity(environment.0.len());
+        result.unused_variables.extend(environment.0.into_iter().map(|unused| unused.variable.into_owned()));
     }
-    start.out
+    result
 }
 
 /// The state of a simulated entrypoint. Lookups see the variables that the container received, not the entrypoint's changes.
@@ -112,16 +110,14 @@ pub(super) struct EntrypointRun<'c> {
     pub(super) anchor: Span,
     pub(super) has_file: bool,
     pub(super) has_blank_file: bool,
-    // RENAME result
-    pub(super) out: EntrypointResult,
+    pub(super) result: EntrypointResult,
     /// The image's variable for the cluster id.
     id_variable: &'static str,
     /// The variables as the container has them.
     received: &'c ContainerEnvironment<'c>,
     /// The variables with the entrypoint's changes, without those that have become settings.
     environment: ContainerEnvironment<'c>,
-    // RENAME variables_gap
-    pub(super) more_variables: Option<&'c InputGap>,
+    pub(super) variables_gap: Option<&'c InputGap>,
     overrides: &'c [(Text, Text)],
 }
 
@@ -165,9 +161,8 @@ impl<'c> EntrypointRun<'c> {
     /// Returns `value`, the default for an unset variable, or an unknown value if the container may receive more variables.
     ///
     /// Do not use this for the data directory. It must stay known, so that a change that loses the data there is still reported.
-    // RENAME default_or_unknown
-    pub(super) fn fallback(&self, value: Text) -> Text {
-        if self.more_variables.is_some() { Text::hole(value.span()) } else { value }
+    pub(super) fn default_or_unknown(&self, value: Text) -> Text {
+        if self.variables_gap.is_some() { Text::hole(value.span()) } else { value }
     }
 
     /// Sets variables that are unset or empty.
@@ -181,7 +176,7 @@ impl<'c> EntrypointRun<'c> {
 
     /// Adds a property that is in no variable.
     pub(super) fn add(&mut self, key: &str, value: Text) {
-        self.out.settings.set(Setting::new(Text::decoded(key, self.anchor), value, SettingOrigin::Image));
+        self.result.settings.set(Setting::new(Text::decoded(key, self.anchor), value, SettingOrigin::Image));
     }
 
     /// Adds the properties of a file in the image.
@@ -194,53 +189,57 @@ impl<'c> EntrypointRun<'c> {
     /// Adds the settings of `--override`.
     pub(super) fn add_overrides(&mut self) {
         for (key, value) in self.overrides {
-            self.out.settings.set(Setting::new(key.clone(), value.clone(), SettingOrigin::Override));
+            self.result.settings.set(Setting::new(key.clone(), value.clone(), SettingOrigin::Override));
         }
     }
 
     /// Records why there may be more settings, unless there is a reason already.
     pub(super) fn note_gap(&mut self, span: Span, cause: GapCause, why: &str) {
-        self.out.incomplete.get_or_insert_with(|| InputGap::new(span, cause, why));
+        self.result.gap.get_or_insert_with(|| InputGap::new(span, cause, why));
     }
 
     /// Records that there may be more variables, and therefore more settings.
-    pub(super) fn note_more_variables(&mut self) {
-        if let Some(gap) = self.more_variables {
-            self.out.incomplete.get_or_insert_with(|| gap.clone());
+    pub(super) fn note_variables_gap(&mut self) {
+        if let Some(gap) = self.variables_gap {
+            self.result.gap.get_or_insert_with(|| gap.clone());
         }
     }
 
     /// Takes the cluster id from the first of these variables that has a value. Returns false if there certainly is none.
-    pub(super) fn cluster_id_from(&mut self, names: &[&str]) -> bool {
-        let set = names.iter().filter_map(|name| self.get(name)).find(|v| !v.as_str().trim().is_empty());
-        let Some(id) = set else { return self.more_variables.is_some() };
+    pub(super) fn read_cluster_id_from(&mut self, names: &[&str]) -> bool {
+        let given = names.iter().filter_map(|name| self.get(name)).find(|v| !v.as_str().trim().is_empty());
+        let Some(id) = given else { return self.variables_gap.is_some() };
         let value = if id.slice().has_hole() { IdValue::Unknown } else { IdValue::Known(id.clone()) };
-        self.out.cluster_id = Some(NodeClusterId { value, source: IdSource::Variable, span: id.span() });
+        self.result.cluster_id = Some(NodeClusterId { value, source: IdSource::Variable, span: id.span() });
         true
     }
 
     /// Takes the cluster id from the image's `cluster_id_variable`. Returns false if there certainly is none.
-    // RENAME read_cluster_id
-    pub(super) fn cluster_id(&mut self) -> bool {
-        self.cluster_id_from(&[self.id_variable])
+    pub(super) fn read_cluster_id(&mut self) -> bool {
+        self.read_cluster_id_from(&[self.id_variable])
     }
 
     /// Takes the cluster id from the image's `cluster_id_variable`, or uses `built_in` if there certainly is none.
-    pub(super) fn cluster_id_or(&mut self, built_in: &str) {
-        if !self.cluster_id() {
+    pub(super) fn read_cluster_id_or(&mut self, built_in: &str) {
+        if !self.read_cluster_id() {
             let value = IdValue::Known(Text::decoded(built_in, self.anchor));
-            self.out.cluster_id = Some(NodeClusterId { value, source: IdSource::Image, span: self.anchor });
+            self.result.cluster_id =
+                Some(NodeClusterId { value, source: IdSource::Image, span: self.anchor });
         }
     }
 
-    /// Writes each variable that becomes a `property` to Kafka's file.
-    pub(super) fn write(&mut self, writer: PropertyWriter, property: fn(&str, VersionSet) -> Option<String>) {
-        self.out.settings.reserve(self.environment.0.len());
+    /// Writes each variable that has a key according to `variable_to_key` to Kafka's file.
+    pub(super) fn write(
+        &mut self,
+        writer: PropertyWriter,
+        variable_to_key: fn(&str, VersionSet) -> Option<String>,
+    ) {
+        self.result.settings.reserve(self.environment.0.len());
         for AssignedVariable { variable, origin } in std::mem::take(&mut self.environment.0) {
             if variable.value.is_some()
-                && let Some(key) = property(variable.name.as_str(), self.versions)
+                && let Some(key) = variable_to_key(variable.name.as_str(), self.versions)
             {
-                self.write_one(writer, key, variable.into_owned(), origin);
+                self.write_variable(writer, key, variable.into_owned(), origin);
             } else {
                 self.environment.0.push(AssignedVariable { variable, origin });
             }
@@ -248,9 +247,15 @@ impl<'c> EntrypointRun<'c> {
     }
 
     /// Writes the line `key=value` for `variable`, and records the settings that Kafka reads from it.
-    fn write_one(&mut self, writer: PropertyWriter, key: String, variable: Variable, origin: SettingOrigin) {
+    fn write_variable(
+        &mut self,
+        writer: PropertyWriter,
+        key: String,
+        variable: Variable,
+        origin: SettingOrigin,
+    ) {
         let Variable { name, value: Some(value), overrides, .. } = variable else { return };
-        self.out.is_server |= origin != SettingOrigin::Image;
+        self.result.is_server |= origin != SettingOrigin::Image;
         let value = self.written_value(writer, value);
         let source = SourceVariable { name, origin, overrides };
 
@@ -259,14 +264,14 @@ impl<'c> EntrypointRun<'c> {
             let mut line = Text::decoded(key.as_str(), source.name.span());
             line.push_decoded("=", value.place());
             line.push(value.slice());
-            self.put_parsed(writer, source, None, properties::parse_text(line.slice()));
+            self.record_parsed(writer, source, None, properties::parse_text(line.slice()));
             return;
         }
         match properties::plain_value(value) {
-            Ok(value) => self.put(writer, source.into_setting(key, value)),
+            Ok(value) => self.record(writer, source.into_setting(key, value)),
             Err(value) => {
                 let parsed = properties::parse_value(Text::decoded(key.as_str(), source.name.span()), &value);
-                self.put_parsed(writer, source, Some(key), parsed);
+                self.record_parsed(writer, source, Some(key), parsed);
             }
         }
     }
@@ -275,7 +280,7 @@ impl<'c> EntrypointRun<'c> {
     fn written_value(&mut self, writer: PropertyWriter, mut value: Text) -> Text {
         // A person replaces a placeholder such as `{HOST_IP}`, and wurstmeister's script replaces `_{HOSTNAME_COMMAND}`.
         if memchr::memchr2(b'{', b'<', value.as_str().as_bytes()).is_some() {
-            value = placeholder::unknown(&value);
+            value = placeholder::replace_with_holes(&value);
         }
         // `&` and backslashes are special in the replacement text of `sed`.
         if writer != PropertyWriter::Sed || !value.as_str().contains(['&', '\\']) {
@@ -292,7 +297,7 @@ impl<'c> EntrypointRun<'c> {
     /// Records the properties that were parsed from one variable. There are several if its value has line breaks.
     ///
     /// `plain_key` is the key of the first property, unless that was parsed too.
-    fn put_parsed(
+    fn record_parsed(
         &mut self,
         writer: PropertyWriter,
         source: SourceVariable,
@@ -322,21 +327,21 @@ impl<'c> EntrypointRun<'c> {
         // If a key is on several lines of the value, the last one applies.
         for (index, setting) in settings.iter().enumerate() {
             if !settings.iter().skip(index + 1).any(|later| later.key() == setting.key()) {
-                self.put(writer, setting.clone());
+                self.record(writer, setting.clone());
             }
         }
     }
 
-    fn put(&mut self, writer: PropertyWriter, mut setting: Setting) {
+    fn record(&mut self, writer: PropertyWriter, mut setting: Setting) {
         // If two variables become the same key, the order of a hash map decides which is written last, so the value is unknown.
         if writer != PropertyWriter::Sed
-            && let Some(old) = self.out.settings.get(setting.key())
+            && let Some(old) = self.result.settings.get(setting.key())
             && old.origin != SettingOrigin::File
             && old.value.as_str() != setting.value.as_str()
         {
             setting.value = Text::hole(setting.value.span());
         }
-        self.out.settings.set(setting);
+        self.result.settings.set(setting);
     }
 }
 
@@ -353,13 +358,17 @@ impl SourceVariable {
         let SourceVariable { name, origin, overrides } = self;
         // The user never wrote a variable that the entrypoint sets, so the setting is named by its key.
         if origin == SettingOrigin::Image {
-            return Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) };
+            return Setting {
+                overridden: overrides,
+                ..Setting::new(Text::decoded(key, name.span()), value, origin)
+            };
         }
-        Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides }
+        Setting { name, mapped_key: Some(key.into_boxed_str()), value, origin, overridden: overrides }
     }
 }
 
 /// Returns `true` if `key` has only ASCII letters, digits, dots, dashes and underscores.
 fn is_plain_key(key: &str) -> bool {
+    // A fold without branches is faster than `all`.
     key.bytes().fold(true, |all, b| all & (b.is_ascii_alphanumeric() | matches!(b, b'.' | b'-' | b'_')))
 }

@@ -10,7 +10,7 @@ pub fn of_container<'a>(
     names: impl Iterator<Item = &'a str>,
 ) -> Option<&'static ImageFacts> {
     if !image.is_unknown() {
-        return image.prefix.and(Some(image));
+        return image.prefix.is_some().then_some(image);
     }
 
     let mut is_server = false;
@@ -22,19 +22,18 @@ pub fn of_container<'a>(
         // Clients have `KAFKA_` variables too, so the prefix alone does not show a server.
         is_server |= SERVER_VARIABLES.contains(&rest);
     }
-    is_server.then_some(usual())
+    is_server.then_some(default_convention())
 }
 
-/// The first image whose prefix matches the variable `name`, or else the [`usual`] image.
+/// The first image whose prefix matches the variable `name`, or else the [`default_convention`] image.
 pub fn of_variable(name: &str) -> &'static ImageFacts {
     let Some(prefix) = prefixes().iter().copied().find(|prefix| name.starts_with(prefix)) else {
-        return usual();
+        return default_convention();
     };
-    IMAGES.iter().copied().find(|image| image.prefix == Some(prefix)).unwrap_or(usual())
+    IMAGES.iter().copied().find(|image| image.prefix == Some(prefix)).unwrap_or(default_convention())
 }
 
 /// The image whose naming convention applies by default: `apache/kafka`.
-// RENAME default_convention
-pub fn usual() -> &'static ImageFacts {
+pub fn default_convention() -> &'static ImageFacts {
     &apache::KAFKA
 }

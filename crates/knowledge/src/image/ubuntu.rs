@@ -3,27 +3,27 @@
 //! From `rock/local/usr/local/bin/kafka-start.sh` of canonical/kafka-artifacts.
 
 use super::Family;
-use super::apache::property;
-use super::contents::{ImageContents, USUAL};
+use super::apache::property_for_variable;
+use super::contents::{DEFAULT_CONTENTS, ImageContents};
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
-use super::required_variables::FIRST;
+use super::required_variables::FIRST_RELEASE;
 use super::start::{EntrypointRun, MissingId, PropertyWriter};
 use super::storage::EntrypointFormatting;
 use super::tools::ToolPaths;
-use super::variable::escaped;
+use super::variable::to_escaped_name;
 use crate::kafka::version::NamedReleases;
 
 pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Ubuntu,
     name: "ubuntu",
     title: "ubuntu/kafka",
-    claims: Some(is_ubuntu_since_4_3),
-    release: |image| NamedReleases::parse(image.version()),
+    claims_tag: Some(is_ubuntu_since_4_3),
+    release_of_tag: |image| NamedReleases::parse(image.version()),
     prefix: Some("KAFKA_"),
-    property,
-    variable: escaped,
-    start,
+    variable_to_key: property_for_variable,
+    key_to_variable: to_escaped_name,
+    simulate_entrypoint: start,
     config_files: &["/etc/kafka/server.properties"],
     formatting: EntrypointFormatting::AllOrNone,
     tools: ToolPaths { folder: Some("/opt/kafka/bin/"), ..ToolPaths::UNKNOWN },
@@ -34,19 +34,20 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
 /// canonical/kafka-artifacts `rock/`, 4.3.
 const CONTENTS: ImageContents = ImageContents {
     user: 584_792,
-    folders: &["/var/lib/kafka/data", "/tmp"],
-    data: Some("/var/lib/kafka/data"),
-    missing: &[(FIRST, &["nc", "curl", "wget", "netstat", "ss"])],
-    ..USUAL
+    writable_folders: &["/var/lib/kafka/data", "/tmp"],
+    data_folder: Some("/var/lib/kafka/data"),
+    missing_tools: &[(FIRST_RELEASE, &["nc", "curl", "wget", "netstat", "ss"])],
+    ..DEFAULT_CONTENTS
 };
 
 fn is_ubuntu_since_4_3(image: &ImageReference<'_>) -> bool {
-    (image.space, image.name) == ("ubuntu", "kafka") && image.numbers().as_slice() >= [4, 3].as_slice()
+    (image.namespace, image.name) == ("ubuntu", "kafka")
+        && image.version_numbers().as_slice() >= [4, 3].as_slice()
 }
 
 fn start(run: &mut EntrypointRun<'_>) {
-    run.cluster_id();
-    run.out.missing_id = MissingId::Random;
-    run.write(PropertyWriter::Lines, property);
-    run.note_more_variables();
+    run.read_cluster_id();
+    run.result.missing_id = MissingId::Random;
+    run.write(PropertyWriter::Lines, property_for_variable);
+    run.note_variables_gap();
 }

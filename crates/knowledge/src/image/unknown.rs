@@ -3,14 +3,15 @@
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
 use super::start::{EntrypointRun, PropertyWriter};
-use super::{Family, apache, bitnami, style};
+use super::{Family, apache, bitnami_keys, style};
 use crate::kafka::newer::NewerRelease;
 use crate::kafka::version::NamedReleases;
 
-pub(super) const UNKNOWN: ImageFacts = ImageFacts { release, start, ..ImageFacts::NONE };
+pub(super) const UNKNOWN: ImageFacts =
+    ImageFacts { release_of_tag: guess_release, simulate_entrypoint: start, ..ImageFacts::NONE };
 
 fn start(run: &mut EntrypointRun<'_>) {
-    run.cluster_id();
+    run.read_cluster_id();
     let names = run.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
     if run.has_file || style::of_container(&ImageFacts::NONE, names).is_none() {
         return;
@@ -18,16 +19,16 @@ fn start(run: &mut EntrypointRun<'_>) {
     // The image's prefix is unknown, so each name is converted according to its own prefix.
     run.write(PropertyWriter::Lines, |name, versions| {
         if name.starts_with("KAFKA_CFG_") {
-            bitnami::property(name, versions)
+            bitnami_keys::property_for_variable(name, versions)
         } else {
-            apache::property(name, versions)
+            apache::property_for_variable(name, versions)
         }
     });
-    run.note_more_variables();
+    run.note_variables_gap();
 }
 
 /// Guesses the release from the tag. A private Kafka image nearly always uses Kafka's version numbers; Confluent's start at 5.
-fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
+fn guess_release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     if !image.name.contains("kafka") {
         return None;
     }
@@ -35,7 +36,7 @@ fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let number = image.version();
     // A number far beyond the catalog is more likely the image's own version, but 5.x is an old Confluent release.
     let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
-    if newer.is_some_and(|newer| !newer.is_next()) && !number.starts_with('5') {
+    if newer.is_some_and(|newer| !newer.directly_follows_catalog()) && !number.starts_with('5') {
         return None;
     }
     match NamedReleases::guess(number) {
@@ -44,7 +45,8 @@ fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     }
 }
 
-/// The family of an unknown image, judging by where files are mounted, and by the names of its variables.
+/// Guesses the family of an unknown image, judging by where files are mounted, and by the names of its variables.
+// RENAME guess_family
 pub fn guess<'a>(
     mut mounts: impl Iterator<Item = &'a str>,
     mut variables: impl Iterator<Item = &'a str>,
@@ -54,7 +56,7 @@ pub fn guess<'a>(
         return Some(Family::Apache);
     }
     // Only Bitnami's scripts read these variables. The prefix KAFKA_CFG_ proves nothing, because other images use it as well.
-    let is_bitnamis =
+    let is_bitnami_variable =
         |name| matches!(name, "ALLOW_PLAINTEXT_LISTENER" | "KAFKA_ENABLE_KRAFT" | "KAFKA_KRAFT_CLUSTER_ID");
-    variables.any(is_bitnamis).then_some(Family::Bitnami)
+    variables.any(is_bitnami_variable).then_some(Family::Bitnami)
 }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use super::IMAGES;
 use crate::kafka::version::VersionSet;
 
-/// Variables that only a Kafka server has, without their prefix.
+/// Variables that only a Kafka server has, without their prefix. One is enough to guess that an unknown image reads `KAFKA_…` settings.
 pub(super) const SERVER_VARIABLES: [&str; 6] = [
     "PROCESS_ROLES",
     "NODE_ID",
@@ -15,12 +15,13 @@ pub(super) const SERVER_VARIABLES: [&str; 6] = [
     "ADVERTISED_LISTENERS",
 ];
 
-/// True for a variable that only a Kafka server uses, whatever its image is called. Includes variables for
+/// Returns `true` for a variable that only a Kafka server uses, whatever its image is called. Includes variables for
 /// ZooKeeper mode.
-// RENAME is_server_variable
-pub fn names_server(name: &str) -> bool {
-    const MORE: [&str; 4] = ["BROKER_ID", "LISTENERS", "ZOOKEEPER_CONNECT", "LOG_DIRS"];
-    without_prefix(name).is_some_and(|rest| SERVER_VARIABLES.contains(&rest) || MORE.contains(&rest))
+pub fn is_server_variable(name: &str) -> bool {
+    // These also mark a server, but are not used to guess the naming convention of an unknown image.
+    const OTHER_SERVER_VARIABLES: [&str; 4] = ["BROKER_ID", "LISTENERS", "ZOOKEEPER_CONNECT", "LOG_DIRS"];
+    without_prefix(name)
+        .is_some_and(|rest| SERVER_VARIABLES.contains(&rest) || OTHER_SERVER_VARIABLES.contains(&rest))
 }
 
 /// The prefixes of all images: each one once, and the longest first.
@@ -37,7 +38,7 @@ pub fn prefixes() -> &'static [&'static str] {
     &PREFIXES
 }
 
-/// `NODE_ID` for `KAFKA_NODE_ID` and for `KAFKA_CFG_NODE_ID`. `None` if no image has such a prefix.
+/// Returns `NODE_ID` for `KAFKA_NODE_ID` and for `KAFKA_CFG_NODE_ID`. `None` if no image has such a prefix.
 pub fn without_prefix(name: &str) -> Option<&str> {
     prefixes().iter().find_map(|prefix| name.strip_prefix(prefix))
 }
@@ -53,7 +54,7 @@ pub fn is_for_image(name: &str) -> bool {
 }
 
 /// Variables for the start scripts, without `KAFKA_`. Apache's and Confluent's images do not turn them into settings.
-pub(super) const FOR_SCRIPTS: [&str; 8] = [
+pub(super) const SCRIPT_VARIABLES: [&str; 8] = [
     "VERSION",
     "OPTS",
     "JMX_OPTS",
@@ -66,13 +67,14 @@ pub(super) const FOR_SCRIPTS: [&str; 8] = [
 
 /// Returns `true` for a `KAFKA_…` variable that is meant for the start scripts, such as `KAFKA_HEAP_OPTS`.
 pub fn is_for_scripts(name: &str) -> bool {
-    const MORE: [&str; 4] = ["HEAP_OPTS", "LOG4J_OPTS", "JMX_PORT", "JMX_HOSTNAME"];
-    name.strip_prefix("KAFKA_").is_some_and(|rest| FOR_SCRIPTS.contains(&rest) || MORE.contains(&rest))
+    // These are not in `SCRIPT_VARIABLES`, because some images turn them into settings all the same.
+    const NOT_ALWAYS_EXCLUDED: [&str; 4] = ["HEAP_OPTS", "LOG4J_OPTS", "JMX_PORT", "JMX_HOSTNAME"];
+    name.strip_prefix("KAFKA_")
+        .is_some_and(|rest| SCRIPT_VARIABLES.contains(&rest) || NOT_ALWAYS_EXCLUDED.contains(&rest))
 }
 
 /// Converts `NODE_ID` to `node.id`.
-// RENAME to_dotted_key
-pub(super) fn dotted(name: &str) -> String {
+pub(super) fn to_dotted_key(name: &str) -> String {
     if !name.is_ascii() {
         return name.to_lowercase().replace('_', ".");
     }
@@ -82,15 +84,13 @@ pub(super) fn dotted(name: &str) -> String {
 }
 
 /// Converts `key` to a variable name without escapes: `node.id` becomes `prefix` followed by `NODE_ID`.
-// RENAME to_unescaped_name
-pub(super) fn plain(prefix: &str, key: &str) -> String {
+pub(super) fn to_unescaped_name(prefix: &str, key: &str) -> String {
     format!("{prefix}{}", key.replace('.', "_").to_uppercase())
 }
 
 /// Converts `key` to a `KAFKA_…` variable name in which `__` stands for an underscore and `___` for a dash.
-// RENAME to_escaped_name
-pub(super) fn escaped(key: &str) -> String {
-    plain("KAFKA_", &key.replace('_', "__").replace('-', "___"))
+pub(super) fn to_escaped_name(key: &str) -> String {
+    to_unescaped_name("KAFKA_", &key.replace('_', "__").replace('-', "___"))
 }
 
 #[cfg(test)]
@@ -140,7 +140,11 @@ mod tests {
             (Family::ConfluentLocal, old, "CONFLUENT_METRICS_ENABLE", Some("confluent.metrics.enable")),
             (Family::ConfluentLocal, old, "KAFKA_REST_LISTENERS", None),
         ] {
-            assert_eq!(of_family(family).property(name, versions).as_deref(), key, "{family:?} {name}");
+            assert_eq!(
+                of_family(family).key_for_variable(name, versions).as_deref(),
+                key,
+                "{family:?} {name}"
+            );
         }
     }
 }

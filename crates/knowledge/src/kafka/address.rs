@@ -1,4 +1,4 @@
-//! Hosts and `host:port`.
+//! Parses `host:port` as Kafka does, and classifies hosts: loopback, Docker, Kubernetes Services and so on.
 //!
 //! `Utils.HOST_PORT_PATTERN` decides which voters and bootstrap servers are valid. It has two forms: a lax one
 //! that skips any prefix (`a b:9093` is the host `b`), and a strict one. KAFKA-18171 switched between them
@@ -24,8 +24,7 @@ pub struct HostPort<'t> {
     /// The port's digits, or a hole.
     pub port: Slice<'t>,
     /// The prefix before the host that [`lax_releases`] silently skip, and others reject.
-    // RENAME skipped_prefix
-    pub skipped: Option<Slice<'t>>,
+    pub skipped_prefix: Option<Slice<'t>>,
 }
 
 impl HostPort<'_> {
@@ -54,6 +53,7 @@ fn host_suffix_length(text: &str) -> usize {
 }
 
 /// Parses `host:port`. Returns `None` if no release accepts it.
+// RENAME parse_host_port
 pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
     let (before_port, port) = text.rsplit_once(b':')?;
     let digits = port.as_str();
@@ -64,8 +64,8 @@ pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
     let host_start = through_host.len() - host_suffix_length(through_host);
     let host = before_port.range(host_start..through_host.len());
     let prefix = before_port.range(0..host_start);
-    let skipped = (!is_valid_prefix(prefix.as_str())).then_some(prefix);
-    Some(HostPort { host, port, skipped })
+    let skipped_prefix = (!is_valid_prefix(prefix.as_str())).then_some(prefix);
+    Some(HostPort { host, port, skipped_prefix })
 }
 
 /// Returns `true` if every release accepts `prefix` before a host: an optional scheme, then the optional `[` of `[::1]`.
@@ -132,14 +132,12 @@ pub fn is_in_subnet(ip: Ipv4Addr, subnet: &str) -> Option<bool> {
 }
 
 /// Returns `true` for a host name without dots or colons, such as the name of a container or of a machine on the local network.
-// RENAME is_single_label_host
-pub fn is_plain(host: &str) -> bool {
+pub fn is_single_label_host(host: &str) -> bool {
     !host.contains(['.', ':'])
 }
 
 /// Returns `host` in lower case. Most hosts already are, and need no allocation.
-// RENAME to_lower_case
-pub fn lower(host: &str) -> Cow<'_, str> {
+pub fn to_lower_case(host: &str) -> Cow<'_, str> {
     // A fold without an early exit is faster here than `all`.
     let is_lower = host.bytes().fold(true, |all, b| all & b.is_ascii() & !b.is_ascii_uppercase());
     if is_lower { host.into() } else { host.to_lowercase().into() }

@@ -4,7 +4,7 @@
 //! are unknown.
 
 use super::catalog;
-use super::version::KafkaRelease;
+use super::version::{KafkaRelease, VersionSet};
 use crate::spelling;
 
 /// The simple names of the classes in the catalog that cannot be instantiated from a setting.
@@ -29,38 +29,51 @@ const DUMMY_CLASSES: [&str; 6] = [
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClassLookup {
     /// The class exists and is of the requested kind.
+    // RENAME Usable
     Fits,
     /// The class exists, but is of another kind or cannot be instantiated.
+    // RENAME Unsuitable
     Other,
     /// The class only exists in other releases.
+    // RENAME NotInRelease
     Not,
     /// Neither Kafka nor Java has a plugin with this name. A class that is not a plugin may still have it.
     NoPlugin,
     /// The name is not a fully qualified class name.
+    // RENAME InvalidName
     NoName,
     /// A user's class, or one from a library that may be installed.
     Unknown,
 }
 
 /// Looks up the class `name` in `release`, for use as one of the catalog's kinds, such as `serializer` or `login`.
+// RENAME look_up
 pub fn find(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
     if let Some(class) = catalog::class(name) {
-        let is_in_release = class.releases >> release.index() & 1 == 1;
+        let is_in_release = VersionSet::from_bits(class.releases).intersects(release.into());
         if !is_in_release {
             return ClassLookup::Not;
         }
         let is_instantiable = !NOT_INSTANTIABLE.contains(&simple_name(name));
-        return if class.is(kind) && is_instantiable { ClassLookup::Fits } else { ClassLookup::Other };
+        return if class.is_of_kind(kind) && is_instantiable {
+            ClassLookup::Fits
+        } else {
+            ClassLookup::Other
+        };
     }
     if DUMMY_CLASSES.contains(&name) {
         return ClassLookup::Other;
     }
-    if !is_name(name) {
+    if !is_qualified_name(name) {
         return ClassLookup::NoName;
     }
     let is_in_known_package =
         KAFKA_PACKAGES.iter().chain(&JAVA_PACKAGES).any(|package| name.starts_with(package));
-    if is_in_known_package || meant(name).is_some() { ClassLookup::NoPlugin } else { ClassLookup::Unknown }
+    if is_in_known_package || intended_class(name).is_some() {
+        ClassLookup::NoPlugin
+    } else {
+        ClassLookup::Unknown
+    }
 }
 
 /// Returns `true` if `name`, which is not one of Kafka's plugins, is a misspelling, so that no such class exists.
@@ -68,7 +81,7 @@ pub fn find(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
 /// The 3,500 other classes in the jars from 3.0.0 to 4.4.0 start with a capital letter, and none has a name similar to that of a
 /// plugin.
 pub fn is_misspelt(name: &str) -> bool {
-    if meant(name).is_some() {
+    if intended_class(name).is_some() {
         return true;
     }
     if !KAFKA_PACKAGES.iter().any(|package| name.starts_with(package)) {
@@ -83,8 +96,7 @@ pub fn is_misspelt(name: &str) -> bool {
 ///
 /// A package is wrong if a letter or two differ, as in `corg.apache.kafka…`, if a segment is missing, or if a login module is in
 /// another package of Kafka or Java. Shaded copies of Kafka's classes have longer names, so they do not match.
-// RENAME intended_class
-pub fn meant(name: &str) -> Option<&'static str> {
+pub fn intended_class(name: &str) -> Option<&'static str> {
     let (package, class) = name.rsplit_once('.')?;
     let is_builtin_login_module = class.ends_with("LoginModule")
         && ["org.apache.kafka.", "com.sun.security."].iter().any(|prefix| package.starts_with(prefix));
@@ -97,6 +109,7 @@ pub fn meant(name: &str) -> Option<&'static str> {
         {
             return Some(plugin);
         }
+        // A typo such as `PlainLoginModul`. A name that only adds a prefix, such as `MyPlainLoginModule`, is the user's class.
         if plugin.ends_with("LoginModule")
             && !class.ends_with(simple_name(plugin))
             && spelling::is_near(plugin, name)
@@ -126,8 +139,7 @@ fn innermost_name(name: &str) -> &str {
 }
 
 /// Returns `true` if `name` is a fully qualified class name. A class without a package is not a plugin, because Java cannot import it.
-// RENAME is_qualified_name
-pub fn is_name(name: &str) -> bool {
+pub fn is_qualified_name(name: &str) -> bool {
     name.contains('.') && name.split('.').all(is_identifier)
 }
 

@@ -1,4 +1,4 @@
-//! Cluster ids: what `kafka-storage format` accepts, and what it writes.
+//! Cluster ids: where a node gets its id, what `kafka-storage format` accepts, and what it writes.
 //!
 //! Up to 3.6, the id must be a 16-byte UUID in URL-safe base64, and is written in canonical form; since 3.7,
 //! any string is written unchanged (`StorageTool`, `Uuid.fromString`).
@@ -10,8 +10,8 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// The variables that people set by mistake for an image that only reads `CLUSTER_ID`.
-// RENAME MISTAKEN_VARIABLES
-pub const OTHER_VARIABLES: [&str; 3] = ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CFG_CLUSTER_ID"];
+pub const MISTAKEN_VARIABLES: [&str; 3] =
+    ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CFG_CLUSTER_ID"];
 
 /// A cluster id for a node.
 #[derive(Debug, Clone)]
@@ -45,18 +45,19 @@ pub enum IdSource {
 }
 
 /// Returns the releases that require the cluster id to be a UUID.
-// RENAME releases_requiring_uuid
-pub fn checking_releases() -> VersionSet {
+pub fn releases_requiring_uuid() -> VersionSet {
     VersionSet::before((3, 7, 0))
 }
 
 /// Derives a valid cluster id from a hash of `texts`, so that the same input always gives the same id.
-// RENAME derive_from
-pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
+pub fn derive_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
     // FNV-1a with 128 bits.
-    let mut hash: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
+    const OFFSET_BASIS: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
+    const PRIME: u128 = 0x0000_0000_0100_0000_0000_0000_0000_013b;
+
+    let mut hash = OFFSET_BASIS;
     for byte in texts.flatten() {
-        hash = (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b);
+        hash = (hash ^ u128::from(*byte)).wrapping_mul(PRIME);
     }
     // Clearing the highest bit makes the id start with a letter. Tools would read a leading dash as an option.
     URL_SAFE.encode((hash & (u128::MAX >> 1)).to_be_bytes())
@@ -67,13 +68,14 @@ pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
 /// # Errors
 /// Why those releases reject the id, as a phrase that follows "it": "decodes to 7 bytes; a UUID has 16".
 pub fn canonical(id: &str) -> Result<String, String> {
-    uuid(id).map(|uuid| URL_SAFE.encode(uuid.to_be_bytes()))
+    parse_uuid(id).map(|uuid| URL_SAFE.encode(uuid.to_be_bytes()))
 }
 
 /// Parses `id` as Kafka's `Uuid.fromString` does. The errors are those of [`canonical`].
-// RENAME parse_uuid
-pub(super) fn uuid(id: &str) -> Result<u128, String> {
-    if id.len() > 24 {
+pub(super) fn parse_uuid(id: &str) -> Result<u128, String> {
+    // 22 digits, and two optional padding characters.
+    const MAX_LENGTH: usize = 24;
+    if id.len() > MAX_LENGTH {
         return Err(format!("has {} characters; a base64 UUID has 22", id.len()));
     }
     let digits = id.trim_end_matches('=');
@@ -89,13 +91,12 @@ pub(super) fn uuid(id: &str) -> Result<u128, String> {
 /// Returns the id that a node stores when it is formatted with `id`.
 ///
 /// Returns `None` if the id is rejected, or if the result differs between `releases`.
-// RENAME stored_form
-pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
-    if !releases.meets(checking_releases()) {
+pub fn stored_form(id: &str, releases: VersionSet) -> Option<String> {
+    if !releases.intersects(releases_requiring_uuid()) {
         return Some(id.to_owned());
     }
     let canonical = canonical(id).ok();
-    if releases.within(checking_releases()) {
+    if releases.is_subset_of(releases_requiring_uuid()) {
         return canonical;
     }
     canonical.filter(|canonical| canonical == id)

@@ -16,8 +16,7 @@ pub enum DataAtStake {
 }
 
 /// Returns the aspect of a node's data that `key` controls, if any.
-// RENAME data_at_stake
-pub fn stake(key: &str) -> Option<DataAtStake> {
+pub fn data_at_stake(key: &str) -> Option<DataAtStake> {
     // For example, `log.retention.ms` or `log.retention.bytes`.
     let is_retention_limit = key.rsplit('.').nth(1) == Some("retention");
     match key {

@@ -32,13 +32,11 @@ const LIST_KEY_SUFFIXES: [&str; 9] = [
 #[derive(Debug)]
 pub struct FullWidthCharacter {
     /// The byte range in the value.
-    // RENAME range
-    pub at: Range<usize>,
+    pub range: Range<usize>,
     /// The full-width character.
     pub written: &'static str,
     /// The ASCII equivalent.
-    // RENAME ascii
-    pub meant: &'static str,
+    pub ascii: &'static str,
     /// The name for messages, such as "a full-width comma".
     pub name: &'static str,
 }
@@ -46,32 +44,31 @@ pub struct FullWidthCharacter {
 /// Returns the full-width punctuation in the value of `key`, in order.
 ///
 /// Returns nothing if the value also has other non-ASCII characters, as a trailing comment in Chinese does.
-// RENAME find_punctuation
-pub fn signs(key: &str, value: &str) -> Vec<FullWidthCharacter> {
+pub fn find_punctuation(key: &str, value: &str) -> Vec<FullWidthCharacter> {
     if value.is_ascii() || !LIST_KEY_SUFFIXES.iter().any(|suffix| key.ends_with(suffix)) {
         return Vec::new();
     }
 
-    let mut found = Vec::new();
-    for (written, meant, name) in PUNCTUATION {
+    let mut signs = Vec::new();
+    for (written, ascii, name) in PUNCTUATION {
         // In a properties file, Java reads each byte as a character.
         let as_latin1: String = written.bytes().map(char::from).collect();
         for (start, text) in value.match_indices(written).chain(value.match_indices(as_latin1.as_str())) {
-            found.push(FullWidthCharacter { at: start..start + text.len(), written, meant, name });
+            signs.push(FullWidthCharacter { range: start..start + text.len(), written, ascii, name });
         }
     }
-    found.order_by_key(|sign| sign.at.start);
+    signs.order_by_key(|sign| sign.range.start);
 
     let is_ascii_or_hole = |c: char| c.is_ascii() || c == kraftlint_reading::text::HOLE;
-    if with_ascii_punctuation(value, &found).chars().all(is_ascii_or_hole) { found } else { Vec::new() }
+    if with_ascii_punctuation(value, &signs).chars().all(is_ascii_or_hole) { signs } else { Vec::new() }
 }
 
 /// Returns `value` with each of `signs`, which must be in order, replaced by its ASCII equivalent.
 fn with_ascii_punctuation(value: &str, signs: &[FullWidthCharacter]) -> String {
-    let (mut meant, mut end) = (String::new(), 0);
+    let (mut converted, mut end) = (String::new(), 0);
     for sign in signs {
-        meant.extend([value.get(end..sign.at.start).unwrap_or_default(), sign.meant]);
-        end = sign.at.end;
+        converted.extend([value.get(end..sign.range.start).unwrap_or_default(), sign.ascii]);
+        end = sign.range.end;
     }
-    meant + value.get(end..).unwrap_or_default()
+    converted + value.get(end..).unwrap_or_default()
 }

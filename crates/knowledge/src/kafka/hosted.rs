@@ -15,17 +15,27 @@ pub struct HostedServicePorts {
     /// Whether a client may authenticate with a certificate, without SASL.
     pub takes_certificates: bool,
     /// The only replication factor that the service allows for a topic.
-    // RENAME replication_factor
-    pub replicas: Option<u32>,
+    pub replication_factor: Option<u32>,
 }
 
+impl HostedServicePorts {
+    /// Describes the other ports of this service for which `is_suitable` is true: "port 9096, or 9196 for public access".
+    pub fn describe_other_ports(&self, is_suitable: impl Fn(&HostedServicePorts) -> bool) -> Option<String> {
+        let other =
+            SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && is_suitable(s))?;
+        let [private, public] = other.ports else { return None };
+        Some(format!("port {private}, or {public} for public access"))
+    }
+}
+
+/// MSK's ports for authentication with a certificate, and the base for its other entries in [`SERVICES`].
 const MSK: HostedServicePorts = HostedServicePorts {
     name: "Amazon MSK",
     domain: ".amazonaws.com",
     ports: &[9094, 9194],
     mechanisms: &[],
     takes_certificates: true,
-    replicas: None,
+    replication_factor: None,
 };
 
 static SERVICES: [HostedServicePorts; 5] = [
@@ -35,7 +45,7 @@ static SERVICES: [HostedServicePorts; 5] = [
         ports: &[9092],
         mechanisms: &["PLAIN", "OAUTHBEARER"],
         takes_certificates: true,
-        replicas: Some(3),
+        replication_factor: Some(3),
     },
     HostedServicePorts {
         name: "Azure Event Hubs",
@@ -43,7 +53,7 @@ static SERVICES: [HostedServicePorts; 5] = [
         ports: &[9093],
         mechanisms: &["PLAIN", "OAUTHBEARER"],
         takes_certificates: false,
-        replicas: None,
+        replication_factor: None,
     },
     MSK,
     HostedServicePorts {
@@ -60,17 +70,8 @@ static SERVICES: [HostedServicePorts; 5] = [
     },
 ];
 
-impl HostedServicePorts {
-    /// Describes the other ports of this service for which `fits` is true: "port 9096, or 9196 for public access".
-    // RENAME describe_other_ports
-    pub fn sibling(&self, fits: impl Fn(&HostedServicePorts) -> bool) -> Option<String> {
-        let other = SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && fits(s))?;
-        let [private, public] = other.ports else { return None };
-        Some(format!("port {private}, or {public} for public access"))
-    }
-}
-
 /// Returns the managed service at `address` (`host:port`), if that is one of its TLS ports.
+// RENAME service_at
 pub fn service(address: &str) -> Option<&'static HostedServicePorts> {
     let (host, port) = address.trim().rsplit_once(':')?;
     let port = port.parse().ok()?;

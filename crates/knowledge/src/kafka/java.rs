@@ -9,3 +9,8 @@ pub fn trim(text: &str) -> &str {
 pub(crate) fn split(text: &str, separator: char) -> impl Iterator<Item = &str> {
     text.trim_end_matches(separator).split(separator)
 }
+
+/// Returns `true` for the characters that `\s` matches in Java.
+pub(super) fn is_space(c: char) -> bool {
+    matches!(c, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r')
+}

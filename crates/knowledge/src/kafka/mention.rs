@@ -1,6 +1,8 @@
 //! Kafka releases named in paths, download addresses and variables: `kafka_2.13-4.1.0`, `/opt/kafka-3.7.0`,
 //! `KAFKA_VERSION=3.9.1`.
 //!
+//! Also has quick tests for whether a text is about Kafka at all.
+//!
 //! For image tags, see `image`: each image family has its own numbers.
 
 use std::ops::Range;
@@ -22,8 +24,7 @@ pub struct ReleaseMention {
 const VARIABLES: [&str; 4] = ["kafka_version", "kafka_release", "confluent_version", "cp_version"];
 
 /// Returns every release that `text` names, in order.
-// RENAME find_releases
-pub fn releases(text: &str) -> Vec<ReleaseMention> {
+pub fn find_releases(text: &str) -> Vec<ReleaseMention> {
     // Fast path: most texts have no number with a dot.
     let is_dotted_number =
         |bytes: &[u8]| matches!(bytes, [a, b'.', c] if a.is_ascii_digit() && c.is_ascii_digit());
@@ -128,13 +129,13 @@ fn end_of_number(text: &str, start: usize) -> usize {
 }
 
 /// Returns `true` if `text` contains "kafka", ignoring case.
-// RENAME contains_kafka
-pub fn says_kafka(text: &str) -> bool {
+pub fn contains_kafka(text: &str) -> bool {
     let mut starts = memchr::memchr2_iter(b'k', b'K', text.as_bytes());
     starts.any(|at| text.get(at..at + 5).is_some_and(|word| word.eq_ignore_ascii_case("kafka")))
 }
 
 /// Returns `true` if `text` names Kafka or one of its central settings. NUL bytes between the letters are skipped.
+// RENAME mentions_kafka_or_its_settings
 pub fn has_telltale_word(text: &str) -> bool {
     const WORDS: &str = "kafka confluentinc process.roles process_roles node.id broker.id broker.rack listeners= \
         listener.name plaintext:// \
@@ -168,8 +169,8 @@ mod tests {
             ("test ${KAFKA_VERSION} = 3.6.0", ""),
             ("if KAFKA_VERSION == \"3.6.0\":", ""),
         ] {
-            let found = releases(text);
-            let described = found.first().map_or(String::new(), |m| match m.named.early {
+            let found = find_releases(text);
+            let described = found.first().map_or(String::new(), |m| match m.named.is_before_catalog {
                 true => "before 3.0".to_owned(),
                 false => m.named.versions.describe(),
             });

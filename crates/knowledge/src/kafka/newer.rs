@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use super::version::{CONFLUENT_AHEAD, KafkaRelease, VersionSet, stand_in_for};
+use super::version::{CONFLUENT_AHEAD, KafkaRelease, OLDEST_MAINTAINED, VersionSet, stand_in_for};
 use crate::version_number;
 
 /// A release that the catalog does not have yet.
@@ -34,9 +34,13 @@ impl NewerRelease {
             return Some(NewerRelease { major, minor, patch, judged_as });
         }
 
-        // The series before 3.9 get no more patches.
-        let last = VersionSet::minor(major, minor).and(VersionSet::since((3, 9, 0))).newest()?;
-        (patch? > last.parts().2).then_some(NewerRelease { major, minor, patch, judged_as: last })
+        let series = VersionSet::minor(major, minor).and(VersionSet::since(OLDEST_MAINTAINED));
+        let judged_as = series.newest()?;
+        let (_, _, last_known_patch) = judged_as.parts();
+        if patch? <= last_known_patch {
+            return None;
+        }
+        Some(NewerRelease { major, minor, patch, judged_as })
     }
 
     /// Parses the version of a Confluent Platform, whose patch number says nothing about Kafka's.
@@ -75,8 +79,7 @@ impl NewerRelease {
     }
 
     /// Returns `true` for a new patch, or a release in the minor series that directly follows the catalog.
-    // RENAME directly_follows_catalog
-    pub(crate) fn is_next(self) -> bool {
+    pub(crate) fn directly_follows_catalog(self) -> bool {
         let (major, minor, _) = self.judged_as.parts();
         self.major == major && self.minor <= minor + 1
     }

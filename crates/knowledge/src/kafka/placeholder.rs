@@ -9,15 +9,13 @@ use kraftlint_reading::jinja;
 use kraftlint_reading::text::Text;
 
 /// Returns `true` if `text` has a placeholder, or an empty value to fill in, such as `password=""`.
-// RENAME has_placeholder
-pub fn is_in(text: &str) -> bool {
+pub fn has_placeholder(text: &str) -> bool {
     let has_empty_value = text.contains('=') && ["=\"\"", "=''"].iter().any(|empty| text.contains(empty));
     has_empty_value || find(text).is_some()
 }
 
 /// Returns `true` if the whole value was redacted before the file was shared: `XXXXXXXX`, `changeme` or `<cluster id>`.
-// RENAME is_redacted
-pub fn is_blanked(text: &str) -> bool {
+pub fn is_redacted(text: &str) -> bool {
     let mut characters = text.chars();
     let first = characters.next();
     let repeats_one_character = text.len() > 1 && characters.all(|c| Some(c) == first);
@@ -27,20 +25,19 @@ pub fn is_blanked(text: &str) -> bool {
 }
 
 /// Returns `value` with a hole in place of each placeholder.
-// RENAME replace_with_holes
-pub fn unknown(value: &Text) -> Text {
+pub fn replace_with_holes(value: &Text) -> Text {
     let value = &jinja::with_holes(value);
     let text = value.as_str();
-    let mut out = Text::at(value.place());
+    let mut replaced = Text::at(value.place());
     let mut position = 0;
     while let Some(found) = text.get(position..).and_then(find) {
         let placeholder = position + found.start..position + found.end;
-        out.push(value.slice().range(position..placeholder.start));
+        replaced.push(value.slice().range(position..placeholder.start));
         position = placeholder.end;
-        out.push_hole(value.slice().range(placeholder).span());
+        replaced.push_hole(value.slice().range(placeholder).span());
     }
-    out.push(value.slice().range(position..text.len()));
-    out
+    replaced.push(value.slice().range(position..text.len()));
+    replaced
 }
 
 /// A pair of delimiters that can enclose a placeholder.
@@ -120,7 +117,8 @@ fn is_description(inside: &str) -> bool {
         return true;
     }
     // Kafka itself resolves `${file:/run/secrets/kafka:password}`.
-    let is_provider_reference = inside.split_once(':').is_some_and(|(name, _)| provider::is_usual(name));
+    let is_provider_reference =
+        inside.split_once(':').is_some_and(|(name, _)| provider::is_common_name(name));
     inside.chars().any(char::is_alphabetic)
         && !is_provider_reference
         && !inside.contains(['=', ';', '"', '\'', '\n'])
@@ -175,7 +173,7 @@ fn word_starting_with(text: &str, prefix: &str) -> Option<Range<usize>> {
 
 #[cfg(test)]
 mod tests {
-    use super::is_in;
+    use super::has_placeholder;
 
     #[test]
     fn knows_what_is_to_be_filled_in() {
@@ -197,7 +195,7 @@ mod tests {
             "PlainLoginModule required username=\"\" password=\"\";",
             "PlainLoginModule required username=\"<API-key>\" password=\"x\";",
         ] {
-            assert!(is_in(text), "{text}");
+            assert!(has_placeholder(text), "{text}");
         }
         for text in [
             "localhost:9092",
@@ -212,7 +210,7 @@ mod tests {
             "__consumer_offsets,__transaction_state",
             "a@b.c,d@e.f",
         ] {
-            assert!(!is_in(text), "{text}");
+            assert!(!has_placeholder(text), "{text}");
         }
     }
 }

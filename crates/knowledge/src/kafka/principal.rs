@@ -6,21 +6,20 @@ use kraftlint_reading::text::{Slice, Text};
 use regex::{Captures, Regex};
 
 /// Returns the entries of `super.users`, such as `User:admin`.
+// RENAME super_user_entries
 pub fn entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
     users.slice().split(b';').map(Slice::trim).filter(|entry| !entry.is_empty())
 }
 
 /// Returns `true` if `users`, a value of `super.users`, lists the user `name`.
-// RENAME is_super_user
-pub fn is_among(name: &str, users: &Text) -> bool {
+pub fn is_super_user(name: &str, users: &Text) -> bool {
     entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
 }
 
 /// Returns the user name that `rules` derive from `name`, the distinguished name of a certificate.
 ///
 /// Returns `None` if the name stays the same, or if a rule uses syntax that kraftlint does not support, such as an escaped slash.
-// RENAME apply_mapping_rules
-pub fn mapped(rules: &str, name: &str) -> Option<String> {
+pub fn apply_mapping_rules(rules: &str, name: &str) -> Option<String> {
     let mut rest = rules.trim();
     // Each rule has the form `RULE:pattern/replacement/L`. The loop ends at `DEFAULT`, which keeps the name.
     while let Some(rule) = rest.strip_prefix("RULE:").filter(|rule| !rule.contains("\\/")) {
@@ -38,7 +37,7 @@ pub fn mapped(rules: &str, name: &str) -> Option<String> {
             "U" => user.to_uppercase(),
             _ => user,
         };
-        return (user != name).then_some(user);
+        return if user == name { None } else { Some(user) };
     }
     None
 }
@@ -66,7 +65,11 @@ mod tests {
             ("DEFAULT,RULE:^CN=(.*?),.*$/$1/", None),
             ("RULE:^CN=(.*?),OU=(.*?),.*$/$1@$2/U", Some("BUS1.EXAMPLE@DATA")),
         ] {
-            assert_eq!(super::mapped(rules, "CN=Bus1.example,OU=Data,O=Shop").as_deref(), user, "{rules}");
+            assert_eq!(
+                super::apply_mapping_rules(rules, "CN=Bus1.example,OU=Data,O=Shop").as_deref(),
+                user,
+                "{rules}"
+            );
         }
     }
 }

@@ -6,8 +6,7 @@ use kraftlint_reading::text::{Holes as _, Slice, Text};
 use std::ops::Range;
 
 /// Returns `true` if `name` is a common name for a configuration provider, so that `${name:…}` is probably meant for Kafka.
-// RENAME is_common_name
-pub fn is_usual(name: &str) -> bool {
+pub fn is_common_name(name: &str) -> bool {
     const NAMES: [&str; 10] = [
         "file",
         "dir",
@@ -24,8 +23,7 @@ pub fn is_usual(name: &str) -> bool {
 }
 
 /// Returns the usual class of the provider `name`, or a description of what to write, for use in help text.
-// RENAME suggested_class
-pub fn usual_class(name: &str) -> &'static str {
+pub fn suggested_class(name: &str) -> &'static str {
     match name {
         "file" => "org.apache.kafka.common.config.provider.FileConfigProvider",
         "dir" | "directory" => "org.apache.kafka.common.config.provider.DirectoryConfigProvider",
@@ -35,8 +33,7 @@ pub fn usual_class(name: &str) -> &'static str {
 }
 
 /// Returns `true` if `config.providers` lists the provider `name`, without surrounding spaces, and the provider has a class.
-// RENAME is_configured
-pub fn resolves(settings: &KafkaSettings, name: &str) -> bool {
+pub fn is_configured(settings: &KafkaSettings, name: &str) -> bool {
     settings
         .get("config.providers")
         .is_some_and(|list| list.value.as_str().trim().split(',').any(|listed| listed == name))
@@ -54,12 +51,13 @@ fn setting_with_holes(setting: &Setting, settings: &KafkaSettings) -> Setting {
     let original = setting.value.slice();
     let mut value = Text::at(setting.value.place());
     let mut position = 0;
-    for (_, reference) in references(original).filter(|(name, _)| resolves(settings, name)) {
+    for (_, reference) in references(original).filter(|(name, _)| is_configured(settings, name)) {
         value.push(original.range(position..reference.start));
         position = reference.end;
         value.push_hole(original.range(reference).span());
     }
-    if position == 0 {
+    let has_reference = position > 0;
+    if !has_reference {
         return setting.clone();
     }
     value.push(original.range(position..original.as_str().len()));

@@ -38,30 +38,28 @@ pub struct Setting {
     /// The name in the file: the key of a property, or the name of a variable.
     pub name: Text,
     /// The Kafka key that the variable `name` becomes; `None` for a property.
-    // RENAME mapped_key
-    pub mapped: Option<Box<str>>,
+    pub mapped_key: Option<Box<str>>,
     /// The value that Kafka receives.
     pub value: Text,
     pub origin: SettingOrigin,
     /// The locations of the earlier values that this setting overrides, starting with the earliest.
-    // RENAME overridden
-    pub overrides: Vec<Span>,
+    pub overridden: Vec<Span>,
 }
 
 impl Setting {
     /// Creates a setting whose name is its key, and that overrides nothing.
     pub fn new(name: Text, value: Text, origin: SettingOrigin) -> Setting {
-        Setting { name, mapped: None, value, origin, overrides: Vec::new() }
+        Setting { name, mapped_key: None, value, origin, overridden: Vec::new() }
     }
 
     /// Sets the Kafka key of a setting that is written under another name, such as `node.id` for `KAFKA_NODE_ID`.
     pub fn for_key(self, key: impl Into<Box<str>>) -> Setting {
-        Setting { mapped: Some(key.into()), ..self }
+        Setting { mapped_key: Some(key.into()), ..self }
     }
 
     /// The Kafka key.
     pub fn key(&self) -> &str {
-        self.mapped.as_deref().unwrap_or(self.name.as_str())
+        self.mapped_key.as_deref().unwrap_or(self.name.as_str())
     }
 
     /// Returns the text that a finding about the value points at: the trimmed value, or the name if the value is empty.
@@ -70,6 +68,11 @@ impl Setting {
         if value.is_empty() { self.name.slice() } else { value }
     }
 }
+
+const SLOTS: usize = 128;
+
+/// Half of the slots stay free. A node has about thirty settings.
+const MAX_KEYS_IN_SLOTS: u8 = 64;
 
 /// The settings of a node or client: each key once, with its last value.
 #[derive(Debug)]
@@ -90,48 +93,17 @@ impl Default for KafkaSettings {
     }
 }
 
-const SLOTS: usize = 128;
-
-/// Half of the slots stay free. A node has about thirty settings.
-const MAX_KEYS_IN_SLOTS: u8 = 64;
-
-/// Hashes `key` to the slot at which its search starts.
-///
-/// Only the length and the last seven bytes are hashed: keys differ most there, and this runs so often that a loop over all bytes is
-/// too slow. For a string literal, the compiler computes the slot.
-#[inline]
-fn first_slot(key: &str) -> usize {
-    let bytes = key.as_bytes();
-    let Some(&[a, b, c, d, e, f, g]) = bytes.last_chunk() else { return 0 };
-    let length = (bytes.len() & 0xff) as u8;
-    (u64::from_le_bytes([a, b, c, d, e, f, g, length]).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 57) as usize
-}
-
-impl Extend<Setting> for KafkaSettings {
-    fn extend<I: IntoIterator<Item = Setting>>(&mut self, settings: I) {
-        settings.into_iter().for_each(|setting| self.set(setting));
-    }
-}
-
-impl FromIterator<Setting> for KafkaSettings {
-    fn from_iter<I: IntoIterator<Item = Setting>>(settings: I) -> KafkaSettings {
-        let mut all = KafkaSettings::default();
-        all.extend(settings);
-        all
-    }
-}
-
 impl KafkaSettings {
     /// Sets a key, and records an earlier value as overridden.
     pub fn set(&mut self, mut setting: Setting) {
         let key = setting.key();
         self.name_filter |= 1 << first_slot(setting.name.as_str());
-        if let Some(old) = self.find(key).and_then(|at| self.list.get_mut(at)) {
+        if let Some(old) = self.find(key).and_then(|index| self.list.get_mut(index)) {
             // The first overridden value stays first. The list is moved, never copied.
-            let mut overridden = std::mem::take(&mut old.overrides);
+            let mut overridden = std::mem::take(&mut old.overridden);
             overridden.push(old.value.span());
-            overridden.extend(setting.overrides.drain(..).rev());
-            setting.overrides = overridden;
+            overridden.extend(setting.overridden.drain(..).rev());
+            setting.overridden = overridden;
             *old = setting;
             return;
         }
@@ -152,9 +124,9 @@ impl KafkaSettings {
         }
     }
 
-    /// Reserves room for `more` settings.
-    pub fn reserve(&mut self, more: usize) {
-        self.list.reserve_exact(more);
+    /// Reserves room for `additional` settings.
+    pub fn reserve(&mut self, additional: usize) {
+        self.list.reserve_exact(additional);
     }
 
     /// Frees unused capacity, once all settings have been added.
@@ -175,9 +147,9 @@ impl KafkaSettings {
 
     #[inline(never)]
     fn search(&self, key: &str, mut slot: usize) -> Option<usize> {
-        while let Some(at) = usize::from(*self.slots.get(slot % SLOTS)?).checked_sub(1) {
-            if self.list.get(at)?.key() == key {
-                return Some(at);
+        while let Some(index) = usize::from(*self.slots.get(slot % SLOTS)?).checked_sub(1) {
+            if self.list.get(index)?.key() == key {
+                return Some(index);
             }
             slot += 1;
         }
@@ -200,7 +172,7 @@ impl KafkaSettings {
         if self.name_filter & (1 << first_slot(name)) == 0 {
             return None;
         }
-        self.iter().find(|setting| setting.mapped.is_some() && setting.name.as_str() == name)
+        self.iter().find(|setting| setting.mapped_key.is_some() && setting.name.as_str() == name)
     }
 
     /// Returns all settings, in order of their first appearance.
@@ -211,6 +183,36 @@ impl KafkaSettings {
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
+}
+
+impl Extend<Setting> for KafkaSettings {
+    fn extend<I: IntoIterator<Item = Setting>>(&mut self, settings: I) {
+        settings.into_iter().for_each(|setting| self.set(setting));
+    }
+}
+
+impl FromIterator<Setting> for KafkaSettings {
+    fn from_iter<I: IntoIterator<Item = Setting>>(settings: I) -> KafkaSettings {
+        let mut all = KafkaSettings::default();
+        all.extend(settings);
+        all
+    }
+}
+
+/// Hashes `key` to the slot at which its search starts.
+///
+/// Only the length and the last seven bytes are hashed: keys differ most there, and this runs so often that a loop over all bytes is
+/// too slow. For a string literal, the compiler computes the slot.
+#[inline]
+fn first_slot(key: &str) -> usize {
+    let bytes = key.as_bytes();
+    let Some(&[a, b, c, d, e, f, g]) = bytes.last_chunk() else { return 0 };
+    let length = (bytes.len() & 0xff) as u8;
+
+    // Fibonacci hashing: the highest bits of the product select the slot.
+    const GOLDEN_RATIO: u64 = 0x9e37_79b9_7f4a_7c15;
+    const SHIFT: u32 = u64::BITS - SLOTS.ilog2();
+    (u64::from_le_bytes([a, b, c, d, e, f, g, length]).wrapping_mul(GOLDEN_RATIO) >> SHIFT) as usize
 }
 
 #[cfg(test)]
@@ -227,16 +229,16 @@ mod tests {
             let (name, value) = (text(&key(n)), text(value));
             settings.set(Setting {
                 name,
-                mapped: None,
+                mapped_key: None,
                 value,
                 origin: SettingOrigin::File,
-                overrides: Vec::new(),
+                overridden: Vec::new(),
             });
             assert!(settings.get(&key(300)).is_none());
         }
         assert_eq!(settings.iter().count(), 300);
         for n in 0..300 {
-            let found = settings.get(&key(n)).map(|s| (s.key(), s.value.as_str(), s.overrides.len()));
+            let found = settings.get(&key(n)).map(|s| (s.key(), s.value.as_str(), s.overridden.len()));
             assert_eq!(found, Some((key(n).as_str(), "new", 1)));
         }
     }

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use super::catalog::{self, ConfigScope, ConfigType};
-use super::data_keys::{DataAtStake, stake};
+use super::data_keys::{DataAtStake, data_at_stake};
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::path;
 
@@ -24,7 +24,7 @@ pub fn normalise(key: &str, text: &str) -> String {
     let key = catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
     let mut elements: Vec<&str> = text.split(',').map(str::trim).collect();
 
-    if stake(key) == Some(DataAtStake::Directory) {
+    if data_at_stake(key) == Some(DataAtStake::Directory) {
         return Vec::from_iter(elements.into_iter().map(path::normalise)).join(",");
     }
     if UNORDERED_LISTS.contains(&key) {

@@ -19,19 +19,16 @@ pub struct Voter<'t> {
 }
 
 impl<'t> Voter<'t> {
-    /// The host, if it is known.
+    /// Returns the host, if it is known.
     pub fn host(&self) -> Option<&'t str> {
         self.address.host.known()
     }
 
-    /// The port, if it is known.
+    /// Returns the port, if it is known.
     pub fn port(&self) -> Option<u16> {
         self.address.port()
     }
 }
-
-/// The maximum number of entries to read. No real quorum is this large, and rules compare all pairs of voters.
-const MAX_ENTRIES: usize = 500;
 
 /// Why an entry is not a valid voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,53 +45,61 @@ pub enum VoterError {
     Port,
 }
 
-/// A parsed voter list, stored next to its text because many rules use it.
-#[derive(Debug)]
-pub struct ReadVoters {
-    voters: Vec<ReadVoter>,
-    faults: Vec<(SliceBounds, VoterError)>,
-    incomplete: bool,
-}
+/// The maximum number of entries to read. No real quorum is this large, and rules compare all pairs of voters.
+const MAX_ENTRIES: usize = 500;
 
 /// A [`Voter`] stored as offsets into the text.
 #[derive(Debug)]
-struct ReadVoter {
+struct StoredVoter {
     entry: SliceBounds,
     id_text: SliceBounds,
     id: Option<i32>,
     host: SliceBounds,
     port: SliceBounds,
-    skipped: Option<SliceBounds>,
+    skipped_prefix: Option<SliceBounds>,
+}
+
+/// A parsed voter list, stored next to its text because many rules use it.
+#[derive(Debug)]
+// RENAME ParsedVoters
+pub struct ReadVoters {
+    voters: Vec<StoredVoter>,
+    invalid_entries: Vec<(SliceBounds, VoterError)>,
+    may_have_more: bool,
 }
 
 impl ReadVoters {
     /// Parses a voter list.
-    // RENAME parse
-    pub fn of(value: &Text) -> ReadVoters {
-        let mut out = ReadVoters { voters: Vec::with_capacity(3), faults: Vec::new(), incomplete: false };
+    pub fn parse(value: &Text) -> ReadVoters {
+        let mut parsed =
+            ReadVoters { voters: Vec::with_capacity(3), invalid_entries: Vec::new(), may_have_more: false };
         for (index, entry) in list::elements(value.slice()).enumerate() {
             if index >= MAX_ENTRIES {
-                out.incomplete = true;
+                parsed.may_have_more = true;
                 break;
             }
             if entry.is_all_hole() {
-                out.incomplete = true;
+                parsed.may_have_more = true;
                 continue;
             }
             match parse_voter(entry) {
-                Ok(voter) => out.voters.push(voter),
+                Ok(voter) => parsed.voters.push(voter),
                 // A hole may contain the missing part.
-                Err(_) if entry.has_hole() => out.incomplete = true,
-                Err(fault) => out.faults.push((entry.extent(), fault)),
+                Err(_) if entry.has_hole() => parsed.may_have_more = true,
+                Err(error) => parsed.invalid_entries.push((entry.extent(), error)),
             }
         }
-        out
+        parsed
     }
 
     /// Returns a view of the list. `text` must be the value that was parsed.
-    // RENAME view
-    pub fn over<'t>(&'t self, text: &'t Text) -> VoterList<'t> {
-        VoterList { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
+    pub fn view<'t>(&'t self, text: &'t Text) -> VoterList<'t> {
+        VoterList {
+            text,
+            voters: &self.voters,
+            invalid_entries: &self.invalid_entries,
+            may_have_more: self.may_have_more,
+        }
     }
 }
 
@@ -102,15 +107,14 @@ impl ReadVoters {
 #[derive(Debug, Clone, Copy)]
 pub struct VoterList<'t> {
     text: &'t Text,
-    voters: &'t [ReadVoter],
-    faults: &'t [(SliceBounds, VoterError)],
+    voters: &'t [StoredVoter],
+    invalid_entries: &'t [(SliceBounds, VoterError)],
     /// True if an unknown part may contain more entries.
-    // RENAME may_have_more
-    pub incomplete: bool,
+    pub may_have_more: bool,
 }
 
 impl<'t> VoterList<'t> {
-    /// The entries that can be parsed, in order.
+    /// Returns the entries that can be parsed, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = Voter<'t>> + ExactSizeIterator + Clone + use<'t> {
         let text = self.text;
         self.voters.iter().map(move |v| Voter {
@@ -120,26 +124,25 @@ impl<'t> VoterList<'t> {
             address: HostPort {
                 host: text.part(v.host),
                 port: text.part(v.port),
-                skipped: v.skipped.map(|s| text.part(s)),
+                skipped_prefix: v.skipped_prefix.map(|s| text.part(s)),
             },
         })
     }
 
-    /// The number of entries that can be parsed.
+    /// Returns the number of entries that can be parsed.
     pub fn len(&self) -> usize {
         self.voters.len()
     }
 
-    /// True if no entry can be parsed.
+    /// Returns `true` if no entry can be parsed.
     pub fn is_empty(&self) -> bool {
         self.voters.is_empty()
     }
 
-    /// The entries that no release accepts.
-    // RENAME invalid_entries
-    pub fn faults(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, VoterError)> + use<'t> {
+    /// Returns the entries that no release accepts.
+    pub fn invalid_entries(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, VoterError)> + use<'t> {
         let text = self.text;
-        self.faults.iter().map(move |(entry, fault)| (text.part(*entry), *fault))
+        self.invalid_entries.iter().map(move |(entry, error)| (text.part(*entry), *error))
     }
 
     /// Returns the entry for `id`. If there are several, Kafka keeps the last one.
@@ -148,7 +151,7 @@ impl<'t> VoterList<'t> {
     }
 }
 
-fn parse_voter(entry: Slice<'_>) -> Result<ReadVoter, VoterError> {
+fn parse_voter(entry: Slice<'_>) -> Result<StoredVoter, VoterError> {
     if entry.is_empty() {
         return Err(VoterError::Empty);
     }
@@ -164,13 +167,13 @@ fn parse_voter(entry: Slice<'_>) -> Result<ReadVoter, VoterError> {
     if address.port.known().is_some_and(|p| p.parse::<u16>().is_err()) {
         return Err(VoterError::Port);
     }
-    Ok(ReadVoter {
+    Ok(StoredVoter {
         entry: entry.extent(),
         id_text: id_text.extent(),
         id,
         host: address.host.extent(),
         port: address.port.extent(),
-        skipped: address.skipped.map(Slice::extent),
+        skipped_prefix: address.skipped_prefix.map(Slice::extent),
     })
 }
 
@@ -185,7 +188,9 @@ pub struct BootstrapServer<'t> {
 
 /// Parses a list of `host:port`, for the quorum or for a client.
 pub fn bootstrap_servers(value: Slice<'_>) -> Vec<BootstrapServer<'_>> {
-    list::filled(value).map(|entry| BootstrapServer { entry, address: address::host_port(entry) }).collect()
+    list::non_empty_elements(value)
+        .map(|entry| BootstrapServer { entry, address: address::host_port(entry) })
+        .collect()
 }
 
 #[cfg(test)]
@@ -201,9 +206,10 @@ mod tests {
     #[test]
     fn reads_what_kafka_reads() {
         let t = text(" 1@a:9093 , 2@b_c:9094,3@[::1]:9095,4@P://h:1,5@:9");
-        let read = ReadVoters::of(&t);
-        let v = read.over(&t);
-        let got: Vec<_> = v.iter().map(|v| (v.id, v.host(), v.port(), v.address.skipped.is_some())).collect();
+        let read = ReadVoters::parse(&t);
+        let v = read.view(&t);
+        let got: Vec<_> =
+            v.iter().map(|v| (v.id, v.host(), v.port(), v.address.skipped_prefix.is_some())).collect();
         assert_eq!(
             got,
             [
@@ -214,26 +220,26 @@ mod tests {
                 (Some(5), Some(""), Some(9), false),
             ]
         );
-        assert!(v.faults().next().is_none());
+        assert!(v.invalid_entries().next().is_none());
     }
 
     #[test]
     fn skips_what_lax_releases_skip() {
         let t = text("4@hado op104:9093,1@kafka~1:9");
-        let read = ReadVoters::of(&t);
-        let v = read.over(&t);
+        let read = ReadVoters::parse(&t);
+        let v = read.view(&t);
         let v: Vec<_> = v.iter().collect();
         assert_eq!(v[0].host(), Some("op104"));
-        assert_eq!(v[0].address.skipped.unwrap().as_str(), "hado ");
+        assert_eq!(v[0].address.skipped_prefix.unwrap().as_str(), "hado ");
         assert_eq!(v[1].host(), Some("1"));
     }
 
     #[test]
     fn names_the_fault() {
         let t = text("a:1,x@h:1,1@h,1@h:99999,1@2@h:1,");
-        let faults: Vec<_> = ReadVoters::of(&t).faults.iter().map(|f| f.1).collect();
+        let errors: Vec<_> = ReadVoters::parse(&t).invalid_entries.iter().map(|f| f.1).collect();
         assert_eq!(
-            faults,
+            errors,
             [
                 VoterError::NoAt,
                 VoterError::Id,

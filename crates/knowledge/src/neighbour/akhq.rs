@@ -1,9 +1,10 @@
 //! AKHQ, formerly KafkaHQ (tchiotludo/akhq).
 
-use super::{KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, WithoutVariable, demand};
+use super::table::{maps_prefix, sets_key, unread};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, RequiredVariables, WithoutVariable, require_one_of};
 
 const fn connection(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::kafka(servers, &["properties."])
+    ProgramConnection::with_kafka_keys(servers, &["properties."])
 }
 
 const NOT_INDENTED: &str = "The Kafka client only gets the settings that are indented below `properties`.";
@@ -12,32 +13,33 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "AKHQ",
     images: &["akhq", "kafkahq"],
     variables: &[
-        ("AKHQ_CONFIGURATION", "akhq.configuration"),
-        ("MICRONAUT_CONFIG_FILES", "micronaut.config.files"),
-        ("AKHQ_CONNECTIONS_", "akhq.connections."),
+        sets_key("AKHQ_CONFIGURATION", "akhq.configuration"),
+        sets_key("MICRONAUT_CONFIG_FILES", "micronaut.config.files"),
+        maps_prefix("AKHQ_CONNECTIONS_", "akhq.connections."),
     ],
-    formats: &[".yaml", ".yml"],
-    files: &["/app/application.yml"],
+    file_extensions: &[".yaml", ".yml"],
+    config_paths: &["/app/application.yml"],
     file_variables: &["AKHQ_CONFIGURATION"],
     connections: &[
         connection("akhq.connections.*.properties.bootstrap.servers"),
         connection("kafkahq.connections.*.properties.bootstrap.servers"),
     ],
-    demands: &[RequiredVariables {
-        or_file: "akhq.configuration",
-        without: WithoutVariable::Ignores(
+    required_variables: &[RequiredVariables {
+        alternative_key: "akhq.configuration",
+        if_missing: WithoutVariable::Ignores(
             "It shows no cluster: AKHQ takes its connections from a file, or from this variable.",
         ),
-        ..demand(&["AKHQ_CONFIGURATION", "MICRONAUT_CONFIG_FILES"])
+        ..require_one_of(&["AKHQ_CONFIGURATION", "MICRONAUT_CONFIG_FILES"])
     }],
-    unread: &[
-        (
-            "connections.",
+    ineffective_keys: &[
+        unread("connections.").use_instead_because(
             "akhq.connections.",
             "It shows no cluster: all of its settings belong below the key akhq.",
         ),
-        ("akhq.connections.*.bootstrap.servers", "properties.bootstrap.servers", NOT_INDENTED),
-        ("akhq.connections.*.security.protocol", "properties.security.protocol", NOT_INDENTED),
+        unread("akhq.connections.*.bootstrap.servers")
+            .use_instead_because("properties.bootstrap.servers", NOT_INDENTED),
+        unread("akhq.connections.*.security.protocol")
+            .use_instead_because("properties.security.protocol", NOT_INDENTED),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,8 +1,11 @@
 //! Apicurio Registry (Apicurio/apicurio-registry). It only needs Kafka for the `kafkasql` storage.
 
+use super::facts::{when_contains, when_set};
 use super::release::ReleaseRange;
+use super::table::{maps_prefix, sets_key};
 use super::{
-    KnownProgram, ProgramConnection, RenamedVariables, RequiredVariables, UNKNOWN, WithoutVariable, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, RenamedVariables, RequiredVariables, WithoutVariable,
+    require_one_of,
 };
 
 const SINCE_3: ReleaseRange = ReleaseRange::since(&[3]);
@@ -13,36 +16,39 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Apicurio Registry",
     images: &["apicurio-registry", "apicurio-registry-kafkasql"],
     variables: &[
-        ("KAFKA_BOOTSTRAP_SERVERS", "kafka.bootstrap.servers"),
-        ("KAFKA_SECURITY_PROTOCOL", "kafka.security.protocol"),
-        ("ENABLE_KAFKA_SASL", "kafka.sasl.enabled"),
-        ("APICURIO_", "apicurio."),
-        ("REGISTRY_KAFKA_", "kafka.registry."),
+        sets_key("KAFKA_BOOTSTRAP_SERVERS", "kafka.bootstrap.servers"),
+        sets_key("KAFKA_SECURITY_PROTOCOL", "kafka.security.protocol"),
+        sets_key("ENABLE_KAFKA_SASL", "kafka.sasl.enabled"),
+        maps_prefix("APICURIO_", "apicurio."),
+        maps_prefix("REGISTRY_KAFKA_", "kafka.registry."),
     ],
     connections: &[
-        ProgramConnection::elsewhere("apicurio.kafkasql.bootstrap.servers", &["apicurio.kafkasql.security."]),
-        ProgramConnection::elsewhere(
+        ProgramConnection::with_opaque_login(
+            "apicurio.kafkasql.bootstrap.servers",
+            &["apicurio.kafkasql.security."],
+        ),
+        ProgramConnection::with_opaque_login(
             "kafka.bootstrap.servers",
             &["kafka.security.protocol", "kafka.sasl.enabled", "kafka.registry."],
         ),
     ],
-    demands: &[
+    required_variables: &[
         RequiredVariables {
-            if_set: Some((SERVERS, "")),
+            if_set: when_set(SERVERS),
             releases: SINCE_3,
-            without: WithoutVariable::Ignores(
+            if_missing: WithoutVariable::Ignores(
                 "Unless this variable is `kafkasql`, the registry keeps its data in a database (`sql`).",
             ),
-            ..demand(&["APICURIO_STORAGE_KIND"])
+            ..require_one_of(&["APICURIO_STORAGE_KIND"])
         },
         RequiredVariables {
-            if_set: Some(("APICURIO_STORAGE_KIND", "kafkasql")),
+            if_set: when_contains("APICURIO_STORAGE_KIND", "kafkasql"),
             releases: SINCE_3,
-            without: WithoutVariable::Asks("localhost:9092"),
-            ..demand(&[SERVERS])
+            if_missing: WithoutVariable::Asks("localhost:9092"),
+            ..require_one_of(&[SERVERS])
         },
     ],
-    renamed: &[
+    renamed_variables: &[
         RenamedVariables { from: "KAFKA_BOOTSTRAP_SERVERS", to: SERVERS, releases: SINCE_3 },
         RenamedVariables {
             from: SERVERS,
@@ -50,5 +56,5 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
             releases: ReleaseRange::before(&[3]),
         },
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };

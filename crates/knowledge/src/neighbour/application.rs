@@ -1,39 +1,34 @@
 //! The user's own applications, by the framework or library that parses their settings. For Spring, see [`super::spring`].
 
-use super::clients::all;
-use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
+use super::clients::all_clients;
+use super::table::unread;
+use super::{DEFAULTS, KnownProgram, ProgramConnection, PropertiesParser};
 
 /// Quarkus. In SmallRye, `kafka.x` sets `x` for all clients.
 pub const QUARKUS: KnownProgram = KnownProgram {
     name: "a Quarkus application",
-    carries_data: true,
+    produces_user_messages: true,
     identifying_keys: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
-    clients: &[all("kafka.")],
+    clients: &[all_clients("kafka.")],
     parser: PropertiesParser::Framework,
-    connections: &[ProgramConnection::kafka("kafka.bootstrap.servers", &["kafka."])],
-    unread: &[
-        (
-            "quarkus.kafka.bootstrap-servers",
-            "kafka.bootstrap.servers",
-            "Quarkus connects to localhost:9092 instead.",
-        ),
-        (
-            "quarkus.kafka.bootstrap.servers",
-            "kafka.bootstrap.servers",
-            "Quarkus connects to localhost:9092 instead.",
-        ),
-        ("ms.messaging.", "mp.messaging.", "It stands for MicroProfile."),
+    connections: &[ProgramConnection::with_kafka_keys("kafka.bootstrap.servers", &["kafka."])],
+    ineffective_keys: &[
+        unread("quarkus.kafka.bootstrap-servers")
+            .use_instead_because("kafka.bootstrap.servers", "Quarkus connects to localhost:9092 instead."),
+        unread("quarkus.kafka.bootstrap.servers")
+            .use_instead_because("kafka.bootstrap.servers", "Quarkus connects to localhost:9092 instead."),
+        unread("ms.messaging.").use_instead_because("mp.messaging.", "It stands for MicroProfile."),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 pub(crate) const MICRONAUT: KnownProgram = KnownProgram {
     name: "a Micronaut application",
-    carries_data: true,
+    produces_user_messages: true,
     identifying_keys: &["micronaut."],
-    clients: &[all("kafka.")],
+    clients: &[all_clients("kafka.")],
     parser: PropertiesParser::Framework,
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// Clients that are built on librdkafka, in C, C++, Go, Python, .NET, Node, PHP, Ruby and Rust.
@@ -73,11 +68,11 @@ pub const LIBRDKAFKA: KnownProgram = KnownProgram {
         "value.deserializer",
         "ssl.truststore.location",
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// A client whose file has `[section]` lines, as for Python's `configparser`.
-pub static INI: KnownProgram = KnownProgram { name: "a client configured with INI files", ..UNKNOWN };
+pub static INI: KnownProgram = KnownProgram { name: "a client configured with INI files", ..DEFAULTS };
 
 /// An application of which only the bootstrap servers are known.
-pub static OTHER: KnownProgram = KnownProgram { name: "an application", ..UNKNOWN };
+pub static OTHER: KnownProgram = KnownProgram { name: "an application", ..DEFAULTS };

@@ -1,14 +1,15 @@
 //! Filebeat and the other Beats (elastic/beats `libbeat/outputs/kafka`).
 
-use super::login::OwnLoginKeys;
+use super::login::{NO_SWITCH, OwnLoginKeys};
 use super::release::ReleaseRange;
-use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, SchemeHandling, UNKNOWN};
+use super::table::unread;
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, SchemeHandling};
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Beats",
     images: &["filebeat", "metricbeat", "packetbeat", "heartbeat", "auditbeat"],
-    formats: &[".yml", ".yaml"],
-    files: &[
+    file_extensions: &[".yml", ".yaml"],
+    config_paths: &[
         "/usr/share/filebeat/filebeat.yml",
         "/usr/share/metricbeat/metricbeat.yml",
         "/usr/share/packetbeat/packetbeat.yml",
@@ -18,47 +19,47 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[
-        ProgramConnection::own(
+        ProgramConnection::with_own_keys(
             "output.kafka.hosts",
             OwnLoginKeys {
-                switch: "",
+                sasl_switch: NO_SWITCH,
                 user: "output.kafka.username",
                 password: "output.kafka.password",
                 mechanism: ("output.kafka.sasl.mechanism", "PLAIN"),
-                tls_switch: "",
+                tls_switch: NO_SWITCH,
                 tls: &["output.kafka.ssl."],
             },
         ),
         // See `filebeat/input/kafka`.
-        ProgramConnection::own(
+        ProgramConnection::with_own_keys(
             "filebeat.inputs.*.hosts",
             OwnLoginKeys {
-                switch: "",
+                sasl_switch: NO_SWITCH,
                 user: "username",
                 password: "password",
                 mechanism: ("sasl.mechanism", "PLAIN"),
-                tls_switch: "",
+                tls_switch: NO_SWITCH,
                 tls: &["ssl."],
             },
         ),
     ],
     // See `libbeat/common/kafka/version.go`. Later releases have a newer sarama (elastic/beats#41654).
-    refusals: &[RefusedSetting {
+    refused_settings: &[RefusedSetting {
         key: "output.kafka.version",
         values: &["2.7", "2.7.", "2.8", "2.8.", "3.", "4."],
         releases: ReleaseRange::before(&[8, 18]),
-        says: "unknown/unsupported kafka version",
-        instead: "Remove the setting: newer brokers also understand the default version.",
+        error_message: "unknown/unsupported kafka version",
+        remedy: "Remove the setting: newer brokers also understand the default version.",
     }],
-    ignored: &[
-        ("output.kafka.sasl.username", "output.kafka.username"),
-        ("output.kafka.sasl.password", "output.kafka.password"),
+    ignored_login_keys: &[
+        unread("output.kafka.sasl.username").use_instead("output.kafka.username"),
+        unread("output.kafka.sasl.password").use_instead("output.kafka.password"),
     ],
-    protocol: Some(ProtocolVersionKey {
+    protocol_version: Some(ProtocolVersionKey {
         keys: &["output.kafka.version"],
-        lowest: &[0, 11],
+        lowest_supported: &[0, 11],
         default: None,
         example: "version: \"2.1.0\"",
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };

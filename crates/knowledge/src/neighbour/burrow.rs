@@ -1,27 +1,27 @@
 //! Burrow (linkedin/Burrow).
 
-use super::login::OwnLoginKeys;
+use super::login::{NO_SWITCH, OwnLoginKeys};
 use super::release::ReleaseRange;
-use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN, ZooKeeper};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, ZooKeeper};
 use crate::kafka::setting::{KafkaSettings, Setting};
 
-const fn module(servers: &'static str) -> ProgramConnection {
+/// The connection of a cluster or consumer module. Its `login.…` keys come from [`apply_client_profiles`].
+const fn module_connection(servers: &'static str) -> ProgramConnection {
     let login = OwnLoginKeys {
-        switch: "",
+        sasl_switch: NO_SWITCH,
         user: "login.username",
         password: "login.password",
         mechanism: ("login.mechanism", "PLAIN"),
-        tls_switch: "",
+        tls_switch: NO_SWITCH,
         tls: &["login.tls"],
     };
-    ProgramConnection::own(servers, login)
+    ProgramConnection::with_own_keys(servers, login)
 }
 
 /// Copies the SASL and TLS settings of each client profile to the modules that use it, as `MODULE.login.KEY`.
 ///
 /// For example, `cluster.local.client-profile` names a profile, which in turn names a `[sasl.…]` and a `[tls.…]` table.
-// RENAME apply_client_profiles
-pub fn follow_profiles(settings: &mut KafkaSettings) {
+pub fn apply_client_profiles(settings: &mut KafkaSettings) {
     let mut copies = Vec::new();
     for profile in settings.iter() {
         let Some(module) = profile.key().strip_suffix(".client-profile") else { continue };
@@ -56,37 +56,37 @@ fn table_entry<'s>(
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Burrow",
     images: &["burrow"],
-    formats: &[".toml"],
-    files: &["/etc/burrow/burrow.toml"],
+    file_extensions: &[".toml"],
+    config_paths: &["/etc/burrow/burrow.toml"],
     // The client library is sarama.
     scheme: SchemeHandling::Invalid,
-    connections: &[module("cluster.*.servers"), module("consumer.*.servers")],
-    zookeeper: &[
+    connections: &[module_connection("cluster.*.servers"), module_connection("consumer.*.servers")],
+    needs_zookeeper: &[
         ZooKeeper {
             key: None,
-            unless_secured: None,
+            exempting_protocol_key: None,
             releases: ReleaseRange::before(&[1, 9, 2]),
             is_content_with_any: true,
             effect: "It does not start without ZooKeeper: `No Zookeeper servers specified`.",
-            instead: "Use Burrow 1.9.2 or later, which needs ZooKeeper only for notifications.",
+            remedy: "Use Burrow 1.9.2 or later, which needs ZooKeeper only for notifications.",
         },
         ZooKeeper {
             key: Some("notifier.*.class-name"),
             // If `zookeeper.servers` is set, Burrow has a ZooKeeper of its own.
-            unless_secured: Some("zookeeper.servers"),
+            exempting_protocol_key: Some("zookeeper.servers"),
             releases: ReleaseRange::since(&[1, 9, 2]),
             is_content_with_any: false,
             effect: "Burrow uses a ZooKeeper lock for its notifiers, and does not start without it.",
-            instead: "Remove the notifiers, or run a ZooKeeper for Burrow alone and name it under [zookeeper].",
+            remedy: "Remove the notifiers, or run a ZooKeeper for Burrow alone and name it under [zookeeper].",
         },
     ],
-    protocol: Some(ProtocolVersionKey {
+    protocol_version: Some(ProtocolVersionKey {
         keys: &["client-profile.*.kafka-version"],
-        lowest: &[0, 11],
+        lowest_supported: &[0, 11],
         default: Some(("0.8", ReleaseRange::before(&[1, 3, 7]))),
         example: "kafka-version=\"2.8.0\"",
     }),
     // Earlier releases ask for offsets with version 0 of the request (linkedin/Burrow#843).
     for_kafka_4: &[1, 9, 4],
-    ..UNKNOWN
+    ..DEFAULTS
 };

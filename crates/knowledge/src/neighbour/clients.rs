@@ -11,42 +11,41 @@ pub struct EmbeddedClients {
     /// The kinds of client that get the settings.
     pub kinds: &'static [ConfigScope],
     /// Whether the program has its own names for some of Kafka's keys, in any spelling: `batch-size`, `batchSize`, `batch_size`.
-    renamed: bool,
+    has_spring_names: bool,
 }
 
-const ALL: &[ConfigScope] = &[ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
+const ALL_KINDS: &[ConfigScope] = &[ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
 
-pub(super) const fn all(prefix: &'static str) -> EmbeddedClients {
-    EmbeddedClients { prefix, kinds: ALL, renamed: false }
+pub(super) const fn all_clients(prefix: &'static str) -> EmbeddedClients {
+    EmbeddedClients { prefix, kinds: ALL_KINDS, has_spring_names: false }
 }
 
 pub(super) const fn producer(prefix: &'static str) -> EmbeddedClients {
-    EmbeddedClients { prefix, kinds: &[ConfigScope::Producer], renamed: false }
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Producer], has_spring_names: false }
 }
 
 pub(super) const fn consumer(prefix: &'static str) -> EmbeddedClients {
-    EmbeddedClients { prefix, kinds: &[ConfigScope::Consumer], renamed: false }
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Consumer], has_spring_names: false }
 }
 
 pub(super) const fn admin(prefix: &'static str) -> EmbeddedClients {
-    EmbeddedClients { prefix, kinds: &[ConfigScope::Admin], renamed: false }
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Admin], has_spring_names: false }
 }
 
 /// Marks `clients` as configured with Spring's own property names instead of Kafka's keys.
-pub(super) const fn renamed(clients: EmbeddedClients) -> EmbeddedClients {
-    EmbeddedClients { renamed: true, ..clients }
+pub(super) const fn with_spring_names(clients: EmbeddedClients) -> EmbeddedClients {
+    EmbeddedClients { has_spring_names: true, ..clients }
 }
 
 impl EmbeddedClients {
     /// Returns `true` if the program has its own names for Kafka's keys below this prefix.
     pub fn is_renamed(&self) -> bool {
-        self.renamed
+        self.has_spring_names
     }
 
     /// Returns Kafka's key for the program's `key`, or `None` if the program does not pass the setting to these clients unchanged.
-    // RENAME kafka_key
-    pub fn key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
-        if !key_pattern::may_fit(self.prefix, key) {
+    pub fn kafka_key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
+        if !key_pattern::may_match(self.prefix, key) {
             return None;
         }
         let rest = match self.prefix.split_once('*') {
@@ -56,14 +55,15 @@ impl EmbeddedClients {
                 rest.get(rest.find('.')?..)?.strip_prefix(after)?
             }
         };
-        if self.renamed {
+        if self.has_spring_names {
             kafka_key_of_spring_property(rest, value)
         } else {
             Some(rest).filter(|rest| !rest.is_empty())
         }
     }
 
-    /// Returns `true` if Kafka defines `key` for this kind of client. Programs have settings of their own with similar names.
+    /// Returns `true` if Kafka defines `key` for this kind of client. Programs may have settings of their own with similar names.
+    // RENAME is_kafka_key
     pub fn knows(kind: ConfigScope, key: &str) -> bool {
         !catalog::defs(kind, key).is_empty()
     }
@@ -91,9 +91,9 @@ pub fn of_variable(name: &str, value: &str) -> Option<ClientSetting> {
         if program.clients.is_empty() {
             continue;
         }
-        let Some(program_key) = program.key(name) else { continue };
+        let Some(program_key) = program.key_for_variable(name) else { continue };
         for (rank, clients) in program.clients.iter().enumerate().rev() {
-            if let Some(key) = clients.key(&program_key, value) {
+            if let Some(key) = clients.kafka_key(&program_key, value) {
                 return Some(ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank });
             }
         }

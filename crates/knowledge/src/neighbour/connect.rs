@@ -2,29 +2,31 @@
 //! `connect-base`), and its own property files.
 
 use super::clients::{admin, consumer, producer};
+use super::facts::when_contains;
 use super::release::ReleaseRange;
+use super::table::{NO_PREFIX, maps_prefix, sets_key, with_default, without_default};
 use super::{
-    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables, TopicCreationTime,
-    UNKNOWN, WithoutVariable, WorkerGroup, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables,
+    TopicCreationTime, WithoutVariable, WorkerGroup, require_one_of,
 };
 
-const WORKER: ProgramConnection = ProgramConnection::kafka("bootstrap.servers", &[""]);
+const WORKER: ProgramConnection = ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX]);
 
 /// The producers and consumers of connectors only get the settings with their own prefix (`Worker.java`).
 const CONNECTIONS: &[ProgramConnection] = &[
     WORKER,
-    ProgramConnection::kafka("bootstrap.servers", &["producer."]).of("its connectors"),
-    ProgramConnection::kafka("bootstrap.servers", &["consumer."]).of("its connectors"),
+    ProgramConnection::with_kafka_keys("bootstrap.servers", &["producer."]).for_component("its connectors"),
+    ProgramConnection::with_kafka_keys("bootstrap.servers", &["consumer."]).for_component("its connectors"),
 ];
 
-/// An internal topic, which is only created if `name_key` is set. A standalone worker has none.
+/// An internal topic, which is only created if `name_key` is set. `key` has its replication factor, and `default` applies without it.
 const fn topic(name_key: &'static str, key: &'static str, default: u32) -> ProgramTopic {
     ProgramTopic { created: TopicCreationTime::With(name_key), key, default: Some(default) }
 }
 
 /// A variable that is only required if the variable `converter` names the Avro converter.
-const fn with_avro(variable: &'static [&'static str], converter: &'static str) -> RequiredVariables {
-    RequiredVariables { if_set: Some((converter, "AvroConverter")), ..demand(variable) }
+const fn required_with_avro(variable: &'static [&'static str], converter: &'static str) -> RequiredVariables {
+    RequiredVariables { if_set: when_contains(converter, "AvroConverter"), ..require_one_of(variable) }
 }
 
 const BUILT_IN_PLUGINS: (&str, ReleaseRange) = ("org.apache.kafka.connect.", ReleaseRange::ALL);
@@ -39,29 +41,33 @@ pub const CONVERTERS: [&str; 6] = [
     "io.confluent.connect.protobuf.ProtobufConverter",
 ];
 
-/// The [`WorkerGroup::what`] of Connect workers.
+/// The [`WorkerGroup::description`] of Connect workers.
 pub const CLUSTER: &str = "one Connect cluster";
 
 const GROUP: WorkerGroup = WorkerGroup {
-    what: CLUSTER,
-    id: ("group.id", None),
-    topics: &[("config.storage.topic", None), ("offset.storage.topic", None), ("status.storage.topic", None)],
-    host: "rest.advertised.host.name",
-    unreachable: "Requests to any worker but the leader fail: `IO Error trying to forward REST request`.",
-    plugins: &[
+    description: CLUSTER,
+    id: without_default("group.id"),
+    topics: &[
+        without_default("config.storage.topic"),
+        without_default("offset.storage.topic"),
+        without_default("status.storage.topic"),
+    ],
+    advertised_host_key: "rest.advertised.host.name",
+    unreachable_effect: "Requests to any worker but the leader fail: `IO Error trying to forward REST request`.",
+    plugin_folders: &[
         "/usr/share/java",
         "/usr/share/confluent-hub-components",
         "/kafka/connect",
         "/plugins",
         "/connectors",
     ],
-    differs: &[],
+    distinguishing_keys: &[],
 };
 
 /// Kafka Connect in Confluent's images, or configured with a property file.
 pub const CONNECT: KnownProgram = KnownProgram {
     name: "Kafka Connect",
-    carries_data: true,
+    produces_user_messages: true,
     images: &["cp-kafka-connect", "cp-kafka-connect-base"],
     identifying_variables: &["CONNECT_GROUP_ID", "CONNECT_CONFIG_STORAGE_TOPIC"],
     identifying_keys: &[
@@ -73,21 +79,21 @@ pub const CONNECT: KnownProgram = KnownProgram {
     ],
     parser: PropertiesParser::Java,
     clients: &[producer("producer."), consumer("consumer."), admin("admin.")],
-    variables: &[("CONNECT_", "")],
-    java_options: "KAFKA_OPTS",
+    variables: &[maps_prefix("CONNECT_", NO_PREFIX)],
+    java_options_variable: "KAFKA_OPTS",
     web_port: Some(8083),
     connections: CONNECTIONS,
-    demands: &[
-        demand(&["CONNECT_BOOTSTRAP_SERVERS"]),
-        demand(&["CONNECT_GROUP_ID"]),
-        demand(&["CONNECT_CONFIG_STORAGE_TOPIC"]),
-        demand(&["CONNECT_OFFSET_STORAGE_TOPIC"]),
-        demand(&["CONNECT_STATUS_STORAGE_TOPIC"]),
-        demand(&["CONNECT_KEY_CONVERTER"]),
-        demand(&["CONNECT_VALUE_CONVERTER"]),
-        demand(&["CONNECT_REST_ADVERTISED_HOST_NAME"]),
-        with_avro(&["CONNECT_KEY_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_KEY_CONVERTER"),
-        with_avro(&["CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_VALUE_CONVERTER"),
+    required_variables: &[
+        require_one_of(&["CONNECT_BOOTSTRAP_SERVERS"]),
+        require_one_of(&["CONNECT_GROUP_ID"]),
+        require_one_of(&["CONNECT_CONFIG_STORAGE_TOPIC"]),
+        require_one_of(&["CONNECT_OFFSET_STORAGE_TOPIC"]),
+        require_one_of(&["CONNECT_STATUS_STORAGE_TOPIC"]),
+        require_one_of(&["CONNECT_KEY_CONVERTER"]),
+        require_one_of(&["CONNECT_VALUE_CONVERTER"]),
+        require_one_of(&["CONNECT_REST_ADVERTISED_HOST_NAME"]),
+        required_with_avro(&["CONNECT_KEY_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_KEY_CONVERTER"),
+        required_with_avro(&["CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_VALUE_CONVERTER"),
     ],
     // The defaults come from Connect's `DistributedConfig`, not from the broker.
     topics: &[
@@ -97,16 +103,16 @@ pub const CONNECT: KnownProgram = KnownProgram {
     ],
     group: Some(GROUP),
     // Up to 5.5, the image included several of Confluent's connectors.
-    plugins: &[
+    bundled_plugins: &[
         BUILT_IN_PLUGINS,
         ("io.confluent.", ReleaseRange::before(&[6])),
         ("io.confluent.connect.avro.", ReleaseRange::ALL),
         ("io.confluent.connect.json.", ReleaseRange::ALL),
         ("io.confluent.connect.protobuf.", ReleaseRange::ALL),
     ],
-    // 5.1 is the first with the clients of Kafka 2.1.
+    // Confluent Platform 5.1 is the first with the clients of Kafka 2.1.
     for_kafka_4: &[5, 1],
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// Confluent's images with its commercial connectors.
@@ -114,7 +120,7 @@ pub(crate) const SERVER_CONNECT: KnownProgram = KnownProgram {
     images: &["cp-server-connect", "cp-server-connect-base", "cp-server-connect-datagen"],
     identifying_variables: &[],
     identifying_keys: &[],
-    plugins: &[],
+    bundled_plugins: &[],
     ..CONNECT
 };
 
@@ -129,7 +135,7 @@ pub const CONNECTOR: KnownProgram = KnownProgram {
     identifying_keys: &["connector.class"],
     parser: PropertiesParser::Java,
     clients: &[producer("producer.override."), consumer("consumer.override."), admin("admin.override.")],
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// The old and new names of the connector settings that Debezium 2 renamed (`CommonConnectorConfig`, `KafkaSchemaHistory`).
@@ -150,45 +156,49 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
     identifying_variables: &[],
     identifying_keys: &[],
     variables: &[
-        ("BOOTSTRAP_SERVERS", "bootstrap.servers"),
-        ("GROUP_ID", "group.id"),
-        ("CONFIG_STORAGE_TOPIC", "config.storage.topic"),
-        ("OFFSET_STORAGE_TOPIC", "offset.storage.topic"),
-        ("STATUS_STORAGE_TOPIC", "status.storage.topic"),
-        ("KEY_CONVERTER", "key.converter"),
-        ("VALUE_CONVERTER", "value.converter"),
-        ("ADVERTISED_HOST_NAME", "rest.advertised.host.name"),
-        ("CONNECT_", ""),
+        sets_key("BOOTSTRAP_SERVERS", "bootstrap.servers"),
+        sets_key("GROUP_ID", "group.id"),
+        sets_key("CONFIG_STORAGE_TOPIC", "config.storage.topic"),
+        sets_key("OFFSET_STORAGE_TOPIC", "offset.storage.topic"),
+        sets_key("STATUS_STORAGE_TOPIC", "status.storage.topic"),
+        sets_key("KEY_CONVERTER", "key.converter"),
+        sets_key("VALUE_CONVERTER", "value.converter"),
+        sets_key("ADVERTISED_HOST_NAME", "rest.advertised.host.name"),
+        maps_prefix("CONNECT_", NO_PREFIX),
     ],
-    java_options: "KAFKA_OPTS",
-    plugins: &[
+    java_options_variable: "KAFKA_OPTS",
+    bundled_plugins: &[
         BUILT_IN_PLUGINS,
         ("io.debezium.", ReleaseRange::ALL),
         ("io.confluent.connect.avro.", ReleaseRange::before(&[2])),
         // Available with `ENABLE_APICURIO_CONVERTERS=true`.
         ("io.apicurio.", ReleaseRange::ALL),
     ],
-    demands: &[
-        demand(&["CONFIG_STORAGE_TOPIC"]),
-        demand(&["OFFSET_STORAGE_TOPIC"]),
-        RequiredVariables { releases: ReleaseRange::before(&[1, 4]), ..demand(&["BOOTSTRAP_SERVERS"]) },
+    required_variables: &[
+        require_one_of(&["CONFIG_STORAGE_TOPIC"]),
+        require_one_of(&["OFFSET_STORAGE_TOPIC"]),
+        RequiredVariables {
+            releases: ReleaseRange::before(&[1, 4]),
+            ..require_one_of(&["BOOTSTRAP_SERVERS"])
+        },
         RequiredVariables {
             releases: ReleaseRange::since(&[1, 4]),
-            without: WithoutVariable::Asks("0.0.0.0:9092"),
-            ..demand(&["BOOTSTRAP_SERVERS"])
+            if_missing: WithoutVariable::Asks("0.0.0.0:9092"),
+            ..require_one_of(&["BOOTSTRAP_SERVERS"])
         },
     ],
     topics: &[
         topic("config.storage.topic", "config.storage.replication.factor", 1),
         topic("offset.storage.topic", "offset.storage.replication.factor", 1),
+        // The status topic has a default name, so it is created whenever the config topic is.
         topic("config.storage.topic", "status.storage.replication.factor", 1),
     ],
     group: Some(WorkerGroup {
-        id: ("group.id", Some("1")),
+        id: with_default("group.id", "1"),
         topics: &[
-            ("config.storage.topic", None),
-            ("offset.storage.topic", None),
-            ("status.storage.topic", Some("connect-status")),
+            without_default("config.storage.topic"),
+            without_default("offset.storage.topic"),
+            with_default("status.storage.topic", "connect-status"),
         ],
         ..GROUP
     }),

@@ -1,8 +1,10 @@
 //! Confluent's Control Center up to 7.9 (confluentinc/control-center-images). The start script of the next generation is not public.
 
-use super::clients::all;
+use super::clients::all_clients;
+use super::table::{maps_prefix, sets_key, unread};
 use super::{
-    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime,
+    require_one_of,
 };
 
 const fn topic(key: &'static str) -> ProgramTopic {
@@ -15,23 +17,30 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     identifying_variables: &["CONTROL_CENTER_BOOTSTRAP_SERVERS"],
     identifying_keys: &["confluent.controlcenter."],
     parser: PropertiesParser::Java,
-    clients: &[all("confluent.controlcenter.streams.")],
+    clients: &[all_clients("confluent.controlcenter.streams.")],
     variables: &[
-        ("CONTROL_CENTER_BOOTSTRAP_SERVERS", "bootstrap.servers"),
-        ("CONTROL_CENTER_", "confluent.controlcenter."),
+        sets_key("CONTROL_CENTER_BOOTSTRAP_SERVERS", "bootstrap.servers"),
+        maps_prefix("CONTROL_CENTER_", "confluent.controlcenter."),
     ],
-    java_options: "CONTROL_CENTER_OPTS",
-    connections: &[ProgramConnection::kafka("bootstrap.servers", &["confluent.controlcenter.streams."])],
-    ignored: &[
-        ("confluent.controlcenter.security.protocol", "confluent.controlcenter.streams.security.protocol"),
-        ("confluent.controlcenter.sasl.", "confluent.controlcenter.streams.sasl."),
+    java_options_variable: "CONTROL_CENTER_OPTS",
+    connections: &[ProgramConnection::with_kafka_keys(
+        "bootstrap.servers",
+        &["confluent.controlcenter.streams."],
+    )],
+    ignored_login_keys: &[
+        unread("confluent.controlcenter.security.protocol")
+            .use_instead("confluent.controlcenter.streams.security.protocol"),
+        unread("confluent.controlcenter.sasl.").use_instead("confluent.controlcenter.streams.sasl."),
     ],
-    demands: &[demand(&["CONTROL_CENTER_BOOTSTRAP_SERVERS"]), demand(&["CONTROL_CENTER_REPLICATION_FACTOR"])],
+    required_variables: &[
+        require_one_of(&["CONTROL_CENTER_BOOTSTRAP_SERVERS"]),
+        require_one_of(&["CONTROL_CENTER_REPLICATION_FACTOR"]),
+    ],
     topics: &[
         // The start script waits for as many brokers as this factor.
         topic("confluent.controlcenter.replication.factor"),
         topic("confluent.controlcenter.internal.topics.replication"),
         topic("confluent.controlcenter.command.topic.replication"),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };

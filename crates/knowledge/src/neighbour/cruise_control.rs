@@ -1,6 +1,7 @@
 //! Cruise Control (linkedin/cruise-control).
 
-use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
+use super::table::NO_PREFIX;
+use super::{DEFAULTS, KnownProgram, ProgramConnection, PropertiesParser};
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Cruise Control",
@@ -10,6 +11,6 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         "partition.metric.sample.store.topic",
     ],
     parser: PropertiesParser::Java,
-    connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
-    ..UNKNOWN
+    connections: &[ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX])],
+    ..DEFAULTS
 };

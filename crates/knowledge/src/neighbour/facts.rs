@@ -30,33 +30,37 @@ pub enum SchemeHandling {
 #[derive(Debug)]
 pub struct ProgramConnection {
     /// The component that connects, for messages: `its connectors`. `None` for the program itself.
-    // RENAME component
-    pub who: Option<&'static str>,
+    pub component: Option<&'static str>,
     /// The key pattern of the bootstrap servers.
-    // RENAME servers_key
-    pub servers: &'static str,
+    pub servers_key: &'static str,
     pub login: LoginKeys,
 }
 
 impl ProgramConnection {
-    // RENAME with_kafka_keys
-    pub(super) const fn kafka(servers: &'static str, prefixes: &'static [&'static str]) -> ProgramConnection {
-        ProgramConnection { who: None, servers, login: LoginKeys::Kafka(prefixes) }
+    /// A connection that is configured with Kafka's standard keys, below each of `prefixes`.
+    pub(super) const fn with_kafka_keys(
+        servers_key: &'static str,
+        prefixes: &'static [&'static str],
+    ) -> ProgramConnection {
+        ProgramConnection { component: None, servers_key, login: LoginKeys::Kafka(prefixes) }
     }
 
-    // RENAME with_own_keys
-    pub(super) const fn own(servers: &'static str, keys: OwnLoginKeys) -> ProgramConnection {
-        ProgramConnection { who: None, servers, login: LoginKeys::Own(keys) }
+    /// A connection that is configured with the program's own keys for SASL and TLS.
+    pub(super) const fn with_own_keys(servers_key: &'static str, keys: OwnLoginKeys) -> ProgramConnection {
+        ProgramConnection { component: None, servers_key, login: LoginKeys::Own(keys) }
     }
 
-    pub(super) const fn elsewhere(servers: &'static str, keys: &'static [&'static str]) -> ProgramConnection {
-        ProgramConnection { who: None, servers, login: LoginKeys::Elsewhere(keys) }
+    /// A connection whose credentials are unknown if a key with one of `prefixes` is set.
+    pub(super) const fn with_opaque_login(
+        servers_key: &'static str,
+        prefixes: &'static [&'static str],
+    ) -> ProgramConnection {
+        ProgramConnection { component: None, servers_key, login: LoginKeys::Elsewhere(prefixes) }
     }
 
     /// Attributes the connection to a component of the program.
-    // RENAME for_component
-    pub(super) const fn of(self, who: &'static str) -> ProgramConnection {
-        ProgramConnection { who: Some(who), ..self }
+    pub(super) const fn for_component(self, component: &'static str) -> ProgramConnection {
+        ProgramConnection { component: Some(component), ..self }
     }
 }
 
@@ -70,34 +74,48 @@ pub struct RequiredVariables {
     /// The releases that have the requirement.
     pub releases: ReleaseRange,
     /// A key that makes the variables unnecessary, such as the path of a configuration file; empty if no file can replace them.
-    // RENAME alternative_key
-    pub or_file: &'static str,
-    // RENAME if_missing
-    pub without: WithoutVariable,
+    pub alternative_key: &'static str,
+    pub if_missing: WithoutVariable,
+}
+
+/// A condition for [`RequiredVariables::if_set`]: `variable` is set to any value.
+pub(super) const fn when_set(variable: &'static str) -> Option<(&'static str, &'static str)> {
+    when_contains(variable, "")
+}
+
+/// A condition for [`RequiredVariables::if_set`]: the value of `variable` contains `substring`.
+pub(super) const fn when_contains(
+    variable: &'static str,
+    substring: &'static str,
+) -> Option<(&'static str, &'static str)> {
+    Some((variable, substring))
 }
 
 /// What happens if a required variable is missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WithoutVariable {
     /// The start script exits.
+    // RENAME ScriptExits
     Ends,
     /// The program itself exits with this message.
+    // RENAME FailsWith
     Says(&'static str),
     /// The program connects to this default address.
+    // RENAME ConnectsTo
     Asks(&'static str),
     /// The program does not use Kafka, as this sentence explains.
+    // RENAME DoesNotUseKafka
     Ignores(&'static str),
 }
 
 /// Requires one of `variables` in all releases. Without any, the start script exits.
-// RENAME require_one_of
-pub(super) const fn demand(variables: &'static [&'static str]) -> RequiredVariables {
+pub(super) const fn require_one_of(variables: &'static [&'static str]) -> RequiredVariables {
     RequiredVariables {
         variables,
         if_set: None,
         releases: ReleaseRange::ALL,
-        or_file: "",
-        without: WithoutVariable::Ends,
+        alternative_key: "",
+        if_missing: WithoutVariable::Ends,
     }
 }
 
@@ -105,35 +123,36 @@ pub(super) const fn demand(variables: &'static [&'static str]) -> RequiredVariab
 #[derive(Debug)]
 pub struct RefusedSetting {
     pub key: &'static str,
-    /// The refused values, of which one that ends with a dot is a prefix. If the list is empty, every value is refused.
+    /// The refused values, or [`EVERY_VALUE`]. An entry that ends with a dot is a prefix.
     pub values: &'static [&'static str],
     /// The releases that refuse the setting.
     pub releases: ReleaseRange,
     /// The program's error message.
-    // RENAME error_message
-    pub says: &'static str,
+    pub error_message: &'static str,
     /// What to do instead.
-    // RENAME remedy
-    pub instead: &'static str,
+    pub remedy: &'static str,
 }
+
+/// The [`RefusedSetting::values`] of a key that is refused whatever its value is.
+pub(super) const EVERY_VALUE: &[&str] = &[];
 
 /// A condition under which a program needs ZooKeeper.
 #[derive(Debug)]
+// RENAME ZooKeeperRequirement
 pub struct ZooKeeper {
     /// The key that makes the program look for ZooKeeper; `None` if it always does.
     pub key: Option<&'static str>,
     /// The program is not reported if this key is set to anything but `PLAINTEXT`.
-    // RENAME exempting_protocol_key
-    pub unless_secured: Option<&'static str>,
+    pub exempting_protocol_key: Option<&'static str>,
     /// The releases that need ZooKeeper.
     pub releases: ReleaseRange,
     /// Whether any running ZooKeeper will do, even one that the brokers do not use.
+    // RENAME accepts_any_zookeeper
     pub is_content_with_any: bool,
     /// What happens without ZooKeeper, as a sentence.
     pub effect: &'static str,
     /// What to do instead, as a sentence.
-    // RENAME remedy
-    pub instead: &'static str,
+    pub remedy: &'static str,
 }
 
 /// Topics that a program creates.
@@ -141,8 +160,10 @@ pub struct ZooKeeper {
 pub struct ProgramTopic {
     pub created: TopicCreationTime,
     /// The key with the replication factor of the topics.
+    // RENAME factor_key
     pub key: &'static str,
     /// The replication factor if the key is not set; `None` if that is unknown or never too high.
+    // RENAME default_factor
     pub default: Option<u32>,
 }
 
@@ -151,8 +172,10 @@ pub struct ProgramTopic {
 pub enum TopicCreationTime {
     Always,
     /// Always, but with no more replicas than there are brokers.
+    // RENAME CappedAtBrokerCount
     Capped,
     /// Only if this key is set.
+    // RENAME IfKeySet
     With(&'static str),
     /// In each cluster from which the program mirrors topics.
     AtSource,
@@ -164,24 +187,19 @@ pub enum TopicCreationTime {
 #[derive(Debug)]
 pub struct WorkerGroup {
     /// The group as a noun phrase, for messages: `one Connect cluster`.
-    // RENAME description
-    pub what: &'static str,
+    pub description: &'static str,
     /// The key with the name of the group, and its default.
     pub id: (&'static str, Option<&'static str>),
     /// The keys with the topics that belong to the group, and their defaults.
     pub topics: &'static [(&'static str, Option<&'static str>)],
     /// The key with the host name or URL that each member advertises to the others; empty if there is none.
-    // RENAME advertised_host_key
-    pub host: &'static str,
+    pub advertised_host_key: &'static str,
     /// What fails if the other members cannot reach the advertised host, as a sentence.
-    // RENAME unreachable_effect
-    pub unreachable: &'static str,
+    pub unreachable_effect: &'static str,
     /// The usual plugin folders. Workers with different plugins are taken to be separate groups.
-    // RENAME plugin_folders
-    pub plugins: &'static [&'static str],
+    pub plugin_folders: &'static [&'static str],
     /// Keys whose values differ only between separate groups.
-    // RENAME distinguishing_keys
-    pub differs: &'static [&'static str],
+    pub distinguishing_keys: &'static [&'static str],
 }
 
 /// The setting that selects the version of Kafka's protocol that a program uses.
@@ -190,8 +208,7 @@ pub struct ProtocolVersionKey {
     /// The keys, in order of precedence.
     pub keys: &'static [&'static str],
     /// The lowest value that works with Kafka 4.
-    // RENAME lowest_supported
-    pub lowest: &'static [u32],
+    pub lowest_supported: &'static [u32],
     /// A default that is too low, and the releases of the program that have it.
     pub default: Option<(&'static str, ReleaseRange)>,
     /// A valid setting, for help text.

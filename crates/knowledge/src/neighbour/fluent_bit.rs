@@ -1,19 +1,19 @@
 //! Fluent Bit's plugins for Kafka (fluent/fluent-bit `src/flb_kafka.c`). Keys are named as in its YAML format.
 
-use super::{KnownProgram, ProgramConnection, SchemeHandling, UNKNOWN};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, SchemeHandling};
 
 const fn plugin(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::kafka(servers, &["rdkafka."])
+    ProgramConnection::with_kafka_keys(servers, &["rdkafka."])
 }
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Fluent Bit",
     images: &["fluent-bit"],
-    formats: &[".yaml", ".yml", ".conf"],
-    files: &["/fluent-bit/etc/fluent-bit.yaml", "/fluent-bit/etc/fluent-bit.conf"],
+    file_extensions: &[".yaml", ".yml", ".conf"],
+    config_paths: &["/fluent-bit/etc/fluent-bit.yaml", "/fluent-bit/etc/fluent-bit.conf"],
     // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
     connections: &[plugin("pipeline.inputs.*.brokers"), plugin("pipeline.outputs.*.brokers")],
     for_kafka_4: &[2],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,7 +1,9 @@
 //! Kafdrop (obsidiandynamics/kafdrop).
 
+use super::table::{maps_prefix, sets_key, unread};
 use super::{
-    KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, ValueRewrite, WithoutVariable, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, RequiredVariables, ValueRewrite, WithoutVariable,
+    require_one_of,
 };
 
 /// The variable with the brokers' addresses.
@@ -14,29 +16,32 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafdrop",
     images: &["kafdrop"],
     variables: &[
-        (SERVERS, "kafka.brokerconnect"),
-        (SERVERS_IN_WORDS, "kafka.brokerconnect"),
-        ("KAFKA_SECURITYPROTOCOL", "kafka.properties.security.protocol"),
-        ("KAFKA_SECURITY_PROTOCOL", "kafka.properties.security.protocol"),
-        ("KAFKA_", "kafka."),
-        ("SERVER_PORT", "port"),
+        sets_key(SERVERS, "kafka.brokerconnect"),
+        sets_key(SERVERS_IN_WORDS, "kafka.brokerconnect"),
+        sets_key("KAFKA_SECURITYPROTOCOL", "kafka.properties.security.protocol"),
+        sets_key("KAFKA_SECURITY_PROTOCOL", "kafka.properties.security.protocol"),
+        maps_prefix("KAFKA_", "kafka."),
+        sets_key("SERVER_PORT", "port"),
     ],
-    packed: &["kafka.properties"],
+    property_file_keys: &["kafka.properties"],
     takes_options: true,
     web_port: Some(9000),
-    connections: &[ProgramConnection::kafka("kafka.brokerconnect", &["kafka.properties."])],
-    demands: &[RequiredVariables {
-        or_file: "kafka.brokerconnect",
-        without: WithoutVariable::Asks("localhost:9092"),
-        ..demand(&[SERVERS])
+    connections: &[ProgramConnection::with_kafka_keys("kafka.brokerconnect", &["kafka.properties."])],
+    required_variables: &[RequiredVariables {
+        alternative_key: "kafka.brokerconnect",
+        if_missing: WithoutVariable::Asks("localhost:9092"),
+        ..require_one_of(&[SERVERS])
     }],
     for_kafka_4: &[3, 2],
     // Kafdrop's `KafkaConfiguration` reads neither key, and only recognises the protocol `SSL`.
-    ignored: &[("kafka.saslmechanism", "kafka.properties"), ("kafka.sasl.mechanism", "kafka.properties")],
-    changes: &[
+    ignored_login_keys: &[
+        unread("kafka.saslmechanism").use_instead("kafka.properties"),
+        unread("kafka.sasl.mechanism").use_instead("kafka.properties"),
+    ],
+    value_rewrites: &[
         ValueRewrite::Base64("kafka.properties"),
         ValueRewrite::Base64("kafka.truststore"),
         ValueRewrite::Base64("kafka.keystore"),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,64 +1,69 @@
 //! kafka_exporter (danielqsj/kafka_exporter), which is configured with command-line options.
 
-use super::login::OwnLoginKeys;
+use super::facts::when_set;
+use super::login::{NO_DEFAULT, OwnLoginKeys};
 use super::release::ReleaseRange;
+use super::table::sets_key;
 use super::{
-    KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, RequiredVariables, SchemeHandling,
-    UNKNOWN, WithoutVariable, ZooKeeper, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, RequiredVariables,
+    SchemeHandling, WithoutVariable, ZooKeeper, require_one_of,
 };
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka_exporter",
     images: &["kafka-exporter", "kafka_exporter"],
-    variables: &[("SASL_USER_PASSWORD", "sasl.password")],
+    variables: &[sets_key("SASL_USER_PASSWORD", "sasl.password")],
     takes_options: true,
-    // danielqsj/kafka_exporter#369
+    // These options reject a value such as `=true` (danielqsj/kafka_exporter#369).
     switches: &["sasl.enabled", "sasl.handshake", "tls.enabled", "tls.insecure-skip-tls-verify"],
     web_port: Some(9308),
     // The client library is sarama.
     scheme: SchemeHandling::Invalid,
-    connections: &[ProgramConnection::own(
+    connections: &[ProgramConnection::with_own_keys(
         "kafka.server",
         OwnLoginKeys {
-            switch: "sasl.enabled",
+            sasl_switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
-            mechanism: ("sasl.mechanism", ""),
+            mechanism: ("sasl.mechanism", NO_DEFAULT),
             tls_switch: "tls.enabled",
             tls: &["tls.ca-file", "tls.cert-file", "tls.key-file"],
         },
     )],
-    demands: &[
-        RequiredVariables { without: WithoutVariable::Asks("kafka:9092"), ..demand(&["--kafka.server"]) },
+    required_variables: &[
         RequiredVariables {
-            if_set: Some(("--sasl.enabled", "")),
+            if_missing: WithoutVariable::Asks("kafka:9092"),
+            ..require_one_of(&["--kafka.server"])
+        },
+        RequiredVariables {
+            if_set: when_set("--sasl.enabled"),
             releases: ReleaseRange::since(&[1, 3]),
-            without: WithoutVariable::Says("invalid sasl mechanism \"\""),
-            ..demand(&["--sasl.mechanism"])
+            if_missing: WithoutVariable::Says("invalid sasl mechanism \"\""),
+            ..require_one_of(&["--sasl.mechanism"])
         },
     ],
     takes_one_address: true,
-    gives_up: "kafka: client has run out of available brokers to talk to",
-    refusals: &[RefusedSetting {
+    startup_error: "kafka: client has run out of available brokers to talk to",
+    refused_settings: &[RefusedSetting {
         key: "sasl.mechanism",
         values: &["scram-sha-256", "scram-sha-512"],
         releases: ReleaseRange::ALL,
-        says: "invalid sasl mechanism",
-        instead: "Write scram-sha256 or scram-sha512.",
+        error_message: "invalid sasl mechanism",
+        remedy: "Write scram-sha256 or scram-sha512.",
     }],
-    zookeeper: &[ZooKeeper {
+    needs_zookeeper: &[ZooKeeper {
         key: Some("use.consumelag.zookeeper"),
-        unless_secured: None,
+        exempting_protocol_key: None,
         releases: ReleaseRange::ALL,
         is_content_with_any: false,
         effect: "It reads the offsets of consumer groups from ZooKeeper, and a KRaft cluster has none.",
-        instead: "Remove this option: the exporter gets the offsets from the brokers.",
+        remedy: "Remove this option: the exporter gets the offsets from the brokers.",
     }],
-    protocol: Some(ProtocolVersionKey {
+    protocol_version: Some(ProtocolVersionKey {
         keys: &["kafka.version"],
-        lowest: &[0, 10, 1],
+        lowest_supported: &[0, 10, 1],
         default: None,
         example: "--kafka.version=2.0.0",
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,7 +1,8 @@
 //! Kafka Streams applications that are configured with a property file (Kafka's `StreamsConfig`).
 
-use super::clients::{admin, all, consumer, producer};
-use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
+use super::clients::{admin, all_clients, consumer, producer};
+use super::table::NO_PREFIX;
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime};
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka Streams",
@@ -22,14 +23,14 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ],
     parser: PropertiesParser::Java,
     clients: &[
-        all(""),
+        all_clients(NO_PREFIX),
         consumer("consumer."),
         consumer("main.consumer."),
         producer("producer."),
         admin("admin."),
     ],
-    connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
+    connections: &[ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX])],
     // Up to Kafka 2.8 the default is 1. Later releases use the brokers' default.
     topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,21 +1,24 @@
 //! kafka-ui: kafbat/kafka-ui and its predecessor provectus/kafka-ui.
 
-use super::clients::all;
+use super::clients::all_clients;
+use super::facts::when_set;
+use super::table::{maps_prefix, sets_key, unread};
 use super::{
-    KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, ValueRewrite, WithoutVariable, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, RequiredVariables, ValueRewrite, WithoutVariable,
+    require_one_of,
 };
 
 const fn cluster(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::kafka(servers, &["properties."])
+    ProgramConnection::with_kafka_keys(servers, &["properties."])
 }
 
-/// Requires kafka-ui's own variable for the bootstrap servers if `other`, which only other programs read, is set.
-const fn required_instead_of(other: &'static str) -> RequiredVariables {
+/// Requires kafka-ui's own variable for the bootstrap servers if `foreign_variable`, which only other programs read, is set.
+const fn required_instead_of(foreign_variable: &'static str) -> RequiredVariables {
     RequiredVariables {
-        if_set: Some((other, "")),
-        or_file: "kafka.clusters.0.bootstrapservers",
-        without: WithoutVariable::Ignores("It starts without a cluster."),
-        ..demand(&["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"])
+        if_set: when_set(foreign_variable),
+        alternative_key: "kafka.clusters.0.bootstrapservers",
+        if_missing: WithoutVariable::Ignores("It starts without a cluster."),
+        ..require_one_of(&["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"])
     }
 }
 
@@ -26,40 +29,44 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka-ui",
     images: &["kafka-ui"],
     identifying_variables: &["KAFKA_CLUSTERS_0", "KAFKA_CLUSTERS_1", "KAFKA_CLUSTERS_BOOTSTRAP"],
-    clients: &[all("kafka.clusters.*.properties.")],
+    clients: &[all_clients("kafka.clusters.*.properties.")],
     variables: &[
-        ("KAFKA_CLUSTERS_", "kafka.clusters."),
-        ("DYNAMIC_CONFIG_ENABLED", "dynamic.config.enabled"),
-        ("SERVER_PORT", "port"),
-        ("KAFKA_BOOTSTRAP_SERVERS", "kafka.bootstrap.servers"),
-        ("KAFKA_BROKERS", "kafka.brokers"),
+        maps_prefix("KAFKA_CLUSTERS_", "kafka.clusters."),
+        sets_key("DYNAMIC_CONFIG_ENABLED", "dynamic.config.enabled"),
+        sets_key("SERVER_PORT", "port"),
+        sets_key("KAFKA_BOOTSTRAP_SERVERS", "kafka.bootstrap.servers"),
+        sets_key("KAFKA_BROKERS", "kafka.brokers"),
     ],
     web_port: Some(8080),
-    formats: &[".yaml", ".yml"],
-    files: &["/etc/kafkaui/dynamic_config.yaml"],
+    file_extensions: &[".yaml", ".yml"],
+    config_paths: &["/etc/kafkaui/dynamic_config.yaml"],
     // See `DynamicConfigOperations`.
     writes_file_with: "DYNAMIC_CONFIG_ENABLED",
     connections: &[
         cluster("kafka.clusters.*.bootstrapservers"),
         cluster("kafka.clusters.*.bootstrap.servers"),
     ],
-    demands: &[required_instead_of("KAFKA_BOOTSTRAP_SERVERS"), required_instead_of("KAFKA_BROKERS")],
-    ignored: &[
-        ("kafka.clusters.*.security.protocol", "properties.security.protocol"),
-        ("kafka.clusters.*.sasl.", "properties.sasl."),
+    required_variables: &[
+        required_instead_of("KAFKA_BOOTSTRAP_SERVERS"),
+        required_instead_of("KAFKA_BROKERS"),
+    ],
+    ignored_login_keys: &[
+        unread("kafka.clusters.*.security.protocol").use_instead("properties.security.protocol"),
+        unread("kafka.clusters.*.sasl.").use_instead("properties.sasl."),
     ],
     // See `ClustersProperties`.
-    names_each: "kafka.clusters.*.name",
-    unread: &[
-        ("kafka.clusters.*.schemaregistry.url", "schemaregistry", NO_SCHEMAS),
-        ("kafka.clusters.*.schemaregistryurl", "schemaregistry", NO_SCHEMAS),
-        ("kafka.clusters.*.schema.registry.url", "schemaregistry", NO_SCHEMAS),
-        ("kafka.clusters.*.kafkaconnect.*.url", "address", "It does not find the worker."),
-        ("kafka.clusters.*.ksqldbserver.url", "ksqldbserver", NO_KSQLDB),
-        ("kafka.clusters.*.ksqldb.url", "ksqldbserver", NO_KSQLDB),
-        ("kafka.clusters.*.ksqldb", "ksqldbserver", NO_KSQLDB),
+    cluster_name_key: "kafka.clusters.*.name",
+    ineffective_keys: &[
+        unread("kafka.clusters.*.schemaregistry.url").use_instead_because("schemaregistry", NO_SCHEMAS),
+        unread("kafka.clusters.*.schemaregistryurl").use_instead_because("schemaregistry", NO_SCHEMAS),
+        unread("kafka.clusters.*.schema.registry.url").use_instead_because("schemaregistry", NO_SCHEMAS),
+        unread("kafka.clusters.*.kafkaconnect.*.url")
+            .use_instead_because("address", "It does not find the worker."),
+        unread("kafka.clusters.*.ksqldbserver.url").use_instead_because("ksqldbserver", NO_KSQLDB),
+        unread("kafka.clusters.*.ksqldb.url").use_instead_because("ksqldbserver", NO_KSQLDB),
+        unread("kafka.clusters.*.ksqldb").use_instead_because("ksqldbserver", NO_KSQLDB),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// The Provectus image, which is no longer maintained.
@@ -67,6 +74,6 @@ pub(crate) const PROVECTUS: KnownProgram = KnownProgram {
     images: &["provectuslabs/kafka-ui"],
     identifying_variables: &[],
     // provectus/kafka-ui#2116, #1928
-    changes: &[ValueRewrite::CommaInPassword("kafka.clusters.*.properties.sasl.jaas.config")],
+    value_rewrites: &[ValueRewrite::CommaInPassword("kafka.clusters.*.properties.sasl.jaas.config")],
     ..PROGRAM
 };

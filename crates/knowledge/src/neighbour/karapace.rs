@@ -1,9 +1,10 @@
 //! Karapace, Aiven's schema registry and REST proxy (Aiven-Open/karapace `config.py`, `start.sh`).
 
 use super::release::ReleaseRange;
+use super::table::{NO_PREFIX, maps_prefix, sets_key, with_default};
 use super::{
-    KnownProgram, ProgramConnection, ProgramTopic, RenamedVariables, RequiredVariables, SchemeHandling,
-    TopicCreationTime, UNKNOWN, WithoutVariable, WorkerGroup, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, RenamedVariables, RequiredVariables,
+    SchemeHandling, TopicCreationTime, WithoutVariable, WorkerGroup, require_one_of,
 };
 
 /// The variable with the brokers' addresses.
@@ -19,35 +20,36 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Karapace",
     images: &["karapace"],
     variables: &[
-        (SERVERS, "bootstrap.uri"),
-        ("KARAPACE_ADVERTISED_HOSTNAME", "advertised.hostname"),
-        ("KARAPACE_GROUP_ID", "group.id"),
-        ("KARAPACE_TOPIC_NAME", "topic.name"),
+        sets_key(SERVERS, "bootstrap.uri"),
+        sets_key("KARAPACE_ADVERTISED_HOSTNAME", "advertised.hostname"),
+        sets_key("KARAPACE_GROUP_ID", "group.id"),
+        sets_key("KARAPACE_TOPIC_NAME", "topic.name"),
         // Up to 4.x, the start script also accepts variables for the registry or the REST proxy alone.
-        (REGISTRY_SERVERS, "bootstrap.uri"),
-        (REST_SERVERS, "bootstrap.uri"),
-        ("KARAPACE_REGISTRY_ADVERTISED_HOSTNAME", "advertised.hostname"),
-        ("KARAPACE_REGISTRY_GROUP_ID", "group.id"),
-        ("KARAPACE_REGISTRY_TOPIC_NAME", "topic.name"),
-        ("KARAPACE_", ""),
+        sets_key(REGISTRY_SERVERS, "bootstrap.uri"),
+        sets_key(REST_SERVERS, "bootstrap.uri"),
+        sets_key("KARAPACE_REGISTRY_ADVERTISED_HOSTNAME", "advertised.hostname"),
+        sets_key("KARAPACE_REGISTRY_GROUP_ID", "group.id"),
+        sets_key("KARAPACE_REGISTRY_TOPIC_NAME", "topic.name"),
+        maps_prefix("KARAPACE_", NO_PREFIX),
     ],
     web_port: Some(8081),
-    own_host: Some(("KARAPACE_HOST", "127.0.0.1")),
+    // By default, Karapace only listens on the loopback address.
+    listen_host_variable: Some(("KARAPACE_HOST", "127.0.0.1")),
     scheme: SchemeHandling::Unknown,
-    connections: &[ProgramConnection::kafka("bootstrap.uri", &[""])],
-    demands: &[
+    connections: &[ProgramConnection::with_kafka_keys("bootstrap.uri", &[NO_PREFIX])],
+    required_variables: &[
         RequiredVariables {
             releases: BEFORE_5,
-            without: WithoutVariable::Asks("127.0.0.1:9092"),
-            ..demand(&[SERVERS, REGISTRY_SERVERS, REST_SERVERS])
+            if_missing: WithoutVariable::Asks("127.0.0.1:9092"),
+            ..require_one_of(&[SERVERS, REGISTRY_SERVERS, REST_SERVERS])
         },
         RequiredVariables {
             releases: SINCE_5,
-            without: WithoutVariable::Asks("kafka:29092"),
-            ..demand(&[SERVERS])
+            if_missing: WithoutVariable::Asks("kafka:29092"),
+            ..require_one_of(&[SERVERS])
         },
     ],
-    renamed: &[
+    renamed_variables: &[
         RenamedVariables { from: REGISTRY_SERVERS, to: SERVERS, releases: SINCE_5 },
         RenamedVariables { from: REST_SERVERS, to: SERVERS, releases: SINCE_5 },
     ],
@@ -58,20 +60,24 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         ("KARAPACE_REST_PORT", BEFORE_5),
     ],
     group: Some(WorkerGroup {
-        what: "one schema registry",
-        id: ("group.id", Some("schema-registry")),
-        topics: &[("topic.name", Some("_schemas"))],
-        host: "advertised.hostname",
-        unreachable: "New schemas can only be registered on the leader, because the others cannot forward requests \
+        description: "one schema registry",
+        id: with_default("group.id", "schema-registry"),
+        topics: &[with_default("topic.name", "_schemas")],
+        advertised_host_key: "advertised.hostname",
+        unreachable_effect: "New schemas can only be registered on the leader, because the others cannot forward requests \
              to it.",
-        plugins: &[],
-        differs: &[],
+        plugin_folders: &[],
+        distinguishing_keys: &[],
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
-/// Returns `true` if a container only runs the REST proxy, which joins no group. `is_on` tells whether a boolean setting is true.
-pub fn is_only_proxy<'w>(mut command: impl Iterator<Item = &'w str>, is_on: impl Fn(&str) -> bool) -> bool {
-    !is_on("karapace.registry")
-        && (is_on("karapace.rest") || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis")))
+/// Returns `true` if a container only runs the REST proxy, which joins no group. `is_enabled` tells whether a boolean setting is true.
+pub fn is_only_proxy<'w>(
+    mut command: impl Iterator<Item = &'w str>,
+    is_enabled: impl Fn(&str) -> bool,
+) -> bool {
+    !is_enabled("karapace.registry")
+        && (is_enabled("karapace.rest")
+            || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis")))
 }

@@ -1,14 +1,16 @@
 //! ksqlDB's server (confluentinc/ksql, confluentinc/ksql-images).
 
-use super::clients::{all, consumer, producer};
+use super::clients::{all_clients, consumer, producer};
+use super::facts::when_set;
+use super::table::{NO_PREFIX, maps_prefix, unread, with_default};
 use super::{
-    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables, TopicCreationTime,
-    UNKNOWN, WorkerGroup, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables,
+    TopicCreationTime, WorkerGroup, require_one_of,
 };
 
 /// A variable of the embedded Connect worker, which the server starts if `KSQL_CONNECT_GROUP_ID` is set.
 const fn for_embedded_connect(variable: &'static [&'static str]) -> RequiredVariables {
-    RequiredVariables { if_set: Some(("KSQL_CONNECT_GROUP_ID", "")), ..demand(variable) }
+    RequiredVariables { if_set: when_set("KSQL_CONNECT_GROUP_ID"), ..require_one_of(variable) }
 }
 
 const NEEDS_PREFIX_TWICE: &str =
@@ -21,24 +23,29 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     identifying_variables: &["KSQL_BOOTSTRAP_SERVERS"],
     identifying_keys: &["ksql."],
     parser: PropertiesParser::Java,
-    clients: &[all("ksql.streams."), producer("ksql.streams.producer."), consumer("ksql.streams.consumer.")],
-    variables: &[("KSQL_", "")],
-    java_options: "KSQL_OPTS",
-    unread: &[
-        ("schema.registry.", "ksql.schema.registry.", NEEDS_PREFIX_TWICE),
-        ("service.id", "ksql.service.id", NEEDS_PREFIX_TWICE),
-        ("queries.file", "ksql.queries.file", NEEDS_PREFIX_TWICE),
-        ("extension.dir", "ksql.extension.dir", NEEDS_PREFIX_TWICE),
-        ("logging.processing.", "ksql.logging.processing.", NEEDS_PREFIX_TWICE),
-        ("internal.topic.", "ksql.internal.topic.", NEEDS_PREFIX_TWICE),
+    clients: &[
+        all_clients("ksql.streams."),
+        producer("ksql.streams.producer."),
+        consumer("ksql.streams.consumer."),
+    ],
+    variables: &[maps_prefix("KSQL_", NO_PREFIX)],
+    java_options_variable: "KSQL_OPTS",
+    ineffective_keys: &[
+        unread("schema.registry.").use_instead_because("ksql.schema.registry.", NEEDS_PREFIX_TWICE),
+        unread("service.id").use_instead_because("ksql.service.id", NEEDS_PREFIX_TWICE),
+        unread("queries.file").use_instead_because("ksql.queries.file", NEEDS_PREFIX_TWICE),
+        unread("extension.dir").use_instead_because("ksql.extension.dir", NEEDS_PREFIX_TWICE),
+        unread("logging.processing.").use_instead_because("ksql.logging.processing.", NEEDS_PREFIX_TWICE),
+        unread("internal.topic.").use_instead_because("ksql.internal.topic.", NEEDS_PREFIX_TWICE),
     ],
     web_port: Some(8088),
     connections: &[
-        ProgramConnection::kafka("bootstrap.servers", &["", "ksql.streams."]),
-        ProgramConnection::kafka("bootstrap.servers", &[""]).of("its startup check"),
+        ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX, "ksql.streams."]),
+        ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX])
+            .for_component("its startup check"),
     ],
-    demands: &[
-        demand(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),
+    required_variables: &[
+        require_one_of(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),
         for_embedded_connect(&["KSQL_CONNECT_BOOTSTRAP_SERVERS"]),
         for_embedded_connect(&["KSQL_CONNECT_CONFIG_STORAGE_TOPIC"]),
         for_embedded_connect(&["KSQL_CONNECT_OFFSET_STORAGE_TOPIC"]),
@@ -64,15 +71,15 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         },
     ],
     group: Some(WorkerGroup {
-        what: "one ksqlDB cluster",
-        id: ("ksql.service.id", Some("default_")),
+        description: "one ksqlDB cluster",
+        id: with_default("ksql.service.id", "default_"),
         topics: &[],
-        host: "ksql.advertised.listener",
-        unreachable: "The other servers cannot forward requests to it.",
-        plugins: &[],
-        differs: &["ksql.queries.file"],
+        advertised_host_key: "ksql.advertised.listener",
+        unreachable_effect: "The other servers cannot forward requests to it.",
+        plugin_folders: &[],
+        distinguishing_keys: &["ksql.queries.file"],
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// Images with other start scripts, for which no required variables are known.
@@ -80,6 +87,6 @@ pub(crate) const OTHER_IMAGES: KnownProgram = KnownProgram {
     images: &["ksqldb-server", "cp-ksql-server"],
     identifying_variables: &[],
     identifying_keys: &[],
-    demands: &[],
+    required_variables: &[],
     ..PROGRAM
 };

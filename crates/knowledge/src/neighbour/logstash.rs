@@ -1,16 +1,17 @@
 //! Logstash's plugins for Kafka (logstash-plugins/logstash-integration-kafka). They pass their settings to Kafka's own client.
 
-use super::{KnownProgram, ProgramConnection, UNKNOWN};
+use super::table::NO_PREFIX;
+use super::{DEFAULTS, KnownProgram, ProgramConnection};
 
 const fn plugin(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::kafka(servers, &[""])
+    ProgramConnection::with_kafka_keys(servers, &[NO_PREFIX])
 }
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Logstash",
     images: &["logstash"],
-    formats: &[".conf"],
-    files: &["/usr/share/logstash/pipeline/*.conf"],
+    file_extensions: &[".conf"],
+    config_paths: &["/usr/share/logstash/pipeline/*.conf"],
     connections: &[plugin("input.kafka.*.bootstrap.servers"), plugin("output.kafka.*.bootstrap.servers")],
-    ..UNKNOWN
+    ..DEFAULTS
 };

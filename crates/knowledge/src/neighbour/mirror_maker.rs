@@ -1,20 +1,23 @@
 //! MirrorMaker 2 in dedicated mode, which has one property file for all clusters (Kafka's `connect/mirror`).
 
 use super::TopicCreationTime::{self, AtSource, AtTarget};
+use super::key_pattern::ARROW;
 use super::login::TOP;
-use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, UNKNOWN};
+use super::table::NO_PREFIX;
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser};
 
+/// Topics whose replication factor is in `key`, and is `default` without it.
 const fn topic(created: TopicCreationTime, key: &'static str, default: u32) -> ProgramTopic {
     ProgramTopic { created, key, default: Some(default) }
 }
 
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "MirrorMaker",
-    carries_data: true,
-    identifying_keys: &["clusters", "->"],
+    produces_user_messages: true,
+    identifying_keys: &["clusters", ARROW],
     parser: PropertiesParser::Java,
-    // See `MirrorMakerConfig.clusterProps`.
-    connections: &[ProgramConnection::kafka("*.bootstrap.servers", &[TOP, ""])],
+    // The keys below a cluster's alias override those at the top level (`MirrorMakerConfig.clusterProps`).
+    connections: &[ProgramConnection::with_kafka_keys("*.bootstrap.servers", &[TOP, NO_PREFIX])],
     // See `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig` and `DistributedConfig`.
     topics: &[
         topic(AtTarget, "replication.factor", 2),
@@ -25,5 +28,5 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         topic(AtTarget, "offset.storage.replication.factor", 3),
         topic(AtTarget, "status.storage.replication.factor", 3),
     ],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -41,6 +41,7 @@ pub mod release;
 mod rest_proxy;
 mod schema_registry;
 mod spring;
+mod table;
 mod telegraf;
 pub mod topic_keys;
 pub mod variables;
@@ -51,12 +52,14 @@ pub use facts::{
     RequiredVariables, SchemeHandling, TopicCreationTime, ValueRewrite, WithoutVariable, WorkerGroup,
     ZooKeeper,
 };
-pub use key_pattern::{base, fits};
-pub use recognise::{may_be_for_framework, may_read, of_image, of_keys, of_servers, of_variables};
+pub use key_pattern::{matched_prefix, matches};
+pub use recognise::{
+    may_be_for_framework, may_configure_program, of_image, of_keys, of_servers, of_variables,
+};
 
 use clients::EmbeddedClients;
-use facts::demand;
-use key_pattern::may_fit;
+use facts::require_one_of;
+use key_pattern::may_match;
 use release::ReleaseRange;
 
 /// All known programs. The first match wins, so frameworks come before programs that may run inside them, and specific programs
@@ -113,9 +116,9 @@ pub struct KnownProgram {
     images: &'static [&'static str],
     /// Variables that identify the program, whatever its image is called. A name that ends with `_` is a prefix.
     identifying_variables: &'static [&'static str],
-    /// Patterns for [`fits`]. A property file is for this program if one of its keys matches.
+    /// Patterns for [`matches()`]. A property file is for this program if one of its keys matches.
     identifying_keys: &'static [&'static str],
-    /// Patterns for [`fits`]. A property file is for another program if one of its keys matches.
+    /// Patterns for [`matches()`]. A property file is for another program if one of its keys matches.
     excluding_keys: &'static [&'static str],
     pub parser: PropertiesParser,
     /// The key prefixes of the embedded Kafka clients. Later entries override earlier ones.
@@ -123,88 +126,142 @@ pub struct KnownProgram {
     /// Pairs of a variable and the key that it sets. If the variable ends with `_`, both are prefixes: `("CONNECT_", "")`.
     variables: &'static [(&'static str, &'static str)],
     /// Keys whose value is a whole property file for the Kafka client.
-    // RENAME property_file_keys
-    pub packed: &'static [&'static str],
+    pub property_file_keys: &'static [&'static str],
     /// The variable with the JVM options; empty if that is unknown, or if the program does not run on a JVM.
-    // RENAME java_options_variable
-    pub java_options: &'static str,
+    pub java_options_variable: &'static str,
     /// Whether the program takes settings as command-line options, such as `--sasl.enabled`.
     pub takes_options: bool,
     /// The options that take no value, not even `true`.
     pub switches: &'static [&'static str],
     /// The extensions of the configuration files; empty if the program only has variables or options.
-    // RENAME file_extensions
-    pub formats: &'static [&'static str],
+    pub file_extensions: &'static [&'static str],
     /// Where the image looks for its configuration file.
-    // RENAME config_paths
-    pub files: &'static [&'static str],
+    pub config_paths: &'static [&'static str],
     /// Variables with a whole configuration file in YAML.
     pub file_variables: &'static [&'static str],
     /// The variable that lets the program write its own configuration file, which then overrides the variables; empty if there is none.
+    // RENAME dynamic_config_variable
     pub writes_file_with: &'static str,
     /// Whether the program produces the user's own messages, which may be large.
-    // RENAME produces_user_messages
-    pub carries_data: bool,
+    pub produces_user_messages: bool,
     /// Whether the program uses port 9092 for an address without a port.
-    // RENAME has_default_port
-    pub adds_port: bool,
+    pub has_default_port: bool,
     /// Whether the option for the brokers takes a single address, and must be repeated for more.
     pub takes_one_address: bool,
     /// The HTTP port, unless `listeners` sets another.
     pub web_port: Option<u16>,
     /// The variable with the host to listen on, and its default. Only set if other containers cannot reach that default.
-    // RENAME listen_host_variable
-    pub own_host: Option<(&'static str, &'static str)>,
+    pub listen_host_variable: Option<(&'static str, &'static str)>,
     pub scheme: SchemeHandling,
     pub connections: &'static [ProgramConnection],
     /// The variables and options that the program or its start script requires.
-    // RENAME required_variables
-    pub demands: &'static [RequiredVariables],
+    pub required_variables: &'static [RequiredVariables],
     /// Variables with the program's own port. Kubernetes sets them to something else if a Service has the matching name.
     pub port_variables: &'static [(&'static str, ReleaseRange)],
     /// The package prefixes of the connectors and converters in the image; empty if they are unknown.
-    // RENAME bundled_plugins
-    pub plugins: &'static [(&'static str, ReleaseRange)],
+    pub bundled_plugins: &'static [(&'static str, ReleaseRange)],
     /// The error with which the program exits if Kafka is not up yet; empty if it retries.
-    // RENAME startup_error
-    pub gives_up: &'static str,
+    pub startup_error: &'static str,
     /// The settings with which the program does not start.
-    // RENAME refused_settings
-    pub refusals: &'static [RefusedSetting],
+    pub refused_settings: &'static [RefusedSetting],
     /// The conditions under which the program needs ZooKeeper.
-    // RENAME needs_zookeeper
-    pub zookeeper: &'static [ZooKeeper],
+    pub needs_zookeeper: &'static [ZooKeeper],
     /// The key pattern of a name that each configured cluster needs, and that must be unique; empty if there is none.
-    // RENAME cluster_name_key
-    pub names_each: &'static str,
+    pub cluster_name_key: &'static str,
     /// The topics that the program creates, if their replication factor matters.
     pub topics: &'static [ProgramTopic],
     /// How several instances form one group.
     pub group: Option<WorkerGroup>,
     /// The setting that selects the version of Kafka's protocol.
-    // RENAME protocol_version
-    pub protocol: Option<ProtocolVersionKey>,
+    pub protocol_version: Option<ProtocolVersionKey>,
     /// The first release whose first connection works with Kafka 4; empty if all releases do, or if that is unknown.
+    // RENAME first_release_for_kafka_4
     pub for_kafka_4: &'static [u32],
     /// Pairs of an authentication key that the program does not read, and the key to use instead. A key that ends with a dot is a prefix.
-    // RENAME ignored_login_keys
-    pub ignored: &'static [(&'static str, &'static str)],
+    pub ignored_login_keys: &'static [(&'static str, &'static str)],
     /// Variables that some releases only read under another name.
-    // RENAME renamed_variables
-    pub renamed: &'static [RenamedVariables],
+    pub renamed_variables: &'static [RenamedVariables],
     /// The ways in which values are changed before the program uses them.
-    // RENAME value_rewrites
-    pub changes: &'static [ValueRewrite],
+    pub value_rewrites: &'static [ValueRewrite],
     /// The most important keys, for detecting misspellings.
+    // RENAME spell_checked_keys
     pub main_keys: &'static [&'static str],
     /// Keys that look right but have no effect: the wrong prefix, its replacement, and an explanation. If the first field has a `*`,
-    /// it is a whole key, and the replacement applies to what follows its [`base`].
-    // RENAME ineffective_keys
-    pub unread: &'static [(&'static str, &'static str, &'static str)],
+    /// it is a whole key, and the replacement applies to what follows its [`matched_prefix`].
+    pub ineffective_keys: &'static [(&'static str, &'static str, &'static str)],
+}
+
+impl KnownProgram {
+    /// Returns `true` if `name` is exactly one of the program's image names.
+    pub fn has_image(&self, name: &str) -> bool {
+        self.images.contains(&name)
+    }
+
+    /// Returns `true` if the value of `key` is a whole property file.
+    pub fn holds_property_file(&self, key: &str) -> bool {
+        self.property_file_keys.iter().any(|pattern| matched_prefix(pattern, key).is_some())
+    }
+
+    /// Returns `true` if `name` has the extension of a configuration file, and the default paths of such files are known.
+    fn may_read_file(&self, name: &str) -> bool {
+        !self.config_paths.is_empty()
+            && self.file_extensions.iter().any(|extension| name.ends_with(extension))
+    }
+
+    /// Returns the key that the variable `name` sets.
+    pub fn key_for_variable(&self, name: &str) -> Option<String> {
+        if !self.variables.iter().any(|(variable, _)| may_match(variable, name)) {
+            return None;
+        }
+        if let Some((_, key)) = self.exact_variables().find(|(variable, _)| *variable == name) {
+            return Some(key.to_owned());
+        }
+
+        let (prefix, key_prefix) = self.variable_prefixes().find(|(prefix, _)| name.starts_with(prefix))?;
+        let rest = variables::without_index(name).get(prefix.len()..).filter(|rest| !rest.is_empty())?;
+        let key = format!("{key_prefix}{}", to_dotted_key(rest));
+        // In Debezium's image, `CONNECT_GROUP_ID` has no effect, because the start script sets `group.id` from `GROUP_ID`.
+        let is_overridden = self.exact_variable_for(&key).is_some();
+        (!is_overridden).then_some(key)
+    }
+
+    /// Returns the variable or option that sets `key`, for messages. Returns the key itself if there is neither.
+    pub fn variable_for_key(&self, key: &str) -> String {
+        // For a key inside a packed property file: `sasl.mechanism in KAFKA_PROPERTIES`.
+        for (dot, _) in key.match_indices('.') {
+            let (outer, inner) = key.split_at(dot);
+            if self.holds_property_file(outer) {
+                return format!("{} in {}", inner.trim_start_matches('.'), self.variable_for_key(outer));
+            }
+        }
+        if let Some(variable) = self.exact_variable_for(key) {
+            return variable.to_owned();
+        }
+        for (prefix, key_prefix) in self.variable_prefixes() {
+            if let Some(rest) = key.strip_prefix(key_prefix) {
+                return format!("{prefix}{}", rest.replace(['.', '-'], "_").to_uppercase());
+            }
+        }
+        if self.takes_options { format!("--{key}") } else { key.to_owned() }
+    }
+
+    /// Returns the entries of `variables` that map one variable to one key.
+    fn exact_variables(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.variables.iter().copied().filter(|(variable, _)| !variable.ends_with('_'))
+    }
+
+    /// Returns the entries of `variables` that map a prefix of variables to a prefix of keys.
+    fn variable_prefixes(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.variables.iter().copied().filter(|(variable, _)| variable.ends_with('_'))
+    }
+
+    fn exact_variable_for(&self, key: &str) -> Option<&'static str> {
+        self.exact_variables().find(|(_, mapped)| *mapped == key).map(|(variable, _)| variable)
+    }
 }
 
 /// The defaults for the fields that a program's entry leaves out.
-const UNKNOWN: KnownProgram = KnownProgram {
+const DEFAULTS: KnownProgram = KnownProgram {
     name: "",
     images: &[],
     identifying_variables: &[],
@@ -213,37 +270,37 @@ const UNKNOWN: KnownProgram = KnownProgram {
     parser: PropertiesParser::Own,
     clients: &[],
     variables: &[],
-    packed: &[],
-    java_options: "",
+    property_file_keys: &[],
+    java_options_variable: "",
     takes_options: false,
     switches: &[],
-    formats: &[],
-    files: &[],
+    file_extensions: &[],
+    config_paths: &[],
     file_variables: &[],
     writes_file_with: "",
-    carries_data: false,
-    adds_port: false,
+    produces_user_messages: false,
+    has_default_port: false,
     takes_one_address: false,
     web_port: None,
-    own_host: None,
+    listen_host_variable: None,
     scheme: SchemeHandling::Skipped,
     connections: &[],
-    demands: &[],
+    required_variables: &[],
     port_variables: &[],
-    plugins: &[],
-    gives_up: "",
-    refusals: &[],
-    zookeeper: &[],
-    names_each: "",
+    bundled_plugins: &[],
+    startup_error: "",
+    refused_settings: &[],
+    needs_zookeeper: &[],
+    cluster_name_key: "",
     topics: &[],
     group: None,
-    protocol: None,
+    protocol_version: None,
     for_kafka_4: &[],
-    ignored: &[],
-    renamed: &[],
-    changes: &[],
+    ignored_login_keys: &[],
+    renamed_variables: &[],
+    value_rewrites: &[],
     main_keys: &[],
-    unread: &[],
+    ineffective_keys: &[],
 };
 
 /// The name of Spring Boot applications.
@@ -273,82 +330,12 @@ pub const CONDUKTOR: &str = conduktor::PROGRAM.name;
 /// The name of the OpenTelemetry Collector.
 pub const COLLECTOR: &str = open_telemetry::PROGRAM.name;
 
-impl KnownProgram {
-    /// Returns `true` if `name` is exactly one of the program's image names.
-    pub fn has_image(&self, name: &str) -> bool {
-        self.images.contains(&name)
-    }
-
-    /// Returns `true` if the value of `key` is a whole property file.
-    // RENAME holds_property_file
-    pub fn is_packed(&self, key: &str) -> bool {
-        self.packed.iter().any(|pattern| base(pattern, key).is_some())
-    }
-
-    /// Returns `true` if `name` has the extension of a configuration file, and the default paths of such files are known.
-    fn has_file(&self, name: &str) -> bool {
-        !self.files.is_empty() && self.formats.iter().any(|format| name.ends_with(format))
-    }
-
-    /// Returns the key that the variable `name` sets.
-    // RENAME key_for_variable
-    pub fn key(&self, name: &str) -> Option<String> {
-        if !self.variables.iter().any(|(variable, _)| may_fit(variable, name)) {
-            return None;
-        }
-        if let Some((_, key)) = self.exact_variables().find(|(variable, _)| *variable == name) {
-            return Some(key.to_owned());
-        }
-
-        let (prefix, key_prefix) = self.variable_prefixes().find(|(prefix, _)| name.starts_with(prefix))?;
-        let rest = variables::without_index(name).get(prefix.len()..).filter(|rest| !rest.is_empty())?;
-        let key = format!("{key_prefix}{}", to_dotted_key(rest));
-        // In Debezium's image, `CONNECT_GROUP_ID` has no effect, because the start script sets `group.id` from `GROUP_ID`.
-        let is_overridden = self.exact_variable_for(&key).is_some();
-        (!is_overridden).then_some(key)
-    }
-
-    /// Returns the variable or option that sets `key`, for messages. Returns the key itself if there is neither.
-    // RENAME variable_for_key
-    pub fn variable(&self, key: &str) -> String {
-        // For a key inside a packed property file: `sasl.mechanism in KAFKA_PROPERTIES`.
-        for (dot, _) in key.match_indices('.') {
-            let (outer, inner) = key.split_at(dot);
-            if self.is_packed(outer) {
-                return format!("{} in {}", inner.trim_start_matches('.'), self.variable(outer));
-            }
-        }
-        if let Some(variable) = self.exact_variable_for(key) {
-            return variable.to_owned();
-        }
-        for (prefix, key_prefix) in self.variable_prefixes() {
-            if let Some(rest) = key.strip_prefix(key_prefix) {
-                return format!("{prefix}{}", rest.replace(['.', '-'], "_").to_uppercase());
-            }
-        }
-        if self.takes_options { format!("--{key}") } else { key.to_owned() }
-    }
-
-    /// Returns the entries of `variables` that map one variable to one key.
-    fn exact_variables(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        self.variables.iter().copied().filter(|(variable, _)| !variable.ends_with('_'))
-    }
-
-    /// Returns the entries of `variables` that map a prefix of variables to a prefix of keys.
-    fn variable_prefixes(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        self.variables.iter().copied().filter(|(variable, _)| variable.ends_with('_'))
-    }
-
-    fn exact_variable_for(&self, key: &str) -> Option<&'static str> {
-        self.exact_variables().find(|(_, mapped)| *mapped == key).map(|(variable, _)| variable)
-    }
-}
-
 /// Converts a variable name to a key: `GROUP_ID` becomes `group.id`. Two underscores stand for an underscore, and three for a dash.
 fn to_dotted_key(name: &str) -> String {
     if !name.contains("__") {
         return name.to_lowercase().replace('_', ".");
     }
+    // NUL protects the escaped underscores while the single ones become dots.
     name.to_lowercase().replace("___", "-").replace("__", "\0").replace('_', ".").replace('\0', "_")
 }
 
@@ -366,9 +353,9 @@ mod tests {
             (&redpanda_console::PROGRAM, "KAFKA_SASL_ENABLED", Some("kafka.sasl.enabled")),
             (&schema_registry::PROGRAM, "HOME", None),
         ] {
-            assert_eq!(program.key(variable).as_deref(), key, "{variable}");
+            assert_eq!(program.key_for_variable(variable).as_deref(), key, "{variable}");
             if let Some(key) = key {
-                assert_eq!(program.variable(key), variable);
+                assert_eq!(program.variable_for_key(key), variable);
             }
         }
     }

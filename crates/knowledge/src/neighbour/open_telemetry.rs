@@ -1,17 +1,17 @@
 //! The OpenTelemetry Collector (open-telemetry/opentelemetry-collector-contrib `internal/kafka`).
 
-use super::login::OwnLoginKeys;
-use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN};
+use super::login::{NO_DEFAULT, NO_SWITCH, OwnLoginKeys};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
 const fn component(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::own(
+    ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            switch: "",
+            sasl_switch: NO_SWITCH,
             user: "auth.sasl.username",
             password: "auth.sasl.password",
-            mechanism: ("auth.sasl.mechanism", ""),
-            tls_switch: "",
+            mechanism: ("auth.sasl.mechanism", NO_DEFAULT),
+            tls_switch: NO_SWITCH,
             tls: &["tls.", "auth.tls."],
         },
     )
@@ -20,7 +20,7 @@ const fn component(servers: &'static str) -> ProgramConnection {
 /// The contrib distribution, which has all components.
 pub(crate) const CONTRIB: KnownProgram = KnownProgram {
     images: &["opentelemetry-collector-contrib"],
-    files: &["/etc/otelcol-contrib/config.yaml"],
+    config_paths: &["/etc/otelcol-contrib/config.yaml"],
     ..PROGRAM
 };
 
@@ -28,18 +28,18 @@ pub(crate) const CONTRIB: KnownProgram = KnownProgram {
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "OpenTelemetry Collector",
     images: &["opentelemetry-collector"],
-    formats: &[".yaml", ".yml"],
-    files: &["/etc/otelcol/config.yaml"],
+    file_extensions: &[".yaml", ".yml"],
+    config_paths: &["/etc/otelcol/config.yaml"],
     // The client library is franz-go, or sarama in older releases.
     scheme: SchemeHandling::Invalid,
     // See `pkg/kgo/client.go` in franz-go.
-    adds_port: true,
+    has_default_port: true,
     connections: &[component("receivers.*.brokers"), component("exporters.*.brokers")],
-    protocol: Some(ProtocolVersionKey {
+    protocol_version: Some(ProtocolVersionKey {
         keys: &["protocol_version"],
-        lowest: &[0, 11],
+        lowest_supported: &[0, 11],
         default: None,
         example: "protocol_version: 2.1.0",
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,6 +1,6 @@
 //! Recognises a known program by its image, its keys or its variables.
 
-use super::key_pattern::{base, fits};
+use super::key_pattern::{ARROW, matched_prefix, matches};
 use super::{KnownProgram, PROGRAMS, ProgramConnection, PropertiesParser};
 use crate::image::reference::ImageReference;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -8,8 +8,8 @@ use kraftlint_reading::source::path;
 use std::sync::LazyLock;
 
 struct ProgramImage {
-    /// The namespace that the image must have; empty if any will do.
-    namespace: &'static str,
+    /// The namespace that the image must have, if any.
+    namespace: Option<&'static str>,
     program: &'static KnownProgram,
 }
 
@@ -18,7 +18,7 @@ static IMAGES_BY_NAME: LazyLock<HashMap<&str, Vec<ProgramImage>>> = LazyLock::ne
     let mut by_name: HashMap<_, Vec<_>> = HashMap::default();
     for program in PROGRAMS {
         for image in program.images {
-            let namespace = path::parent(image);
+            let namespace = Some(path::parent(image)).filter(|namespace| !namespace.is_empty());
             by_name.entry(path::file_name(image)).or_default().push(ProgramImage { namespace, program });
         }
     }
@@ -29,9 +29,10 @@ static IMAGES_BY_NAME: LazyLock<HashMap<&str, Vec<ProgramImage>>> = LazyLock::ne
 pub fn of_image(reference: &str) -> Option<&'static KnownProgram> {
     let image = ImageReference::parse(reference);
     let candidates = IMAGES_BY_NAME.get(without_release(image.name))?;
-    let known =
-        candidates.iter().find(|known| known.namespace.is_empty() || known.namespace == image.space)?;
-    Some(known.program)
+    let matching = candidates
+        .iter()
+        .find(|candidate| candidate.namespace.is_none_or(|namespace| namespace == image.namespace))?;
+    Some(matching.program)
 }
 
 /// Removes a release from the end of an image name: `cmak-3.0.0.5` becomes `cmak`.
@@ -44,15 +45,16 @@ fn without_release(name: &str) -> &str {
 
 /// Returns the program that a property file with these keys is for.
 pub fn of_keys(keys: &[&str]) -> Option<&'static KnownProgram> {
-    // Fast path: the first two bytes rule out most patterns.
+    // Fast path: the first two bytes rule out most patterns, apart from `ARROW`, which matches anywhere in a key.
     let starts = HashSet::from_iter(keys.iter().map(|key| key.as_bytes().first_chunk::<2>()));
-    let has = |pattern: &&str| {
-        (*pattern == "->" || starts.contains(&pattern.as_bytes().first_chunk()))
-            && keys.iter().any(|key| fits(key, pattern))
+    let matches_any_key = |pattern: &&str| {
+        (*pattern == ARROW || starts.contains(&pattern.as_bytes().first_chunk()))
+            && keys.iter().any(|key| matches(key, pattern))
     };
-    PROGRAMS
-        .into_iter()
-        .find(|program| program.identifying_keys.iter().any(has) && !program.excluding_keys.iter().any(has))
+    PROGRAMS.into_iter().find(|program| {
+        program.identifying_keys.iter().any(matches_any_key)
+            && !program.excluding_keys.iter().any(matches_any_key)
+    })
 }
 
 /// Returns `true` if a YAML file with the top-level key `top` may configure an application framework, such as Spring Boot.
@@ -64,23 +66,25 @@ pub fn may_be_for_framework(top: &str) -> bool {
 }
 
 /// Returns `true` if a file with this name and text may configure a known program. Unlike [`of_servers`], it needs no parsing.
-// RENAME may_configure_program
-pub fn may_read(file: &str, text: &str) -> bool {
+pub fn may_configure_program(file: &str, text: &str) -> bool {
     // The first segment of a key occurs literally in YAML and TOML, but a `.conf` file may spell it differently.
     let may_have_servers = |connection: &ProgramConnection| {
         file.ends_with(".conf")
-            || connection.servers.split('.').next().is_some_and(|segment| text.contains(segment))
+            || connection.servers_key.split('.').next().is_some_and(|segment| text.contains(segment))
     };
     PROGRAMS
         .into_iter()
-        .any(|program| program.has_file(file) && program.connections.iter().any(may_have_servers))
+        .any(|program| program.may_read_file(file) && program.connections.iter().any(may_have_servers))
 }
 
 /// Returns the program that a configuration file is for, judging by its format and by the key with the bootstrap servers.
 pub fn of_servers(file: &str, keys: &[&str]) -> Option<&'static KnownProgram> {
-    let has_servers =
-        |connection: &ProgramConnection| keys.iter().any(|key| base(connection.servers, key).is_some());
-    PROGRAMS.into_iter().find(|program| program.has_file(file) && program.connections.iter().any(has_servers))
+    let has_servers = |connection: &ProgramConnection| {
+        keys.iter().any(|key| matched_prefix(connection.servers_key, key).is_some())
+    };
+    PROGRAMS
+        .into_iter()
+        .find(|program| program.may_read_file(file) && program.connections.iter().any(has_servers))
 }
 
 /// Returns the first program that one of the variable `names` identifies.

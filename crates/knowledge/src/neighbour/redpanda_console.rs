@@ -3,9 +3,10 @@
 
 use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
+use super::table::{maps_prefix, sets_key, unread};
 use super::{
-    KnownProgram, ProgramConnection, RenamedVariables, RequiredVariables, SchemeHandling, UNKNOWN,
-    ValueRewrite, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, RenamedVariables, RequiredVariables, SchemeHandling,
+    ValueRewrite, require_one_of,
 };
 
 /// Variables that release 3 no longer reads, because it moved their settings (see its `CHANGELOG.md`).
@@ -21,18 +22,18 @@ const fn added_in_3(from: &'static str, to: &'static str) -> RenamedVariables {
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Redpanda Console",
     images: &["redpandadata/console", "vectorized/console", "kowl"],
-    variables: &[("KAFKA_", "kafka."), ("CONFIG_FILEPATH", "config.filepath")],
-    formats: &[".yaml", ".yml"],
+    variables: &[maps_prefix("KAFKA_", "kafka."), sets_key("CONFIG_FILEPATH", "config.filepath")],
+    file_extensions: &[".yaml", ".yml"],
     // The examples in Redpanda's documentation write this variable to a file.
     file_variables: &["CONSOLE_CONFIG_FILE"],
     // The client library is franz-go.
     scheme: SchemeHandling::Invalid,
     // See `pkg/kgo/client.go` in franz-go.
-    adds_port: true,
-    connections: &[ProgramConnection::own(
+    has_default_port: true,
+    connections: &[ProgramConnection::with_own_keys(
         "kafka.brokers",
         OwnLoginKeys {
-            switch: "kafka.sasl.enabled",
+            sasl_switch: "kafka.sasl.enabled",
             user: "kafka.sasl.username",
             password: "kafka.sasl.password",
             mechanism: ("kafka.sasl.mechanism", "PLAIN"),
@@ -40,21 +41,21 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
             tls: &["kafka.tls.cafilepath", "kafka.tls.certfilepath", "kafka.tls.keyfilepath"],
         },
     )],
-    demands: &[RequiredVariables { or_file: "config.filepath", ..demand(&["KAFKA_BROKERS"]) }],
-    renamed: &[
+    required_variables: &[RequiredVariables {
+        alternative_key: "config.filepath",
+        ..require_one_of(&["KAFKA_BROKERS"])
+    }],
+    renamed_variables: &[
         removed_in_3("KAFKA_SCHEMAREGISTRY_", "SCHEMAREGISTRY_"),
         removed_in_3("CONNECT_", "KAFKACONNECT_"),
         added_in_3("SCHEMAREGISTRY_", "KAFKA_SCHEMAREGISTRY_"),
         added_in_3("KAFKACONNECT_", "CONNECT_"),
     ],
-    changes: &[ValueRewrite::CommaMakesList],
-    unread: &[(
-        "kafka.bootstrapservers",
-        "kafka.brokers",
-        "The console fails to start if its file has an unknown key.",
-    )],
-    ..UNKNOWN
+    value_rewrites: &[ValueRewrite::CommaMakesList],
+    ineffective_keys: &[unread("kafka.bootstrapservers")
+        .use_instead_because("kafka.brokers", "The console fails to start if its file has an unknown key.")],
+    ..DEFAULTS
 };
 
 pub(crate) const KMINION: KnownProgram =
-    KnownProgram { name: "kminion", images: &["kminion"], renamed: &[], ..PROGRAM };
+    KnownProgram { name: "kminion", images: &["kminion"], renamed_variables: &[], ..PROGRAM };

@@ -21,8 +21,7 @@ impl ReleaseRange {
     }
 
     /// Returns whether the range contains a release, or `None` if its `numbers` are too imprecise: `7` may or may not be before 7.4.
-    // RENAME contains
-    pub fn has(self, numbers: &[u32]) -> Option<bool> {
+    pub fn contains(self, numbers: &[u32]) -> Option<bool> {
         let is_from_start = if self.from.is_empty() { Some(true) } else { is_since(numbers, self.from) };
         let is_before_end = if self.before.is_empty() {
             Some(true)
@@ -44,8 +43,13 @@ pub fn is_since(numbers: &[u32], from: &[u32]) -> Option<bool> {
             return Some(number > bound);
         }
     }
-    let rest = from.get(numbers.len()..).unwrap_or_default();
-    (rest.iter().all(|n| *n == 0) && !numbers.is_empty()).then_some(true)
+
+    // The shared numbers are equal. Every 7.x is 7.0 or later, but need not be 7.4 or later.
+    let rest_of_bound = from.get(numbers.len()..).unwrap_or_default();
+    if numbers.is_empty() || rest_of_bound.iter().any(|number| *number != 0) {
+        return None;
+    }
+    Some(true)
 }
 
 #[cfg(test)]
@@ -55,11 +59,11 @@ mod tests {
     #[test]
     fn compares_releases() {
         let before_8 = ReleaseRange::before(&[8]);
-        assert_eq!(before_8.has(&[7, 9, 1]), Some(true));
-        assert_eq!(before_8.has(&[8, 0, 0]), Some(false));
-        assert_eq!(before_8.has(&[]), None);
-        assert_eq!(ReleaseRange::ALL.has(&[]), Some(true));
-        assert_eq!(ReleaseRange::since(&[7, 4]).has(&[7]), None);
+        assert_eq!(before_8.contains(&[7, 9, 1]), Some(true));
+        assert_eq!(before_8.contains(&[8, 0, 0]), Some(false));
+        assert_eq!(before_8.contains(&[]), None);
+        assert_eq!(ReleaseRange::ALL.contains(&[]), Some(true));
+        assert_eq!(ReleaseRange::since(&[7, 4]).contains(&[7]), None);
         assert_eq!(is_since(&[0, 11], &[0, 11, 0, 0]), Some(true));
         assert_eq!(is_since(&[0, 10, 2, 0], &[0, 11]), Some(false));
     }

@@ -1,19 +1,22 @@
 //! Confluent's Schema Registry (confluentinc/schema-registry, confluentinc/schema-registry-images).
 
-use super::clients::all;
+use super::clients::all_clients;
+use super::facts::EVERY_VALUE;
 use super::release::ReleaseRange;
+use super::table::{NO_PREFIX, maps_prefix, sets_key, unread, with_default};
 use super::{
-    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RefusedSetting, RequiredVariables,
-    SchemeHandling, TopicCreationTime, UNKNOWN, WithoutVariable, WorkerGroup, ZooKeeper, demand,
+    DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RefusedSetting,
+    RequiredVariables, SchemeHandling, TopicCreationTime, WithoutVariable, WorkerGroup, ZooKeeper,
+    require_one_of,
 };
 
 const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
     key: Some("kafkastore.connection.url"),
-    unless_secured: None,
+    exempting_protocol_key: None,
     releases: ReleaseRange::before(&[8]),
     is_content_with_any: true,
     effect: "The container waits 40 seconds for ZooKeeper, then exits.",
-    instead: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
+    remedy: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
 };
 
 /// Schema Registry in Confluent's image, or configured with a property file.
@@ -23,25 +26,25 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     identifying_variables: &["SCHEMA_REGISTRY_KAFKASTORE_"],
     identifying_keys: &["kafkastore.", "schema.registry.group.id"],
     parser: PropertiesParser::Java,
-    clients: &[all("kafkastore.")],
-    variables: &[("SCHEMA_REGISTRY_", "")],
-    java_options: "SCHEMA_REGISTRY_OPTS",
+    clients: &[all_clients("kafkastore.")],
+    variables: &[maps_prefix("SCHEMA_REGISTRY_", NO_PREFIX)],
+    java_options_variable: "SCHEMA_REGISTRY_OPTS",
     web_port: Some(8081),
     scheme: SchemeHandling::MustMatch,
-    connections: &[ProgramConnection::kafka("kafkastore.bootstrap.servers", &["kafkastore."])],
-    demands: &[
-        demand(&["SCHEMA_REGISTRY_HOST_NAME"]),
-        demand(&[
+    connections: &[ProgramConnection::with_kafka_keys("kafkastore.bootstrap.servers", &["kafkastore."])],
+    required_variables: &[
+        require_one_of(&["SCHEMA_REGISTRY_HOST_NAME"]),
+        require_one_of(&[
             "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS",
             "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",
         ]),
     ],
-    refusals: &[RefusedSetting {
+    refused_settings: &[RefusedSetting {
         key: "port",
-        values: &[],
+        values: EVERY_VALUE,
         releases: ReleaseRange::ALL,
-        says: "PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead",
-        instead: "Remove it, and set SCHEMA_REGISTRY_LISTENERS to http://0.0.0.0:8081.",
+        error_message: "PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead",
+        remedy: "Remove it, and set SCHEMA_REGISTRY_LISTENERS to http://0.0.0.0:8081.",
     }],
     // See `KafkaStore.createSchemaTopic`.
     topics: &[ProgramTopic {
@@ -49,12 +52,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         key: "kafkastore.topic.replication.factor",
         default: Some(3),
     }],
-    ignored: &[("security.protocol", "kafkastore.security.protocol")],
-    zookeeper: &[
+    ignored_login_keys: &[unread("security.protocol").use_instead("kafkastore.security.protocol")],
+    needs_zookeeper: &[
         LOOKS_FOR_ZOOKEEPER,
         ZooKeeper {
             // With `PLAINTEXT`, the image's startup check ignores the bootstrap servers.
-            unless_secured: Some("kafkastore.security.protocol"),
+            exempting_protocol_key: Some("kafkastore.security.protocol"),
             releases: ReleaseRange::since(&[8]),
             is_content_with_any: false,
             effect: "The container exits immediately with `Bootstrap servers should be provided`.",
@@ -62,16 +65,16 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         },
     ],
     group: Some(WorkerGroup {
-        what: "one Schema Registry",
-        id: ("schema.registry.group.id", Some("schema-registry")),
-        topics: &[("kafkastore.topic", Some("_schemas"))],
-        host: "host.name",
-        unreachable: "New schemas can only be registered on the leader: the others fail with `Error while \
+        description: "one Schema Registry",
+        id: with_default("schema.registry.group.id", "schema-registry"),
+        topics: &[with_default("kafkastore.topic", "_schemas")],
+        advertised_host_key: "host.name",
+        unreachable_effect: "New schemas can only be registered on the leader: the others fail with `Error while \
              forwarding register schema request to the leader`.",
-        plugins: &[],
-        differs: &[],
+        plugin_folders: &[],
+        distinguishing_keys: &[],
     }),
-    ..UNKNOWN
+    ..DEFAULTS
 };
 
 /// Bitnami's image (bitnami/containers `libschemaregistry.sh`), which reads a few variables of its own and no others.
@@ -79,19 +82,19 @@ pub(crate) const BITNAMI: KnownProgram = KnownProgram {
     name: "Bitnami's Schema Registry",
     images: &["bitnami/schema-registry", "bitnamilegacy/schema-registry"],
     variables: &[
-        ("SCHEMA_REGISTRY_KAFKA_BROKERS", "kafkastore.bootstrap.servers"),
-        ("SCHEMA_REGISTRY_LISTENERS", "listeners"),
+        sets_key("SCHEMA_REGISTRY_KAFKA_BROKERS", "kafkastore.bootstrap.servers"),
+        sets_key("SCHEMA_REGISTRY_LISTENERS", "listeners"),
     ],
-    formats: &[".properties"],
-    files: &["/bitnami/schema-registry/etc/schema-registry/schema-registry.properties"],
+    file_extensions: &[".properties"],
+    config_paths: &["/bitnami/schema-registry/etc/schema-registry/schema-registry.properties"],
     web_port: Some(8081),
     // The scheme of the address selects the security protocol.
     scheme: SchemeHandling::Unknown,
-    connections: &[ProgramConnection::elsewhere("kafkastore.bootstrap.servers", &["kafkastore."])],
-    demands: &[RequiredVariables {
-        or_file: "kafkastore.bootstrap.servers",
-        without: WithoutVariable::Asks("localhost:9092"),
-        ..demand(&["SCHEMA_REGISTRY_KAFKA_BROKERS"])
+    connections: &[ProgramConnection::with_opaque_login("kafkastore.bootstrap.servers", &["kafkastore."])],
+    required_variables: &[RequiredVariables {
+        alternative_key: "kafkastore.bootstrap.servers",
+        if_missing: WithoutVariable::Asks("localhost:9092"),
+        ..require_one_of(&["SCHEMA_REGISTRY_KAFKA_BROKERS"])
     }],
-    ..UNKNOWN
+    ..DEFAULTS
 };

@@ -1,10 +1,11 @@
 //! Spring Boot applications (spring-projects/spring-boot `KafkaProperties`).
 
-use super::clients::{admin, all, consumer, producer, renamed};
-use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
+use super::clients::{admin, all_clients, consumer, producer, with_spring_names};
+use super::table::{maps_prefix, unread};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime};
 
 const fn common_connection(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::kafka(servers, &["spring.kafka.", "spring.kafka.properties."])
+    ProgramConnection::with_kafka_keys(servers, &["spring.kafka.", "spring.kafka.properties."])
 }
 
 const fn consumer_connection(servers: &'static str) -> ProgramConnection {
@@ -14,7 +15,7 @@ const fn consumer_connection(servers: &'static str) -> ProgramConnection {
         "spring.kafka.consumer.",
         "spring.kafka.consumer.properties.",
     ];
-    ProgramConnection::kafka(servers, PREFIXES)
+    ProgramConnection::with_kafka_keys(servers, PREFIXES)
 }
 
 const fn producer_connection(servers: &'static str) -> ProgramConnection {
@@ -24,31 +25,31 @@ const fn producer_connection(servers: &'static str) -> ProgramConnection {
         "spring.kafka.producer.",
         "spring.kafka.producer.properties.",
     ];
-    ProgramConnection::kafka(servers, PREFIXES)
+    ProgramConnection::with_kafka_keys(servers, PREFIXES)
 }
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "a Spring application",
-    carries_data: true,
+    produces_user_messages: true,
     identifying_variables: &["SPRING_KAFKA_"],
     identifying_keys: &["spring.", "server.port", "server.servlet.", "management.", "logging.level."],
     parser: PropertiesParser::Framework,
     // In the order in which `KafkaProperties` merges them.
     clients: &[
-        renamed(all("spring.kafka.")),
-        all("spring.kafka.properties."),
-        renamed(producer("spring.kafka.producer.")),
+        with_spring_names(all_clients("spring.kafka.")),
+        all_clients("spring.kafka.properties."),
+        with_spring_names(producer("spring.kafka.producer.")),
         producer("spring.kafka.producer.properties."),
-        renamed(consumer("spring.kafka.consumer.")),
+        with_spring_names(consumer("spring.kafka.consumer.")),
         consumer("spring.kafka.consumer.properties."),
-        renamed(admin("spring.kafka.admin.")),
+        with_spring_names(admin("spring.kafka.admin.")),
         admin("spring.kafka.admin.properties."),
         // Spring Cloud Stream, `KafkaBinderConfigurationProperties`.
-        all("spring.cloud.stream.kafka.binder.configuration."),
+        all_clients("spring.cloud.stream.kafka.binder.configuration."),
         producer("spring.cloud.stream.kafka.binder.producer-properties."),
         consumer("spring.cloud.stream.kafka.binder.consumer-properties."),
     ],
-    variables: &[("SPRING_KAFKA_", "spring.kafka.")],
+    variables: &[maps_prefix("SPRING_KAFKA_", "spring.kafka.")],
     connections: &[
         common_connection("spring.kafka.bootstrap-servers"),
         common_connection("spring.kafka.bootstrap.servers"),
@@ -57,7 +58,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         consumer_connection("spring.kafka.consumer.bootstrap.servers"),
         producer_connection("spring.kafka.producer.bootstrap-servers"),
         producer_connection("spring.kafka.producer.bootstrap.servers"),
-        ProgramConnection::kafka(
+        ProgramConnection::with_kafka_keys(
             "spring.cloud.stream.kafka.binder.brokers",
             &["spring.kafka.", "spring.kafka.properties.", "spring.cloud.stream.kafka.binder.configuration."],
         ),
@@ -86,6 +87,6 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         "spring.kafka.producer.key-serializer",
         "spring.kafka.producer.value-serializer",
     ],
-    ignored: &[("spring.kafka.sasl.", "spring.kafka.properties.sasl.")],
-    ..UNKNOWN
+    ignored_login_keys: &[unread("spring.kafka.sasl.").use_instead("spring.kafka.properties.sasl.")],
+    ..DEFAULTS
 };

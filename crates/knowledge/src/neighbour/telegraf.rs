@@ -1,18 +1,18 @@
 //! Telegraf's plugins for Kafka (influxdata/telegraf `plugins/common/kafka`).
 
-use super::login::OwnLoginKeys;
+use super::login::{NO_SWITCH, OwnLoginKeys};
 use super::release::ReleaseRange;
-use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
 const fn plugin(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::own(
+    ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            switch: "",
+            sasl_switch: NO_SWITCH,
             user: "sasl_username",
             password: "sasl_password",
             mechanism: ("sasl_mechanism", "PLAIN"),
-            tls_switch: "",
+            tls_switch: NO_SWITCH,
             tls: &["enable_tls", "tls_ca", "tls_cert", "tls_key", "tls_server_name", "insecure_skip_verify"],
         },
     )
@@ -21,18 +21,18 @@ const fn plugin(servers: &'static str) -> ProgramConnection {
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Telegraf",
     images: &["telegraf"],
-    formats: &[".conf"],
-    files: &["/etc/telegraf/telegraf.conf"],
+    file_extensions: &[".conf"],
+    config_paths: &["/etc/telegraf/telegraf.conf"],
     // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[plugin("inputs.kafka_consumer.*.brokers"), plugin("outputs.kafka.*.brokers")],
-    protocol: Some(ProtocolVersionKey {
+    protocol_version: Some(ProtocolVersionKey {
         keys: &["version", "kafka_version"],
-        lowest: &[0, 11],
+        lowest_supported: &[0, 11],
         default: Some(("0.10.2.0", ReleaseRange::ALL)),
         example: "version = \"2.8.0\"",
     }),
     // Older releases join consumer groups with requests that Kafka 4 no longer supports, whatever `version` is set to.
     for_kafka_4: &[1, 29],
-    ..UNKNOWN
+    ..DEFAULTS
 };

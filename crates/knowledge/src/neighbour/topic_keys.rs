@@ -51,9 +51,11 @@ impl TopicKey<'_> {
             return Some(TopicKey::Channel(channel));
         }
 
+        // This splits a camel-case name such as `outputTopic` into words.
         let key = key.replace("Topic", ".topic").to_ascii_lowercase();
         let words = Vec::from_iter(key.split(['.', '-', '_']).filter(|word| !word.is_empty()));
         match words.as_slice() {
+            // Spring Kafka, Spring Cloud Stream, MicroProfile and Logstash.
             ["spring", "kafka", "template", "default", "topic"]
             | ["spring", "kafka", "template", "defaulttopic"]
             | ["spring", "cloud", "stream", "bindings", .., "out", _, "destination"]

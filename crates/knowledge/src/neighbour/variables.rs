@@ -29,18 +29,17 @@ const SERVERS_SUFFIXES: [&str; 11] = [
 ];
 
 /// Lowercases a key or variable and removes `.`, `-` and `_`, to compare names as Spring's relaxed binding does.
-// RENAME relaxed_name
-pub fn bare(name: &str) -> String {
-    let mut bare = name.to_lowercase().into_bytes();
-    bare.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
-    String::from_utf8(bare).unwrap_or_default()
+pub fn relaxed_name(name: &str) -> String {
+    let mut bytes = name.to_lowercase().into_bytes();
+    bytes.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
+    String::from_utf8(bytes).unwrap_or_default()
 }
 
 /// Returns `true` if the key or variable may limit the size of a producer's messages.
 ///
 /// Applications build their own names around the keys of Kafka, librdkafka and Sarama, such as `APP_MAX_REQUEST_SIZE_MB`.
 pub fn is_message_size_limit(name: &str) -> bool {
-    let name = bare(name);
+    let name = relaxed_name(name);
     ["maxrequestsize", "messagemaxbytes", "maxmessagebytes"].iter().any(|key| name.contains(key))
 }
 
@@ -65,10 +64,9 @@ pub fn without_index(name: &str) -> &str {
 /// Returns `true` if the variable or key `name` may contain bootstrap servers.
 ///
 /// Case is ignored, and `_`, `-` and `.` are equivalent, as in Spring's relaxed binding, kafka-ui and Conduktor.
-// RENAME may_hold_servers
-pub fn names_servers(name: &str) -> bool {
+pub fn may_hold_servers(name: &str) -> bool {
     let name = without_index(name);
-    // Fast path: the last letter rules out nearly all variables.
+    // Fast path: each of `SERVERS_SUFFIXES` ends with one of these letters.
     if !name.ends_with(['S', 's', 'T', 't', 'I', 'i']) {
         return false;
     }
@@ -78,15 +76,16 @@ pub fn names_servers(name: &str) -> bool {
 }
 
 /// Returns `true` if the program that reads the variable or key `name` uses port 9092 for an address without a port.
-// RENAME has_default_port
-pub fn adds_port(name: &str) -> bool {
+///
+/// Spring Cloud Stream does so, in both `…_KAFKA_BINDER_BROKERS` and `…_KAFKA_STREAMS_BINDER_BROKERS`.
+pub fn has_default_port(name: &str) -> bool {
     to_variable_name(without_index(name)).replace("_STREAMS_", "_").ends_with(BINDER_SUFFIX)
 }
 
-/// Like [`names_servers`], for an option with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.
+/// Like [`may_hold_servers`], for an option with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.
 pub fn is_servers_option(word: &str) -> bool {
     let name = word.strip_prefix("--").and_then(|option| option.split('=').next());
-    name.is_some_and(|name| name == "brokers" || names_servers(name))
+    name.is_some_and(|name| name == "brokers" || may_hold_servers(name))
 }
 
 /// Spells a name as an environment variable: `kafka.bootstrap-servers` becomes `KAFKA_BOOTSTRAP_SERVERS`.
@@ -112,10 +111,10 @@ mod tests {
             "KAFKA_BROKERCONNECT",
             "SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS",
         ] {
-            assert!(names_servers(name), "{name}");
+            assert!(may_hold_servers(name), "{name}");
         }
         for name in ["KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "BROKERS", "KAFKA_HEAP_OPTS", "SERVERS"] {
-            assert!(!names_servers(name), "{name}");
+            assert!(!may_hold_servers(name), "{name}");
         }
     }
 }

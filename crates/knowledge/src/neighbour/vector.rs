@@ -1,13 +1,13 @@
 //! Vector's source and sink for Kafka (vectordotdev/vector `src/kafka.rs`).
 
 use super::login::OwnLoginKeys;
-use super::{KnownProgram, ProgramConnection, SchemeHandling, UNKNOWN, ValueRewrite};
+use super::{DEFAULTS, KnownProgram, ProgramConnection, SchemeHandling, ValueRewrite};
 
 const fn component(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::own(
+    ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            switch: "sasl.enabled",
+            sasl_switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
             mechanism: ("sasl.mechanism", "GSSAPI"),
@@ -20,11 +20,11 @@ const fn component(servers: &'static str) -> ProgramConnection {
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Vector",
     images: &["timberio/vector"],
-    formats: &[".toml", ".yaml", ".yml"],
-    files: &["/etc/vector/vector.toml", "/etc/vector/vector.yaml", "/etc/vector/vector.yml"],
+    file_extensions: &[".toml", ".yaml", ".yml"],
+    config_paths: &["/etc/vector/vector.toml", "/etc/vector/vector.yaml", "/etc/vector/vector.yml"],
     // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
     connections: &[component("sources.*.bootstrap_servers"), component("sinks.*.bootstrap_servers")],
-    changes: &[ValueRewrite::DollarInFile],
-    ..UNKNOWN
+    value_rewrites: &[ValueRewrite::DollarInFile],
+    ..DEFAULTS
 };

@@ -18,8 +18,7 @@ pub struct ToolOption {
     pub letter: char,
     pub takes_value: bool,
     /// Whether the option belongs to the tool's mutually exclusive group.
-    // RENAME is_exclusive
-    pub excludes: bool,
+    pub is_exclusive: bool,
 }
 
 /// The options of a tool.
@@ -28,8 +27,7 @@ pub struct ToolGrammar {
     /// The accepted options. Parsing ends at the one named `help`.
     pub options: &'static [&'static ToolOption],
     /// `@FILE` is replaced with the lines of that file.
-    // RENAME expands_argument_files
-    pub files: bool,
+    pub expands_argument_files: bool,
 }
 
 /// An option on the command line.
@@ -42,8 +40,7 @@ pub struct GivenOption {
     /// Always `Some` if the option takes a value.
     pub value: Option<Text>,
     /// The value is the output of `kafka-storage random-uuid`.
-    // RENAME is_random_uuid
-    pub random: bool,
+    pub is_random_uuid: bool,
     /// From the option to its value.
     pub span: Span,
 }
@@ -56,6 +53,7 @@ pub enum ParsedArguments {
     /// `--help`, before any error.
     Help,
     /// There is an unknown word where an option could be.
+    // RENAME Undetermined
     Open,
 }
 
@@ -82,7 +80,7 @@ pub enum UsageError {
 enum Stop {
     Help,
     /// The rest of the command line depends on something unknown.
-    Open,
+    Undetermined,
     Error(Text, UsageError),
 }
 
@@ -100,20 +98,20 @@ struct OptionGroup<'w> {
 }
 
 impl ToolGrammar {
-    /// Parses `words`.
+    /// Parses the arguments in `words`.
     ///
     /// # Errors
-    /// The word that the tool stops at, and why.
+    /// Returns the first word that the tool rejects, and the reason.
     pub fn read(&self, words: &[ShellWord]) -> Result<ParsedArguments, (Text, UsageError)> {
-        match self.given_options(words) {
+        match self.parse_options(words) {
             Ok(given) => Ok(ParsedArguments::Given(given)),
             Err(Stop::Help) => Ok(ParsedArguments::Help),
-            Err(Stop::Open) => Ok(ParsedArguments::Open),
+            Err(Stop::Undetermined) => Ok(ParsedArguments::Open),
             Err(Stop::Error(word, error)) => Err((word, error)),
         }
     }
 
-    fn given_options(&self, words: &[ShellWord]) -> Result<Vec<GivenOption>, Stop> {
+    fn parse_options(&self, words: &[ShellWord]) -> Result<Vec<GivenOption>, Stop> {
         let mut given = Vec::new();
         let mut first_exclusive: Option<&ToolOption> = None;
         let mut is_after_separator = false;
@@ -122,7 +120,7 @@ impl ToolGrammar {
             let text = word.text.as_str();
             // A word with several lines is an unclosed quote: the shell stops before it starts the tool.
             if text.starts_with(HOLE) || text.contains('\n') {
-                return Err(Stop::Open);
+                return Err(Stop::Undetermined);
             }
             self.stop_at_argument_file(word)?;
             if text == "--" && !is_after_separator {
@@ -133,11 +131,14 @@ impl ToolGrammar {
                 return Err(Stop::error(word, UsageError::Stray));
             }
 
-            let group = self.options_in(word)?;
+            let group = self.split_option_group(word)?;
             let last = group.options.len().saturating_sub(1);
             for (index, option) in group.options.into_iter().enumerate() {
-                if option.excludes && **first_exclusive.get_or_insert(option) != *option {
-                    return Err(Stop::error(word, UsageError::Excluded));
+                if option.is_exclusive {
+                    let chosen = *first_exclusive.get_or_insert(option);
+                    if chosen != option {
+                        return Err(Stop::error(word, UsageError::Excluded));
+                    }
                 }
                 let attached_value = if index == last { group.value } else { None };
                 given.push(self.with_value(option, word, attached_value, &mut rest)?);
@@ -147,7 +148,7 @@ impl ToolGrammar {
     }
 
     /// Splits a word that starts with a dash into its options and its value.
-    fn options_in<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
+    fn split_option_group<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
         let text = word.text.as_str();
         let (flag, value) = match word.text.slice().split_once(b'=') {
             Some((flag, value)) => (flag.as_str(), Some(value)),
@@ -156,24 +157,29 @@ impl ToolGrammar {
         match self.resolve(flag) {
             Err(error) => Err(Stop::error(word, error)),
             Ok(Some(option)) => Ok(OptionGroup { options: vec![option], value }),
-            Ok(None) if !text.starts_with("--") => self.short_options_in(word),
-            Ok(None) if flag.has_hole() => Err(Stop::Open),
+            Ok(None) if !text.starts_with("--") => self.split_short_options(word),
+            Ok(None) if flag.has_hole() => Err(Stop::Undetermined),
             Ok(None) => Err(Stop::error(word, UsageError::Unknown)),
         }
     }
 
     /// Reads combined letters such as `-gcFILE`. The first option that takes a value gets the rest of the word.
-    fn short_options_in<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
+    fn split_short_options<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
         let text = word.text.as_str();
         let mut options = Vec::new();
         for (at, letter) in text.char_indices().skip(1) {
             let Some(&option) = self.options.iter().find(|option| option.letter == letter) else {
-                return Err(if letter == HOLE { Stop::Open } else { Stop::error(word, UsageError::Unknown) });
+                return Err(if letter == HOLE {
+                    Stop::Undetermined
+                } else {
+                    Stop::error(word, UsageError::Unknown)
+                });
             };
             options.push(option);
             if option.takes_value {
                 let rest = word.text.slice().range(at + letter.len_utf8()..text.len());
-                return Ok(OptionGroup { options, value: Some(rest).filter(|rest| !rest.is_empty()) });
+                let value = if rest.is_empty() { None } else { Some(rest) };
+                return Ok(OptionGroup { options, value });
             }
             if option.long == "help" {
                 return Err(Stop::Help);
@@ -200,7 +206,7 @@ impl ToolGrammar {
             option: option.long,
             word: word.text.clone(),
             value: attached_value.map(Slice::to_text),
-            random: word.random_uuid,
+            is_random_uuid: word.random_uuid,
             span: word.span,
         };
         if !option.takes_value || given.value.is_some() {
@@ -213,11 +219,11 @@ impl ToolGrammar {
         };
         self.stop_at_argument_file(next)?;
         if next.text.as_str().contains('\n') {
-            return Err(Stop::Open);
+            return Err(Stop::Undetermined);
         }
         Ok(GivenOption {
             value: Some(next.text.clone()),
-            random: next.random_uuid,
+            is_random_uuid: next.random_uuid,
             span: word.span.cover(next.span),
             ..given
         })
@@ -227,10 +233,10 @@ impl ToolGrammar {
     fn stop_at_argument_file(&self, word: &ShellWord) -> Result<(), Stop> {
         let text = word.text.as_str();
         let file = text.trim_start_matches('@');
-        if !self.files || file.len() == text.len() || file.is_empty() {
+        if !self.expands_argument_files || file.len() == text.len() || file.is_empty() {
             return Ok(());
         }
-        Err(if may_exist(file) { Stop::Open } else { Stop::error(word, UsageError::NoFile) })
+        Err(if may_exist(file) { Stop::Undetermined } else { Stop::error(word, UsageError::NoFile) })
     }
 
     /// Returns the option called `flag`, which may be abbreviated if that is unambiguous.
@@ -241,6 +247,7 @@ impl ToolGrammar {
         if let Some(exact) = self.options.iter().find(|option| is_exact(option)) {
             return Ok(Some(exact));
         }
+        // A prefix of both names of one option, such as `-`, is ambiguous too.
         let matching_names = |option: &ToolOption| {
             usize::from(format!("--{}", option.long).starts_with(flag))
                 + usize::from(format!("-{}", option.letter).starts_with(flag))

@@ -5,6 +5,7 @@ const MAX_LENGTH: usize = 256;
 
 /// Evaluates `expression`, looking up names with `variable`. Returns `None` for other operators, unknown names and overflow.
 pub(super) fn evaluate(expression: &str, variable: &dyn Fn(&str) -> Option<i64>) -> Option<i64> {
+    // `++` and `--` change a variable, and must not be read as two signs.
     if expression.len() > MAX_LENGTH || expression.contains("++") || expression.contains("--") {
         return None;
     }
@@ -19,7 +20,8 @@ pub(super) fn number(word: &str) -> Option<i64> {
         return digits.parse().ok();
     }
     let number = word.parse().ok()?;
-    (number == 0 || !word.trim_start_matches(['-', '+']).starts_with('0')).then_some(number)
+    let is_octal = number != 0 && word.trim_start_matches(['-', '+']).starts_with('0');
+    if is_octal { None } else { Some(number) }
 }
 
 /// A recursive descent parser that computes the value as it reads.

@@ -1,18 +1,21 @@
 //! Calls of `docker run` and `podman run`.
 
 use super::Command;
-use super::run_options::{DockerRun, run_options};
-use super::wrapper::{bare, program};
+use super::run_options::{DockerRun, parse_run_arguments};
+use super::wrapper::{program, without_wrappers};
 use kraftlint_reading::text::Text;
 
 /// Returns the first word of a container's command if it is a misplaced option of `docker run`, as in `docker run IMAGE --rm`.
+// RENAME misplaced_run_option
 pub fn late_option(command: &[Text]) -> Option<&Text> {
     let (first, rest) = command.split_first()?;
     let value = rest.first().map_or("", Text::as_str);
     let is_docker_option = match first.as_str() {
         "--rm" | "--network" | "--env-file" | "-it" => true,
+        // A program may have `-e` or `-p` too, so the value must look like Docker's: `-e NAME=value`, `-p 9092:9092`.
         "-e" | "--env" => value.starts_with(|c: char| c.is_ascii_uppercase()) && value.contains('='),
         "-p" => value.split_once(':').is_some_and(|(port, _)| port.parse::<u16>().is_ok()),
+        // `-d` only counts if another option of Docker follows, as in `-d --rm`.
         "-d" => late_option(rest.get(..2).unwrap_or(rest)).is_some(),
         _ => false,
     };
@@ -21,7 +24,7 @@ pub fn late_option(command: &[Text]) -> Option<&Text> {
 
 /// Parses `command` if it is the `run` or `create` subcommand of Docker, Podman or nerdctl.
 pub fn docker_run(command: &Command) -> Option<DockerRun> {
-    let (first, rest) = bare(&command.words).split_first()?;
+    let (first, rest) = without_wrappers(&command.words).split_first()?;
     if !matches!(program(&first.text), "docker" | "podman" | "nerdctl") {
         return None;
     }
@@ -32,6 +35,6 @@ pub fn docker_run(command: &Command) -> Option<DockerRun> {
     if !matches!(verb.text.as_str(), "run" | "create") {
         return None;
     }
-    let (run, _) = run_options(rest)?;
+    let (run, _) = parse_run_arguments(rest)?;
     Some(DockerRun { host: command.hosts.first().cloned(), span: command.span, ..run })
 }

@@ -1,6 +1,6 @@
 //! Dynamic broker settings, which `kafka-configs` stores in the cluster. They override the settings in files.
 
-use super::kafka_tools::behind;
+use super::kafka_tools::find_tool;
 use super::{Command, Script};
 use kraftlint_reading::text::{Slice, Text};
 
@@ -19,8 +19,9 @@ pub fn dynamic_settings(script: &Script) -> Vec<DynamicSetting> {
     script.commands.iter().filter_map(altered_settings).flatten().collect()
 }
 
+/// Returns the settings that `command` adds or deletes, or `None` unless it is a call of `kafka-configs` for brokers.
 fn altered_settings(command: &Command) -> Option<Vec<DynamicSetting>> {
-    behind(command, "kafka-configs")?;
+    find_tool(command, "kafka-configs")?;
     let broker = match command.value("--entity-type").map(Slice::as_str) {
         Some("brokers") => command.value("--entity-name"),
         None if command.has_word("--broker-defaults") => None,
@@ -35,12 +36,12 @@ fn altered_settings(command: &Command) -> Option<Vec<DynamicSetting>> {
     };
     let items = |option: &str| command.value(option).into_iter().flat_map(|list| list.split(b','));
 
-    let mut found = Vec::from_iter(items("--delete-config").map(|key| setting(key, None)));
+    let mut settings = Vec::from_iter(items("--delete-config").map(|key| setting(key, None)));
     for (key, value) in items("--add-config").filter_map(|pair| pair.split_once(b'=')) {
         // The split at commas has truncated a list such as `key=[a,b]`, so its value is unknown.
         let is_list = value.as_str().starts_with('[');
         let value = if is_list { Text::hole(value.span()) } else { value.trim().to_text() };
-        found.push(setting(key, Some(value)));
+        settings.push(setting(key, Some(value)));
     }
-    Some(found)
+    Some(settings)
 }

@@ -11,6 +11,9 @@ use kraftlint_reading::words::ends_with_any;
 /// The maximum number of words that an edit keeps. A command has an edit for each file that it names, so the total could be quadratic.
 const MAX_WORDS: usize = 200;
 
+/// The number of words that an edit keeps if its command only may write: the program and its first argument.
+const MAX_WORDS_IF_UNCERTAIN: usize = 2;
+
 /// A file that a command writes or changes.
 #[derive(Debug, Clone)]
 pub struct ScriptEdit {
@@ -18,54 +21,39 @@ pub struct ScriptEdit {
     /// The file whose content the command copies or filters. `None` for an edit in place.
     pub source: Option<Text>,
     /// False for a plain copy.
-    // RENAME changes_content
-    pub changes: bool,
+    pub changes_content: bool,
     /// The command's words. A setting that they mention may be changed.
     pub words: Vec<Text>,
     /// The regular expressions of the command's `s/…/…/` substitutions.
     pub patterns: Vec<String>,
+    /// The settings that the edit may change.
+    // RENAME affected_settings
     pub reach: AffectedSettings,
     /// Whether the command appends to the file.
     pub appends: bool,
     /// `sed … FILE > FILE`: the file is emptied before it is read.
     pub empties_its_source: bool,
     /// The command certainly writes, if it runs.
-    // RENAME certainly_writes
-    pub is_evident: bool,
+    pub certainly_writes: bool,
     /// The command may not run, or may run at another time than its position suggests.
     pub is_conditional: bool,
-}
-
-/// Which settings an edit may change.
-#[derive(Debug, Clone)]
-pub enum AffectedSettings {
-    /// The settings that the command's words mention.
-    Mentioned,
-    /// The settings in these lines, which the command writes.
-    Lines(Text),
-    /// The file or its source passes through these calls of `sed` and `envsubst`. A copy has none.
-    Filters(Vec<Vec<Text>>),
-    /// Any setting.
-    All,
-    /// No particular setting, as for an unknown program that does not name the file.
-    Unseen,
 }
 
 impl ScriptEdit {
     /// Creates an edit of `file` that may change the settings which `words` mention.
     pub fn new(file: Text, words: Vec<Text>) -> ScriptEdit {
         // All words are searched, whatever the program, because `perl -pe` has the same `s/…/…/` as `sed`.
-        let patterns = words.iter().flat_map(sed::replaced).collect();
+        let patterns = words.iter().flat_map(sed::replaced_patterns).collect();
         ScriptEdit {
             file,
             source: None,
-            changes: true,
+            changes_content: true,
             words,
             patterns,
             reach: AffectedSettings::Mentioned,
             appends: false,
             empties_its_source: false,
-            is_evident: true,
+            certainly_writes: true,
             is_conditional: false,
         }
     }
@@ -89,17 +77,18 @@ impl ScriptEdit {
     }
 
     /// Returns `true` if the command may change the line `key=value`: it mentions the key or the value, or replaces a part of the line.
-    // RENAME may_change
-    pub fn speaks_of(&self, key: &str, value: &str) -> bool {
+    pub fn may_change(&self, key: &str, value: &str) -> bool {
         let line = format!("{key}={value}");
-        let mentions =
-            |word: &Text| word.as_str().contains(key) || value.len() > 2 && word.as_str().contains(value);
+        // A short value such as `1` occurs in too many words to be a sign of anything.
+        let is_value_distinctive = value.len() > 2;
+        let mentions = |word: &Text| {
+            word.as_str().contains(key) || (is_value_distinctive && word.as_str().contains(value))
+        };
         self.words.iter().any(mentions) || self.patterns.iter().any(|pattern| may_match(pattern, &line))
     }
 
     /// Returns the arguments of a `cat` that has several, and nothing for any other command.
-    // RENAME concatenated_files
-    pub fn parts(&self) -> &[Text] {
+    pub fn concatenated_files(&self) -> &[Text] {
         match self.words.split_first() {
             Some((first, parts)) if program(first) == "cat" && parts.len() > 1 => parts,
             _ => &[],
@@ -111,32 +100,48 @@ impl ScriptEdit {
     }
 
     fn is_copy_of(&self, file: &Text) -> bool {
-        !self.changes && self.source.as_ref().is_some_and(|source| source.as_str() == file.as_str())
+        !self.changes_content && self.source.as_ref().is_some_and(|source| source.as_str() == file.as_str())
     }
+}
+
+/// Which settings an edit may change.
+#[derive(Debug, Clone)]
+pub enum AffectedSettings {
+    /// The settings that the command's words mention.
+    Mentioned,
+    /// The settings in these lines, which the command writes.
+    Lines(Text),
+    /// The file or its source passes through these calls of `sed` and `envsubst`. A copy has none.
+    Filters(Vec<Vec<Text>>),
+    /// Any setting.
+    All,
+    /// No particular setting, as for an unknown program that does not name the file.
+    // RENAME Unspecified
+    Unseen,
 }
 
 impl Script {
     /// Returns the script's edits of property files, limited to commands that certainly write when they run.
     pub fn edits(&self) -> Vec<ScriptEdit> {
-        let mut found = Vec::new();
+        let mut property_edits = Vec::new();
         // The last edit of another file, which may be copied to a property file next: `sed … FILE > next && mv next FILE`.
         let mut intermediate: Option<ScriptEdit> = None;
-        for mut edit in edits_of(&self.commands, |effect| effect.is_evident()) {
+        for mut edit in edits_of(&self.commands, |effect| effect.certainly_writes()) {
             if let Some(earlier) = intermediate.take_if(|earlier| edit.is_copy_of(&earlier.file)) {
                 edit = ScriptEdit { file: edit.file, ..earlier };
             }
             if edit.file.as_str().trim_end().ends_with(".properties") {
-                found.push(edit);
-            } else if edit.changes {
+                property_edits.push(edit);
+            } else if edit.changes_content {
                 intermediate = Some(edit);
             }
         }
-        found
+        property_edits
     }
 
     /// Returns each pattern that a `sed -i`, or any `sed` on a YAML file, replaces, paired with the last file of that call.
     pub fn replacements(&self) -> Vec<(&Text, String)> {
-        let mut found = Vec::new();
+        let mut replacements = Vec::new();
         for command in self.commands.iter().filter(|command| command.program() == "sed") {
             let sed = SedCall::new(&command.arguments());
             let Some(file) = sed.files.last() else { continue };
@@ -144,11 +149,14 @@ impl Script {
             if !sed.in_place && !ends_with_any(file.as_str(), &[".yaml", ".yml"]) {
                 continue;
             }
-            found.extend(
-                sed.scripts.iter().flat_map(|script| sed::replaced(script)).map(|pattern| (*file, pattern)),
+            replacements.extend(
+                sed.scripts
+                    .iter()
+                    .flat_map(|script| sed::replaced_patterns(script))
+                    .map(|pattern| (*file, pattern)),
             );
         }
-        found
+        replacements
     }
 
     /// Returns every edit that the script may make to any file.
@@ -159,7 +167,7 @@ impl Script {
             |command: &Command| programs::is_kafka_tool(command.program()) && starts_server(command);
         let last_start = self.commands.iter().rposition(starts_kafka).unwrap_or(self.commands.len());
         let (before, after) = self.commands.split_at(last_start);
-        let late_edits = edits_of(after, |effect| effect.is_evident())
+        let late_edits = edits_of(after, |effect| effect.certainly_writes())
             .filter(|edit| edit.file.as_str().ends_with(".properties"));
         edits_of(before, |_| true).chain(late_edits).collect()
     }
@@ -189,12 +197,12 @@ fn edits_of(commands: &[Command], wanted: fn(&FileEffect<'_>) -> bool) -> impl I
 /// Converts an `effect` of the last of `commands` to an edit.
 fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     let command = commands.last()?;
-    let is_evident = effect.is_evident();
-    let words =
-        command.words.iter().take(if is_evident { MAX_WORDS } else { 2 }).map(|word| word.text.clone());
-    let new = |file: Text, reach: AffectedSettings| ScriptEdit {
+    let certainly_writes = effect.certainly_writes();
+    let word_limit = if certainly_writes { MAX_WORDS } else { MAX_WORDS_IF_UNCERTAIN };
+    let words = command.words.iter().take(word_limit).map(|word| word.text.clone());
+    let new_edit = |file: Text, reach: AffectedSettings| ScriptEdit {
         reach,
-        is_evident,
+        certainly_writes,
         is_conditional: command.is_conditional,
         ..ScriptEdit::new(file, words.clone().collect())
     };
@@ -203,29 +211,40 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
         FileEffect::Print { file, appends } => {
             let origin = output_origin(commands);
             let source = origin.as_ref().map(|origin| origin.file);
-            let reach = reach_of_output(commands, origin, appends);
-            let changes = appends || command.program() != "cat" || command.words.len() > 2;
+            let reach = settings_affected_by_output(commands, origin, appends);
+            // Only `cat FILE > TARGET` is a plain copy.
+            let changes_content = appends || command.program() != "cat" || command.words.len() > 2;
             let is_target = |source: &str| path::normalise(source) == path::normalise(file.as_str());
             let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_target);
-            ScriptEdit { empties_its_source, source: source.cloned(), changes, appends, ..new(file, reach) }
+            ScriptEdit {
+                empties_its_source,
+                source: source.cloned(),
+                changes_content,
+                appends,
+                ..new_edit(file, reach)
+            }
         }
-        FileEffect::Sed(file) if command.words.len() > MAX_WORDS => new(file.clone(), AffectedSettings::All),
-        FileEffect::Sed(file) => new(file.clone(), AffectedSettings::Filters(vec![words.clone().collect()])),
+        FileEffect::Sed(file) if command.words.len() > MAX_WORDS => {
+            new_edit(file.clone(), AffectedSettings::All)
+        }
+        FileEffect::Sed(file) => {
+            new_edit(file.clone(), AffectedSettings::Filters(vec![words.clone().collect()]))
+        }
         FileEffect::Copy { source, file } => ScriptEdit {
             source: Some(source.clone()),
-            changes: false,
-            ..new(file, AffectedSettings::Filters(Vec::new()))
+            changes_content: false,
+            ..new_edit(file, AffectedSettings::Filters(Vec::new()))
         },
-        FileEffect::Spoil(file) => new(file, AffectedSettings::All),
+        FileEffect::Spoil(file) => new_edit(file, AffectedSettings::All),
         FileEffect::Unseen if command.hosts.is_empty() => {
-            new(Text::hole(command.words.first()?.span), AffectedSettings::Unseen)
+            new_edit(Text::hole(command.words.first()?.span), AffectedSettings::Unseen)
         }
         FileEffect::Unseen => return None,
     })
 }
 
 /// Returns the settings that may change in a file which receives the output of the last of `commands`.
-fn reach_of_output(
+fn settings_affected_by_output(
     commands: &[Command],
     origin: Option<OutputOrigin<'_>>,
     appends: bool,

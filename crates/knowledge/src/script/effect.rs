@@ -3,9 +3,9 @@
 //! A command that is neither understood nor harmless *spoils* the files that it names, which makes their content unknown. It may also
 //! change other files.
 
-use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
+use super::paths::{copy_target, is_backup, is_pattern, is_settings_folder};
 use super::sed::SedCall;
-use super::wrapper::{is_name, program};
+use super::wrapper::{is_variable_name, program};
 use super::{Command, Output, programs, starts_server};
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
@@ -23,6 +23,7 @@ pub(super) enum FileEffect<'c> {
     /// Anything may be in this file afterwards.
     Spoil(Text),
     /// The command may change files that it does not name.
+    // RENAME UnnamedFiles
     Unseen,
 }
 
@@ -39,22 +40,22 @@ impl FileEffect<'_> {
     }
 
     /// Returns `true` if the command certainly writes when it runs.
-    // RENAME certainly_writes
-    pub(super) fn is_evident(&self) -> bool {
+    pub(super) fn certainly_writes(&self) -> bool {
         !matches!(self, FileEffect::Spoil(_) | FileEffect::Unseen)
     }
 }
 
 /// Returns the files that `command` may write, or `None` if it may write any file.
+// RENAME files_written_by
 pub fn written_by(command: &Command) -> Option<Vec<Text>> {
     effects(command).iter().map(|effect| effect.file().cloned()).collect()
 }
 
 /// Returns the effects of the redirections of `command`, followed by those of its program.
 pub(super) fn effects(command: &Command) -> Vec<FileEffect<'_>> {
-    let mut found = Vec::new();
+    let mut effects = Vec::new();
     for (index, file) in command.writes.iter().enumerate().filter(|(_, file)| is_file(file)) {
-        found.push(if command.output != Output::File(index) {
+        effects.push(if command.output != Output::File(index) {
             // The file gets something other than the standard output, as in `2> FILE`.
             FileEffect::Spoil(file.clone())
         } else if file.as_str().parse::<u8>().is_ok() {
@@ -64,10 +65,10 @@ pub(super) fn effects(command: &Command) -> Vec<FileEffect<'_>> {
             FileEffect::Print { file: file.clone(), appends: command.appends }
         });
     }
-    if !command.delegates && !command.words.is_empty() {
-        found.extend(Invocation::new(command).effects());
+    if !command.only_starts_commands && !command.words.is_empty() {
+        effects.extend(Invocation::new(command).effects());
     }
-    found
+    effects
 }
 
 /// A command whose arguments are split into options and operands.
@@ -82,12 +83,12 @@ struct Invocation<'c> {
 impl<'c> Invocation<'c> {
     fn new(command: &'c Command) -> Self {
         let (program, arguments) = (command.program(), command.arguments());
-        let (options, operands) = options(program, &arguments);
+        let (options, operands) = split_options(program, &arguments);
         Invocation { command, program, arguments, options, operands }
     }
 
     /// Returns `true` if an argument, without its folder, is in `wanted`.
-    fn has_any(&self, wanted: &[&str]) -> bool {
+    fn has_any_argument(&self, wanted: &[&str]) -> bool {
         self.arguments.iter().any(|word| wanted.contains(&program(word)))
     }
 
@@ -106,48 +107,51 @@ impl<'c> Invocation<'c> {
             }
             // For `cp`, a target without an extension is taken to be a folder, but a link may have any name.
             ("ln", &[source, target])
-                if !target.as_str().contains(['/', '.']) && !holds_settings(target.as_str()) =>
+                if !target.as_str().contains(['/', '.']) && !is_settings_folder(target.as_str()) =>
             {
                 vec![FileEffect::Copy { source, file: target.clone() }]
             }
             ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target])
-                if !self.has_any(&["-t"]) =>
+                if !self.has_any_argument(&["-t"]) =>
             {
                 self.copy_effects(sources, target)
             }
-            ("curl" | "wget", _) if let Some(copy) = download(self.command) => vec![copy],
+            ("curl" | "wget", _) if let Some(copy) = download_as_copy(self.command) => vec![copy],
             // `rm config/*` is ignored: if it removed the property file, Kafka would not start at all.
             ("rm", files) => {
                 let files = files.iter().copied().filter(|file| !file.as_str().ends_with([HOLE, '*']));
                 files.cloned().map(FileEffect::Spoil).collect()
             }
-            ("find" | "xargs", _) if self.has_any(&["sed", "perl"]) => {
+            // `find … -exec sed -i …` may edit any property file.
+            ("find" | "xargs", _) if self.has_any_argument(&["sed", "perl"]) => {
                 vec![FileEffect::Spoil(Text::decoded("*.properties", self.command.span))]
             }
             // A `read` without a variable pauses the script, and the user may edit any file in the meantime.
             ("read", operands)
                 if !self.command.is_conditional
-                    && operands.last().is_none_or(|name| !is_name(name.as_str())) =>
+                    && operands.last().is_none_or(|name| !is_variable_name(name.as_str())) =>
             {
                 vec![FileEffect::Unseen]
             }
-            ("java", operands) if self.has_any(&["-jar"]) && !starts_server(self.command) => {
-                operands.iter().flat_map(|operand| spoil_named_in(operand)).collect()
+            ("java", operands) if self.has_any_argument(&["-jar"]) && !starts_server(self.command) => {
+                operands.iter().flat_map(|operand| spoil_files_named_in(operand)).collect()
             }
             _ if self.has_harmless_arguments() || self.runs_harmless_program() => Vec::new(),
             _ => self.unknown_effects(),
         }
     }
 
+    /// Returns one effect for each of the `sources` that a command such as `cp` puts at `target`.
     fn copy_effects(&self, sources: &[&'c Text], target: &Text) -> Vec<FileEffect<'c>> {
-        let is_plain = self.has_only_options("DRafprsvz");
+        // Other options, such as `-n` and `-u`, may leave the target as it is.
+        let has_known_options = self.has_only_options("DRafprsvz");
         let mut effects = Vec::with_capacity(sources.len());
         for &source in sources {
-            let file = copy_of(source, target, sources.len() > 1);
-            effects.push(if holds_settings(file.as_str()) && !is_backup(file.as_str()) {
+            let file = copy_target(source, target, sources.len());
+            effects.push(if is_settings_folder(file.as_str()) && !is_backup(file.as_str()) {
                 // `cp -r conf /etc/kafka` may replace any file in that folder.
                 FileEffect::Unseen
-            } else if is_plain && !is_pattern(source.as_str()) {
+            } else if has_known_options && !is_pattern(source.as_str()) {
                 FileEffect::Copy { source, file }
             } else {
                 FileEffect::Spoil(file)
@@ -167,17 +171,17 @@ impl<'c> Invocation<'c> {
                 !self.options.iter().any(|option| option.trim_start_matches('-').starts_with(['i', 'o']))
                     && !self.arguments.iter().any(|word| word.as_str().contains('>'))
             }
-            ("find", _) if !self.has_any(&["-exec", "-execdir", "-fprint", "-fprintf"]) => true,
+            ("find", _) if !self.has_any_argument(&["-exec", "-execdir", "-fprint", "-fprintf"]) => true,
             ("find" | "xargs", operands) => {
-                operands.is_empty() || self.has_any(&["chmod", "chown", "kill", "rm"])
+                operands.is_empty() || self.has_any_argument(&["chmod", "chown", "kill", "rm"])
             }
             ("." | "source", [file]) => self.command.unread.is_none() && only_has_variables(file.as_str()),
             ("node" | "perl" | "ruby", []) => self.options == ["-v"],
             ("python" | "python3", _) => {
-                self.has_any(&["-m"]) && self.has_any(&["http.server", "pip", "venv"])
+                self.has_any_argument(&["-m"]) && self.has_any_argument(&["http.server", "pip", "venv"])
             }
-            ("tar", _) => packs(self.command),
-            ("git", _) => self.has_any(&["clone", "rev-parse"]),
+            ("tar", _) => creates_archive(self.command),
+            ("git", _) => self.has_any_argument(&["clone", "rev-parse"]),
             _ => false,
         }
     }
@@ -191,20 +195,22 @@ impl<'c> Invocation<'c> {
         {
             return true;
         }
+        // The program may be in a variable: `$STORAGE format …`.
+        let is_format_through_variable = self.program.ends_with(HOLE) && self.has_any_argument(&["format"]);
+        // `A[0]=b` is parsed as a program.
+        let is_array_assignment = self.program.contains("]=");
         is_harmless(self.program)
             || starts_server(self.command)
-            || self.has_any(&["random-uuid", "--cluster-id", "--bootstrap-server"])
-            // `$STORAGE format …`
-            || self.program.ends_with(HOLE) && self.has_any(&["format"])
-            // `A[0]=b` is an assignment.
-            || self.program.contains("]=")
+            || self.has_any_argument(&["random-uuid", "--cluster-id", "--bootstrap-server"])
+            || is_format_through_variable
+            || is_array_assignment
     }
 
     /// Returns the effects of a command that is not understood: every file that it names is spoiled, and others may change.
     fn unknown_effects(&self) -> Vec<FileEffect<'c>> {
         let mut effects = Vec::new();
         for argument in self.arguments.iter().filter(|argument| !is_sentence(argument.as_str())) {
-            effects.extend(spoil_named_in(argument));
+            effects.extend(spoil_files_named_in(argument));
         }
         for &operand in &self.operands {
             if operand.known().is_some_and(|name| !name.contains(".properties") && !is_pattern(name)) {
@@ -212,7 +218,7 @@ impl<'c> Invocation<'c> {
             }
         }
         let only_changes_named_files = programs::only_changes_what_it_names(self.program)
-            && !self.operands.iter().any(|operand| holds_settings(operand.as_str()));
+            && !self.operands.iter().any(|operand| is_settings_folder(operand.as_str()));
         if !only_changes_named_files {
             effects.push(FileEffect::Unseen);
         }
@@ -225,37 +231,37 @@ fn is_sentence(word: &str) -> bool {
     word.contains(' ') && !word.contains(['(', '>', '"', '\'']) && !word.contains(" -")
 }
 
+/// Returns the effects of `sed -i`, and of the command `w FILE` in a script.
 fn sed_effects<'c>(sed: &SedCall<'c>) -> Vec<FileEffect<'c>> {
     let mut effects = Vec::new();
-    if sed.in_place && !only_converts_scripts(sed) {
+    if sed.in_place && !only_converts_line_endings(sed) {
         effects.extend(sed.files.iter().copied().map(FileEffect::Sed));
     }
     for script in &sed.scripts {
-        // The command `w FILE` writes to a file.
         if script.as_str().contains("w ") {
-            effects.extend(spoil_named_in(script));
+            effects.extend(spoil_files_named_in(script));
         }
     }
     effects
 }
 
 /// Returns `true` for a call such as `sed -i 's/\r$//' start.sh`, which can be ignored because the parser accepts both line endings.
-fn only_converts_scripts(sed: &SedCall<'_>) -> bool {
+fn only_converts_line_endings(sed: &SedCall<'_>) -> bool {
     let converts = |script: &Text| matches!(script.as_str().trim_end_matches('g'), r"s/\r$//" | r"s/\r//");
     matches!(*sed.scripts, [script] if converts(script))
         && sed.files.iter().all(|file| !file.as_str().contains(".prop"))
 }
 
 /// Returns `true` if a call of `tar` creates an archive.
-// RENAME creates_archive
-pub(super) fn packs(command: &Command) -> bool {
+pub(super) fn creates_archive(command: &Command) -> bool {
     let first = command.texts().nth(1).unwrap_or_default();
-    first == "--create" || first.contains('c') && first.chars().all(|letter| "-Jacfjpvz".contains(letter))
+    // The first argument may be a group of letters, with or without a dash: `tar czf`, `tar -cvf`.
+    let has_create_letter = first.contains('c') && first.chars().all(|letter| "-Jacfjpvz".contains(letter));
+    first == "--create" || has_create_letter
 }
 
 /// Splits the arguments of `program` into options and operands. Known options with a value, such as `install -m 644`, are dropped.
-// RENAME split_options
-pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
+pub(super) fn split_options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
     let (mut options, mut operands) = (Vec::new(), Vec::new());
     let mut words = words.iter().copied();
     while let Some(word) = words.next() {
@@ -270,11 +276,11 @@ pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, V
 }
 
 /// Treats `curl -o FILE URL` or `wget -O FILE URL` as a copy if the URL names a property file, which may be one of the user's files.
-fn download(command: &Command) -> Option<FileEffect<'_>> {
+fn download_as_copy(command: &Command) -> Option<FileEffect<'_>> {
     let words = command.arguments();
     let letter = if command.program() == "curl" { 'o' } else { 'O' };
     let is_output = |word: &str| {
-        word.starts_with('-') && word.ends_with(letter) || matches!(word, "--output" | "--output-document")
+        (word.starts_with('-') && word.ends_with(letter)) || matches!(word, "--output" | "--output-document")
     };
     let output_at = words.iter().position(|word| is_output(word.as_str()))? + 1;
     let (_, source) = words
@@ -285,7 +291,7 @@ fn download(command: &Command) -> Option<FileEffect<'_>> {
 }
 
 /// Spoils the property files in a word such as `of=FILE` or `open("FILE")`.
-fn spoil_named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>> {
+fn spoil_files_named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>> {
     let parts = word.as_str().split(|c: char| c.is_whitespace() || "=\"'()<>;".contains(c));
     let names = parts.filter(|part| part.ends_with(".properties"));
     names.map(|name| {

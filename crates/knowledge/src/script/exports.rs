@@ -27,20 +27,23 @@ impl Script {
     /// Returns the variables whose values in the environment are unknown at the end of the script.
     ///
     /// The last command for such a variable is a conditional `export`, an assignment without `export`, `read` or `unset`.
-    // RENAME uncertain_variables
-    pub fn uncertain(&self) -> impl Iterator<Item = &Text> {
-        let mut last: HashMap<&str, (&Text, bool)> = HashMap::default();
+    pub fn uncertain_variables(&self) -> impl Iterator<Item = &Text> {
+        // For each variable: where it was last named, and whether that command certainly exports it.
+        let mut last_changes: HashMap<&str, (&Text, bool)> = HashMap::default();
         for command in self.commands.iter().filter(|command| !command.has_own_shell) {
             if matches!(command.program(), "read" | "unset") {
-                last.extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
+                last_changes
+                    .extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
             }
+            // In `NAME=value program`, the assignment only applies to that program.
             if !command.is_export && !matches!(command.program(), "" | "declare" | "local" | "readonly") {
                 continue;
             }
             let is_certain = command.is_export && !command.is_conditional;
-            last.extend(command.assignments.iter().map(|(name, _)| (name.as_str(), (name, is_certain))));
+            last_changes
+                .extend(command.assignments.iter().map(|(name, _)| (name.as_str(), (name, is_certain))));
         }
-        last.into_values().filter(|(_, is_certain)| !is_certain).map(|(name, _)| name)
+        last_changes.into_values().filter(|(_, is_certain)| !is_certain).map(|(name, _)| name)
     }
 
     /// Returns the `export` commands, except those in a called script whose shell ends before Kafka starts.

@@ -19,9 +19,7 @@ pub fn parse_file(file: FileId, name: &str, source: &str) -> Script {
             ..parse::run_argv(&words.unwrap_or_default(), ShellOptions::default())
         }
     } else if is_makefile(name) {
-        let mut script = parse_makefile(&text_of(file, source), &|_| None);
-        script.comments = comment_lines(file, source);
-        script
+        Script { comments: comment_lines(file, source), ..parse_makefile(&text_of(file, source), &|_| None) }
     } else {
         parse_script(file, source)
     }
@@ -29,11 +27,11 @@ pub fn parse_file(file: FileId, name: &str, source: &str) -> Script {
 
 /// Like [`parse_file`], but parses a systemd unit together with its `drop_ins`.
 pub fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Script {
-    let Some(own_drop_ins) = drop_ins.get(&file) else {
+    let Some(unit_drop_ins) = drop_ins.get(&file) else {
         return parse_file(file, sources.name(file), sources.file(file).as_str());
     };
     let (mut texts, mut comments) = (Vec::new(), Vec::new());
-    for &part in std::iter::once(&file).chain(own_drop_ins) {
+    for &part in std::iter::once(&file).chain(unit_drop_ins) {
         let source = sources.file(part).as_str();
         texts.push(text_of(part, source));
         comments.extend(comment_lines(part, source));
@@ -53,7 +51,7 @@ pub fn parse_with_defaults(file: FileId, name: &str, source: &str) -> Script {
     let text = text_of(file, source);
     let run = if is_makefile(name) { makefile::script_with_defaults } else { parse::run_with_defaults };
     let mut script = run(text.slice(), ShellOptions::default());
-    let unrolled = run(text.slice(), ShellOptions { repeats: true, ..ShellOptions::default() });
+    let unrolled = run(text.slice(), ShellOptions { unrolls: true, ..ShellOptions::default() });
     script.commands.extend(unrolled.commands);
     script
 }

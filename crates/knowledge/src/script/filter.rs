@@ -25,12 +25,13 @@ pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
     }
 
     match program.as_str() {
+        // `rev` keeps the line break, if the input has one.
         "rev" if words.is_empty() => Some(String::from_iter(line.chars().rev()) + input.get(line.len()..)?),
         "base64" if words.is_empty() && input.len() <= BASE64_LINE => Some(STANDARD.encode(input) + "\n"),
         "cut" => Some(cut(words, line)? + "\n"),
         "awk" => Some(awk(words, line)? + "\n"),
         "grep" => Some(grep(arguments, line)? + "\n"),
-        "tr" => delete(&words, input).or_else(|| translate(&words, input)),
+        "tr" => tr_delete(&words, input).or_else(|| tr_translate(&words, input)),
         "head" => Some(input.chars().take(byte_count(&words)?).collect()),
         "tail" => Some(input.get(input.len().saturating_sub(byte_count(&words)?)..)?.to_owned()),
         "sed" => run_sed(program, arguments, input),
@@ -43,7 +44,7 @@ fn run_sed(program: &Text, arguments: &[Text], input: &str) -> Option<String> {
     let sed = SedCall::new(&Vec::from_iter(arguments));
     let mut work = SED_BUDGET;
     let output = sed.apply(&Text::decoded(input, program.span()), &mut work)?;
-    (sed.files.is_empty() && !sed.in_place).then(|| output.as_str().to_owned())
+    sed.is_stream_filter().then(|| output.as_str().to_owned())
 }
 
 /// Removes an option from the words, and returns its value: `-d-` or `-d -`.
@@ -89,15 +90,23 @@ fn awk(mut words: Vec<&str>, line: &str) -> Option<String> {
     let statement = program.trim().strip_prefix('{')?.strip_suffix('}')?.trim();
     let printed = statement.strip_prefix("print")?.trim_end_matches(';');
 
-    let field = |name: &str| match name.trim().strip_prefix('$')? {
-        "NF" => line.rsplit(delimiter).next(),
-        number => {
-            Some(line.split(delimiter).nth(number.parse::<usize>().ok()?.checked_sub(1)?).unwrap_or(""))
-        }
+    let Some((name, added)) = printed.split_once('+') else {
+        return awk_field(printed, line, delimiter).map(str::to_owned);
     };
-    let Some((name, added)) = printed.split_once('+') else { return field(printed).map(str::to_owned) };
-    let sum = arithmetic::number(field(name)?)?.checked_add(arithmetic::number(added.trim())?)?;
+    let sum = arithmetic::number(awk_field(name, line, delimiter)?)?
+        .checked_add(arithmetic::number(added.trim())?)?;
+    // Some implementations of `awk` print larger numbers with an exponent.
     Some(i32::try_from(sum).ok()?.to_string())
+}
+
+/// Returns the field of `line` that a `name` such as `$2` or `$NF` selects. A field beyond the last one is empty.
+fn awk_field<'l>(name: &str, line: &'l str, delimiter: &str) -> Option<&'l str> {
+    let number = name.trim().strip_prefix('$')?;
+    if number == "NF" {
+        return line.rsplit(delimiter).next();
+    }
+    let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+    Some(line.split(delimiter).nth(index).unwrap_or(""))
 }
 
 /// Evaluates `grep -o PATTERN`, if the pattern matches exactly once.
@@ -118,18 +127,21 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
         _ => return None,
     };
 
-    let mut found = regex.find_iter(line).filter(|found| !found.is_empty());
-    let first = found.next()?;
-    found.next().is_none().then(|| first.as_str().to_owned())
+    let mut matches = regex.find_iter(line).filter(|part| !part.is_empty());
+    match (matches.next(), matches.next()) {
+        (Some(only), None) => Some(only.as_str().to_owned()),
+        _ => None,
+    }
 }
 
 /// Evaluates `tr FROM TO`, as in `tr A-Z_ a-z.`
-fn translate(words: &[&str], input: &str) -> Option<String> {
+fn tr_translate(words: &[&str], input: &str) -> Option<String> {
     let [from, to] = *words else { return None };
     if from.len() > 1 && from.starts_with('-') {
         return None;
     }
     let (from, to) = (CharacterClass::parse(from)?.bytes(), CharacterClass::parse(to)?.bytes());
+    // If `TO` is shorter than `FROM`, its last character is repeated.
     let translated = |byte: u8| match from.iter().rposition(|listed| *listed == byte) {
         Some(at) => to.get(at).or(to.last()).copied(),
         None => Some(byte),
@@ -138,7 +150,7 @@ fn translate(words: &[&str], input: &str) -> Option<String> {
 }
 
 /// Evaluates `tr -d SET` or `tr -dc SET`.
-fn delete(words: &[&str], input: &str) -> Option<String> {
+fn tr_delete(words: &[&str], input: &str) -> Option<String> {
     let (set, options) = words.split_last()?;
     let keeps_set = match options {
         ["-d"] => false,
@@ -146,5 +158,5 @@ fn delete(words: &[&str], input: &str) -> Option<String> {
         _ => return None,
     };
     let class = CharacterClass::parse(&set.replace("\\n", "\n"))?;
-    Some(input.bytes().filter(|byte| class.has(*byte) == keeps_set).map(char::from).collect())
+    Some(input.bytes().filter(|byte| class.contains(*byte) == keeps_set).map(char::from).collect())
 }

@@ -1,17 +1,16 @@
 //! Finds the calls of `kafka-storage format` in a script, and what the commands around them mean for each call.
 
-use super::{Command, FormatCall, FormatClusterId, Script, ends_well, harm, kafka_tools};
+use super::{Command, FormatCall, FormatClusterId, Script, harm, is_successful_end, kafka_tools};
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// Each call gets a copy of the folders that were removed before it, so a longer list is replaced by one unknown folder.
+/// The number of removed folders beyond which they are replaced by one unknown folder, because each call gets a copy of the list.
 const MAX_REMOVED_FOLDERS: usize = 16;
 
 impl Script {
     /// Returns the calls of `kafka-storage format`.
-    // RENAME format_calls
-    pub fn formats(&self) -> Vec<FormatCall> {
+    pub fn format_calls(&self) -> Vec<FormatCall> {
         let looks_for_meta = self.mentions("meta.properties");
         let mut uuid_calls: Vec<&Command> =
             self.commands.iter().filter(|command| command.has_word("random-uuid")).collect();
@@ -22,36 +21,42 @@ impl Script {
         let mut removed: Vec<Text> = Vec::new();
         let mut may_have_exited = false;
         for command in &self.commands {
-            may_have_exited |= command.is_conditional && ends_well(command);
+            may_have_exited |= command.is_conditional && is_successful_end(command);
             removed.extend(harm::removed_folders(command));
             if removed.len() > MAX_REMOVED_FOLDERS {
                 removed = vec![Text::hole(command.span)];
             }
-            let Some(format) = kafka_tools::format(command) else { continue };
+            let Some(format) = kafka_tools::parse_format_call(command) else { continue };
             let always_runs = !command.is_conditional && !may_have_exited;
-            let is_failure_ignored = !command.is_needed && last_command != Some(command.span);
-            let draws_again = matches!(
+            let is_failure_ignored = !command.stops_on_failure && last_command != Some(command.span);
+            let repeats_with_random_id = matches!(
                 format.cluster_id,
                 Some(FormatClusterId::Random(id)) if generates_several_ids(id, &uuid_calls)
             );
             formats.push(FormatCall {
                 looks_for_meta,
-                removed: removed.clone(),
-                is_final: command.is_needed && always_runs && removed.is_empty(),
+                removed_folders: removed.clone(),
+                is_final: command.stops_on_failure && always_runs && removed.is_empty(),
                 is_optional: !always_runs || is_failure_ignored,
-                draws_again,
+                repeats_with_random_id,
                 ..format
             });
         }
 
-        // A random id for several different format commands is taken to be the id of a whole cluster.
-        let first_span = formats.first().map(|format| format.span);
-        if formats.iter().any(|format| Some(format.span) != first_span) {
-            for format in &mut formats {
-                format.draws_again = false;
-            }
-        }
+        clear_repeats_among_several_commands(&mut formats);
         formats
+    }
+}
+
+/// Clears [`FormatCall::repeats_with_random_id`] if the `formats` come from several commands of the script.
+///
+/// A random id for several different format commands is taken to be the id of a whole cluster.
+fn clear_repeats_among_several_commands(formats: &mut [FormatCall]) {
+    let first_span = formats.first().map(|format| format.span);
+    if formats.iter().any(|format| Some(format.span) != first_span) {
+        for format in formats {
+            format.repeats_with_random_id = false;
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a command can do to the data of a node.
+//! Classifies commands by what they can do to the data of a node: remove it, leave it alone, or something unknown.
 
 use super::pattern::ShellPattern;
 use super::{Command, kafka_tools, programs};
@@ -67,14 +67,14 @@ fn is_recursive(option: &str) -> bool {
 
 /// Returns `true` if `command` changes nothing on the machine where it runs.
 pub fn only_reads(command: &Command) -> bool {
-    is_reader(command) && command.writes.iter().all(is_stream)
+    runs_read_only_program(command) && command.writes.iter().all(is_stream)
 }
 
 /// Returns `true` if `command` is harmless, or if the model already includes its effect, as it does for an edit of a property file.
 pub fn is_understood(command: &Command) -> bool {
     if command.is_message
         || kafka_tools::server_start(command).is_some()
-        || kafka_tools::format(command).is_some()
+        || kafka_tools::parse_format_call(command).is_some()
     {
         return true;
     }
@@ -85,26 +85,27 @@ pub fn is_understood(command: &Command) -> bool {
     let mut operands = command.texts().skip(1).filter(|word| !word.starts_with('-'));
     match command.program() {
         "mkdir" => true,
+        // Kafka refuses a log directory that contains `lost+found`, so scripts often remove that folder.
         "rm" | "rmdir" => operands.clone().next().is_some() && operands.all(is_lost_and_found),
         "cp" | "tee" => operands.last().is_some_and(is_settings_file),
         "sed" => !command.has_word_with("-i") || operands.last().is_some_and(is_settings_file),
-        _ => is_reader(command),
+        _ => runs_read_only_program(command),
     }
 }
 
 /// Returns `true` if the program of `command` changes nothing. Redirections are not considered.
-fn is_reader(command: &Command) -> bool {
+fn runs_read_only_program(command: &Command) -> bool {
     let asks_version =
         command.words.len() == 2 && (command.has_word("-version") || command.has_word("--version"));
     let program = command.program();
-    let asks_kafka = programs::is_kafka_tool(program)
+    let is_kafka_query = programs::is_kafka_tool(program)
         && command.unread.is_none()
         && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
 
     command.words.is_empty()
-        || command.delegates
+        || command.only_starts_commands
         || asks_version
-        || asks_kafka
+        || is_kafka_query
         || is_listed(program, READ_ONLY_PROGRAMS)
 }
 
@@ -112,6 +113,7 @@ fn is_stream(file: &Text) -> bool {
     matches!(file.as_str(), "/dev/null" | "/dev/stderr" | "/dev/stdout")
 }
 
+/// Returns `true` for a property file other than `meta.properties`, which is part of a node's data.
 fn is_settings_file(file: &str) -> bool {
     file.ends_with(".properties") && !file.ends_with("meta.properties")
 }

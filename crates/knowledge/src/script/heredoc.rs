@@ -53,6 +53,7 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
 }
 
 /// Returns the text that `script` writes to the file `path`, if it does so with one `cat`.
+// RENAME here_document_written_to
 pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     let mut documents = here_documents_in(script);
     documents.retain(|document| document.command.split([' ', '>', '<', '"', '\'']).any(|part| part == path));
@@ -100,6 +101,7 @@ impl Operator<'_> {
 /// Finds the operator in a line such as `cat > server.properties <<-'EOF'`.
 fn find_operator(line: &str) -> Option<Operator<'_>> {
     let (before, rest) = line.split_once("<<")?;
+    // `<<<` is a here-string.
     if rest.starts_with('<') || before.trim_start().starts_with('#') {
         return None;
     }
@@ -113,31 +115,33 @@ fn find_operator(line: &str) -> Option<Operator<'_>> {
     Some(Operator { delimiter, strips_tabs, is_literal: quote.is_some() })
 }
 
-/// Appends `line` to `out`, replacing `$NAME` and `${NAME}` with their `known` values. Any other expansion becomes a hole.
-pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out: &mut Text) {
+/// Appends `line` to `out`, replacing `$NAME` and `${NAME}` with their `values`. Any other expansion becomes a hole.
+pub(super) fn expand(line: Slice<'_>, values: &HashMap<String, Option<Text>>, out: &mut Text) {
     let string = line.as_str();
-    let mut from = 0;
-    while let Some(sign) = string.get(from..).and_then(|rest| rest.find(['$', '`', '\\'])).map(|i| from + i) {
-        out.push(line.range(from..sign));
-        let rest = string.get(sign..).unwrap_or("");
-        let (length, kind) = expansion(rest);
-        let part = line.range(sign..sign + length);
+    let mut literal_start = 0;
+    while let Some(offset) = string.get(literal_start..).and_then(|rest| rest.find(['$', '`', '\\'])) {
+        let start = literal_start + offset;
+        out.push(line.range(literal_start..start));
+        let rest = string.get(start..).unwrap_or("");
+        let (length, kind) = parse_expansion(rest);
+        let part = line.range(start..start + length);
         match kind {
             Expansion::Literal => out.push(part),
-            Expansion::Escape => out.push(line.range(sign + 1..sign + length)),
-            Expansion::Variable(name) => match known.get(name) {
-                Some(Some(value)) if out.as_str().len() <= super::sed::LONGEST => {
+            Expansion::Escape => out.push(line.range(start + 1..start + length)),
+            Expansion::Variable(name) => match values.get(name) {
+                Some(Some(value)) if out.as_str().len() <= super::sed::MAX_TEXT_LENGTH => {
                     out.push_use(value.slice(), VariableReference { span: part.span(), name: name.into() })
                 }
                 _ => out.push_hole(part.span()),
             },
             Expansion::Unknown => out.push_hole(part.span()),
         }
-        from = sign + length;
+        literal_start = start + length;
     }
-    out.push(line.range(from..string.len()));
+    out.push(line.range(literal_start..string.len()));
 }
 
+/// What a `$`, a backtick or a backslash starts in a here-document.
 enum Expansion<'s> {
     /// A `$` or `\` without a special meaning.
     Literal,
@@ -148,27 +152,29 @@ enum Expansion<'s> {
 }
 
 /// Returns the length and kind of the expansion at the start of `rest`, which begins with `$`, `` ` `` or `\`.
-fn expansion(rest: &str) -> (usize, Expansion<'_>) {
-    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    let until = |sign: char| rest.get(1..).and_then(|r| r.find(sign)).map_or(rest.len(), |i| i + 2);
+fn parse_expansion(rest: &str) -> (usize, Expansion<'_>) {
+    let is_name_char = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    // An expansion that is not closed takes up the rest of the line.
+    let length_through =
+        |closing: char| rest.get(1..).and_then(|inside| inside.find(closing)).map_or(rest.len(), |i| i + 2);
     if rest.starts_with('\\') {
         let next = rest.chars().nth(1);
         let is_escape = next.is_some_and(|c| matches!(c, '$' | '`' | '\\'));
         return if is_escape { (2, Expansion::Escape) } else { (1, Expansion::Literal) };
     }
     if rest.starts_with('`') {
-        return (until('`'), Expansion::Unknown);
+        return (length_through('`'), Expansion::Unknown);
     }
     if rest.starts_with("$(") {
-        return (until(')'), Expansion::Unknown);
+        return (length_through(')'), Expansion::Unknown);
     }
     if rest.starts_with("${") {
-        let length = until('}');
-        let name = rest.get(2..length - 1).filter(|name| !name.is_empty() && name.chars().all(is_name));
+        let length = length_through('}');
+        let name = rest.get(2..length - 1).filter(|name| !name.is_empty() && name.chars().all(is_name_char));
         return (length, name.map_or(Expansion::Unknown, Expansion::Variable));
     }
     let name = rest.get(1..).unwrap_or("");
-    let length = name.find(|c| !is_name(c)).unwrap_or(name.len());
+    let length = name.find(|c| !is_name_char(c)).unwrap_or(name.len());
     match name.get(..length) {
         Some("") | None => (1, Expansion::Literal),
         Some(name) => (1 + length, Expansion::Variable(name)),

@@ -32,7 +32,7 @@ impl Script {
         }
         let signer_by_store = signers_by_key_store(&self.commands, &signers);
         let signed_certificate = |command| {
-            let signed_at = *signer_by_store.get(value(command, "-keystore")?)?;
+            let signed_at = *signer_by_store.get(known_option_value(command, "-keystore")?)?;
             certificate(command, Some(signed_at))
         };
         generators.filter_map(signed_certificate).collect()
@@ -48,21 +48,27 @@ fn may_involve_authority(command: &Command) -> bool {
     command.program() == "openssl" || command.has_word("-certreq") || command.has_word("-gencert")
 }
 
+/// Returns `true` for `keytool -gencert`, `openssl x509 -req` and `openssl ca`.
 fn signs_request(command: &Command) -> bool {
     command.has_word("-gencert")
-        || command.program() == "openssl" && (command.has_word("-req") || command.has_word("ca"))
+        || (command.program() == "openssl" && (command.has_word("-req") || command.has_word("ca")))
 }
 
 /// Maps each key store to the signer of its request, by following `keytool -certreq -file REQUEST` to `openssl x509 -in REQUEST`.
 fn signers_by_key_store<'c>(commands: &'c [Command], signers: &[&'c Command]) -> HashMap<&'c str, Span> {
-    let signer_by_request: HashMap<&str, Span> =
-        signers.iter().filter_map(|&signer| Some((value(signer, "-in")?, signer.span))).collect();
+    let signer_by_request: HashMap<&str, Span> = signers
+        .iter()
+        .filter_map(|&signer| Some((known_option_value(signer, "-in")?, signer.span)))
+        .collect();
     commands
         .iter()
         // A request with `-dname` has another subject than its key pair.
         .filter(|command| command.has_word("-certreq") && !command.has_word("-dname"))
         .filter_map(|request| {
-            Some((value(request, "-keystore")?, *signer_by_request.get(value(request, "-file")?)?))
+            Some((
+                known_option_value(request, "-keystore")?,
+                *signer_by_request.get(known_option_value(request, "-file")?)?,
+            ))
         })
         .collect()
 }
@@ -71,41 +77,45 @@ fn signers_by_key_store<'c>(commands: &'c [Command], signers: &[&'c Command]) ->
 ///
 /// OpenSSL 3.0 does so unless an option says otherwise.
 fn drops_alternative_names(command: &Command) -> bool {
-    const WITH_VALUE: [&str; 8] =
+    const OPTIONS_WITH_VALUE: [&str; 8] =
         ["-CA", "-CAkey", "-CAserial", "-days", "-in", "-out", "-passin", "-set_serial"];
-    const CHANGING_NAMES: [&str; 3] = ["-extfile", "-copy_extensions", "-subj"];
+    const OPTIONS_THAT_SET_NAMES: [&str; 3] = ["-extfile", "-copy_extensions", "-subj"];
     let words = || command.words.iter().map(|word| &word.text);
-    let may_be_option =
-        |(before, word): (&Text, &Text)| word.slice().is_all_hole() && !WITH_VALUE.contains(&before.as_str());
+    // A completely unknown word may be such an option, unless it is the value of another.
+    let may_be_option = |(before, word): (&Text, &Text)| {
+        word.slice().is_all_hole() && !OPTIONS_WITH_VALUE.contains(&before.as_str())
+    };
     command.has_word("x509")
-        && !CHANGING_NAMES.iter().any(|option| words().any(|word| word.as_str().starts_with(option)))
+        && !OPTIONS_THAT_SET_NAMES.iter().any(|option| words().any(|word| word.as_str().starts_with(option)))
         && !words().zip(words().skip(1)).any(may_be_option)
 }
 
 /// Returns the certificate that a `keytool -genkeypair` generates, if its key store and names are known.
+///
+/// `signed_at` is the command that signs the certificate and thereby drops its alternative names.
 fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCertificate> {
-    let store = values(command, "-keystore").next()?;
+    let store = option_values(command, "-keystore").next()?;
     let entries = if signed_at.is_none() { alternative_names(command) } else { Vec::new() };
-    let subject = values(command, "-dname").flat_map(|name| name.slice().split(b','));
+    let subject = option_values(command, "-dname").flat_map(|name| name.slice().split(b','));
     let names = CertificateNames {
-        common: values_of_kind(subject, b'=', "cn"),
+        common_name: values_of_kind(subject, b'=', "cn"),
         hosts: values_of_kind(entries.iter().copied(), b':', "dns"),
         addresses: values_of_kind(entries.iter().copied(), b':', "ip"),
     };
 
     // Without -dname, keytool asks for the common name.
-    let has_hosts = !names.hosts.is_empty() || !names.common.is_empty();
+    let has_hosts = !names.hosts.is_empty() || !names.common_name.is_empty();
     let is_known = store.known().is_some()
         && has_hosts
         && entries.iter().all(|entry| entry.known().is_some())
-        && names.counted().all(|name| name.known().is_some());
+        && names.compared_names().all(|name| name.known().is_some());
     is_known.then(|| KeytoolCertificate { store: store.clone(), names, signed_at })
 }
 
 /// Returns the entries of each `-ext SAN=DNS:kafka,IP:10.0.0.1`.
 fn alternative_names(command: &Command) -> Vec<Slice<'_>> {
     let mut entries = Vec::new();
-    for extension in values(command, "-ext") {
+    for extension in option_values(command, "-ext") {
         let Some((kind, names)) = extension.slice().split_once(b'=') else { continue };
         let kind = kind.as_str().to_ascii_lowercase();
         if kind.starts_with("san") || kind.starts_with("subjectalternativename") {
@@ -125,12 +135,12 @@ fn values_of_kind<'t>(entries: impl Iterator<Item = Slice<'t>>, separator: u8, k
 }
 
 /// Returns the word after the first `option`, if that word is known.
-fn value<'c>(command: &'c Command, option: &'c str) -> Option<&'c str> {
-    values(command, option).next()?.known()
+fn known_option_value<'c>(command: &'c Command, option: &'c str) -> Option<&'c str> {
+    option_values(command, option).next()?.known()
 }
 
 /// Returns the word after each `option`.
-fn values<'c>(command: &'c Command, option: &'c str) -> impl Iterator<Item = &'c Text> {
+fn option_values<'c>(command: &'c Command, option: &'c str) -> impl Iterator<Item = &'c Text> {
     let pairs = command.words.iter().zip(command.words.iter().skip(1));
     pairs.filter(move |(word, _)| word.text.as_str() == option).map(|(_, value)| &value.text)
 }

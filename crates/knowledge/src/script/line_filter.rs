@@ -1,6 +1,6 @@
 //! Applies filters such as `grep` and `cut` to the lines that `env` prints. The results keep their spans.
 
-use super::sed::{self, SedCall, SedCommands};
+use super::sed::{self, LinePosition, SedCall, SedCommands};
 use kraftlint_reading::text::Text;
 use regex::Regex;
 
@@ -10,48 +10,40 @@ const SED_BUDGET: usize = 50_000;
 /// A command of a pipeline that handles each line independently.
 pub(super) enum LineFilter<'w> {
     /// `sort`, which is treated as passing all lines through, since the order of variables is undefined anyway.
-    All,
-    /// `cut -d= -f1`
+    PassThrough,
+    /// `cut -d= -f1` or `awk -F= '{print $1}'`, which print the names of the variables.
     Names,
     Grep {
         pattern: Regex,
-        keeps: GrepOutput,
+        output: GrepOutput,
     },
     Sed(SedCommands<'w>),
     /// `sed -n 's/PATTERN//p'`
     RemoveMatch(Regex),
 }
 
-#[derive(Clone, Copy)]
-pub(super) enum GrepOutput {
-    Matching,
-    /// `grep -v`
-    NonMatching,
-    /// `grep -o`: only the matching parts.
-    MatchedParts,
-}
-
 impl<'w> LineFilter<'w> {
     /// Parses the words of `command`. Returns `None` unless it is a supported filter.
-    // RENAME parse
-    pub(super) fn of(command: &[&'w Text]) -> Option<LineFilter<'w>> {
+    pub(super) fn parse(command: &[&'w Text]) -> Option<LineFilter<'w>> {
         let words: Vec<&str> = command.iter().map(|word| word.known()).collect::<Option<_>>()?;
         let last = command.last()?;
         match words.as_slice() {
-            ["sort"] | ["sort", "-u"] => Some(LineFilter::All),
+            ["sort"] | ["sort", "-u"] => Some(LineFilter::PassThrough),
             ["cut" | "awk", options @ ..] => {
                 let options = options.concat().replace(' ', "");
                 matches!(options.as_str(), "-d=-f1" | "-f1-d=" | "-F={print$1}").then_some(LineFilter::Names)
             }
-            [program @ ("grep" | "egrep"), options @ .., _] => grep(options, last, *program == "egrep"),
+            [program @ ("grep" | "egrep"), options @ .., _] => parse_grep(options, last, *program == "egrep"),
             ["sed", "-n", script] => {
                 let pattern =
                     script.strip_prefix("s/")?.strip_suffix("//p").filter(|text| !text.contains('/'))?;
-                sed::plain_regex(last.slice().range(2..2 + pattern.len()), false).map(LineFilter::RemoveMatch)
+                sed::plain_regex(last.slice().range("s/".len().."s/".len() + pattern.len()), false)
+                    .map(LineFilter::RemoveMatch)
             }
             ["sed", ..] => {
                 let (sed, mut work) = (SedCall::new(command.get(1..)?), SED_BUDGET);
-                sed.steps(&mut work).filter(|_| sed.files.is_empty() && !sed.in_place).map(LineFilter::Sed)
+                let commands = sed.compile(&mut work)?;
+                sed.is_stream_filter().then_some(LineFilter::Sed(commands))
             }
             _ => None,
         }
@@ -72,31 +64,31 @@ impl<'w> LineFilter<'w> {
     fn print(&mut self, line: &Text, out: &mut Vec<Text>) -> Option<()> {
         let (text, whole) = (line.as_str(), line.slice());
         match self {
-            LineFilter::All => out.push(line.clone()),
+            LineFilter::PassThrough => out.push(line.clone()),
             LineFilter::Names => out.push(whole.split(b'=').next()?.to_text()),
             LineFilter::Grep { pattern, .. } | LineFilter::RemoveMatch(pattern)
                 if whole.has_hole() && depends_on_value(pattern) =>
             {
                 return None;
             }
-            LineFilter::Grep { pattern, keeps } => match (*keeps, pattern.is_match(text)) {
+            LineFilter::Grep { pattern, output } => match (*output, pattern.is_match(text)) {
                 (GrepOutput::Matching, true) | (GrepOutput::NonMatching, false) => out.push(line.clone()),
                 (GrepOutput::MatchedParts, true) => {
-                    let found = pattern.find_iter(text).filter(|found| !found.is_empty());
-                    out.extend(found.map(|found| whole.range(found.range()).to_text()));
+                    let parts = pattern.find_iter(text).filter(|part| !part.is_empty());
+                    out.extend(parts.map(|part| whole.range(part.range()).to_text()));
                 }
                 _ => {}
             },
             LineFilter::RemoveMatch(pattern) => {
-                if let Some(found) = pattern.find(text) {
-                    let mut rest = whole.range(0..found.start()).to_text();
-                    rest.push(whole.range(found.end()..text.len()));
+                if let Some(part) = pattern.find(text) {
+                    let mut rest = whole.range(0..part.start()).to_text();
+                    rest.push(whole.range(part.end()..text.len()));
                     out.push(rest);
                 }
             }
-            LineFilter::Sed(steps) => {
+            LineFilter::Sed(commands) => {
                 let (mut edited, mut work) = (Text::at(line.place()), SED_BUDGET);
-                steps.cycle(whole, false, true, &mut work, &mut edited)?;
+                commands.cycle(whole, LinePosition::Inner, &mut work, &mut edited)?;
                 let lines = edited.slice().split(b'\n').filter(|line| !line.is_empty());
                 out.extend(lines.map(|line| line.to_text()));
             }
@@ -105,20 +97,33 @@ impl<'w> LineFilter<'w> {
     }
 }
 
-fn grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option<LineFilter<'w>> {
+/// What `grep` prints.
+#[derive(Clone, Copy)]
+pub(super) enum GrepOutput {
+    Matching,
+    /// `grep -v`
+    NonMatching,
+    /// `grep -o`: only the matching parts.
+    MatchedParts,
+}
+
+/// Parses a call of `grep` whose options are at most `-E`, `-e`, and one of `-v` and `-o`.
+fn parse_grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option<LineFilter<'w>> {
     let letters: String = options.iter().map(|word| word.strip_prefix('-')).collect::<Option<_>>()?;
     let is_extended = is_extended || letters.contains('E');
-    let keeps = match letters.replace(['E', 'e'], "").as_str() {
+    let output = match letters.replace(['E', 'e'], "").as_str() {
         "" => GrepOutput::Matching,
         "v" => GrepOutput::NonMatching,
         "o" => GrepOutput::MatchedParts,
         _ => return None,
     };
-    let pattern = match keeps {
+    let pattern = match output {
         GrepOutput::MatchedParts => sed::plain_regex(pattern.slice(), is_extended)?,
-        GrepOutput::Matching | GrepOutput::NonMatching => sed::regex(pattern.slice(), '\n', is_extended)?,
+        GrepOutput::Matching | GrepOutput::NonMatching => {
+            sed::undelimited_regex(pattern.slice(), is_extended)?
+        }
     };
-    Some(LineFilter::Grep { pattern, keeps })
+    Some(LineFilter::Grep { pattern, output })
 }
 
 /// Returns `true` if `pattern` continues after a `=`, as `=$` does, so that a match depends on the variable's value.

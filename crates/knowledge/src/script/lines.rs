@@ -1,20 +1,18 @@
-//! The lines of a property file that a command changes.
+//! Works out which lines of a property file a command changes, and creates the gap for such a change.
 
-use super::sed::SedCall;
+use super::sed::{LinePosition, SedCall};
 use super::wrapper::program;
 use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::text::Text;
 use std::collections::BTreeSet;
 
 /// The work budget for simulating edits, roughly in bytes. Once it is spent, the edited files are unknown.
-// RENAME EDIT_BUDGET
-pub(super) const WORK: usize = 2_000_000;
+pub(super) const EDIT_BUDGET: usize = 2_000_000;
 
-/// Returns the gap for a command that changes `file`. `is_evident` means that the command certainly writes if it runs.
-// RENAME gap_for_change
-pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
+/// Returns the gap for a command that changes `file`. The message only names the file if the command `certainly_writes`.
+pub(super) fn gap_for_change(file: &Text, certainly_writes: bool) -> InputGap {
     let why = match file.as_str() {
-        name if is_evident && name.ends_with(".properties") => {
+        name if certainly_writes && name.ends_with(".properties") => {
             format!("{name} is changed before Kafka starts")
         }
         _ => "this command may edit the configuration before Kafka starts".to_owned(),
@@ -23,18 +21,22 @@ pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
 }
 
 /// Returns the lines that the `sed` or `envsubst` call in `words` removes from `lines` or adds to them, or `None` if they are unknown.
-// RENAME lines_changed_by
-pub(super) fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut usize) -> Option<Vec<String>> {
+pub(super) fn lines_changed_by(
+    words: &[Text],
+    lines: &BTreeSet<String>,
+    work: &mut usize,
+) -> Option<Vec<String>> {
     let (first, rest) = words.split_first()?;
     if program(first) == "envsubst" {
         return Some(lines.iter().filter(|line| line.contains('$')).cloned().collect());
     }
-    let mut steps = SedCall::new(&Vec::from_iter(rest)).steps(work)?;
+    let mut commands = SedCall::new(&Vec::from_iter(rest)).compile(work)?;
     let mut changed = Vec::new();
     for line in lines {
         let mut out = Text::at(first.span());
         // The order of the lines is unknown, so each is treated as the last line.
-        steps.cycle(Text::decoded(line, first.span()).slice(), true, true, work, &mut out)?;
+        commands.cycle(Text::decoded(line, first.span()).slice(), LinePosition::Last, work, &mut out)?;
+        // An unchanged line is no difference. A line that is not printed was removed.
         let mut differences: Vec<&str> = out.as_str().lines().collect();
         match differences.iter().position(|printed| printed == line) {
             Some(kept) => _ = differences.remove(kept),

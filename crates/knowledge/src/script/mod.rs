@@ -53,7 +53,7 @@ pub use argparse::{GivenOption, ParsedArguments, ToolGrammar, ToolOption, UsageE
 pub use calls::BrokerToolCall;
 pub use disk::{
     FileUncertainty, OriginalFiles, SimulatedDisk, SimulatedFile, begin_shell, is_template, last_known,
-    overgrown, place,
+    record_mount, size_limit_gap,
 };
 pub use docker_run::{docker_run, late_option};
 pub use dynamic::{DynamicSetting, dynamic_settings};
@@ -72,16 +72,16 @@ pub use kafka_tools::{
 };
 pub use keytool::KeytoolCertificate;
 pub(crate) use paths::has_extension;
-pub use paths::{fits, may_be_same, may_hold_settings};
+pub use paths::{may_be_same, may_expand_to, may_hold_settings};
 pub use possible_edits::PossibleEdits;
-pub use programs::{installs, is_kafka_tool, is_utility, only_waits, unread_wrapper};
+pub use programs::{is_installer, is_kafka_tool, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{ConnectRequest, ConnectorJsonShape};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
 pub use syntax::{ShellSyntaxError, SyntaxErrorKind, syntax_error};
 pub use unit::{script as unit_script, settings as unit_lines};
-pub use wrapper::{bare as without_wrappers, called_script, entered_container, inline_script, is_shell};
+pub use wrapper::{called_script, entered_container, inline_script, is_shell, without_wrappers};
 pub use writes::CreatedFiles;
 
 use std::ops::Range;
@@ -101,6 +101,7 @@ pub struct ShellWord {
     /// The span of the word as it is written, including quotes.
     pub span: Span,
     /// Part of the word is the output of `kafka-storage random-uuid`: unknown, and different each time.
+    // RENAME has_random_uuid
     pub random_uuid: bool,
 }
 
@@ -122,14 +123,12 @@ pub struct Command {
     pub writes: Vec<Text>,
     /// The output is appended to its file, as with `>>`.
     pub appends: bool,
-    /// The standard input. The text of a here-document is only known with [`ShellOptions::repeats`].
+    /// The standard input. The text of a here-document is only known with [`ShellOptions::unrolls`].
     pub input: Option<CommandInput>,
     /// The command only starts other commands (`ssh`, `docker exec`, `bash -c`), which are also in the list.
-    // RENAME only_starts_commands
-    pub delegates: bool,
+    pub only_starts_commands: bool,
     /// If the command fails, the commands after it do not run: `&&` follows, or `set -e` applies.
-    // RENAME stops_on_failure
-    pub is_needed: bool,
+    pub stops_on_failure: bool,
     /// The command may not run: it is in a branch, a loop or a function, or follows a test.
     pub is_conditional: bool,
     /// The command is in a loop.
@@ -139,13 +138,14 @@ pub struct Command {
     output: Output,
     /// The number of `$(…)` around the command.
     substitutions: u32,
-    /// See [`subshells_of`].
+    /// The subshells around the command; see [`subshells_of`].
     subshells: Vec<u32>,
-    /// See [`branches_of`].
+    /// The undecided branches around the command; see [`branches_of`].
     branches: Vec<ScriptBranch>,
     /// The command only shows text to a person.
     is_message: bool,
     /// The range of the `words` that make up the commands which this command starts.
+    // RENAME started_words
     passed_on: Range<usize>,
     /// The variables and here-documents that the command reads, as they are written.
     reads: Vec<Text>,
@@ -168,8 +168,50 @@ pub struct Command {
     /// The number of `&` and `|` before the command in its script. Each runs what it follows in a subshell.
     pub(crate) forks: u32,
     /// For a command in a systemd unit: the first piece of syntax that only a shell would understand.
-    // RENAME shell_syntax
-    pub shell_sign: Option<Text>,
+    pub shell_syntax: Option<Text>,
+}
+
+impl Command {
+    /// Returns the name of the program, without its folder. Empty if the command only has assignments.
+    pub fn program(&self) -> &str {
+        self.words.first().map_or("", |word| wrapper::program(&word.text))
+    }
+
+    /// Returns the text of each word, starting with the program.
+    pub fn texts(&self) -> impl DoubleEndedIterator<Item = &str> + Clone {
+        self.words.iter().map(|word| word.text.as_str())
+    }
+
+    /// Returns `true` if one of the command's words is exactly `word`.
+    pub fn has_word(&self, word: &str) -> bool {
+        self.texts().any(|text| text == word)
+    }
+
+    /// Returns `true` if one of the command's words contains `part`.
+    pub fn has_word_with(&self, part: &str) -> bool {
+        self.words.iter().any(|word| word.text.as_str().contains(part))
+    }
+
+    fn arguments(&self) -> Vec<&Text> {
+        self.words.iter().skip(1).map(|word| &word.text).collect()
+    }
+
+    /// Returns the value of the first option with this name: `--name value` or `--name=value`.
+    pub fn value(&self, option: &str) -> Option<Slice<'_>> {
+        for (index, word) in self.words.iter().enumerate() {
+            let value = match word.text.as_str().strip_prefix(option) {
+                Some("") => self.words.get(index + 1).map(|next| next.text.slice()),
+                Some(rest) if rest.starts_with('=') => {
+                    word.text.slice().split_once(b'=').map(|(_, value)| value)
+                }
+                _ => None,
+            };
+            if value.is_some() {
+                return value;
+            }
+        }
+        None
+    }
 }
 
 /// A part of a script that may or may not run.
@@ -208,6 +250,7 @@ enum Output {
 }
 
 impl Output {
+    /// Returns the file that receives the output, given the command's `writes`.
     fn file(self, writes: &[Text]) -> Option<&Text> {
         if let Output::File(index) = self { writes.get(index) } else { None }
     }
@@ -219,10 +262,11 @@ fn before_pipe(commands: &[Command]) -> Option<&[Command]> {
     let (last, before) = commands.get(commands.len().saturating_sub(LONGEST_PIPELINE)..)?.split_last()?;
     // In `… | sudo tee "$(pwd)/file"`, `sudo` and `pwd` are listed between the two sides of the pipe.
     let belongs_to_last = |other: &Command| {
-        other.substitutions > last.substitutions || (other.delegates && other.span.contains(last.span))
+        other.substitutions > last.substitutions
+            || (other.only_starts_commands && other.span.contains(last.span))
     };
     let end = before.iter().rposition(|other| !belongs_to_last(other))?;
-    before.get(..=end).filter(|before| before.last().is_some_and(|writer| writer.output == Output::Pipe))
+    if before.get(end)?.output == Output::Pipe { before.get(..=end) } else { None }
 }
 
 /// The standard input of a command.
@@ -234,41 +278,6 @@ pub enum CommandInput {
     File(Text),
     /// A here-document.
     Text(Text),
-}
-
-impl Command {
-    /// Returns the name of the program, without its folder. Empty if the command only has assignments.
-    pub fn program(&self) -> &str {
-        self.words.first().map_or("", |word| wrapper::program(&word.text))
-    }
-
-    /// Returns the text of each word, starting with the program.
-    pub fn texts(&self) -> impl DoubleEndedIterator<Item = &str> + Clone {
-        self.words.iter().map(|word| word.text.as_str())
-    }
-
-    /// Returns `true` if one of the command's words is exactly `word`.
-    pub fn has_word(&self, word: &str) -> bool {
-        self.texts().any(|own| own == word)
-    }
-
-    /// Returns `true` if one of the command's words contains `part`.
-    pub fn has_word_with(&self, part: &str) -> bool {
-        self.words.iter().any(|word| word.text.as_str().contains(part))
-    }
-
-    fn arguments(&self) -> Vec<&Text> {
-        self.words.iter().skip(1).map(|word| &word.text).collect()
-    }
-
-    /// Returns the value of the first option with this name: `--name value` or `--name=value`.
-    pub fn value(&self, option: &str) -> Option<Slice<'_>> {
-        self.words.iter().enumerate().find_map(|(i, word)| match word.text.as_str().strip_prefix(option)? {
-            "" => Some(self.words.get(i + 1)?.text.slice()),
-            rest if rest.starts_with('=') => Some(word.text.slice().split_once(b'=')?.1),
-            _ => None,
-        })
-    }
 }
 
 /// The contents of a script.
@@ -286,28 +295,54 @@ pub struct Script {
     pub items: Vec<Text>,
 }
 
+impl Script {
+    /// Returns the calls of `kafka-topics --create`.
+    pub fn created_topics(&self) -> Vec<CreateTopic> {
+        let mut local_commands: Vec<&Command> =
+            self.commands.iter().filter(|command| command.hosts.is_empty()).collect();
+        local_commands.order_by_key(|command| command.span.start);
+        let mut topics = Vec::new();
+        for command in &self.commands {
+            if let Some(topic) = kafka_tools::create_topic(command) {
+                topics.push(CreateTopic { is_remote: runs_remotely(command, &local_commands), ..topic });
+            }
+        }
+        topics
+    }
+
+    /// Returns the calls of `kafka-server-start`.
+    pub fn server_starts(&self) -> Vec<ServerStart> {
+        self.commands.iter().filter_map(kafka_tools::server_start).collect()
+    }
+
+    /// Returns the calls of `docker run` and `podman run`.
+    pub fn docker_runs(&self) -> Vec<DockerRun> {
+        self.commands.iter().filter_map(docker_run::docker_run).collect()
+    }
+}
+
 /// What is known about the shell that runs a script, and how closely it is followed.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ShellOptions<'v> {
     /// The environment variables. A name that starts with `/` is a file, and its value is the result of `$(cat FILE)`.
     pub variables: &'v [(Text, Text)],
     /// No other variables are set, so `${NAME:-default}` has its default.
+    // RENAME has_no_other_variables
     pub has_no_others: bool,
     /// Lists the commands of a loop for each item, and those of a function for each call. If that takes too long, the script is empty.
-    // RENAME unrolls
-    pub repeats: bool,
+    pub unrolls: bool,
 }
 
 impl ShellOptions<'_> {
     /// Like [`parse_words`], with these options.
     pub fn words(self, text: Slice<'_>) -> Script {
-        topics::one_by_one(parse::run(text, self), text, self)
+        topics::unroll_creations(parse::run(text, self), text, self)
     }
 
     /// Parses `text` with its loops and function calls unrolled, or as it is written if that takes too long.
     pub fn unrolled(self, text: Slice<'_>) -> Script {
-        let script = ShellOptions { repeats: true, ..self }.words(text);
-        if script.commands.is_empty() { ShellOptions { repeats: false, ..self }.words(text) } else { script }
+        let script = ShellOptions { unrolls: true, ..self }.words(text);
+        if script.commands.is_empty() { ShellOptions { unrolls: false, ..self }.words(text) } else { script }
     }
 
     /// Returns the result of `$(command)`, if it is known.
@@ -321,7 +356,7 @@ impl ShellOptions<'_> {
     pub fn argv(self, words: &[Text]) -> Script {
         let mut script = parse::run_argv(words, self);
         for word in words {
-            script = topics::one_by_one(script, word.slice(), self);
+            script = topics::unroll_creations(script, word.slice(), self);
         }
         script
     }
@@ -367,9 +402,9 @@ pub trait ScriptFiles {
 ///
 /// Loops and function calls are unrolled, unless that takes too long.
 pub fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn ScriptFiles) -> Script {
-    let script = parse::walk(words, ShellOptions { repeats: true, ..shell }, files);
+    let script = parse::walk(words, ShellOptions { unrolls: true, ..shell }, files);
     if script.commands.is_empty() {
-        parse::walk(words, ShellOptions { repeats: false, ..shell }, files)
+        parse::walk(words, ShellOptions { unrolls: false, ..shell }, files)
     } else {
         script
     }
@@ -411,6 +446,7 @@ pub fn text_with_mark(file: FileId, source: &str) -> Text {
     Text::literal(source, Span::new(file, 0..source.len()), SHELL)
 }
 
+/// The encoding of text that is written directly in a shell script.
 const SHELL: ValueEncoding = ValueEncoding { base: FileGrammar::Shell, dollar: false, properties: None };
 
 /// Parses a script that is embedded in another file. That file's quoting and escapes must already be decoded.
@@ -425,8 +461,7 @@ pub fn parse_argv(words: &[Text]) -> Script {
 }
 
 /// Returns `true` for `exit`, `exit 0` and a command that starts a Kafka server.
-// RENAME is_successful_end
-pub fn ends_well(command: &Command) -> bool {
+pub fn is_successful_end(command: &Command) -> bool {
     command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]) || starts_server(command)
 }
 
@@ -471,32 +506,6 @@ pub fn docker_options(text: &Text) -> Option<DockerRun> {
     command.push(text.slice());
     command.push_decoded(" image", text.span());
     parse_words(command.slice()).docker_runs().pop()
-}
-
-impl Script {
-    /// Returns the calls of `kafka-topics --create`.
-    pub fn created_topics(&self) -> Vec<CreateTopic> {
-        let mut local_commands: Vec<&Command> =
-            self.commands.iter().filter(|command| command.hosts.is_empty()).collect();
-        local_commands.order_by_key(|command| command.span.start);
-        let mut topics = Vec::new();
-        for command in &self.commands {
-            if let Some(topic) = kafka_tools::create_topic(command) {
-                topics.push(CreateTopic { is_remote: runs_remotely(command, &local_commands), ..topic });
-            }
-        }
-        topics
-    }
-
-    /// Returns the calls of `kafka-server-start`.
-    pub fn server_starts(&self) -> Vec<ServerStart> {
-        self.commands.iter().filter_map(kafka_tools::server_start).collect()
-    }
-
-    /// Returns the calls of `docker run` and `podman run`.
-    pub fn docker_runs(&self) -> Vec<DockerRun> {
-        self.commands.iter().filter_map(docker_run::docker_run).collect()
-    }
 }
 
 /// Returns `true` if `ssh`, `kubectl` or `oc` runs `command` directly, without a further step such as `docker exec`.

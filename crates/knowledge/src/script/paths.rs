@@ -18,14 +18,14 @@ pub(crate) fn has_extension(name: &str) -> bool {
 }
 
 /// Returns `true` if `file` is an archive other than a Kafka release.
+// RENAME is_archive_that_may_hold_settings
 pub fn may_hold_settings(file: &str) -> bool {
     let is_archive = file.ends_with(".tgz") || file.ends_with(".zip") || file.contains(".tar");
     is_archive && !file.contains("kafka_") && !path::file_name(file).starts_with("kafka.")
 }
 
 /// Returns `true` if `path` ends in a hole or `*`, so that the file's type is unknown.
-// RENAME has_unknown_ending
-pub(super) fn is_vague(path: &str) -> bool {
+pub(super) fn has_unknown_ending(path: &str) -> bool {
     path.ends_with([HOLE, '*'])
 }
 
@@ -36,16 +36,17 @@ pub(super) fn is_backup(path: &str) -> bool {
 }
 
 /// Returns `true` if `written` may have the file name of `path` once the unknown parts of both are filled in.
-// RENAME may_have_name_of
-pub(super) fn may_become(written: &str, path: &str) -> bool {
-    let (name, other) = (path::file_name(written), path::file_name(path));
-    let is_too_short = !other.contains(WILDCARD_BOUNDS) && other.len() < name.replace(HOLE, "").len();
-    (fits(name, other) || fits(other, name)) && !is_too_short && (is_backup(path) || !is_backup(written))
+pub(super) fn may_have_name_of(written: &str, path: &str) -> bool {
+    let (written_name, name) = (path::file_name(written), path::file_name(path));
+    // The start and the end of `written_name` must not overlap in `name`.
+    let is_too_short = !name.contains(WILDCARD_BOUNDS) && name.len() < written_name.replace(HOLE, "").len();
+    let names_match = may_expand_to(written_name, name) || may_expand_to(name, written_name);
+    // A backup is never taken for a file that is in use.
+    names_match && !is_too_short && (is_backup(path) || !is_backup(written))
 }
 
 /// Returns `true` if `written` may expand to `name`. Only the text before the first and after the last hole or wildcard is compared.
-// RENAME may_expand_to
-pub fn fits(written: &str, name: &str) -> bool {
+pub fn may_expand_to(written: &str, name: &str) -> bool {
     match written.split_once(WILDCARD_BOUNDS).zip(written.rsplit_once(WILDCARD_BOUNDS)) {
         Some(((start, _), (_, end))) => name.starts_with(start) && name.ends_with(end),
         None => written == name,
@@ -61,7 +62,7 @@ pub fn may_be_same(a: &str, b: &str) -> bool {
     }
     let mut has_compared = false;
     for (a, b) in parts(a).zip(parts(b)) {
-        if !fits(a, b) && !fits(b, a) {
+        if !may_expand_to(a, b) && !may_expand_to(b, a) {
             return false;
         }
         has_compared = true;
@@ -74,8 +75,7 @@ pub fn may_be_same(a: &str, b: &str) -> bool {
 }
 
 /// Returns `true` if two paths are equal, or if one is relative and its known end, such as `config/server.properties`, ends the other.
-// RENAME is_same_file
-pub(super) fn is_same(a: &str, b: &str) -> bool {
+pub(super) fn is_same_file(a: &str, b: &str) -> bool {
     let is_end_of = |short: &str, long: &str| {
         let tail = short.rsplit(HOLE).next().unwrap_or(short).trim_start_matches('/');
         !short.starts_with('/')
@@ -86,24 +86,22 @@ pub(super) fn is_same(a: &str, b: &str) -> bool {
 }
 
 /// Returns `true` if `word` names a usual folder for Kafka's property files, or all entries of such a folder.
-// RENAME is_settings_folder
-pub(super) fn holds_settings(word: &str) -> bool {
+pub(super) fn is_settings_folder(word: &str) -> bool {
     let folder = word.trim_end_matches(['/', '.', '*']);
     matches!(path::file_name(folder), "config" | "kraft") || folder == "/etc/kafka"
 }
 
 /// Returns the file that `cp source target` writes.
 ///
-/// Even without `is_folder`, `target` is a folder if its last component is empty, `.` or `..`, or if it has no extension and `source` is a
-/// property file.
-// RENAME copy_target
-pub(super) fn copy_of(source: &Text, target: &Text, is_folder: bool) -> Text {
+/// `target` is a folder if the command has several sources, if its last component is empty, `.` or `..`, or if it has no extension and
+/// `source` is a property file.
+pub(super) fn copy_target(source: &Text, target: &Text, source_count: usize) -> Text {
     let (name, mut file) = (path::file_name(source.as_str()), target.clone());
     let end = target.as_str().rsplit('/').next().unwrap_or_default();
-    if is_folder
+    let is_folder = source_count > 1
         || matches!(end, "" | "." | "..")
-        || name.ends_with(".properties") && !end.contains(['.', HOLE])
-    {
+        || (name.ends_with(".properties") && !end.contains(['.', HOLE]));
+    if is_folder {
         let slash = if end.is_empty() { "" } else { "/" };
         file.push_decoded(&format!("{slash}{name}"), target.place());
     }

@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 pub(super) struct CharacterClass(Vec<RangeInclusive<u8>>);
 
 impl CharacterClass {
+    /// Parses a set without its enclosing brackets. Returns `None` for escapes, non-ASCII text and unsupported named classes.
     pub(super) fn parse(written: &str) -> Option<CharacterClass> {
         let written = written.replace("[:digit:]", "0-9").replace("[:alpha:]", "a-zA-Z");
         let written = written.replace("[:upper:]", "A-Z").replace("[:lower:]", "a-z");
@@ -29,55 +30,59 @@ impl CharacterClass {
         self.0.into_iter().flatten().collect()
     }
 
-    // RENAME contains
-    pub(super) fn has(&self, byte: u8) -> bool {
+    pub(super) fn contains(&self, byte: u8) -> bool {
         self.0.iter().any(|range| range.contains(&byte))
     }
 }
 
-enum Part {
+/// One element of a shell pattern.
+enum PatternPart {
     /// `*`
     AnyText,
     /// `?`
     AnyByte,
     Byte(u8),
+    /// `[a-z]`
     In(CharacterClass),
+    /// `[!a-z]`
     NotIn(CharacterClass),
 }
 
-impl Part {
+impl PatternPart {
     fn accepts(&self, byte: u8) -> bool {
         match self {
-            Part::AnyText | Part::AnyByte => true,
-            Part::Byte(expected) => *expected == byte,
-            Part::In(class) => class.has(byte),
-            Part::NotIn(class) => !class.has(byte),
+            PatternPart::AnyText | PatternPart::AnyByte => true,
+            PatternPart::Byte(expected) => *expected == byte,
+            PatternPart::In(class) => class.contains(byte),
+            PatternPart::NotIn(class) => !class.contains(byte),
         }
     }
 }
 
-pub(super) struct ShellPattern(Vec<Part>);
+/// A shell pattern such as `kafka-[0-9]*`.
+pub(super) struct ShellPattern(Vec<PatternPart>);
 
 impl ShellPattern {
+    /// Parses a pattern. Returns `None` for escapes, parentheses, unsupported classes and non-ASCII text.
     pub(super) fn parse(written: &str) -> Option<ShellPattern> {
         let written = written.replace("[:digit:]]", "0-9]");
         let (mut parts, mut rest) = (Vec::new(), written.as_str());
         while let Some(byte) = rest.bytes().next() {
             rest = rest.get(1..)?;
             parts.push(match byte {
-                b'*' => Part::AnyText,
-                b'?' => Part::AnyByte,
+                b'*' => PatternPart::AnyText,
+                b'?' => PatternPart::AnyByte,
                 b'[' => {
                     let (inside, remaining) = rest.split_once(']')?;
                     rest = remaining;
                     match inside.strip_prefix(['!', '^']) {
-                        Some(excluded) => Part::NotIn(CharacterClass::parse(excluded)?),
-                        None => Part::In(CharacterClass::parse(inside)?),
+                        Some(excluded) => PatternPart::NotIn(CharacterClass::parse(excluded)?),
+                        None => PatternPart::In(CharacterClass::parse(inside)?),
                     }
                 }
                 // The option `extglob` decides what a parenthesis means.
                 b'(' | b'\\' => return None,
-                _ => Part::Byte(byte),
+                _ => PatternPart::Byte(byte),
             });
         }
         Some(ShellPattern(parts))
@@ -99,12 +104,13 @@ impl ShellPattern {
 }
 
 /// Returns the lengths of the prefixes of `text` that match all `parts`, shortest first.
-fn matching_lengths<'p>(parts: impl Iterator<Item = &'p Part>, text: &[u8]) -> Vec<usize> {
+fn matching_lengths<'p>(parts: impl Iterator<Item = &'p PatternPart>, text: &[u8]) -> Vec<usize> {
+    // The offsets in `text` at which the parts so far may end.
     let mut ends = vec![0];
     for part in parts {
         ends = match (part, ends.first()) {
             (_, None) => break,
-            (Part::AnyText, Some(first)) => (*first..=text.len()).collect(),
+            (PatternPart::AnyText, Some(first)) => (*first..=text.len()).collect(),
             _ => ends
                 .into_iter()
                 .filter(|end| text.get(*end).is_some_and(|byte| part.accepts(*byte)))

@@ -1,8 +1,8 @@
 //! Which settings of a property file are in doubt after edits that may or may not have run.
 
 use super::edit::{AffectedSettings, ScriptEdit};
-use super::lines::{WORK, changed, changed_by, is_setting, key_of};
-use super::paths::{fits, is_vague, may_be_same};
+use super::lines::{EDIT_BUDGET, gap_for_change, is_setting, key_of, lines_changed_by};
+use super::paths::{has_unknown_ending, may_be_same, may_expand_to};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Holes as _, Text};
@@ -11,83 +11,79 @@ use std::collections::BTreeSet;
 /// The number of copies of a file beyond which all of its settings are in doubt.
 const MAX_COPIES: usize = 64;
 
-/// The edits that may have changed a file.
-pub struct PossibleEdits<'e>(Vec<TrackedEdit<'e>>);
-
+/// An edit that may affect the file which [`PossibleEdits`] tracks.
 #[derive(Clone, Copy)]
 struct TrackedEdit<'e> {
     edit: &'e ScriptEdit,
     /// The settings of the tracked file that the edit may change, which can differ from [`ScriptEdit::reach`].
-    reach: &'e AffectedSettings,
+    affected_settings: &'e AffectedSettings,
 }
+
+/// The edits that may have changed a file.
+pub struct PossibleEdits<'e>(Vec<TrackedEdit<'e>>);
 
 impl<'e> PossibleEdits<'e> {
     /// Follows a file through `edits`, and into its copies. `is_file` recognises the file's path.
-    // RENAME for_file
-    pub fn about(
+    pub fn for_file(
         is_file: impl Fn(&Text) -> bool,
         edits: impl IntoIterator<Item = &'e ScriptEdit>,
     ) -> PossibleEdits<'e> {
-        let mut found = Vec::new();
+        let mut relevant = Vec::new();
         let mut copies: Vec<&str> = Vec::new();
         // The edits of temporary files are pending until one of these files is written back to the tracked file or a copy of it.
         let mut temporary_files: HashSet<&str> = HashSet::default();
         let mut pending = Vec::new();
         for edit in edits {
-            let is_tracked = |file: &Text| {
-                is_file(file)
-                    || !is_vague(file.as_str()) && copies.iter().any(|copy| may_be_same(copy, file.as_str()))
-            };
+            let is_tracked = |file: &Text| is_file(file) || is_among(file.as_str(), &copies);
             let target = edit.file.as_str();
-            let mut sources = edit.source.iter().chain(edit.parts());
+            let mut sources = edit.source.iter().chain(edit.concatenated_files());
             let reads_temporary_file =
                 sources.clone().any(|source| temporary_files.contains(source.as_str()));
             let is_derived = reads_temporary_file || sources.any(is_tracked);
-            let tracked_edit = TrackedEdit { edit, reach: effective_reach(edit, is_derived, is_tracked) };
+            let tracked_edit = TrackedEdit {
+                edit,
+                affected_settings: settings_affected_in_tracked_file(edit, is_derived, is_tracked),
+            };
 
             let writes_tracked_file = is_tracked(&edit.file);
-            if writes_tracked_file
-                || is_derived && (target.ends_with(".properties") || edit.program() == "ln")
-            {
+            let creates_copy = is_derived && (target.ends_with(".properties") || edit.program() == "ln");
+            if writes_tracked_file || creates_copy {
                 if copies.len() > MAX_COPIES {
-                    return PossibleEdits(vec![TrackedEdit { edit, reach: &AffectedSettings::All }]);
+                    return PossibleEdits(vec![TrackedEdit {
+                        edit,
+                        affected_settings: &AffectedSettings::All,
+                    }]);
                 }
                 if !writes_tracked_file {
                     copies.push(target);
                 }
                 if reads_temporary_file {
-                    found.append(&mut pending);
+                    relevant.append(&mut pending);
                 }
-                found.push(tracked_edit);
+                relevant.push(tracked_edit);
                 continue;
             }
             if is_derived || temporary_files.contains(target) {
                 temporary_files.insert(target);
                 pending.push(tracked_edit);
             }
-            if is_vague(target)
-                && let Some(reach) = reach_with_unknown_target(edit, is_derived)
+            if has_unknown_ending(target)
+                && let Some(affected_settings) = settings_affected_in_unknown_file(edit, is_derived)
             {
-                found.push(TrackedEdit { edit, reach });
+                relevant.push(TrackedEdit { edit, affected_settings });
             }
         }
-        // A plain copy has no filters, and changes no setting.
-        found.retain(
-            |tracked| !matches!(tracked.reach, AffectedSettings::Filters(filters) if filters.is_empty()),
-        );
-        // Removing the file only matters if the file is written again afterwards.
-        while found.pop_if(|tracked| tracked.edit.program() == "rm").is_some() {}
-        PossibleEdits(found)
+        remove_ineffective(&mut relevant);
+        PossibleEdits(relevant)
     }
 
     /// Follows the file at `path` through `edits`, and into its copies.
-    // RENAME for_path
-    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
-        PossibleEdits::about(
+    pub fn for_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
+        PossibleEdits::for_file(
             |file| {
-                !is_vague(file.as_str())
+                !has_unknown_ending(file.as_str())
                     && may_be_same(path, file.as_str())
-                    && (!is_vague(path) || file.as_str().ends_with(".properties"))
+                    && (!has_unknown_ending(path) || file.as_str().ends_with(".properties"))
             },
             edits,
         )
@@ -96,6 +92,7 @@ impl<'e> PossibleEdits<'e> {
     /// Follows the file that the edit at index `at` writes through the later `edits`.
     ///
     /// Earlier edits that append or use `sed -i` are included if they are in a branch or a function, because they may run later.
+    /// Edits for which `is_other_file` returns `true` are skipped.
     pub fn after(
         edits: &'e [ScriptEdit],
         at: usize,
@@ -104,9 +101,9 @@ impl<'e> PossibleEdits<'e> {
         let Some((before, [origin, after @ ..])) = edits.split_at_checked(at) else {
             return PossibleEdits(Vec::new());
         };
-        let is_in_place = |edit: &&ScriptEdit| edit.appends || edit.is_sed() && edit.source.is_none();
+        let is_in_place = |edit: &&ScriptEdit| edit.appends || (edit.is_sed() && edit.source.is_none());
         let candidates = before.iter().filter(|edit| edit.is_conditional).filter(is_in_place).chain(after);
-        PossibleEdits::about_path(
+        PossibleEdits::for_path(
             origin.file.as_str(),
             candidates.filter(|edit| edit.file.place() != origin.file.place() && !is_other_file(edit)),
         )
@@ -114,23 +111,26 @@ impl<'e> PossibleEdits<'e> {
 
     /// Returns the span of the edit that leaves the most in doubt, and a message about that edit.
     pub fn reason(&self) -> Option<(Span, String)> {
-        let rank = |reach: &AffectedSettings| match reach {
+        let rank = |affected_settings: &AffectedSettings| match affected_settings {
             AffectedSettings::All => 0,
             AffectedSettings::Unseen => 2,
             _ => 1,
         };
-        let edit = self.0.iter().min_by_key(|tracked| rank(tracked.reach))?.edit;
-        let gap = changed(&edit.file, edit.is_evident);
+        let edit = self.0.iter().min_by_key(|tracked| rank(tracked.affected_settings))?.edit;
+        let gap = gap_for_change(&edit.file, edit.certainly_writes);
         Some((gap.span, gap.why))
     }
 
     /// Returns, for each of the file's `settings`, whether the edits may have changed or removed it.
+    // RENAME may_affect_each
     pub fn concerns(&self, settings: &[(&str, &str)]) -> Vec<bool> {
         let Some(keys) = self.affected_keys(settings) else { return vec![true; settings.len()] };
         let keys_with_holes: Vec<&String> = keys.iter().filter(|key| key.has_hole()).collect();
         settings
             .iter()
-            .map(|(key, _)| keys.contains(*key) || keys_with_holes.iter().any(|written| fits(written, key)))
+            .map(|(key, _)| {
+                keys.contains(*key) || keys_with_holes.iter().any(|written| may_expand_to(written, key))
+            })
             .collect()
     }
 
@@ -139,9 +139,9 @@ impl<'e> PossibleEdits<'e> {
         // Every line that may be in the file.
         let mut lines: BTreeSet<String> =
             settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
-        let (mut keys, mut work) = (BTreeSet::new(), WORK);
-        for TrackedEdit { edit, reach } in &self.0 {
-            match reach {
+        let (mut keys, mut work) = (BTreeSet::new(), EDIT_BUDGET);
+        for TrackedEdit { edit, affected_settings } in &self.0 {
+            match affected_settings {
                 AffectedSettings::All => return None,
                 AffectedSettings::Unseen => continue,
                 AffectedSettings::Lines(text) if ends_inside_key(text.as_str()) => return None,
@@ -152,7 +152,7 @@ impl<'e> PossibleEdits<'e> {
                 }
                 AffectedSettings::Filters(filters) => {
                     for words in filters {
-                        let changed = changed_by(words, &lines, &mut work)?;
+                        let changed = lines_changed_by(words, &lines, &mut work)?;
                         keys.extend(changed.iter().map(|line| key_of(line)));
                         lines.extend(changed);
                     }
@@ -161,28 +161,44 @@ impl<'e> PossibleEdits<'e> {
             }
             // `lines` lacks the file's comments and spacing, so a pattern may match more than was simulated.
             work = work.checked_sub(settings.len())?;
-            let mentioned = settings.iter().filter(|(key, value)| edit.speaks_of(key, value));
+            let mentioned = settings.iter().filter(|(key, value)| edit.may_change(key, value));
             keys.extend(mentioned.map(|(key, _)| (*key).to_owned()));
         }
         Some(keys)
     }
 }
 
+/// Returns `true` if `file` may be one of the `copies`. A path with an unknown ending could match too many, and so matches none.
+fn is_among(file: &str, copies: &[&str]) -> bool {
+    !has_unknown_ending(file) && copies.iter().any(|copy| may_be_same(copy, file))
+}
+
+/// Removes the `edits` that put no setting in doubt.
+fn remove_ineffective(edits: &mut Vec<TrackedEdit<'_>>) {
+    // A plain copy has no filters, and changes no setting.
+    edits.retain(|tracked| match tracked.affected_settings {
+        AffectedSettings::Filters(filters) => !filters.is_empty(),
+        _ => true,
+    });
+    // Removing the file only matters if the file is written again afterwards.
+    while edits.pop_if(|tracked| tracked.edit.program() == "rm").is_some() {}
+}
+
 /// Returns the settings of the tracked file that `edit` may change. `is_derived` means that the edit reads that file's content.
-fn effective_reach(
+fn settings_affected_in_tracked_file(
     edit: &ScriptEdit,
     is_derived: bool,
     is_tracked: impl Fn(&Text) -> bool,
 ) -> &AffectedSettings {
     let overwrites =
         !edit.appends && (edit.source.is_some() || matches!(edit.reach, AffectedSettings::Lines(_)));
-    if overwrites && !is_derived || edit.empties_its_source {
+    if (overwrites && !is_derived) || edit.empties_its_source {
         return &AffectedSettings::All;
     }
     // In `cat defaults.properties FILE > merged.properties`, the lines of the tracked file come last, so they take effect.
     let is_last_in_concatenation = is_derived
         && edit.program() == "cat"
-        && edit.changes
+        && edit.changes_content
         && !is_tracked(&edit.file)
         && edit.source.as_ref().is_some_and(is_tracked);
     if is_last_in_concatenation { &AffectedSettings::Unseen } else { &edit.reach }
@@ -191,7 +207,7 @@ fn effective_reach(
 /// Returns the settings that an edit of an unknown file, as in `>> "$FILE"`, may change.
 ///
 /// Returns `None` if nothing suggests that the file holds settings, because it is then far more likely to be a log.
-fn reach_with_unknown_target(edit: &ScriptEdit, is_derived: bool) -> Option<&AffectedSettings> {
+fn settings_affected_in_unknown_file(edit: &ScriptEdit, is_derived: bool) -> Option<&AffectedSettings> {
     match &edit.reach {
         AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => Some(&edit.reach),
         AffectedSettings::Filters(_) | AffectedSettings::Unseen => Some(&edit.reach),

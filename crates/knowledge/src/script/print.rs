@@ -9,6 +9,7 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     while let [option, rest @ ..] = words
         && is_echo_option(option.as_str())
     {
+        // `-E`, which turns escapes off, is not supported.
         if option.as_str().contains('E') {
             return None;
         }
@@ -24,7 +25,7 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
             return None;
         }
         out.push_decoded(if i > 0 { " " } else { "" }, word.span());
-        unescape(word.slice(), &mut out)?;
+        push_unescaped(word.slice(), &mut out)?;
     }
     out.push_decoded(if ends_line { "\n" } else { "" }, place);
     Some(out)
@@ -44,9 +45,10 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
     let mut out = Text::at(place);
     loop {
         let mut parts = format.slice().split(b'%');
-        unescape(parts.next()?, &mut out)?;
+        push_unescaped(parts.next()?, &mut out)?;
         for part in parts {
             match (part.as_str().chars().next()?, arguments.next()) {
+                // A `%s` without an argument prints nothing.
                 ('s', None) => {}
                 ('d', argument) if !argument.is_some_and(|text| is_plain_number(text.as_str())) => {
                     out.push_hole(part.span())
@@ -54,7 +56,7 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
                 ('s' | 'd', Some(argument)) => out.push(argument.slice()),
                 _ => return None,
             }
-            unescape(part.range(1..part.as_str().len()), &mut out)?;
+            push_unescaped(part.range(1..part.as_str().len()), &mut out)?;
         }
         if arguments.len() == 0 || !format.as_str().contains('%') {
             return Some(out);
@@ -68,11 +70,13 @@ fn is_plain_number(text: &str) -> bool {
 }
 
 /// Appends `text` to `out`, replacing `\n` with a line break. Returns `None` for any other escape sequence.
-fn unescape(text: Slice<'_>, out: &mut Text) -> Option<()> {
+fn push_unescaped(text: Slice<'_>, out: &mut Text) -> Option<()> {
     let mut parts = text.split(b'\\');
     out.push(parts.next()?);
     for part in parts {
-        part.as_str().strip_prefix('n')?;
+        if !part.as_str().starts_with('n') {
+            return None;
+        }
         out.push_decoded("\n", part.range(0..1).span());
         out.push(part.range(1..part.as_str().len()));
     }

@@ -7,10 +7,11 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 use std::sync::LazyLock;
 
+/// A set of program names, which is built on first use.
 type Names = LazyLock<HashSet<&'static str>>;
 
 /// Programs that are assumed to change no file's content, and to succeed in a script that works.
-static HARMLESS_ACTIONS: Names = Names::new(|| {
+static HARMLESS_AND_SUCCEEDING: Names = Names::new(|| {
     names(
         ": add-apt-repository addgroup adduser alternatives amazon-linux-extras apk apt apt-get apt-key brew \
     cat cd chgrp chmod chown declare dnf dos2unix echo envsubst export groupadd install_packages local microdnf mkdir pip \
@@ -20,7 +21,7 @@ static HARMLESS_ACTIONS: Names = Names::new(|| {
 });
 
 /// Programs that are assumed to change no file's content, but that may fail in a script that works.
-static OTHER_HARMLESS: Names = Names::new(|| {
+static HARMLESS_AND_FALLIBLE: Names = Names::new(|| {
     names(
         "( ) [ [[ base64 basename bc blkid break chkconfig chpasswd clear cmp command continue cub cut date \
     df diff dig dirname disown docker docker-compose dpkg du egrep env exec exit expr false file \
@@ -80,8 +81,8 @@ fn names(list: &str) -> HashSet<&str> {
 /// Returns `true` if the program changes no file's content, other than through a redirection of its output.
 pub(super) fn is_harmless(name: &str) -> bool {
     let is_daemon = DAEMONS.contains(name) || name.ends_with("exporter");
-    HARMLESS_ACTIONS.contains(name)
-        || OTHER_HARMLESS.contains(name)
+    HARMLESS_AND_SUCCEEDING.contains(name)
+        || HARMLESS_AND_FALLIBLE.contains(name)
         || is_daemon
         || is_kafka_tool(name)
         || only_waits(name)
@@ -89,7 +90,7 @@ pub(super) fn is_harmless(name: &str) -> bool {
 
 /// Returns `true` for a builtin or a common system program. Such a name is assumed not to be one of the user's scripts.
 pub(super) fn is_common(name: &str) -> bool {
-    HARMLESS_ACTIONS.contains(name) || OTHER_HARMLESS.contains(name) || WRITERS.contains(name)
+    HARMLESS_AND_SUCCEEDING.contains(name) || HARMLESS_AND_FALLIBLE.contains(name) || WRITERS.contains(name)
 }
 
 /// Returns `true` for a builtin or a common utility such as `cp` or `grep`, but not for a launcher such as `java`, `sudo` or `docker`.
@@ -117,8 +118,7 @@ pub(super) fn is_silent(command: &Command) -> bool {
 }
 
 /// Returns `true` if the program adds packages or users to the system.
-// RENAME is_installer
-pub fn installs(name: &str) -> bool {
+pub fn is_installer(name: &str) -> bool {
     matches!(
         name,
         "adduser"
@@ -151,6 +151,7 @@ pub fn only_waits(name: &str) -> bool {
 
 /// Returns the span of an unknown program through which a command starts Kafka: `/boot.py` in
 /// `/boot.py kafka-server-start.sh server.properties`.
+// RENAME unknown_wrapper_span
 pub fn unread_wrapper(start: &Command) -> Option<Span> {
     let word = called_script(start)?;
     let name = program(word);
@@ -162,11 +163,13 @@ pub(super) fn only_changes_what_it_names(name: &str) -> bool {
     WRITERS.contains(name)
 }
 
+/// Returns `true` if the program prints a transformed copy of its input.
 pub(super) fn is_filter(name: &str) -> bool {
     FILTERS.contains(name)
 }
 
 /// Returns `true` if a script that works expects the program to succeed, as with `mkdir` or `cp`.
+// RENAME is_expected_to_succeed
 pub(super) fn does_a_job(name: &str) -> bool {
-    HARMLESS_ACTIONS.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
+    HARMLESS_AND_SUCCEEDING.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
 }

@@ -49,6 +49,7 @@ pub fn without_preamble(mut test: CommandWords) -> CommandWords {
 
 /// Returns `text` without its comments, and without the ranges that `messages` selects.
 fn strip_prose(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Text {
+    // Most texts are one line without a comment or a message, and need not be parsed.
     if !contains_any(text.as_str(), &["echo ", "printf ", " #", "\n"]) {
         return text.clone();
     }
@@ -75,11 +76,13 @@ fn offsets(span: &Span) -> Range<usize> {
 /// Returns the ranges of the messages before the first other command, each with the `;`, `&&` or line break that follows it.
 fn leading_messages(script: &Script, text: &str) -> Vec<Range<usize>> {
     let mut cuts = Vec::new();
-    let commands = script.commands.iter().filter(|command| !command.delegates);
+    let commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     for message in commands.take_while(|command| command.is_message) {
         let after = text.get(message.span.end as usize..).unwrap_or_default();
+        // A redirection is outside the span of its command.
         let after = after.trim_start_matches(" >&2").trim_start_matches(' ');
         let next = [";", "&&", "\n"].iter().find_map(|separator| after.strip_prefix(separator));
+        // A message that is the last command decides the exit status.
         let Some(next) = next.filter(|next| !next.trim().is_empty()) else { break };
         cuts.push(message.span.start as usize..text.len() - next.len());
     }
@@ -91,7 +94,7 @@ mod tests {
     use kraftlint_reading::source::FileId;
 
     #[test]
-    fn keeps_what_decides() {
+    fn keeps_messages_that_may_decide_the_exit_status() {
         for (text, rest) in [
             ("# why\necho a >&2; echo b && nc x 1 # c\n", "nc x 1"),
             ("sh -c 'echo a;nc x 1'", "sh -c 'nc x 1'"),

@@ -30,6 +30,7 @@ pub(super) fn command(name: &str, file: Slice<'_>) -> Option<Vec<Text>> {
     let image = last_value("Image")?;
     let word = |text: &str| Text::decoded(text, image.span());
     let unit = path::file_name(name).strip_suffix(".container")?;
+    // `systemd-UNIT` is the default name. A later `--name` from `ContainerName=` overrides it.
     let mut out = vec![word("podman"), word("run"), word("--name"), word(&format!("systemd-{unit}"))];
     let has_one_network = settings.iter().filter(|(key, _)| key == "Network" || key == "Pod").count() == 1;
     for (key, value) in &settings {
@@ -43,6 +44,8 @@ pub(super) fn command(name: &str, file: Slice<'_>) -> Option<Vec<Text>> {
 }
 
 /// Appends the options of `podman run` for the setting `key=value`.
+///
+/// Unless the Quadlet `has_one_network`, counting `Network=` and `Pod=`, its network is treated as unknown.
 fn push_options(out: &mut Vec<Text>, key: &str, value: &Text, has_one_network: bool) {
     let mut add = |option: &str, value: Text| out.extend([Text::decoded(option, value.span()), value]);
     let unknown = Text::hole(value.span());
@@ -73,34 +76,17 @@ fn push_options(out: &mut Vec<Text>, key: &str, value: &Text, has_one_network: b
 
 /// Returns the settings in `[Container]` that are in effect. An empty value removes the earlier values of its key.
 fn effective_settings(file: Slice<'_>) -> Vec<(String, Text)> {
-    let (mut found, mut reset_keys) = (Vec::new(), HashSet::default());
-    for (key, written) in container_settings(file).into_iter().rev() {
+    let (mut settings, mut reset_keys) = (Vec::new(), HashSet::default());
+    let written_settings = unit::container_settings(file);
+    for (key, written) in written_settings.into_iter().rev() {
         if written.as_str().is_empty() {
             reset_keys.insert(key);
         } else if !reset_keys.contains(&key) {
-            found.push((key, resolve_specifiers(&written)));
+            settings.push((key, resolve_specifiers(&written)));
         }
     }
-    found.reverse();
-    found
-}
-
-/// Returns the settings in all `[Container]` sections, as they are written.
-fn container_settings(file: Slice<'_>) -> Vec<(String, Text)> {
-    let mut found = Vec::new();
-    // Where the current section starts, or `None` if its settings are skipped.
-    let mut section_start = None;
-    for line in file.split(b'\n') {
-        let Some(name) = unit::section_name(line.as_str()) else { continue };
-        if let Some(start) = section_start {
-            found.extend(unit::settings(file.range(start..line.bounds().start)));
-        }
-        section_start = (name == "Container").then_some(line.bounds().end);
-    }
-    if let Some(start) = section_start {
-        found.extend(unit::settings(file.range(start..file.as_str().len())));
-    }
-    found
+    settings.reverse();
+    settings
 }
 
 /// Replaces each specifier, such as `%i`, with a hole, `%%` with `%`, and `$$` with `$`.
@@ -126,7 +112,7 @@ fn resolve_specifiers(written: &Text) -> Text {
 
 /// Splits a value as systemd does: at spaces outside of quotes. `${NAME}` and most escapes become holes.
 fn split_words(value: Slice<'_>) -> Vec<Text> {
-    let mut found = Vec::new();
+    let mut words = Vec::new();
     let mut word: Option<Text> = None;
     let mut open_quote: Option<char> = None;
     let mut at = 0;
@@ -137,7 +123,7 @@ fn split_words(value: Slice<'_>) -> Vec<Text> {
         let token = value.range(at..at + length);
         at += length;
         if open_quote.is_none() && matches!(first, ' ' | '\t') {
-            found.extend(word.take());
+            words.extend(word.take());
             continue;
         }
         let word = word.get_or_insert_with(|| Text::at(token.span()));
@@ -150,8 +136,8 @@ fn split_words(value: Slice<'_>) -> Vec<Text> {
             _ => word.push(token),
         }
     }
-    found.extend(word);
-    found.into_iter().map(|word| word.clone().placed(word.span())).collect()
+    words.extend(word);
+    words.into_iter().map(|word| word.clone().placed(word.span())).collect()
 }
 
 /// Returns the length of the token at the start of `rest`, whose first character is `first`. A token is an escape, a `${NAME}`, one

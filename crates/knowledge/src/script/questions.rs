@@ -86,7 +86,7 @@ impl Script {
     pub fn may_assign(&self, name: &str) -> bool {
         let prefix = format!("{name}=");
         let mut assignments = self.commands.iter().flat_map(|command| &command.assignments);
-        assignments.any(|(own, _)| own.as_str() == name)
+        assignments.any(|(assigned, _)| assigned.as_str() == name)
             || self.operands().any(|text| has_assignment(text, &prefix))
     }
 
@@ -111,7 +111,7 @@ impl Script {
 
 /// Returns `true` if `operand` contains `part` outside of comments and messages.
 fn code_contains(operand: &Text, part: &str) -> bool {
-    operand.as_str().contains(part) && code(operand).contains(part)
+    operand.as_str().contains(part) && code_without_prose(operand).contains(part)
 }
 
 /// Returns `true` if `operand` contains `prefix`, such as `NAME=`, but not as the end of a longer name such as `OLD_NAME=`.
@@ -121,14 +121,14 @@ fn has_assignment(operand: &Text, prefix: &str) -> bool {
     }
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     // The `n` of an escaped line break is not part of the name: `A=1\nNAME=2`.
-    code(operand)
+    code_without_prose(operand)
         .rsplit(prefix)
         .skip(1)
         .any(|before| !before.ends_with(is_in_name) || before.ends_with("\\n"))
 }
 
 /// Returns `operand` without comments and messages. Only an operand with several lines, which is a file or a script, can have them.
-fn code(operand: &Text) -> Cow<'_, str> {
+fn code_without_prose(operand: &Text) -> Cow<'_, str> {
     match operand.as_str() {
         line if !line.contains('\n') => Cow::Borrowed(line),
         text if text.contains("echo ") || text.contains("printf ") => {
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn knows_assignments() {
+    fn finds_assignments() {
         for (text, assigns) in [
             ("ID=1 run", true),
             ("env ID=1 run", true),

@@ -20,11 +20,9 @@ pub struct ConnectRequest {
     /// The value of `-d`: a text, or `@FILE`. Unknown if the script writes that file.
     pub body: Text,
     /// The shape of the body, if the body is the JSON of a connector.
-    // RENAME body_shape
-    pub envelope: Option<ConnectorJsonShape>,
+    pub body_shape: Option<ConnectorJsonShape>,
     /// The request certainly has no `Content-Type` header.
-    // RENAME lacks_content_type
-    pub lacks_type: bool,
+    pub lacks_content_type: bool,
 }
 
 /// How the JSON text of a connector is arranged.
@@ -38,11 +36,13 @@ pub struct ConnectorJsonShape {
 
 impl ConnectorJsonShape {
     /// Returns the shape of `json`, or `None` if it is not the JSON of a connector.
+    // RENAME from_json
     pub fn of(json: &str) -> Option<ConnectorJsonShape> {
         let body: serde_json::Value = serde_json::from_str(json).ok()?;
-        body.get("config").unwrap_or(&body).get("connector.class")?;
-        Some(ConnectorJsonShape {
-            is_wrapped: body.get("config").is_some(),
+        let config = body.get("config");
+        let is_connector = config.unwrap_or(&body).get("connector.class").is_some();
+        is_connector.then(|| ConnectorJsonShape {
+            is_wrapped: config.is_some(),
             has_name: body.get("name").is_some(),
         })
     }
@@ -50,8 +50,7 @@ impl ConnectorJsonShape {
 
 impl Script {
     /// Returns the script's requests that create or change a connector.
-    // RENAME connect_requests
-    pub fn requests(&self) -> Vec<ConnectRequest> {
+    pub fn connect_requests(&self) -> Vec<ConnectRequest> {
         // A function called `curl` may add any arguments.
         if self.functions.contains("curl") {
             return Vec::new();
@@ -76,6 +75,7 @@ impl Script {
     }
 }
 
+/// Parses `command` if it is a call of `curl` that sends a body to one of the [endpoints](Endpoint).
 fn connect_request(command: &Command) -> Option<ConnectRequest> {
     let (first, arguments) = command.words.split_first()?;
     if program(&first.text) != "curl" {
@@ -83,7 +83,8 @@ fn connect_request(command: &Command) -> Option<ConnectRequest> {
     }
     let body = BODY_OPTIONS.into_iter().find_map(|option| command.value(option))?;
     let (url, endpoint) =
-        arguments.iter().find_map(|word| Some((&word.text, Endpoint::of(word.text.as_str())?)))?;
+        arguments.iter().find_map(|word| Some((&word.text, Endpoint::from_url(word.text.as_str())?)))?;
+    // A GET request changes nothing, even if it has data.
     if arguments.iter().any(|word| matches!(word.text.as_str(), "-G" | "--get" | "GET" | "-XGET")) {
         return None;
     }
@@ -92,8 +93,8 @@ fn connect_request(command: &Command) -> Option<ConnectRequest> {
         is_for_config: endpoint == Endpoint::ConnectorConfig,
         method: method(command),
         body: body.to_text(),
-        envelope: ConnectorJsonShape::of(body.as_str()),
-        lacks_type: !may_set_content_type(command, url),
+        body_shape: ConnectorJsonShape::of(body.as_str()),
+        lacks_content_type: !may_set_content_type(command, url),
     })
 }
 
@@ -107,7 +108,7 @@ enum Endpoint {
 }
 
 impl Endpoint {
-    fn of(url: &str) -> Option<Endpoint> {
+    fn from_url(url: &str) -> Option<Endpoint> {
         let (origin, path) = url.split_once("/connectors")?;
         // Only a host may come before the path. `@/connectors/a.json` names a file, and `{` starts a JSON body.
         let host = origin.rsplit("://").next().unwrap_or(origin);
@@ -154,8 +155,8 @@ mod tests {
 
     #[test]
     fn recognises_endpoints() {
-        assert_eq!(Endpoint::of("http://connect:8083/connectors/"), Some(Endpoint::Connectors));
-        assert_eq!(Endpoint::of("connect:8083/connectors/a/config"), Some(Endpoint::ConnectorConfig));
-        assert_eq!(Endpoint::of("connect:8083/connectors/a/restart"), None);
+        assert_eq!(Endpoint::from_url("http://connect:8083/connectors/"), Some(Endpoint::Connectors));
+        assert_eq!(Endpoint::from_url("connect:8083/connectors/a/config"), Some(Endpoint::ConnectorConfig));
+        assert_eq!(Endpoint::from_url("connect:8083/connectors/a/restart"), None);
     }
 }

@@ -6,56 +6,7 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use std::slice;
 
-/// A call of `docker run` or `docker create`, or the same with podman.
-#[derive(Debug, Clone)]
-pub struct DockerRun {
-    /// `--name`.
-    pub name: Option<Text>,
-    pub image: Option<Text>,
-    /// `--network`, `--net`.
-    pub network: Option<Text>,
-    /// `-h`, `--hostname`.
-    pub hostname: Option<Text>,
-    /// The values of `-e` and `--env`: `NAME=value`, or only a name.
-    pub env: Vec<Text>,
-    /// The values of `--env-file`.
-    pub env_files: Vec<Text>,
-    /// The values of `-p` and `--publish`.
-    pub publishes: Vec<Text>,
-    /// The values of `-v` and `--volume`, and each `--mount` that can be written in their syntax.
-    pub volumes: Vec<Text>,
-    /// Each `--mount` that `--volume` cannot express.
-    pub mounts: Vec<Text>,
-    /// `--health-cmd`.
-    // RENAME health_command
-    pub health: Option<Text>,
-    /// `-u`, `--user`.
-    pub user: Option<Text>,
-    /// `-m`, `--memory`.
-    pub memory: Option<Text>,
-    /// The values of `--network-alias`.
-    pub aliases: Vec<Text>,
-    /// The name and the address of each `--add-host`.
-    // RENAME extra_hosts
-    pub hosts: Vec<(Text, Text)>,
-    /// `--entrypoint`.
-    pub entrypoint: Option<Text>,
-    /// `--rm` and `--group-add`.
-    pub switches: ContainerSwitches,
-    /// The options that rules do not read, or only in part.
-    pub other_options: Vec<OtherOption>,
-    /// The words after the image.
-    pub command: Vec<Text>,
-    /// The outermost host on which the command runs, or `None` for the script's own host.
-    pub host: Option<Text>,
-    /// An argument is completely unknown and may be any option.
-    // RENAME has_unknown_argument
-    pub open: bool,
-    /// The whole command.
-    pub span: Span,
-}
-
-/// The options of `docker run` that take no value; all others take one.
+/// The options of `docker run` and `docker compose run` that take no value; all others take one.
 const FLAGS: &[&str] = &[
     "detach",
     "disable-content-trust",
@@ -84,7 +35,7 @@ const FLAGS: &[&str] = &[
 ];
 
 /// Parses the words after `run`. Returns the call and the words after the image, or `None` if there is no image.
-pub(super) fn run_options(words: &[ShellWord]) -> Option<(DockerRun, &[ShellWord])> {
+pub(super) fn parse_run_arguments(words: &[ShellWord]) -> Option<(DockerRun, &[ShellWord])> {
     let mut run = DockerRun::empty(words.first()?.span);
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
@@ -100,7 +51,7 @@ pub(super) fn run_options(words: &[ShellWord]) -> Option<(DockerRun, &[ShellWord
         if image.text.slice().is_all_hole()
             && command.first().is_some_and(|next| next.text.as_str().starts_with('-'))
         {
-            run.open = true;
+            run.has_unknown_argument = true;
             continue;
         }
         run.image = Some(image.text.clone());
@@ -108,6 +59,52 @@ pub(super) fn run_options(words: &[ShellWord]) -> Option<(DockerRun, &[ShellWord
         return Some((run, command));
     }
     None
+}
+
+/// A call of `docker run` or `docker create`, or the same with podman.
+#[derive(Debug, Clone)]
+pub struct DockerRun {
+    /// `--name`.
+    pub name: Option<Text>,
+    pub image: Option<Text>,
+    /// `--network`, `--net`.
+    pub network: Option<Text>,
+    /// `-h`, `--hostname`.
+    pub hostname: Option<Text>,
+    /// The values of `-e` and `--env`: `NAME=value`, or only a name.
+    pub env: Vec<Text>,
+    /// The values of `--env-file`.
+    pub env_files: Vec<Text>,
+    /// The values of `-p` and `--publish`.
+    pub publishes: Vec<Text>,
+    /// The values of `-v` and `--volume`, and each `--mount` that can be written in their syntax.
+    pub volumes: Vec<Text>,
+    /// Each `--mount` that `--volume` cannot express.
+    pub mounts: Vec<Text>,
+    /// `--health-cmd`.
+    pub health_command: Option<Text>,
+    /// `-u`, `--user`.
+    pub user: Option<Text>,
+    /// `-m`, `--memory`.
+    pub memory: Option<Text>,
+    /// The values of `--network-alias`.
+    pub aliases: Vec<Text>,
+    /// The name and the address of each `--add-host`.
+    pub extra_hosts: Vec<(Text, Text)>,
+    /// `--entrypoint`.
+    pub entrypoint: Option<Text>,
+    /// `--rm` and `--group-add`.
+    pub switches: ContainerSwitches,
+    /// The options that rules do not read, or only in part.
+    pub other_options: Vec<OtherOption>,
+    /// The words after the image.
+    pub command: Vec<Text>,
+    /// The outermost host on which the command runs, or `None` for the script's own host.
+    pub host: Option<Text>,
+    /// An argument is completely unknown and may be any option.
+    pub has_unknown_argument: bool,
+    /// The whole command.
+    pub span: Span,
 }
 
 impl DockerRun {
@@ -118,11 +115,11 @@ impl DockerRun {
             network: None,
             hostname: None,
             entrypoint: None,
-            health: None,
+            health_command: None,
             user: None,
             memory: None,
             aliases: Vec::new(),
-            hosts: Vec::new(),
+            extra_hosts: Vec::new(),
             env: Vec::new(),
             env_files: Vec::new(),
             publishes: Vec::new(),
@@ -132,7 +129,7 @@ impl DockerRun {
             host: None,
             switches: ContainerSwitches::default(),
             other_options: Vec::new(),
-            open: false,
+            has_unknown_argument: false,
             span,
         }
     }
@@ -164,6 +161,7 @@ impl DockerRun {
         let text = word.text.as_str();
         let after_flags = text.get(1..).unwrap_or("").trim_start_matches(['d', 'i', 't', 'P', 'q', 'T']);
         let flags = text.strip_suffix(after_flags).unwrap_or("");
+        // `-d`, `-q` and `-T` are not recorded.
         for (letter, name) in [('i', "interactive"), ('t', "tty"), ('P', "publish-all")] {
             if flags.contains(letter) {
                 self.other_options.push(other_option(name, None, word));
@@ -176,7 +174,9 @@ impl DockerRun {
         if value.as_str().starts_with('=') {
             value = value.range(1..value.as_str().len());
         }
-        Some(WrittenOption { name: long_name(letter), value: (!value.is_empty()).then(|| value.to_text()) })
+        // An unknown letter is recorded without a name, so that its value is not taken for the image.
+        let name = long_name(letter).unwrap_or_default();
+        Some(WrittenOption { name, value: (!value.is_empty()).then(|| value.to_text()) })
     }
 
     /// Stores the `value` of the option with the long name `name`, which is written in `word`.
@@ -188,14 +188,14 @@ impl DockerRun {
             "pod" => self.network = Some(Text::hole(value.span())),
             "hostname" => self.hostname = Some(value),
             "entrypoint" => self.entrypoint = Some(value),
-            "health-cmd" => self.health = Some(value),
+            "health-cmd" => self.health_command = Some(value),
             "user" => self.user = Some(value),
             "memory" => self.memory = Some(value),
             "network-alias" | "net-alias" => self.aliases.push(value),
             "add-host" => {
                 let entry = value.slice();
                 if let Some((host, address)) = entry.split_once(b':').or_else(|| entry.split_once(b'=')) {
-                    self.hosts.push((host.to_text(), address.to_text()));
+                    self.extra_hosts.push((host.to_text(), address.to_text()));
                 }
             }
             "env" => self.env.push(value),
@@ -231,9 +231,9 @@ impl<'w> WrittenOption<'w> {
     }
 }
 
-/// Returns the long name of a short option that takes a value, or an empty string if the letter is unknown.
-fn long_name(letter: char) -> &'static str {
-    match letter {
+/// Returns the long name of a short option that takes a value, or `None` if the letter is unknown.
+fn long_name(letter: char) -> Option<&'static str> {
+    Some(match letter {
         'e' => "env",
         'p' => "publish",
         'v' => "volume",
@@ -243,8 +243,8 @@ fn long_name(letter: char) -> &'static str {
         'c' => "cpu-shares",
         'l' => "label",
         'w' => "workdir",
-        _ => "",
-    }
+        _ => return None,
+    })
 }
 
 /// Returns the entry of [`DockerRun::other_options`] for the option in `word`. An option without a value gets the value `true`.

@@ -1,6 +1,6 @@
 //! Finds the SCRAM users that `kafka-storage format --add-scram` and `kafka-configs --add-config` create.
 
-use super::kafka_tools::{self, behind};
+use super::kafka_tools::{self, find_tool};
 use super::{Command, FormatCall, Script};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Slice};
@@ -24,16 +24,18 @@ impl Script {
 }
 
 /// Returns the SCRAM users that a `kafka-storage format` command creates.
+// RENAME scram_users_of_format
 pub fn formatted_users(format: &FormatCall) -> Vec<ScramUser> {
     format.add_scram.iter().flat_map(|value| parse_users(value.slice(), None)).collect()
 }
 
+/// Returns the users that a call of `kafka-storage format` or `kafka-configs` creates, or `None` for any other command.
 fn created_users(command: &Command) -> Option<Vec<ScramUser>> {
-    if let Some(format) = kafka_tools::format(command) {
+    if let Some(format) = kafka_tools::parse_format_call(command) {
         return Some(formatted_users(&format));
     }
 
-    behind(command, "kafka-configs")?;
+    find_tool(command, "kafka-configs")?;
     let name = command.value("--user").or_else(|| command.value("--entity-name"))?;
     Some(parse_users(command.value("--add-config")?, name.known()))
 }

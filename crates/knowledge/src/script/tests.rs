@@ -20,7 +20,7 @@ fn describe(script: &Script) -> Vec<String> {
         let words = if c.is_export { set.collect() } else { set.chain(words).collect::<Vec<_>>() };
         format!("{}{}", hosts.collect::<String>(), words.join("|")).replace(HOLE, "?")
     };
-    script.commands.iter().filter(|c| !c.delegates).map(show).collect()
+    script.commands.iter().filter(|c| !c.only_starts_commands).map(show).collect()
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn text(s: Option<&Text>) -> String {
 #[test]
 fn finds_format() {
     let id = |s: &str| {
-        let found = script(s).formats();
+        let found = script(s).format_calls();
         assert_eq!(found.len(), 1, "{s:?}");
         let id = match &found[0].cluster_id {
             None => "none".to_owned(),
@@ -154,10 +154,10 @@ fn finds_format() {
         "abc s?"
     );
     assert_eq!(id("sudo -u kafka kafka-storage format -c s"), "none s");
-    assert!(script("echo kafka-storage format -t X; kafka-storage info -c s").formats().is_empty());
+    assert!(script("echo kafka-storage format -t X; kafka-storage info -c s").format_calls().is_empty());
     let all =
         "ssh h1 docker exec k kafka-storage.sh format -t X -c s -s -N -g -I 0@h:1:id -r 3.9 -S a -S b -f k=1";
-    let found = script(all).formats().remove(0);
+    let found = script(all).format_calls().remove(0);
     assert!(
         found.standalone.is_some()
             && found.no_initial_controllers.is_some()
@@ -168,8 +168,8 @@ fn finds_format() {
     assert_eq!((found.add_scram.len(), found.features.len()), (2, 1));
     assert_eq!(text(found.host.as_ref()), "h1");
     assert_eq!(all.get(found.tool.range()), Some("kafka-storage.sh"));
-    assert!(!found.open);
-    assert!(script("kafka-storage format $OPTS -t X").formats()[0].open);
+    assert!(!found.has_unknown_argument);
+    assert!(script("kafka-storage format $OPTS -t X").format_calls()[0].has_unknown_argument);
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn a_compose_command() {
     };
     let words = [word(0..4), word(5..7), word(9..s.len() - 1)];
     let found = parse_argv(&words);
-    assert_eq!(found.formats().len(), 1);
+    assert_eq!(found.format_calls().len(), 1);
     let start = &found.server_starts()[0];
     assert_eq!(
         start.config.as_ref().map(|c| s.get(c.span().start as usize - 50..c.span().end as usize - 50)),
@@ -290,7 +290,7 @@ fn hostile_input_gives_a_result_of_linear_size() {
         // Each level of nesting may have the words once more.
         let words: usize = found.commands.iter().map(|command| command.words.len()).sum();
         assert!(found.commands.len() <= 2 * n && words <= 4 * n, "{part:?} gives {words} words");
-        assert_eq!(found.formats().len(), 1, "{part:?}");
+        assert_eq!(found.format_calls().len(), 1, "{part:?}");
         assert!(found.created_topics().is_empty() && found.server_starts().is_empty(), "{part:?}");
         assert!(found.docker_runs().len() + found.edits().len() <= found.commands.len(), "{part:?}");
     }
@@ -335,7 +335,7 @@ fn a_unit_is_parsed_as_a_script() {
     let starts = script.server_starts();
     let start = starts.first().unwrap();
     assert_eq!(start.config.as_ref().unwrap().as_str(), "/k/a.properties");
-    assert_eq!(start.id().unwrap().as_str(), HOLE.to_string());
+    assert_eq!(start.overridden_id().unwrap().as_str(), HOLE.to_string());
     assert_eq!(unit.get(start.program.span().range()).unwrap(), "/k/bin/kafka-server-start.sh");
     let from_file = unit.replace("Environment=", "Environment=C=2\nEnvironmentFile=/etc/k\nX=");
     let starts = parse_unit(FileId(0), &from_file).server_starts();
@@ -367,7 +367,7 @@ proptest! {
             }
             prop_assert!(input.get(command.span.range()).is_some());
         }
-        let _ = (found.formats(), found.docker_runs(), found.created_topics(), found.server_starts(), found.edits());
+        let _ = (found.format_calls(), found.docker_runs(), found.created_topics(), found.server_starts(), found.edits());
         let unit = parse_unit(FileId(0), &input);
         for command in &unit.commands {
             prop_assert!(input.get(command.span.range()).is_some());

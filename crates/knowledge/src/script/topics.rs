@@ -13,14 +13,14 @@ use kraftlint_reading::text::Slice;
 /// Replaces the commands in `script` that create topics with one command for each topic, if a name or a replication factor is unknown.
 ///
 /// The commands come from parsing `text` again, with loops and function calls unrolled.
-pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
-    if shell.repeats {
+pub(super) fn unroll_creations(mut script: Script, text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
+    if shell.unrolls {
         return script;
     }
     if !may_forward_create(text.as_str()) && !script.commands.iter().any(creates_unresolved_topic) {
         return script;
     }
-    let unrolled = parse::run(text, ShellOptions { repeats: true, ..shell }).commands;
+    let unrolled = parse::run(text, ShellOptions { unrolls: true, ..shell }).commands;
     let creations: Vec<Command> = unrolled.into_iter().filter(creates_topic).collect();
     if !creations.is_empty() {
         script.commands.retain(|command| !creates_topic(command));
@@ -31,6 +31,7 @@ pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: ShellOption
 
 /// Returns `true` if `text` may pass `--create` to a function that forwards its arguments with `"$@"`, as in `topics --create …`.
 fn may_forward_create(text: &str) -> bool {
+    // The search for one character is a shortcut for most texts.
     text.contains('@') && text.contains("$@") && text.contains("--create")
 }
 
@@ -46,17 +47,15 @@ fn creates_unresolved_topic(command: &Command) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::script::parse_script;
+    use crate::script::{CreateTopic, parse_script};
     use kraftlint_reading::source::FileId;
+    use kraftlint_reading::text::{HOLE, Text};
 
     /// Returns `name=replication factor` for each topic that `script` creates.
     fn created(script: &str) -> String {
         let topics = parse_script(FileId(0), script).created_topics();
-        let show = |t: &crate::script::CreateTopic| {
-            let text =
-                |t: &Option<kraftlint_reading::text::Text>| t.as_ref().map_or("-", |t| t.as_str()).to_owned();
-            format!("{}={}", text(&t.name), text(&t.replication_factor))
-        };
+        let text = |value: &Option<Text>| value.as_ref().map_or("-", Text::as_str).to_owned();
+        let show = |topic: &CreateTopic| format!("{}={}", text(&topic.name), text(&topic.replication_factor));
         topics.iter().map(show).collect::<Vec<_>>().join(" ")
     }
 
@@ -64,7 +63,7 @@ mod tests {
         "kafka-topics.sh --bootstrap-server k:9092 --create --topic \"$name\" --replication-factor $copies";
 
     #[test]
-    fn repeats_loops() {
+    fn unrolls_loops() {
         let read = "IFS=: read -r name parts copies <<< \"$t\"";
         assert_eq!(created(&format!("for t in a:1:1 'b:3:3'; do\n  {read}\n  {CREATE}\ndone\n")), "a=1 b=3");
         assert_eq!(
@@ -85,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn repeats_functions() {
+    fn unrolls_functions() {
         let body = "local name=$1 copies=\"$2\"";
         assert_eq!(
             created(&format!("create() {{\n  {body}\n  {CREATE}\n}}\ncreate a 1\ncreate \"b\" 3 || true\n")),
@@ -132,9 +131,13 @@ mod tests {
     }
 
     #[test]
-    fn leaves_the_unknown() {
+    fn leaves_holes_for_unknown_items() {
         let unknown = created(&format!("for t in $(cat topics); do copies=${{t#*:}}; {CREATE}; done"));
-        assert!(unknown.contains('\u{fdd0}'), "{unknown}");
+        assert!(unknown.contains(HOLE), "{unknown}");
+    }
+
+    #[test]
+    fn does_not_panic_on_broken_scripts() {
         for text in [
             "for t in a; do kafka-topics --create --replication-factor $x",
             "f() {",

@@ -1,6 +1,6 @@
 //! Looks through commands that start other commands: `sudo`, `ssh host "…"`, `docker exec`, `bash -c "…"`.
 
-use super::run_options::run_options;
+use super::run_options::parse_run_arguments;
 use super::{Command, CommandInput, ShellWord};
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::source::{FileId, Span};
@@ -8,7 +8,7 @@ use kraftlint_reading::text::Text;
 use std::ops::Range;
 
 /// The maximum number of words after `ssh host` or `eval` that are read as a command.
-const MAX_JOINED: usize = 500;
+const MAX_JOINED_WORDS: usize = 500;
 
 /// The command or script that a wrapper starts. `host` is the machine or container in which it runs, or `None` for the wrapper's own.
 pub(super) enum WrappedCommand {
@@ -26,20 +26,60 @@ pub(super) enum WrappedCommand {
 }
 
 impl WrappedCommand {
-    /// Returns the range that the wrapped command takes up in `all`, the words of the wrapper.
-    // RENAME range_in
-    pub(super) fn among(&self, all: &[ShellWord]) -> Range<usize> {
+    /// Returns the range that the wrapped command takes up in `wrapper_words`.
+    pub(super) fn range_in(&self, wrapper_words: &[ShellWord]) -> Range<usize> {
         match self {
             WrappedCommand::Nothing => 0..0,
-            WrappedCommand::Words { words, .. } => all.len().saturating_sub(words.len())..all.len(),
+            WrappedCommand::Words { words, .. } => {
+                wrapper_words.len().saturating_sub(words.len())..wrapper_words.len()
+            }
             WrappedCommand::Script { text, .. } => {
-                if let Some(at) = all.iter().rposition(|word| word.text.as_str() == text.as_str()) {
+                if let Some(at) = wrapper_words.iter().rposition(|word| word.text.as_str() == text.as_str()) {
                     return at..at + 1;
                 }
                 // The script was joined from several words: `ssh host ls /`.
-                all.iter().take_while(|word| !text.place().contains(word.span)).count()..all.len()
+                wrapper_words.iter().take_while(|word| !text.place().contains(word.span)).count()
+                    ..wrapper_words.len()
             }
         }
+    }
+}
+
+/// Returns the command or script that the command in `all_words` starts.
+pub(super) fn wrapped_command(all_words: &[ShellWord]) -> WrappedCommand {
+    let words = without_wrappers(all_words);
+    let Some((first, rest)) = words.split_first() else { return WrappedCommand::Nothing };
+    match program(&first.text) {
+        "ssh" => ssh_command(rest),
+        name if is_shell(name) => {
+            let call = ShellCall::new(rest);
+            if call.flags.contains('c') { local_script(call.operand) } else { WrappedCommand::Nothing }
+        }
+        "su" | "runuser" => {
+            match rest.iter().position(|word| matches!(word.text.as_str(), "-c" | "--command")) {
+                Some(at) => local_script(rest.get(at + 1)),
+                None => WrappedCommand::Nothing,
+            }
+        }
+        "eval" if !rest.is_empty() && rest.len() <= MAX_JOINED_WORDS => {
+            WrappedCommand::Script { text: join_words(rest), host: None }
+        }
+        // Unlike `docker create`, `kubectl create` only has a command after `--`.
+        "kubectl" | "oc" if !rest.iter().any(|word| matches!(word.text.as_str(), "exec" | "run" | "--")) => {
+            WrappedCommand::Nothing
+        }
+        "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
+            let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
+            container_command(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
+        }
+        // The program is in an unknown variable: `$COMPOSE exec kafka …`.
+        _ if first.text.slice().is_all_hole()
+            && rest.first().is_some_and(|word| word.text.as_str() == "exec") =>
+        {
+            container_command(rest)
+        }
+        _ if words.len() < all_words.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
+        _ => WrappedCommand::Nothing,
     }
 }
 
@@ -56,10 +96,10 @@ pub fn is_shell(program: &str) -> bool {
 ///
 /// Returns `None` for a command that only starts other commands, such as `bash -c`. The script lists these commands separately.
 pub fn called_script(command: &Command) -> Option<&Text> {
-    if command.delegates {
+    if command.only_starts_commands {
         return None;
     }
-    let (first, rest) = bare(&command.words).split_first()?;
+    let (first, rest) = without_wrappers(&command.words).split_first()?;
     match program(&first.text) {
         "." | "source" => skip_options(rest, &[]).first().map(|file| &file.text),
         name if is_shell(name) => ShellCall::new(rest).script_file(command.input.as_ref()),
@@ -69,7 +109,7 @@ pub fn called_script(command: &Command) -> Option<&Text> {
 
 /// Returns the container, service or pod in which `exec` or `run` starts a command. For `docker run` without a name, returns the image.
 pub fn entered_container(command: &Command) -> Option<Text> {
-    match inner(&command.words) {
+    match wrapped_command(&command.words) {
         WrappedCommand::Words { host, .. } => host,
         WrappedCommand::Nothing | WrappedCommand::Script { .. } => None,
     }
@@ -79,11 +119,11 @@ pub fn entered_container(command: &Command) -> Option<Text> {
 pub fn inline_script(words: &[Text]) -> Option<Text> {
     let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
     let words = Vec::from_iter(words.iter().map(word));
-    let (shell, arguments) = bare(&words).split_first()?;
+    let (shell, arguments) = without_wrappers(&words).split_first()?;
     let call = ShellCall::new(arguments);
     let is_inline =
         matches!(program(&shell.text), "ash" | "bash" | "dash" | "sh") && call.flags.contains('c');
-    call.operand.filter(|_| is_inline).map(|script| script.text.clone())
+    if is_inline { Some(call.operand?.text.clone()) } else { None }
 }
 
 /// The arguments of a shell.
@@ -129,11 +169,10 @@ impl<'w> ShellCall<'w> {
 }
 
 /// Strips the leading wrappers that only start another command on the same host, such as `sudo`, `exec` and `env A=b`.
-// RENAME without_wrappers
-pub fn bare(mut words: &[ShellWord]) -> &[ShellWord] {
+pub fn without_wrappers(mut words: &[ShellWord]) -> &[ShellWord] {
     while let Some((first, arguments)) = words.split_first() {
         let name = program(&first.text);
-        let Some(takes_value) = wrapper_options(name, arguments) else { break };
+        let Some(takes_value) = wrapper_options_with_value(name, arguments) else { break };
         words = skip_options(arguments, takes_value);
         while let Some((word, rest)) = words.split_first()
             && is_assignment(word.text.as_str())
@@ -148,8 +187,8 @@ pub fn bare(mut words: &[ShellWord]) -> &[ShellWord] {
     words
 }
 
-/// Returns the options of the wrapper `name` that take a value, or `None` if the program is not a wrapper that [`bare`] strips.
-fn wrapper_options(name: &str, arguments: &[ShellWord]) -> Option<&'static [&'static str]> {
+/// Returns the options of the wrapper `name` that take a value, or `None` if the program is not a wrapper that [`without_wrappers`] strips.
+fn wrapper_options_with_value(name: &str, arguments: &[ShellWord]) -> Option<&'static [&'static str]> {
     Some(match name {
         "sudo" => &["-u", "--user", "-g", "--group", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
         "doas" => &["-u", "-C"],
@@ -189,64 +228,25 @@ fn skip_options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [Sh
 
 /// Returns `true` if the arguments of `runuser` have `-u`, as in `runuser -u kafka -- command`. Otherwise it starts a shell, like `su`.
 fn names_user(rest: &[ShellWord]) -> bool {
-    let mut options = rest.iter().map(|w| w.text.as_str()).take_while(|word| *word != "--");
+    let mut options = rest.iter().map(|word| word.text.as_str()).take_while(|word| *word != "--");
     options.any(|word| word == "-u" || word.starts_with("--user"))
 }
 
 fn is_assignment(word: &str) -> bool {
-    word.split_once('=').is_some_and(|(name, _)| is_name(name))
+    word.split_once('=').is_some_and(|(name, _)| is_variable_name(name))
 }
 
 /// Returns `true` if `name` is a valid name for a shell variable.
-// RENAME is_variable_name
-pub(super) fn is_name(name: &str) -> bool {
+pub(super) fn is_variable_name(name: &str) -> bool {
     !name.starts_with(|c: char| c.is_ascii_digit())
         && !name.is_empty()
         && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_')
 }
 
-/// Returns the command or script that the command in `all_words` starts.
-// RENAME wrapped_command
-pub(super) fn inner(all_words: &[ShellWord]) -> WrappedCommand {
-    let words = bare(all_words);
-    let Some((first, rest)) = words.split_first() else { return WrappedCommand::Nothing };
-    match program(&first.text) {
-        "ssh" => ssh_command(rest),
-        name if is_shell(name) => {
-            let call = ShellCall::new(rest);
-            if call.flags.contains('c') { local_script(call.operand) } else { WrappedCommand::Nothing }
-        }
-        "su" | "runuser" => {
-            match rest.iter().position(|word| matches!(word.text.as_str(), "-c" | "--command")) {
-                Some(at) => local_script(rest.get(at + 1)),
-                None => WrappedCommand::Nothing,
-            }
-        }
-        "eval" if !rest.is_empty() && rest.len() <= MAX_JOINED => {
-            WrappedCommand::Script { text: joined(rest), host: None }
-        }
-        // Unlike `docker create`, `kubectl create` only has a command after `--`.
-        "kubectl" | "oc" if !rest.iter().any(|word| matches!(word.text.as_str(), "exec" | "run" | "--")) => {
-            WrappedCommand::Nothing
-        }
-        "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
-            let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            container_command(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
-        }
-        // The program is in an unknown variable: `$COMPOSE exec kafka …`.
-        _ if first.text.slice().is_all_hole()
-            && rest.first().is_some_and(|word| word.text.as_str() == "exec") =>
-        {
-            container_command(rest)
-        }
-        _ if words.len() < all_words.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
-        _ => WrappedCommand::Nothing,
-    }
-}
-
 /// Returns `Some` if the command runs its standard input as a script, as in `bash <<EOF`. The inner value is the host, for `ssh`.
+// RENAME host_of_script_on_stdin
 pub(super) fn reads_script(words: &[ShellWord]) -> Option<Option<Text>> {
-    let (first, rest) = bare(words).split_first()?;
+    let (first, rest) = without_wrappers(words).split_first()?;
     let is_option = |word: &ShellWord| word.text.as_str().starts_with('-');
     match program(&first.text) {
         name if is_shell(name) => rest.iter().all(is_option).then_some(None),
@@ -273,9 +273,9 @@ fn ssh_command(arguments: &[ShellWord]) -> WrappedCommand {
         "-S", "-W", "-w", "-B", "-P",
     ];
     match skip_options(arguments, TAKES_VALUE).split_first() {
-        Some((destination, command)) if !command.is_empty() && command.len() <= MAX_JOINED => {
+        Some((destination, command)) if !command.is_empty() && command.len() <= MAX_JOINED_WORDS => {
             WrappedCommand::Script {
-                text: joined(skip_options(command, &[])),
+                text: join_words(skip_options(command, &[])),
                 host: Some(ssh_host(destination)),
             }
         }
@@ -298,7 +298,7 @@ fn container_command(arguments: &[ShellWord]) -> WrappedCommand {
     if verb.text.as_str() == "exec" {
         return exec_command(rest);
     }
-    match run_options(rest) {
+    match parse_run_arguments(rest) {
         Some((run, words)) if !words.is_empty() => {
             WrappedCommand::Words { words: words.to_vec(), host: run.name.or(run.image) }
         }
@@ -334,8 +334,8 @@ fn exec_command(arguments: &[ShellWord]) -> WrappedCommand {
 }
 
 /// Joins `words` with spaces, as `ssh` and `eval` do.
-fn joined(words: &[ShellWord]) -> Text {
-    let place = words.iter().map(|w| w.span).reduce(Span::cover);
+fn join_words(words: &[ShellWord]) -> Text {
+    let place = words.iter().map(|word| word.span).reduce(Span::cover);
     let mut text = match (words, place) {
         ([word], _) => return word.text.clone(),
         (_, Some(place)) => Text::at(place),

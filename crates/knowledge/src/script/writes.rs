@@ -19,6 +19,9 @@ const KEY_FILE_OPTIONS: [&str; 10] = [
     "-f",
 ];
 
+/// The number of known bytes that a name with holes needs, so that it does not match nearly every file.
+const MIN_KNOWN_BYTES: usize = 3;
+
 /// The files that scripts create. The working directory of a script is unknown, so most files are matched by the end of their path.
 #[derive(Debug, Default)]
 pub struct CreatedFiles {
@@ -35,8 +38,9 @@ pub struct CreatedFiles {
 impl CreatedFiles {
     /// Adds the files that a script in `folder` creates.
     pub fn add(&mut self, folder: &str, script: &Script) {
-        let mut writes = Writes::default();
-        for command in script.commands.iter().filter(|command| !command.delegates && command.hosts.is_empty())
+        let mut writes = ScriptWrites::default();
+        for command in
+            script.commands.iter().filter(|command| !command.only_starts_commands && command.hosts.is_empty())
         {
             writes.add_command(command);
         }
@@ -46,6 +50,7 @@ impl CreatedFiles {
         }
     }
 
+    /// Records a relative path by the components after its last `..` or unknown folder.
     fn add_file(&mut self, script_folder: &str, file: &str, entered_folders: &[String]) {
         let components: Vec<&str> = file.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
         let is_unknown = |part: &&str| *part == ".." || part.chars().all(|c| c == HOLE);
@@ -61,8 +66,8 @@ impl CreatedFiles {
             [name] => {
                 self.names_below.entry(parent.to_owned()).or_default().insert((*name).to_owned());
             }
-            known => {
-                let suffix = known.join("/");
+            known_components => {
+                let suffix = known_components.join("/");
                 let set = if suffix.has_hole() { &mut self.suffix_patterns } else { &mut self.suffixes };
                 set.insert(suffix);
             }
@@ -70,8 +75,7 @@ impl CreatedFiles {
     }
 
     /// Returns `true` if a script may create `file`.
-    // RENAME may_create
-    pub fn has(&self, file: &str) -> bool {
+    pub fn may_create(&self, file: &str) -> bool {
         let mut suffixes =
             file.match_indices('/').map(|(i, _)| file.get(i + 1..).unwrap_or("")).chain([file]);
         self.paths.contains(file)
@@ -95,26 +99,27 @@ fn matches_suffix(pattern: &str, file: &str) -> bool {
 }
 
 /// Returns `true` if `name` matches `pattern`. Only the text before the first hole and after the last hole is compared, and with
-/// fewer than three such bytes, the pattern matches nothing.
+/// fewer than [`MIN_KNOWN_BYTES`] of it, the pattern matches nothing.
 fn matches_name(pattern: &str, name: &str) -> bool {
     let Some((start, rest)) = pattern.split_once(HOLE) else { return pattern == name };
     let end = rest.rsplit(HOLE).next().unwrap_or("");
-    start.len() + end.len() > 2
-        && name.len() > start.len() + end.len()
+    let known_length = start.len() + end.len();
+    known_length >= MIN_KNOWN_BYTES
+        && name.len() > known_length
         && name.starts_with(start)
         && name.ends_with(end)
 }
 
 /// The files and folders that one script writes.
 #[derive(Default)]
-struct Writes {
+struct ScriptWrites {
     /// The paths as they are written. Unknown parts are holes.
     files: Vec<String>,
     /// The last component of each folder that the script enters or creates.
     folders: Vec<String>,
 }
 
-impl Writes {
+impl ScriptWrites {
     fn add_command(&mut self, command: &Command) {
         self.files.extend(command.writes.iter().map(|file| file.as_str().to_owned()));
         let arguments = || command.texts().skip(1);
@@ -230,7 +235,7 @@ mod tests {
         ] {
             let mut created = CreatedFiles::default();
             created.add(folder, &parse_script(FileId(0), script));
-            assert_eq!(created.has(file), creates, "{script} {created:?}");
+            assert_eq!(created.may_create(file), creates, "{script} {created:?}");
         }
     }
 }

@@ -20,19 +20,19 @@ pub(crate) fn note(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) 
 
     notes.retain(|note| !paths.contains(note.path.as_str()));
     for path in paths {
-        notes.push(FileNote { path: path.to_owned(), used: true, what: DESCRIPTION.to_owned() });
+        notes.push(FileNote { path: path.to_owned(), is_used: true, description: DESCRIPTION.to_owned() });
     }
     notes.order_by(|left, right| left.path.cmp(&right.path));
 }
 
 fn files_with_size_limits(limits: &NamedSizeLimits) -> Vec<FileId> {
     let mut files = Vec::from_iter(limits.producers.values().flatten().map(|limit| limit.value.file()));
-    files.extend(limits.with_default.values().map(|producer| producer.place.file));
+    files.extend(limits.default_producers.values().map(|producer| producer.place.file));
     files.extend(limits.topics.values().flatten().map(|topic| topic.limit.place.file));
     files.extend(limits.foreign_keys.values().flatten().map(|key| key.place.file));
     files.extend(limits.sent_to.values().flatten().map(Text::file));
 
-    let nearby = limits.nearby.values().flat_map(|nearby| [nearby.most_sent, nearby.least_accepted]);
+    let nearby = limits.nearby.values().flat_map(|nearby| [nearby.highest_producer_limit, nearby.lowest_accepting_limit]);
     files.extend(nearby.flatten().map(|limit| limit.place.file));
     files
 }
@@ -40,12 +40,12 @@ fn files_with_size_limits(limits: &NamedSizeLimits) -> Vec<FileId> {
 /// Returns the files in which the client's addresses, settings, topics and features are written.
 fn files_used_by_client(client: &Client) -> Vec<FileId> {
     let application = &client.application;
-    let settings = client.parts.iter().flat_map(|(_, settings)| settings.iter()).chain(client.login.iter());
+    let settings = client.embedded_clients.iter().flat_map(|(_, settings)| settings.iter()).chain(client.login.iter());
 
     let mut files = Vec::from_iter(client.bootstrap.iter().map(|(_, address)| address.file()));
     files.extend(settings.map(|setting| setting.value.file()));
     files.extend(client.output.topics.iter().map(Text::file));
-    files.extend(application.misnamed.iter().map(|variable| variable.read.file()));
+    files.extend(application.misnamed.iter().map(|variable| variable.name_in_code.file()));
     files.extend(application.old_protocol.map(|span| span.file));
     files.extend(application.features.iter().map(|(_, span)| span.file));
     files
@@ -55,5 +55,5 @@ fn files_used_by_client(client: &Client) -> Vec<FileId> {
 fn files_used_by_neighbour(neighbour: &Neighbour) -> Vec<FileId> {
     let code = &neighbour.code;
     let annotations = code.listeners.iter().map(|listener| &listener.annotation);
-    annotations.chain(&code.without_registry).chain(code.replicas.iter().flatten()).map(Text::file).collect()
+    annotations.chain(&code.serializer_without_registry).chain(code.replication_factors.iter().flatten()).map(Text::file).collect()
 }

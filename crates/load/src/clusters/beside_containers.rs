@@ -33,9 +33,9 @@ pub(super) fn add_to_containers(
                 cluster
                     .evidence
                     .push(format!("{node} lists the same voters, although nothing shows that it is started"));
-                cluster.nodes.push(node.at);
+                cluster.nodes.push(node.node_ref);
             }
-            None => left_over.push(node.at),
+            None => left_over.push(node.node_ref),
         }
     }
     clusters.iter_mut().for_each(|cluster| cluster.nodes.order());

@@ -18,7 +18,7 @@ pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
         for nodes in parts {
             let evidence =
                 vec!["each of these nodes uses the same controller list or appears in it".to_owned()];
-            clusters.push(Cluster { nodes, evidence, complete: true, ..Cluster::default() });
+            clusters.push(Cluster { nodes, evidence, is_complete: true, ..Cluster::default() });
         }
     }
 }
@@ -38,7 +38,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     let mut parts = BTreeMap::new();
     for node in nodes() {
         let part: &mut Vec<NodeRef> = parts.entry(node.quorum_addresses()?).or_default();
-        part.extend((!node.is_controller()).then_some(node.at));
+        part.extend((!node.is_controller()).then_some(node.node_ref));
     }
     if !(2..=MAX_LISTS).contains(&parts.len()) {
         return None;
@@ -51,7 +51,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
             let position = unmatched.iter().position(|node| is_at(model, node, entry))?;
             let controller = unmatched.swap_remove(position);
             has_copy |= controller.quorum_addresses().as_ref() != Some(list);
-            part.push(controller.at);
+            part.push(controller.node_ref);
         }
         part.order();
     }

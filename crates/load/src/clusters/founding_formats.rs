@@ -11,7 +11,7 @@ pub(super) type FormatsByNode<'s> = HashMap<NodeRef, Vec<&'s FormatCall>>;
 /// the same name next to the script.
 pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedScript]) -> FormatsByNode<'s> {
     let on_hosts = model.nodes.iter().filter(|node| node.process.is_none());
-    let by_file = HashMap::from_iter(on_hosts.map(|node| (sources.name(node.anchor.file), node.at)));
+    let by_file = HashMap::from_iter(on_hosts.map(|node| (sources.name(node.anchor.file), node.node_ref)));
 
     let mut found = FormatsByNode::default();
     for LocatedScript { folder, script } in scripts {

@@ -49,7 +49,7 @@ pub(crate) fn group(
     let repeated = take_property_files(&mut free, model, |file| selected.in_second_cluster.contains(file));
     let mut clusters = take_declared_clusters(&mut free, model, sources, options);
     let operated =
-        Vec::from_iter(free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.member.is_some())));
+        Vec::from_iter(free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.operator_member.is_some())));
     // A file that may be unused must not affect how the other nodes are grouped, or what their cluster is called.
     let maybe_unused = take_property_files(&mut free, model, |file| selected.containers.contains_key(file));
     free.extend(repeated);
@@ -71,7 +71,7 @@ pub(crate) fn group(
     let is_complete = |cluster: &Cluster| all.have_all_voters(&cluster.nodes.iter().copied().collect());
     for cluster in &mut clusters {
         add_reasons(cluster, model, selected);
-        cluster.complete = is_complete(cluster);
+        cluster.is_complete = is_complete(cluster);
         if cluster.name.is_empty() {
             cluster.name = default_name(model, &cluster.nodes, root_name);
         }
@@ -82,7 +82,7 @@ pub(crate) fn group(
             clusters.push(Cluster { name, ..new_cluster(vec![alone], ALONE) });
         }
         for cluster in &mut clusters {
-            cluster.complete |= is_complete(cluster);
+            cluster.is_complete |= is_complete(cluster);
         }
     }
     clusters.extend(operator_clusters(model, &operated));
@@ -111,7 +111,7 @@ fn take_declared_clusters(
     let mut clusters = Vec::new();
     if options.one_cluster {
         for (_, nodes) in by_stage(model, std::mem::take(free)) {
-            clusters.push(Cluster { declared: true, ..new_cluster(nodes, "--one-cluster was passed") });
+            clusters.push(Cluster { is_declared: true, ..new_cluster(nodes, "--one-cluster was passed") });
         }
     }
     for declared in options.clusters {
@@ -125,7 +125,7 @@ fn take_declared_clusters(
                 name => name.clone().unwrap_or_default(),
             };
             let cluster = new_cluster(nodes, "the cluster is declared in kraftlint.toml");
-            clusters.push(Cluster { name, declared: true, ..cluster });
+            clusters.push(Cluster { name, is_declared: true, ..cluster });
         }
     }
     clusters
@@ -133,15 +133,15 @@ fn take_declared_clusters(
 
 /// Groups the nodes that an operator creates by their resources. The nodes of one cluster must be consecutive in `operated`.
 fn operator_clusters(model: &Model, operated: &[NodeRef]) -> Vec<Cluster> {
-    let membership = |at: &NodeRef| model.node(*at)?.member.as_deref();
-    let first_node = |at: &NodeRef| membership(at).map(|member| member.first);
+    let membership = |at: &NodeRef| model.node(*at)?.operator_member.as_deref();
+    let first_node = |at: &NodeRef| membership(at).map(|member| member.first_node);
 
     let mut clusters = Vec::new();
     for nodes in operated.chunk_by(|a, b| first_node(a) == first_node(b)) {
         let Some(member) = nodes.first().and_then(membership) else { continue };
         clusters.push(Cluster {
             name: member.cluster.clone(),
-            complete: member.is_whole,
+            is_complete: member.has_all_nodes,
             ..new_cluster(nodes.to_vec(), "an operator creates these nodes from the same resources")
         });
     }
@@ -172,7 +172,7 @@ fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, V
 
 /// Records why a node is in the cluster even though its file looks unused.
 fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &ServerFileSelection) {
-    if cluster.declared {
+    if cluster.is_declared {
         return;
     }
 
@@ -201,10 +201,10 @@ fn default_name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
 
 /// Returns the host, in lower case, and the port of each entry in a list of bootstrap servers. Either is `None` if it is unknown.
 pub(crate) fn servers(value: &Text) -> Vec<(Option<Cow<'_, str>>, Option<u16>)> {
-    list::filled(value.slice())
+    list::non_empty_elements(value.slice())
         .filter_map(|entry| {
             let server = address::host_port(entry)?;
-            Some((server.host.known().map(address::lower), server.port()))
+            Some((server.host.known().map(address::to_lower_case), server.port()))
         })
         .collect()
 }

@@ -55,7 +55,7 @@ impl<'m> NodeGrouper<'m> {
             roots: all.nodes.refs().collect(),
             members: HashMap::default(),
             closed: HashSet::default(),
-            with_broker: brokers.map(|node| node.at).collect(),
+            with_broker: brokers.map(|node| node.node_ref).collect(),
             evidence: HashMap::default(),
             changes: 0,
         }
@@ -86,7 +86,7 @@ impl<'m> NodeGrouper<'m> {
             clusters.push(Cluster {
                 nodes,
                 evidence,
-                complete: self.closed.contains(&root),
+                is_complete: self.closed.contains(&root),
                 ..Cluster::default()
             });
         }

@@ -39,7 +39,7 @@ pub(crate) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
         let Some(migration) = migration_key(broker).and_then(|key| migrations.get(&key)) else { continue };
         // A broker with the id of a migrating node is that node at an earlier step.
         if migration.folders.len() > 1 && !migration.ids.contains(&broker.id()) {
-            pairs.push((broker.at, migration.representative.at));
+            pairs.push((broker.node_ref, migration.representative.node_ref));
         }
     }
     pairs

@@ -14,8 +14,8 @@ pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Opti
     let mut listed = Vec::new();
     for other in node.quorum_addresses()?.iter().filter(|other| other.host != host) {
         match model.resolve(node, &other.host) {
-            ResolvedHost::Own => listed.push(node.at),
-            ResolvedHost::Node(controller) => listed.push(controller.at),
+            ResolvedHost::Own => listed.push(node.node_ref),
+            ResolvedHost::Node(controller) => listed.push(controller.node_ref),
             _ => return None,
         }
     }
@@ -24,6 +24,6 @@ pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Opti
     }
 
     let left_out =
-        model.nodes_of(at.deployment).filter(|other| other.is_controller() && !listed.contains(&other.at));
+        model.nodes_of(at.deployment).filter(|other| other.is_controller() && !listed.contains(&other.node_ref));
     left_out.filter_map(|other| model.process_of(other)?.name.known()).find(|name| is_near(name, host))
 }

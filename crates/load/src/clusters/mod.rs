@@ -81,10 +81,10 @@ fn record_guessed_joins(
         }
     }
     let mut in_doubt = Vec::new();
-    for cluster in clusters.iter().filter(|cluster| !cluster.declared && cluster.nodes.len() > 1) {
+    for cluster in clusters.iter().filter(|cluster| !cluster.is_declared && cluster.nodes.len() > 1) {
         let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
         let twins = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
-        joined.extend(twins.map(|node| (node.at, node.at)));
+        joined.extend(twins.map(|node| (node.node_ref, node.node_ref)));
         if cluster.nodes.iter().any(|node| joined.contains_key(node)) {
             in_doubt.extend(cluster.nodes.iter().copied().map(DoubtTarget::Node));
         }
@@ -92,7 +92,7 @@ fn record_guessed_joins(
 
     model.doubts.add(Doubt::assumed(DoubtedClaim::JoinedByVoter, SAME_VOTER), in_doubt);
     for node in &mut model.nodes {
-        node.joined_by_guess = joined.get(&node.at).copied();
+        node.joined_by_guess = joined.get(&node.node_ref).copied();
     }
 }
 
@@ -103,7 +103,7 @@ fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFile
             "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
             path::file_name(sources.name(node.anchor.file))
         );
-        model.doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
+        model.doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.node_ref)]);
         node.is_assumed_copy = true;
     }
 }

@@ -16,7 +16,7 @@ pub(super) struct NumberedNodes<'m> {
 pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<NumberedNodes<'m>> {
     let mut by_name = Groups::default();
     for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
-        if all.entries(node.at).iter().any(|entry| entry.outside.is_some()) {
+        if all.entries(node.node_ref).iter().any(|entry| entry.outside.is_some()) {
             // The name of a service may lack that of its file.
             let own = node.name.rsplit(['/', ':']).next().unwrap_or_default();
             let folder_and_file = (
@@ -43,7 +43,7 @@ pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<Nu
 fn fill_one_quorum(all: QuorumViews<'_>, nodes: &[&Node]) -> bool {
     let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
-    ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.at).len() == ids)
+    ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.node_ref).len() == ids)
 }
 
 fn have_several_lists(series: &[NumberedNodes<'_>]) -> bool {

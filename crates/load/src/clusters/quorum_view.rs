@@ -176,7 +176,7 @@ impl<'m> ViewBuilder<'m> {
             view.keys.push(self.numbers.of(SharedValue::ZooKeeper(zookeeper)));
         }
 
-        view.gives.push(MatchToken::Node(node.at));
+        view.gives.push(MatchToken::Node(node.node_ref));
         if !in_quorum {
             return view;
         }
@@ -219,11 +219,11 @@ impl<'m> ViewBuilder<'m> {
         voters: &VoterList<'m>,
         view: &mut QuorumView,
     ) {
-        view.incomplete |= voters.incomplete;
+        view.incomplete |= voters.may_have_more;
         let (mut texts, mut ids) = (Vec::new(), Vec::new());
         for voter in voters.iter() {
             view.entries.push(self.entry(node, voter.id, voter.host(), voter.port()));
-            texts.push(address::lower(voter.entry.as_str()));
+            texts.push(address::to_lower_case(voter.entry.as_str()));
             ids.extend(voter.id);
         }
         texts.order();
@@ -267,9 +267,9 @@ impl<'m> ViewBuilder<'m> {
     /// Replaces the entries with those of `--initial-controllers` if there are more of these. Bootstrap servers need not name
     /// all controllers.
     fn prefer_initial_controllers(&mut self, node: &'m Node, view: &mut QuorumView) {
-        let in_scripts = self.formats.get(&node.at).into_iter().flatten().copied();
+        let in_scripts = self.formats.get(&node.node_ref).into_iter().flatten().copied();
         let voters =
-            initial_voters::entries_in(node, node.formats.iter().chain(in_scripts)).unwrap_or_default();
+            initial_voters::entries_in(node, node.format_calls.iter().chain(in_scripts)).unwrap_or_default();
         if voters.len() > view.entries.len() {
             view.entries =
                 voters.iter().map(|voter| self.entry(node, voter.id, voter.host(), voter.port())).collect();
@@ -312,15 +312,15 @@ impl<'m> ViewBuilder<'m> {
                     entry.accepts.extend(local_tokens(machine, id, port));
                 }
             }
-            ResolvedHost::Node(other) => entry.accepts.push(MatchToken::Node(other.at)),
+            ResolvedHost::Node(other) => entry.accepts.push(MatchToken::Node(other.node_ref)),
             ResolvedHost::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
             ResolvedHost::Outside(host) => {
-                let is_claimed = !self.model.claimed(&host).is_empty();
+                let is_claimed = !self.model.nodes_claiming(&host).is_empty();
                 if !is_claimed
                     && let Some(at) = node.process
                     && let Some(other) = self.model.out_of_reach(at, &host)
                 {
-                    entry.accepts.push(MatchToken::Node(other.at));
+                    entry.accepts.push(MatchToken::Node(other.node_ref));
                 }
 
                 let ports = self.asked.entry(host.clone()).or_default();
@@ -343,10 +343,10 @@ impl<'m> ViewBuilder<'m> {
         asked: &HashMap<Option<u16>, u32>,
         views: &mut Table<NodeRef, QuorumView>,
     ) {
-        let claimed = self.model.claimed(host).iter().filter_map(|at| self.model.node(*at));
+        let claimed = self.model.nodes_claiming(host).iter().filter_map(|at| self.model.node(*at));
         let claimed: Vec<&Node> = claimed.filter(|node| may_join_quorum(node)).collect();
         for node in &claimed {
-            let Some(view) = views.get_mut(node.at) else { continue };
+            let Some(view) = views.get_mut(node.node_ref) else { continue };
             let ports = quorum_ports(node);
             // If only one node claims the host, it matches even if its port is wrong; otherwise the port decides.
             if claimed.len() == 1 || ports.contains(&HostNodePort::Unknown) {
@@ -439,5 +439,5 @@ fn quorum_listeners(node: &Node) -> Option<Vec<Listener<'_>>> {
     if node.controller_names().is_some() {
         return node.controller_listeners();
     }
-    node.listeners().filter(|(_, list)| !list.incomplete).map(|(_, list)| list.iter().collect())
+    node.listeners().filter(|(_, list)| !list.may_have_more).map(|(_, list)| list.iter().collect())
 }

@@ -43,7 +43,7 @@ impl<'m> GroupingScopes<'m> {
     pub(crate) fn of(all: QuorumViews<'m>, free: &[NodeRef]) -> GroupingScopes<'m> {
         let mut units = projects_and_files(all, free);
         for series in numbered_nodes::side_by_side(all, free) {
-            let members = series.nodes.iter().map(|node| node.at).collect();
+            let members = series.nodes.iter().map(|node| node.node_ref).collect();
             units.push((series.folder, GroupingScope { folder: Some(series.folder), members }));
         }
 
@@ -97,7 +97,7 @@ fn projects_and_files<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m s
             (Some(at), _) => (Some(at.deployment), ""),
             (None, _) => (None, node.name.as_str()),
         };
-        units.add(unit, node.at);
+        units.add(unit, node.node_ref);
     }
 
     let mut scopes = Vec::new();
@@ -141,7 +141,7 @@ fn meeting_folders<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m s
         let Some((node, view)) = all.nodes.get(*at).zip(all.views.get(*at)) else { continue };
         let mut meet = |previous: Option<&'m Node>| {
             if let Some(other) = previous
-                && other.at != node.at
+                && other.node_ref != node.node_ref
             {
                 folders.insert(path::common(&other.folder, &node.folder));
             }

@@ -31,7 +31,7 @@ fn by_setup(
     let mut setups = Groups::default();
     for node in members.into_iter().filter_map(|at| model.node(at)) {
         let caveat = options.caveats.files.get(sources.name(node.anchor.file));
-        setups.add(caveat.map_or("", |caveat| &caveat.setup), node.at);
+        setups.add(caveat.map_or("", |caveat| &caveat.setup), node.node_ref);
     }
     setups.into_values()
 }
@@ -61,7 +61,7 @@ fn by_alternative(
             .map(path::file_name)
             .filter(|name| folders_by_step.get(name).is_some_and(|folders| folders.len() > 1));
         let variant = selected.variants.get(&node.anchor.file);
-        sets.add((inventory, maker(model, node), step, variant, compose_stage(model, node.at)), node.at);
+        sets.add((inventory, maker(model, node), step, variant, compose_stage(model, node.node_ref)), node.node_ref);
     }
     sets.into_values()
 }
@@ -74,8 +74,8 @@ fn step_folder(node: &Node) -> Option<&str> {
 /// The Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
 fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     match model.deployment_of(node.process) {
-        Some(deployment) => deployment.maker(),
-        None if model.variants.made.contains_key(&node.folder) => Some(&node.folder),
+        Some(deployment) => deployment.generator_name(),
+        None if model.variants.generated.contains_key(&node.folder) => Some(&node.folder),
         None => None,
     }
 }
@@ -113,6 +113,6 @@ fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
 
 /// Whether each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
 fn fill_one_quorum(controllers: &[&Node]) -> bool {
-    let entries = |node: &Node| Some(list::filled(node.quorum_list()?.slice()).count());
+    let entries = |node: &Node| Some(list::non_empty_elements(node.quorum_list()?.slice()).count());
     controllers.iter().all(|node| entries(node) == Some(controllers.len()))
 }

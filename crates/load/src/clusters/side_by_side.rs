@@ -85,7 +85,7 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
         cluster.evidence.push(
             "nodes that list no controllers are assumed to belong with the nodes next to them".to_owned(),
         );
-        joined.extend(written_nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.at));
+        joined.extend(written_nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.node_ref));
     }
 
     clusters.retain(|cluster| !cluster.nodes.is_empty());
@@ -172,7 +172,7 @@ fn fitting_clusters(model: &Model, cluster: &Cluster, member: &Node, loose: &[(u
 /// one only takes a broker that can run next to the member.
 fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
     if has_same_project_and_cluster_id(member, node) && member.id() != node.id() {
-        return model.together(member, node);
+        return model.run_together(member, node);
     }
 
     let is_whole_by_itself = cluster.nodes.len() == 1 && member.is_broker();
@@ -180,7 +180,7 @@ fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
         && node.is_complete()
         && node.is_broker()
         && same_node::have_own_places(member, node);
-    same_node::have_like_keys(member, node) && (!cluster.complete || is_further_node)
+    same_node::have_like_keys(member, node) && (!cluster.is_complete || is_further_node)
 }
 
 fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
@@ -195,7 +195,7 @@ fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
     }
 
     // Each may get a quorum of its own from an env file that is not here.
-    let may_have_quorum = a.process.is_some() && a.incomplete.is_some();
+    let may_have_quorum = a.process.is_some() && a.settings_gap.is_some();
     is_near && !may_have_quorum && (same_node::have_same_keys(a, b) || same_node::have_own_places(a, b))
 }
 
@@ -208,5 +208,5 @@ fn is_in_host_folder(node: &Node, distance: Distance) -> bool {
 
 pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
     by_name::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
-        || NodeNameParts::of(&a.name).is_sibling_of(&NodeNameParts::of(&b.name))
+        || NodeNameParts::of_path(&a.name).is_sibling_of(&NodeNameParts::of_path(&b.name))
 }

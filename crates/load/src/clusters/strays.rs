@@ -112,7 +112,7 @@ fn move_nodes(clusters: &mut [Cluster], positions: [usize; 2], model: &Model, wh
 /// Whether `stray` is meant for `home`, given a node of each that lists the same voter.
 fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&Node; 2]) -> bool {
     // Two whole clusters stay apart, even if one of their files has the list of the other.
-    let is_whole = |cluster: &Cluster| cluster.complete && cluster.nodes.len() > 1;
+    let is_whole = |cluster: &Cluster| cluster.is_complete && cluster.nodes.len() > 1;
     if stray.nodes.is_empty() || is_whole(stray) && is_whole(home) {
         return false;
     }
@@ -124,7 +124,7 @@ fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&No
         return false;
     }
 
-    let lacks_voter = !stray.complete || !home.complete;
+    let lacks_voter = !stray.is_complete || !home.is_complete;
     if !lacks_voter && node.id() == peer.id() && are_alternatives_of_one_node(node, peer) {
         return false;
     }
@@ -176,8 +176,8 @@ fn names_its_host(node: &Node) -> bool {
 /// Whether the names of two nodes are numbered like `broker1` and `broker2`.
 fn have_own_numbers(a: &Node, b: &Node) -> bool {
     let (ours, theirs) = (path::file_name(&a.name), path::file_name(&b.name));
-    if NodeNameParts::of(ours).is_numbered()
-        && NodeNameParts::of(ours).is_sibling_of(&NodeNameParts::of(theirs))
+    if NodeNameParts::of_path(ours).is_numbered()
+        && NodeNameParts::of_path(ours).is_sibling_of(&NodeNameParts::of_path(theirs))
     {
         return true;
     }
@@ -215,7 +215,7 @@ fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
         node.may_be_controller()
             || node.voters().zip(node.id()).is_none_or(|((_, voters), id)| voters.get(id).is_some())
     };
-    cluster.complete && nodes(model, cluster).any(is_voter)
+    cluster.is_complete && nodes(model, cluster).any(is_voter)
 }
 
 fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
@@ -270,13 +270,13 @@ impl Stray<'_> {
     /// Returns how well the stray fits `home`, or `None` if it does not. `peer` is the first node of `home` in the same place.
     fn rank(&self, home: &Cluster, peer: &Node) -> Option<Rank> {
         let Stray { model, cluster, node, .. } = *self;
-        let completes_home = (!home.complete && are_all_voters(model, cluster, home))
+        let completes_home = (!home.is_complete && are_all_voters(model, cluster, home))
             || was_left_unedited(model, cluster, home)
             || was_left_unedited(model, home, cluster);
         let likeness = likeness(node, peer).or(completes_home.then_some(Likeness::Near))?;
 
         // Without the controllers, nothing shows that another quorum is a wrong one.
-        if !home.complete && !completes_home && likeness != Likeness::Same {
+        if !home.is_complete && !completes_home && likeness != Likeness::Same {
             return None;
         }
         if stands_alone(model, cluster) && !(likeness == Likeness::Same && self.may_be_copy_of(peer, home)) {
@@ -285,13 +285,13 @@ impl Stray<'_> {
         let has_other_cluster_id =
             node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(own, other)| own != other);
         if has_other_cluster_id
-            || !model.together(node, peer)
+            || !model.run_together(node, peer)
             || nodes(model, home).any(|other| self.has_variant_of(other))
         {
             return None;
         }
         let needs_brokers = nodes(model, home).any(|other| other.is_controller() && !other.is_broker());
-        Some(Rank { is_complete: home.complete, likeness, needs_brokers })
+        Some(Rank { is_complete: home.is_complete, likeness, needs_brokers })
     }
 
     /// Whether the stray's node may be a copy of `peer`, which is one of several nodes in `home`.
@@ -333,17 +333,17 @@ fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
 
     let is_one_project = node.process.zip(peer.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     let is_one_series = series(node).is_some_and(|own| Some(own) == series(peer));
-    if !is_one_project && !is_one_series && !NodeNameParts::of(&node.name).is_numbered() {
+    if !is_one_project && !is_one_series && !NodeNameParts::of_path(&node.name).is_numbered() {
         return false;
     }
     if node.is_controller() {
-        return !home.complete && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
+        return !home.is_complete && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
     }
-    home.complete && (node.stack == NetworkStack::Container || node.says_where_it_is())
+    home.is_complete && (node.stack == NetworkStack::Container || node.says_where_it_is())
 }
 
 fn are_siblings(a: &Node, b: &Node) -> bool {
-    NodeNameParts::of(&a.name).is_sibling_of(&NodeNameParts::of(&b.name))
+    NodeNameParts::of_path(&a.name).is_sibling_of(&NodeNameParts::of_path(&b.name))
 }
 
 /// Whether two nodes with one id are meant to run side by side. Otherwise they are one node in two configurations.
@@ -384,7 +384,7 @@ fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
     };
     let is_near = match (own.as_slice(), theirs.as_slice()) {
         ([a], [b]) if a.host != b.host => {
-            let (name, other) = (NodeNameParts::of(&stray.name), NodeNameParts::of(&peer.name));
+            let (name, other) = (NodeNameParts::of_path(&stray.name), NodeNameParts::of_path(&peer.name));
             // Kafka's own sample files have localhost, and often stay beside the one that was edited.
             let is_sample = |entry: &ControllerAddress<'_>, name: &NodeNameParts| {
                 entry.host == "localhost" && !name.is_numbered()

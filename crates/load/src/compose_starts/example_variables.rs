@@ -23,7 +23,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         // The project was read with its example, but some of the example's values were left unknown.
         let host_specific_uses = uses_of_host_specific_values(reader, model, node);
         if !host_specific_uses.is_empty() {
-            updates.push((node.at, host_specific_uses));
+            updates.push((node.node_ref, host_specific_uses));
         }
 
         // The project was read without any env file.
@@ -43,7 +43,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
         let is_set_in_example =
             |hole: &Span| variable_names.contains(variable_at_start(&reader.sources.text(*hole)));
         updates.push((
-            node.at,
+            node.node_ref,
             holes.into_iter().filter(is_set_in_example).map(|hole| (hole, path.clone())).collect(),
         ));
     }

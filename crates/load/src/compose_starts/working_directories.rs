@@ -41,7 +41,7 @@ fn working_directory(
     let compose_file = reader.sources.name(*project.files.first()?);
     let starts_it_from_outside =
         |file: FileId| !project.files.contains(&file) && refers_from_other_folder(reader, file, compose_file);
-    let may_run_elsewhere = project.home.is_some()
+    let may_run_elsewhere = project.start_folder.is_some()
         || reader.options.compose.files.iter().any(|file| is_path_from_other_folder(file, compose_file))
         || reader.sources.ids().any(starts_it_from_outside);
     let current = if may_run_elsewhere { WorkingDirectory::Unknown } else { WorkingDirectory::ProjectFolder };
@@ -71,7 +71,7 @@ fn earlier_use<'r>(reader: &Reader<'r>, model: &Model, project: DeploymentRef) -
 
 /// Returns the routines that deploy the first node of `project`.
 fn deploy_routines(model: &Model, project: DeploymentRef) -> &[DeployRoutine] {
-    model.nodes_of(project).next().map_or(&[], |node| &node.handling.deploys)
+    model.nodes_of(project).next().map_or(&[], |node| &node.deploy_effects.deploys)
 }
 
 /// Returns `true` if `file` contains `--project-directory`, or names `compose_file` with a folder, as in `-f ops/compose.yml`.

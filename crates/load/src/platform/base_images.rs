@@ -14,8 +14,8 @@ pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[
         let Some(build) = model.process_of(node).and_then(|process| process.build.as_deref()) else {
             continue;
         };
-        visited.insert((node.at, build.file()));
-        pending.extend(images_used_by(reader, build).into_iter().map(|image| (node.at, image)));
+        visited.insert((node.node_ref, build.file()));
+        pending.extend(images_used_by(reader, build).into_iter().map(|image| (node.node_ref, image)));
     }
 
     // Each round follows one more level of `FROM`.

@@ -28,20 +28,20 @@ pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deploym
     } = project;
     let processes = services.into_iter().map(process_of_service).collect();
     Deployment {
-        is_made: false,
+        is_generated: false,
         host: None,
         platform,
         name,
         unknown_name,
         folder,
-        home,
+        start_folder: home,
         files,
         env_files,
         env_entries: Vec::new(),
         processes,
         networks,
         volumes,
-        fragment,
+        is_fragment: fragment,
         other_endpoints: Vec::new(),
         namespace: None,
         problems,
@@ -54,7 +54,7 @@ fn process_of_service(service: ComposeService) -> Process {
         name: service.name.clone(),
         count: service.replicas,
         profiles: service.profiles,
-        swarm: service.swarm,
+        swarm_setting: service.swarm,
         is_template: service.template,
     };
 
@@ -80,7 +80,7 @@ fn process_of_service(service: ComposeService) -> Process {
         ports_key: service.ports_key,
         extra_hosts: service.extra_hosts,
         links: service.links,
-        ..Instance::of(workload)
+        ..Instance::from_workload(workload)
     };
 
     Process {
@@ -92,7 +92,7 @@ fn process_of_service(service: ComposeService) -> Process {
         build: service.build,
         build_source: BuildSource::Own,
         environment: service.environment,
-        environment_incomplete: service.environment_incomplete,
+        environment_gap: service.environment_incomplete,
         mounts: service.mounts,
         command: service.command,
         entrypoint: service.entrypoint,
@@ -104,10 +104,10 @@ fn process_of_service(service: ComposeService) -> Process {
         user: service.user,
         read_only: service.read_only,
         memory: service.memory,
-        is_prepared: service.is_prepared,
+        has_pre_start: service.is_prepared,
         built: None,
         empty_folders: Vec::new(),
-        is_operated: false,
+        is_created_by_operator: false,
         is_job: false,
         preparations: Vec::new(),
         shared_volumes: Vec::new(),

@@ -5,7 +5,7 @@ use super::job::{WorkflowFile, job_network};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::without_references;
 use crate::shared::yaml::yaml_fields::{at, items};
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::script::DockerRun;
 use kraftlint_model::STEPS;
 use kraftlint_reading::compose::{self, ComposeProject, ComposeService};
@@ -48,7 +48,7 @@ fn read_job(
     // With `docker run --network ${{ job.container.network }}`, a step does not need the published port.
     let joins_job_network = steps_contain_any(tree, job, &[".network }}", ".network}}"]);
     let connects_from_host = container.is_none() && !joins_job_network;
-    if connects_from_host && !steps.environment.iter().any(|variable| names_servers(variable.name.as_str())) {
+    if connects_from_host && !steps.environment.iter().any(|variable| may_hold_servers(variable.name.as_str())) {
         steps.environment.extend(workflow.find_kafka(&services).and_then(assumed_bootstrap_variable));
     }
 

@@ -6,7 +6,7 @@ use super::copies;
 use crate::shared::files::ansible_delivery::AnsibleDelivery;
 use crate::shared::files::rendered::RenderedFiles;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::variable::names_server;
+use kraftlint_knowledge::image::variable::is_server_variable;
 use kraftlint_knowledge::kafka::jaas;
 use kraftlint_model::PropertyFile;
 use kraftlint_model::compose::stage::ProfileSelection;
@@ -106,7 +106,7 @@ impl TemplatedMachines {
         reader.rendered_units = self.units;
         reader.rendered = self.rendered;
         model.clients.extend(self.clients);
-        model.hosts.unlisted = self.unlisted;
+        model.hosts.stand_in_folders = self.unlisted;
         model.hosts.firewalls = self.firewalls;
         model.hosts.tool_folders.extend(self.tool_folders);
         for (host, outcomes) in self.outcomes {
@@ -129,7 +129,7 @@ impl TemplatedMachines {
             let file = node.anchor.file;
             let node_ref = model.add(node);
             if let Some(properties) = properties {
-                model.documents.push(PropertyFile::of_node(file, properties, node_ref));
+                model.property_files.push(PropertyFile::of_node(file, properties, node_ref));
             }
         }
     }
@@ -147,7 +147,7 @@ fn roles_of_container(process: &Process) -> Option<&str> {
     if let Some(roles) = variable.and_then(|variable| variable.value.as_ref()) {
         return Some(roles.as_str());
     }
-    let is_server = process.variable_names().any(names_server) || process.mounts.iter().any(is_property_file);
+    let is_server = process.variable_names().any(is_server_variable) || process.mounts.iter().any(is_property_file);
     is_server.then_some("")
 }
 

@@ -16,7 +16,7 @@ pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
             continue;
         };
 
-        deployment.fragment |= coverage != FileCoverage::Whole;
+        deployment.is_fragment |= coverage != FileCoverage::Whole;
         deployment.problems.retain(|problem| match problem {
             ComposeProblem::MissingReference { .. } | ComposeProblem::WindowsPath(_) => false,
             ComposeProblem::Undeclared { .. } => coverage == FileCoverage::Whole,
@@ -25,7 +25,7 @@ pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
 
         if coverage == FileCoverage::Excerpt {
             for process in deployment.processes.iter_mut() {
-                process.environment_incomplete = Some(excerpt_gap(process.name.span()));
+                process.environment_gap = Some(excerpt_gap(process.name.span()));
             }
         }
     }
@@ -37,10 +37,10 @@ pub(crate) fn mark_programs(reader: &Reader<'_>, model: &mut Model) {
 
     for node in model.nodes.iter_mut().filter(|node| node.files.iter().any(is_excerpt)) {
         let place = node.id_setting().map_or(node.anchor, |id| id.name.span());
-        node.incomplete = Some(excerpt_gap(place));
+        node.settings_gap = Some(excerpt_gap(place));
     }
     for client in model.clients.iter_mut().filter(|client| is_excerpt(&client.anchor.file)) {
-        client.incomplete = Some(excerpt_gap(client.anchor));
+        client.settings_gap = Some(excerpt_gap(client.anchor));
     }
     for neighbour in model.neighbours.iter_mut().filter(|neighbour| is_excerpt(&neighbour.anchor.file)) {
         neighbour.is_complete = false;
@@ -81,11 +81,11 @@ fn add_node_doubts(doubts: &mut Doubts, model: &Model, node: &Node, partial: &Pa
         .guesses
         .iter()
         .filter(|guess| guess.workload.is_none() || guess.workload.as_deref() == service);
-    doubts.add_all(guesses.cloned().collect(), [DoubtTarget::Node(node.at)]);
+    doubts.add_all(guesses.cloned().collect(), [DoubtTarget::Node(node.node_ref)]);
 
     if partial.extent == FileCoverage::Unsure {
         let text = format!("kraftlint assumes that all settings of {node} are shown.");
-        doubts.add(Doubt::assumed(DoubtedClaim::WholeFile(node.at), text), [DoubtTarget::Node(node.at)]);
+        doubts.add(Doubt::assumed(DoubtedClaim::WholeFile(node.node_ref), text), [DoubtTarget::Node(node.node_ref)]);
     }
 }
 

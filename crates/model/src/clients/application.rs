@@ -8,11 +8,13 @@ use kraftlint_reading::text::Text;
 /// What the source code and build files of a client show.
 #[derive(Debug, Default)]
 pub struct ApplicationCode {
-    /// The application's Kafka libraries. Unless `is_built` is true, only Spring Boot is listed.
+    /// The application's Kafka libraries. Unless `builds_image` is true, only Spring Boot is listed.
     pub libraries: Vec<UsedLibrary>,
     /// Whether a container image is built from the application's files.
+    // RENAME builds_image
     pub is_built: bool,
     /// Set if the application reads the brokers' address from another variable than the one that its container sets.
+    // RENAME misnamed_variable
     pub misnamed: Option<Box<MisnamedVariable>>,
     /// The code that makes the client use the protocol of Kafka before 0.11.
     pub old_protocol: Option<Span>,
@@ -35,12 +37,13 @@ pub enum ClientFeature {
 pub struct UsedLibrary {
     pub facts: &'static ClientLibrary,
     /// The library's version, or its name if the version is unknown.
+    // RENAME version_or_name
     pub text: Text,
     /// Whether the library's version is known.
+    // RENAME has_known_version
     pub is_exact: bool,
     /// Whether the application seems to retry if Kafka is not up yet.
-    // RENAME retries_at_startup
-    pub is_patient: bool,
+    pub retries_at_startup: bool,
     /// If the brokers' address starts with a scheme that the library does not accept: the key of the address, and the scheme.
     pub refused_scheme: Option<(Text, Text)>,
 }
@@ -48,12 +51,8 @@ pub struct UsedLibrary {
 /// A variable with the brokers' address that a program reads, and the one that its container sets instead.
 #[derive(Debug)]
 pub struct MisnamedVariable {
-    /// The name in the code.
-    // RENAME name_in_code
-    pub read: Text,
-    /// The name in the container.
-    // RENAME name_in_container
-    pub set: Text,
+    pub name_in_code: Text,
+    pub name_in_container: Text,
 }
 
 /// A setting in source code or a command that belongs to another client library than the one that gets it.
@@ -67,12 +66,12 @@ pub struct ForeignSetting {
 #[derive(Debug, Default)]
 pub struct OutgoingRequests {
     /// The requests that create connectors.
+    // RENAME connector_requests
     pub requests: Vec<ConnectRequest>,
     /// The addresses from which the process collects metrics.
     pub scrapes: Vec<ScrapeTarget>,
     /// The Schema Registry URLs in the process's image, each as a key and its value.
-    // RENAME registry_urls
-    pub registries: Vec<(Text, Text)>,
+    pub registry_urls: Vec<(Text, Text)>,
 }
 
 /// An address from which a program collects metrics.
@@ -84,17 +83,16 @@ pub struct ScrapeTarget {
     pub is_http: bool,
 }
 
-/// What a neighbour's own code shows: the source of a Spring application, or the statements for ksqlDB.
+/// What the code of a [`Neighbour`](crate::Neighbour) shows: the source of a Spring application, or the statements for ksqlDB.
 #[derive(Debug, Default)]
+// RENAME NeighbourCode
 pub struct OwnCode {
     /// The listeners that may lack a setting. Only recorded for the first configuration file of an application.
     pub listeners: Vec<SpringListener>,
     /// The class of a serializer that needs a schema registry and is given none.
-    // RENAME serializer_without_registry
-    pub without_registry: Option<Text>,
+    pub serializer_without_registry: Option<Text>,
     /// If the code defines topics: their replication factors, from the classes that have no profile or condition.
-    // RENAME replication_factors
-    pub replicas: Option<Vec<Text>>,
+    pub replication_factors: Option<Vec<Text>>,
     /// Whether a ksqlDB statement creates or lists connectors.
     pub manages_connectors: bool,
 }
@@ -102,10 +100,11 @@ pub struct OwnCode {
 /// A method of a Spring application that consumes messages.
 #[derive(Debug)]
 pub struct SpringListener {
-    /// `@KafkaListener`.
+    /// The method's `@KafkaListener` annotation.
     pub annotation: Text,
     /// True if neither the code nor the settings name a consumer group.
     pub lacks_group: bool,
     /// The class of the messages and its package, if it is one of the application's own.
+    // RENAME message_class
     pub class: Option<(Text, String)>,
 }

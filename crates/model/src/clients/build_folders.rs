@@ -1,12 +1,12 @@
-//! The folders from which the images of applications are built.
+//! The build contexts and image names of applications, which show whether a folder's code runs in a container.
 
 use kraftlint_reading::hash::HashSet;
 
 /// Where the images of the services that are not Kafka nodes come from.
 #[derive(Debug, Default)]
-pub(crate) struct BuiltFrom {
+pub(crate) struct ApplicationImages {
     /// The build contexts of the images that Compose builds.
-    pub(crate) contexts: HashSet<String>,
-    /// The last parts of the other images' names, in lower case and without separators.
-    pub(crate) images: HashSet<String>,
+    pub(crate) build_contexts: HashSet<String>,
+    /// The last path segment of each image that Compose does not build, in lower case and without separators.
+    pub(crate) image_names: HashSet<String>,
 }

@@ -1,15 +1,16 @@
-//! Kafka clients, calls of Kafka's command-line tools, and topics.
+//! Kafka clients, and calls of Kafka's command-line tools.
 
 use std::sync::Arc;
 
 use super::application::ApplicationCode;
-use crate::deployments::deployment::{Deployment, Process};
-use crate::table::{NodeRef, ProcessRef};
+use crate::deployments::deployment::Deployment;
+use crate::deployments::process::Process;
+use crate::table::ProcessRef;
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::kafka::setting::KafkaSettings;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::script::{BrokerToolCall, CreateTopic};
+use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
@@ -60,22 +61,19 @@ pub struct Client {
     pub anchor: Span,
     /// The settings with bootstrap servers, each as the name of the key or variable and its value.
     pub bootstrap: Vec<(Text, Text)>,
-    /// Whether nothing names the brokers, so that `bootstrap` holds the library's default, with the span of something else.
-    // RENAME uses_default_bootstrap
-    pub asks_default: bool,
+    /// Whether nothing names the brokers. `bootstrap` then holds the library's default, and its span does not point at an address.
+    pub uses_default_bootstrap: bool,
     /// The client's settings; empty for a service.
     pub settings: KafkaSettings,
     /// The settings of the clients inside a service, by kind.
-    // RENAME embedded_clients
-    pub parts: Vec<(ClientKind, KafkaSettings)>,
+    pub embedded_clients: Vec<(ClientKind, KafkaSettings)>,
     /// The authentication settings of an application that has its own names for them.
+    // RENAME auth_settings
     pub login: KafkaSettings,
     /// Whether nothing else in the client's files mentions authentication or encryption.
-    // RENAME has_all_security_settings
-    pub is_whole: bool,
+    pub has_all_security_settings: bool,
     /// Why the client may have more settings than the files show.
-    // RENAME settings_gap
-    pub incomplete: Option<InputGap>,
+    pub settings_gap: Option<InputGap>,
     /// The client's container, if it runs in one.
     pub process: Option<ProcessRef>,
     /// The releases that the client library may have; empty for a service, whose library is unknown.
@@ -88,23 +86,11 @@ pub struct Client {
     pub output: ProducerOutput,
 }
 
-/// What the settings of a client say about the records that it writes.
-#[derive(Debug, Default)]
-pub struct ProducerOutput {
-    /// The topics that the settings name. The client's code may name others.
-    pub topics: Vec<Text>,
-    /// Whether the client writes with Kafka's Java producer.
-    pub has_java_producer: bool,
-    /// Whether a setting may limit the size of the client's messages, under any name.
-    // RENAME may_set_size_limit
-    pub names_limit: bool,
-}
-
 impl Client {
-    /// The client in a service that is not one of Kafka's own programs.
+    /// Creates the client for a service that is not one of Kafka's own programs.
     pub fn of_process(
         name: String,
-        at: ProcessRef,
+        process_ref: ProcessRef,
         (deployment, process): (&Deployment, &Process),
         bootstrap: Vec<(Text, Text)>,
     ) -> Self {
@@ -115,13 +101,13 @@ impl Client {
             folder: deployment.folder.clone(),
             anchor: process.name.span(),
             bootstrap,
-            asks_default: false,
+            uses_default_bootstrap: false,
             settings: KafkaSettings::default(),
-            parts: Vec::new(),
+            embedded_clients: Vec::new(),
             login: KafkaSettings::default(),
-            is_whole: false,
-            incomplete: None,
-            process: Some(at),
+            has_all_security_settings: false,
+            settings_gap: None,
+            process: Some(process_ref),
             versions: VersionSet::NONE,
             profile: None,
             application: ApplicationCode::default(),
@@ -131,30 +117,33 @@ impl Client {
 
     /// The releases against which the client's settings are checked. The clients inside a service may have any release.
     pub fn releases(&self) -> VersionSet {
-        if self.versions.is_empty() && !self.parts.is_empty() { VersionSet::all() } else { self.versions }
+        if self.versions.is_empty() && !self.embedded_clients.is_empty() {
+            VersionSet::all()
+        } else {
+            self.versions
+        }
     }
 
-    /// The settings for one `kind` of client: the client's own if it is of that kind, and those of its matching `parts`.
+    /// The settings for one `kind` of client: the client's own if it is of that kind, and those of its embedded clients of that kind.
     pub fn settings_as(&self, kind: ClientKind) -> impl Iterator<Item = &KafkaSettings> {
         let own = (self.kind == kind).then_some(&self.settings);
-        let parts = self.parts.iter().filter(move |(part_kind, _)| *part_kind == kind);
-        own.into_iter().chain(parts.map(|(_, settings)| settings))
+        let embedded = self.embedded_clients.iter().filter(move |(embedded_kind, _)| *embedded_kind == kind);
+        own.into_iter().chain(embedded.map(|(_, settings)| settings))
     }
 
-    /// The settings of the client's `parts`, followed by its own.
+    /// The settings of the embedded clients, followed by the client's own.
     pub fn all_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
-        self.parts.iter().map(|(_, settings)| settings).chain([&self.settings])
+        self.embedded_clients.iter().map(|(_, settings)| settings).chain([&self.settings])
     }
 
     /// Whether a person or another program still has to fill in the value of `key`. If `bootstrap.servers` is empty, this is true for
     /// every empty value.
-    // RENAME is_left_to_fill_in
-    pub fn is_to_fill(&self, key: &str) -> bool {
+    pub fn is_left_to_fill_in(&self, key: &str) -> bool {
         self.all_settings().any(|settings| {
             let is_empty = |key: &str| settings.get(key).is_some_and(|s| s.value.as_str().trim().is_empty());
             let value = settings.get(key).map_or("", |s| s.value.as_str());
-            // KL509 reports values that a configuration provider should fill in, but does not.
-            placeholder::is_in(value)
+            // `${…}` is left to a configuration provider. KL509 reports it if no provider resolves it.
+            placeholder::has_placeholder(value)
                 || value.contains("${")
                 || (is_empty("bootstrap.servers") && is_empty(key))
         })
@@ -162,9 +151,21 @@ impl Client {
 
     /// The settings of a client's producers, also from a file that producers share with other clients.
     pub fn producer_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
+        // A producer's key in the settings of an admin client suggests that producers use the same file.
         let is_shared = self.kind == ClientKind::Admin && self.settings.get("max.request.size").is_some();
         self.settings_as(ClientKind::Producer).chain(is_shared.then_some(&self.settings))
     }
+}
+
+/// What the settings of a client say about the records that it writes.
+#[derive(Debug, Default)]
+pub struct ProducerOutput {
+    /// The topics that the settings name. The client's code may name others.
+    pub topics: Vec<Text>,
+    /// Whether the client writes with Kafka's Java producer.
+    pub has_java_producer: bool,
+    /// Whether a setting may limit the size of the client's messages, under any name.
+    pub may_set_size_limit: bool,
 }
 
 /// A tool that a container or a script runs against a broker.
@@ -177,7 +178,20 @@ pub struct ToolInvocation {
     /// The settings in the tool's configuration file, if that is available, or on its command line.
     pub settings: Option<Arc<KafkaSettings>>,
     /// Whether the tool connects to the node in whose container it runs, as a health check does. Such an address is checked separately.
+    // RENAME connects_to_own_node
     pub asks_own_node: bool,
+}
+
+impl ToolInvocation {
+    /// The container that runs the tool, if any.
+    pub fn process(&self) -> Option<ProcessRef> {
+        if let ToolRunner::Container(at) = self.runner { Some(at) } else { None }
+    }
+
+    /// The settings in the tool's configuration file. Command-line settings are left out, because they may use librdkafka's names.
+    pub fn file_settings(&self) -> Option<&KafkaSettings> {
+        if self.call.file.is_some() { self.settings.as_deref() } else { None }
+    }
 }
 
 /// The container or script that runs a tool.
@@ -192,86 +206,4 @@ pub enum ToolRunner {
         /// Whether the script runs on the host of the containers. If false, the files do not show where it runs.
         is_on_host: bool,
     },
-}
-
-impl ToolInvocation {
-    /// The container that runs the tool, if any.
-    pub fn process(&self) -> Option<ProcessRef> {
-        if let ToolRunner::Container(at) = self.runner { Some(at) } else { None }
-    }
-
-    /// The settings in the tool's configuration file. Command-line settings are left out, because they may use librdkafka's names.
-    // RENAME file_settings
-    pub fn file(&self) -> Option<&KafkaSettings> {
-        if self.call.file.is_some() { self.settings.as_deref() } else { None }
-    }
-}
-
-/// A topic that a command or an operator creates.
-#[derive(Debug)]
-pub struct Topic {
-    pub name: Text,
-    /// `--partitions`.
-    pub partitions: Option<Text>,
-    /// `--replication-factor`.
-    pub replication: Option<Text>,
-    /// `--config`.
-    pub configs: Vec<(Text, Text)>,
-    /// `--bootstrap-server`.
-    pub bootstrap: Option<Text>,
-    /// Whether the command runs on another machine, or in Kubernetes.
-    pub is_remote: bool,
-    /// The folder of the file with the command.
-    pub folder: String,
-    /// The container that runs the command, if any.
-    pub process: Option<ProcessRef>,
-    /// The first node of the topic's cluster, if the topic is a resource for an operator.
-    pub owner: Option<NodeRef>,
-    /// The whole command.
-    pub span: Span,
-}
-
-impl Topic {
-    /// The topic that a `command` in `folder` creates. `None` if the command names no topic.
-    // RENAME from_command
-    pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
-        let CreateTopic {
-            name,
-            partitions,
-            replication_factor: replication,
-            configs,
-            bootstrap,
-            is_remote,
-            span,
-            ..
-        } = command.clone();
-        Some(Topic {
-            name: name?,
-            partitions,
-            replication,
-            configs,
-            bootstrap,
-            is_remote,
-            folder: folder.to_owned(),
-            process,
-            owner: None,
-            span,
-        })
-    }
-
-    /// The path after `--add-config-file`, as long as the keys in that file are unknown.
-    pub fn unread_config_file(&self) -> Option<&Text> {
-        let (keys, file) = self.configs.last()?;
-        (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
-    }
-}
-
-/// A property file with the settings of a topic, which no command is known to apply.
-#[derive(Debug)]
-pub struct TopicFile {
-    pub file: FileId,
-    /// The topic that the file's keys or name suggest.
-    pub name: Option<String>,
-    /// `max.message.bytes`.
-    pub limit: Option<Text>,
 }

@@ -8,6 +8,9 @@ use kraftlint_reading::json_object::JsonObject;
 use kraftlint_reading::properties::Properties;
 use kraftlint_reading::text::Text;
 
+/// The Java package of Debezium's connectors, which has one subpackage for each database.
+const DEBEZIUM_PACKAGE: &str = "io.debezium.connector.";
+
 /// The settings of one connector.
 #[derive(Debug)]
 pub struct Connector {
@@ -20,26 +23,20 @@ pub struct Connector {
     /// The configuration providers that the settings refer to, each with the key of the setting.
     pub providers: Vec<(Text, String)>,
     /// The shape of the connector's file, if that is a JSON file with nothing else in it.
-    // RENAME json_shape
-    pub envelope: Option<ConnectorJsonShape>,
+    pub json_shape: Option<ConnectorJsonShape>,
 }
 
 impl Connector {
     /// Reads a connector from a property file, as a standalone worker does. `None` if the file has no `connector.class`.
     pub fn of_properties(parsed: &Properties) -> Option<Connector> {
-        // A configuration provider or a script may replace a value such as `${TOPIC}`.
-        let value = |text: &Text| {
-            if text.as_str().contains(['$', '{', '<']) {
-                Text::hole(text.span())
-            } else {
-                text.slice().trim().to_text()
-            }
-        };
-        let members =
-            parsed.properties.iter().map(|property| (property.key.clone(), value(&property.value))).collect();
+        let members = parsed
+            .properties
+            .iter()
+            .map(|property| (property.key.clone(), value_or_hole(&property.value)))
+            .collect();
         let settings = JsonObject { members, is_complete: true };
         let class = settings.get("connector.class")?.clone();
-        Some(Connector { class, settings, worker: None, providers: Vec::new(), envelope: None })
+        Some(Connector { class, settings, worker: None, providers: Vec::new(), json_shape: None })
     }
 
     /// Whether the connector reads from Kafka. Nearly all such classes say so in their name.
@@ -50,23 +47,20 @@ impl Connector {
     /// Whether the connector writes to its worker's cluster with the worker's producer. MirrorMaker does not: it has its own clients.
     pub fn is_source(&self) -> bool {
         let class = self.class.as_str();
-        let is_debezium = class.starts_with("io.debezium.connector.") && !self.is_sink();
+        let is_debezium = class.starts_with(DEBEZIUM_PACKAGE) && !self.is_sink();
         (is_debezium || class.ends_with("SourceConnector")) && !has_own_clients(class)
     }
 
     /// Whether the connector uses `key`. Debezium's connectors for PostgreSQL and MongoDB keep no schema history.
+    // RENAME uses_key
     pub fn reads(&self, key: &str) -> bool {
-        let database = self
-            .class
-            .as_str()
-            .strip_prefix("io.debezium.connector.")
-            .and_then(|rest| rest.split('.').next());
+        let database =
+            self.class.as_str().strip_prefix(DEBEZIUM_PACKAGE).and_then(|rest| rest.split('.').next());
         !key.contains(".history.") || !matches!(database, Some("postgresql" | "mongodb"))
     }
 
     /// The keys that are only set under their Debezium 1 name, each with its name since Debezium 2.
-    // RENAME outdated_keys
-    pub fn old_settings(&self) -> impl Iterator<Item = (&Text, &'static str)> {
+    pub fn outdated_keys(&self) -> impl Iterator<Item = (&Text, &'static str)> {
         let is_debezium = self.class.as_str().contains("io.debezium.");
         let without_new_name = RENAMED_IN_DEBEZIUM_2
             .iter()
@@ -77,7 +71,16 @@ impl Connector {
     /// The classes that the connector needs on its worker, each with the key that names it.
     pub fn classes(&self) -> impl Iterator<Item = (&'static str, &Text)> {
         const KEYS: [&str; 3] = ["connector.class", "key.converter", "value.converter"];
-        let found = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));
-        found.filter(|(_, value)| value.known().is_some_and(class::is_name))
+        let settings = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));
+        settings.filter(|(_, value)| value.known().is_some_and(class::is_qualified_name))
+    }
+}
+
+/// Returns the trimmed value, or a hole if a configuration provider or a script may replace it, as with `${TOPIC}` or `<topic>`.
+fn value_or_hole(value: &Text) -> Text {
+    if value.as_str().contains(['$', '{', '<']) {
+        Text::hole(value.span())
+    } else {
+        value.slice().trim().to_text()
     }
 }

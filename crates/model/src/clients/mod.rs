@@ -1,4 +1,4 @@
-//! What connects to the brokers: clients, tools, connectors, known programs and the user's own applications.
+//! What connects to the brokers: clients, tools, connectors, known programs and the user's own applications; and their topics.
 
 pub(crate) mod application;
 pub(crate) mod build_folders;
@@ -6,4 +6,6 @@ pub(crate) mod client;
 pub(crate) mod connector;
 mod misplaced_limit;
 pub(crate) mod neighbour;
+mod neighbour_credentials;
 pub mod size_limits;
+pub(crate) mod topic;

@@ -1,4 +1,5 @@
-//! Size limits that were found by their names, outside the settings of a cluster's clients, topics and brokers.
+//! Message size limits that kraftlint recognises only by name, such as `max_request_size` in source code. They are not among the
+//! settings of a cluster's known clients, topics and brokers.
 
 use crate::table::ClusterRef;
 use crate::uncertainty::unread::LooseLimit;
@@ -6,40 +7,42 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
+/// A file, and a line number in that file.
+type FileLine = (FileId, usize);
+
 /// The message size limits that were found by their names.
 #[derive(Debug, Default)]
 pub struct NamedSizeLimits {
     /// The producers that may write to each cluster.
     pub producers: HashMap<ClusterRef, Vec<LikelyProducer>>,
-    /// For a cluster whose brokers have the limit of a producer: code that starts a producer without one.
-    // RENAME default_producers
-    pub with_default: HashMap<ClusterRef, DefaultProducer>,
+    /// For each cluster whose brokers set a producer's limit: code that creates a producer without a limit.
+    pub default_producers: HashMap<ClusterRef, DefaultProducer>,
     /// The limits that code or another tool may give to the topics of each cluster.
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
     /// For each file with a limit, the topics to which its code or its module sends.
+    // RENAME topics_by_file
     pub sent_to: HashMap<FileId, Vec<Text>>,
     /// The limits of each cluster's producers that are set under a key which their library does not have.
     pub foreign_keys: HashMap<ClusterRef, Vec<ForeignKey>>,
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
     /// The client settings that are expressions rather than plain numbers, and whose results are among these limits.
-    // RENAME evaluated_expressions
-    pub worked_out: HashSet<Span>,
+    pub evaluated_expressions: HashSet<Span>,
     /// How the applications that write to a cluster use the limit on a line, by cluster, file and line.
-    uses: HashMap<(ClusterRef, (FileId, usize)), LimitUse>,
+    uses: HashMap<(ClusterRef, FileLine), LimitUse>,
 }
 
 impl NamedSizeLimits {
     /// Records how one running application uses the limit at `place`.
     pub fn add_use(&mut self, sources: &Sources, cluster: ClusterRef, place: Span, new: LimitUse) {
-        let known = self.uses.entry((cluster, sources.line(sources.origin(place)))).or_insert(new);
-        *known = new.max(*known);
+        let recorded = self.uses.entry((cluster, sources.line(sources.origin(place)))).or_insert(new);
+        *recorded = new.max(*recorded);
     }
 
     /// How the applications that write to `cluster` use the limit at `place`.
     pub fn use_of(&self, sources: &Sources, cluster: ClusterRef, place: Span) -> LimitUse {
-        let known = self.uses.get(&(cluster, sources.line(sources.origin(place))));
-        known.copied().unwrap_or(LimitUse::AsWritten)
+        let recorded = self.uses.get(&(cluster, sources.line(sources.origin(place))));
+        recorded.copied().unwrap_or(LimitUse::AsWritten)
     }
 }
 
@@ -97,6 +100,7 @@ pub enum ProducerDoubt {
     /// The producer's limit is for another stage or profile.
     OtherStage,
     /// The producer or the cluster is in another module, a test or an example.
+    // RENAME OtherModule
     OtherPart,
     /// Kustomize deploys the producer, but Compose deploys the cluster.
     OtherPlatform,
@@ -116,8 +120,7 @@ pub struct DefaultProducer {
     /// The library's name for the limit.
     pub key: &'static str,
     /// Whether the code names the brokers and takes no settings from elsewhere.
-    // RENAME has_all_settings
-    pub is_whole: bool,
+    pub has_all_settings: bool,
 }
 
 /// A topic that gets its own limit if the code or tool that sets the limit runs.
@@ -128,19 +131,33 @@ pub struct LikelyTopic {
     pub limit: LooseLimit,
 }
 
-/// The highest and lowest of the limits that may or may not apply to a cluster. A limit with an unknown value is treated as the extreme.
+/// The highest and lowest of the limits that may or may not apply to a cluster. A limit with an unknown value wins both.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct NearbyLimits {
     /// The highest limit that may be a producer's.
-    // RENAME highest_producer_limit
-    pub most_sent: Option<LooseLimit>,
+    pub highest_producer_limit: Option<LooseLimit>,
     /// Whether at least one of the limits is a producer's.
     pub has_producer: bool,
     /// The lowest limit that may be a topic's or a broker's.
-    // RENAME lowest_accepting_limit
-    pub least_accepted: Option<LooseLimit>,
+    pub lowest_accepting_limit: Option<LooseLimit>,
     /// The first limit under a key that the producer's library does not have.
+    // RENAME foreign_key
     pub foreign: Option<ForeignKey>,
+}
+
+impl NearbyLimits {
+    /// Merges `other` into these limits, keeping the highest sent and the lowest accepted limit.
+    pub fn merge(&mut self, other: NearbyLimits) {
+        let producer_limits = [other.highest_producer_limit, self.highest_producer_limit];
+        self.highest_producer_limit =
+            producer_limits.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
+        self.has_producer |= other.has_producer;
+        self.foreign = self.foreign.or(other.foreign);
+
+        // An unknown size is `None`, which sorts first.
+        let accepting_limits = [self.lowest_accepting_limit, other.lowest_accepting_limit];
+        self.lowest_accepting_limit = accepting_limits.into_iter().flatten().min_by_key(|limit| limit.bytes);
+    }
 }
 
 /// A limit under a name that the producer's library does not have.
@@ -156,17 +173,4 @@ pub struct ForeignKey {
     pub ignored_bytes: Option<i64>,
     /// What to write instead, as a sentence.
     pub advice: &'static str,
-}
-
-impl NearbyLimits {
-    /// Merges `other` into these limits, keeping the highest sent and the lowest accepted limit.
-    pub fn merge(&mut self, other: NearbyLimits) {
-        let both = [other.most_sent, self.most_sent];
-        self.most_sent = both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
-        self.has_producer |= other.has_producer;
-        self.foreign = self.foreign.or(other.foreign);
-
-        let both = [self.least_accepted, other.least_accepted];
-        self.least_accepted = both.into_iter().flatten().min_by_key(|limit| limit.bytes);
-    }
 }

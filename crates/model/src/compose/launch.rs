@@ -7,7 +7,7 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// What is known about the start of one project.
+/// The commands that start one Compose project, and their options.
 #[derive(Debug, Default)]
 pub struct ProjectLaunch {
     /// The project's first file and its host, which identify the project in another revision.
@@ -15,12 +15,13 @@ pub struct ProjectLaunch {
     /// The options with which the project was read.
     pub options: StartOptions,
     /// The word `up` in each command that leaves exactly this project running.
+    // RENAME up_commands
     pub own_commands: Vec<Span>,
     /// Each `docker compose up` of the project's files. Only collected when two revisions are compared.
     pub starts: Vec<LaunchCommand>,
 }
 
-/// The options that choose the disks of a project. They may have holes.
+/// The command-line options that decide which volumes and host folders a project mounts. Their values may be partly unknown.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct StartOptions {
     /// `-p`, or `COMPOSE_PROJECT_NAME`.
@@ -41,14 +42,11 @@ pub struct LaunchCommand {
     pub place: Span,
     pub options: StartOptions,
     /// The options as they are written in the command, such as `-p prod`.
-    // RENAME written_options
-    pub written: String,
+    pub written_options: String,
     /// False if the command starts the same files for another host or stage.
-    // RENAME is_for_this_project
-    pub is_own: bool,
+    pub is_for_this_project: bool,
     /// The env files of the command that are not in the repository. `disks` does not show what they change.
-    // RENAME unread_env_files
-    pub unread: Vec<String>,
+    pub unread_env_files: Vec<String>,
     /// The disks that the services mount when this command starts them.
     pub disks: Arc<MountedDisks>,
 }
@@ -70,12 +68,15 @@ pub struct StackDeploy {
     /// Whether another command starts the same project with Compose, and not only for a test.
     pub is_also_for_compose: bool,
     /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
+    // RENAME unloaded_dotenv_variables
     pub skipped_variables: Vec<(String, Span)>,
     /// The parts of the project's files that the command rejects or misreads.
+    // RENAME unsupported_parts
     pub compose_only: Vec<ComposeOnly>,
     /// The `docker compose config` whose output the command gets without any edit.
     pub unedited_config: Option<Span>,
     /// The options of services that Swarm ignores.
+    // RENAME ignored_options
     pub ignored: Vec<IgnoredOption>,
 }
 

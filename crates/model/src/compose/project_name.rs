@@ -1,4 +1,4 @@
-//! What a Compose project is called where it runs. Its volumes, networks and containers are named after that.
+//! The name under which a Compose project runs, which Compose uses as the prefix of its volumes, networks and containers.
 
 use kraftlint_reading::source::Span;
 
@@ -15,7 +15,22 @@ pub struct ProjectName {
     /// What `${PWD}` stands for in the project's files.
     pub working_directory: WorkingDirectory,
     /// Where the project runs, if a script shows that.
+    // RENAME host_launch
     pub site: Option<HostLaunch>,
+}
+
+impl ProjectName {
+    /// Returns `true` if the project may run under another name.
+    pub fn is_guess(&self) -> bool {
+        self.name.is_none() || self.source == NameSource::LocalFolder || self.may_be_replaced
+    }
+
+    /// Returns `true` if `fixed_name`, which the files give to a volume or a container, depends on a guessed project name.
+    pub fn is_guessed_in(&self, fixed_name: &str) -> bool {
+        self.is_guess()
+            && self.is_interpolated
+            && self.name.as_ref().is_none_or(|name| fixed_name.contains(name))
+    }
 }
 
 /// Where the name of a project comes from.
@@ -51,20 +66,6 @@ pub struct HostLaunch {
     pub working_directory: String,
     /// The options `-p`, `-f`, `--project-directory` and `--env-file`, with their values.
     pub options: Vec<(&'static str, String)>,
-}
-
-impl ProjectName {
-    /// Returns `true` if the project may run under another name.
-    pub fn is_guess(&self) -> bool {
-        self.name.is_none() || self.source == NameSource::LocalFolder || self.may_be_replaced
-    }
-
-    /// Returns `true` if `fixed_name`, which the files give to a volume or a container, depends on a guessed project name.
-    pub fn is_guessed_in(&self, fixed_name: &str) -> bool {
-        self.is_guess()
-            && self.is_interpolated
-            && self.name.as_ref().is_none_or(|name| fixed_name.contains(name))
-    }
 }
 
 impl HostLaunch {

@@ -9,7 +9,7 @@ use crate::table::DeploymentRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
-/// What loading has found out about the Compose projects.
+/// Facts about all Compose projects of a run, collected by the loader.
 #[derive(Debug, Default)]
 pub struct ComposeFacts {
     /// The `docker compose up` commands found in CI pipelines.

@@ -7,7 +7,9 @@ use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span, path};
 
-/// The name of the stage that starts a base file alone, when that start is only a guess. The base's only overlay keeps the plain names.
+/// The name of the stage that starts a base file without its only overlay, when that start is a guess. The nodes of the stage with the
+/// overlay then get no prefix.
+// RENAME BASE_ONLY_STAGE
 pub const BASE_ALONE: &str = "base";
 
 /// One of several ways to start the same nodes.
@@ -17,15 +19,27 @@ pub struct Stage {
     pub name: String,
     /// What the stage consists of, such as `compose.yml + compose.prod.yml`.
     pub title: String,
-    /// The last file that not all other stages have.
+    /// The last of the stage's files that some other stage lacks.
+    // RENAME distinguishing_file
     pub own_file: Option<FileId>,
-    /// The project of the first of the stages that start these nodes.
-    // RENAME first_project
-    pub first: DeploymentRef,
+    /// The project of the first stage among those that start the same nodes.
+    pub first_project: DeploymentRef,
     /// The evidence that the project is started this way.
-    // RENAME evidence
-    pub basis: StartEvidence,
+    pub evidence: StartEvidence,
     pub kind: StageKind,
+}
+
+impl Stage {
+    /// The name of the stage in messages.
+    pub fn label(&self) -> &str {
+        if self.name.is_empty() { &self.title } else { &self.name }
+    }
+
+    /// Returns `true` if the stage is named like production. Saved files that fit several stages are probably from there.
+    pub fn is_production(&self) -> bool {
+        kraftlint_reading::compose::stage_in(&self.name)
+            .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))
+    }
 }
 
 /// The role of a stage when only *trial overlays* (for development, tests or staging) show how its base file is started.
@@ -44,8 +58,7 @@ pub enum StageKind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordedStart {
     /// The evidence that the project is started this way.
-    // RENAME evidence
-    pub basis: StartEvidence,
+    pub evidence: StartEvidence,
     /// The file that contains the command, and the target or job in that file.
     pub routine: Option<(String, String)>,
     /// The project directory.
@@ -83,7 +96,7 @@ impl ProfileSelection {
     fn enables(&self, service: &Workload) -> bool {
         self.services.contains(service.name.as_str())
             || self.profiles.contains("*")
-            || service.profiles.iter().any(|own| self.profiles.contains(own.as_str()))
+            || service.profiles.iter().any(|profile| self.profiles.contains(profile.as_str()))
     }
 }
 
@@ -103,6 +116,7 @@ pub enum ReplacedValues {
 #[derive(Debug, Default)]
 pub struct Stages {
     /// The stage of each project. A project that has only one way to start is not listed.
+    // RENAME by_project
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, ComposeStarts>,
@@ -111,15 +125,19 @@ pub struct Stages {
     /// For each project with profiles, the combinations of profiles that may be enabled.
     pub selections: HashMap<DeploymentRef, Vec<ProfileSelection>>,
     /// The starts of the projects with nodes. Only collected when two revisions are compared.
+    // RENAME recorded_starts
     pub recorded: Vec<(DeploymentRef, RecordedStart)>,
     /// The project in the earlier revision that each project continues. Several projects may continue the same one.
+    // RENAME earlier_projects
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
     /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared
     /// nor reported as removed.
     pub superseded: HashSet<DeploymentRef>,
     /// Maps the folder in the node names of each stage to that folder without the stage: `mq` for `mq/prod`.
+    // RENAME folders_without_stage
     pub plain_folders: HashMap<String, String>,
     /// For each cluster of a stage, the project of its first node.
+    // RENAME cluster_projects
     pub of_clusters: HashMap<ClusterRef, DeploymentRef>,
     /// For each cluster of a stage, the corresponding cluster of the first stage.
     pub first_clusters: HashMap<ClusterRef, ClusterRef>,
@@ -128,23 +146,26 @@ pub struct Stages {
 impl Stages {
     /// Returns `name` without its stage: `mq/kafka1` for `mq/prod/kafka1`. kraftlint's settings refer to a node or client of any stage by
     /// this name.
+    // RENAME name_without_stage
     pub fn plain_name(&self, name: &str) -> Option<String> {
         let plain = path::child(self.plain_folders.get(path::parent(name))?, path::file_name(name));
         (plain != name).then_some(plain)
     }
 
     /// Returns `true` if `name` is the name of a container in a project with stages.
+    // RENAME is_staged_name
     pub fn has_name(&self, name: &str) -> bool {
         self.plain_folders.contains_key(path::parent(name))
     }
 
-    /// The names of the variables that were followed into a project, where their commands set them.
+    /// The spans of the names of the variables that start commands pass to a project, such as `TAG` in `TAG=1 docker compose up`.
     pub fn followed_variables(&self) -> HashSet<Span> {
         let starts = self.starts.values().flat_map(|starts| &starts.all);
         starts.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect()
     }
 
     /// Returns `true` if one start of `project` enables both services.
+    // RENAME are_enabled_together
     pub fn are_switched_on_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
         self.selections
             .get(&project)
@@ -153,32 +174,17 @@ impl Stages {
             .any(|selection| selection.enables(a) && selection.enables(b))
     }
 
-    /// The cluster that stands for all stages of this one.
+    /// The cluster of the first stage that corresponds to `cluster`, or `cluster` itself if it has no stages.
     pub fn first_cluster(&self, cluster: ClusterRef) -> ClusterRef {
         self.first_clusters.get(&cluster).copied().unwrap_or(cluster)
     }
 
-    /// Returns `true` if the containers of `own` may reach those of `other`. A project without stages only reaches the first stage.
-    // RENAME may_reach
-    pub fn meet(&self, own: DeploymentRef, other: DeploymentRef) -> bool {
-        match (self.all.get(&own), self.all.get(&other)) {
+    /// Returns `true` if the containers of `from` may reach those of `to`. A project without stages only reaches the first stage.
+    pub fn may_reach(&self, from: DeploymentRef, to: DeploymentRef) -> bool {
+        match (self.all.get(&from), self.all.get(&to)) {
             (_, None) => true,
-            (None, Some(theirs)) => theirs.first == other,
-            (Some(own), Some(theirs)) => own.name == theirs.name,
+            (None, Some(to_stage)) => to_stage.first_project == to,
+            (Some(from_stage), Some(to_stage)) => from_stage.name == to_stage.name,
         }
-    }
-}
-
-impl Stage {
-    /// The name of the stage in messages.
-    pub fn label(&self) -> &str {
-        if self.name.is_empty() { &self.title } else { &self.name }
-    }
-
-    /// Returns `true` if the stage is named like production. Saved files that fit several stages are probably from there.
-    // RENAME is_production
-    pub fn is_live(&self) -> bool {
-        kraftlint_reading::compose::stage_in(&self.name)
-            .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))
     }
 }

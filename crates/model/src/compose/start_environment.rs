@@ -13,9 +13,9 @@ pub struct StartEnvironment {
     pub variables: Vec<StartVariable>,
     /// The files and programs from which the shell may get further variables.
     pub sources: Vec<VariableSource>,
-    /// `--profile`, or `COMPOSE_PROFILES`. They may have holes.
+    /// The profiles from `--profile` or `COMPOSE_PROFILES`. Their names may be partly unknown.
     pub profiles: Vec<String>,
-    /// The services of the project that the command names; none for all.
+    /// The services of the project that the command names. If empty, the command starts all services.
     pub services: Vec<String>,
 }
 

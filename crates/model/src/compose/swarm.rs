@@ -1,8 +1,8 @@
-//! Whether a service runs in Docker Swarm.
+//! Lookups for services in Docker Swarm: whether a service runs there, on which machine, and with which network.
 
 use super::launch::StackDeploy;
-use crate::deployments::deployment::Process;
 use crate::deployments::instance::Instance;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::{DeploymentRef, ProcessRef};
@@ -14,7 +14,7 @@ impl Model {
     /// The place that shows that a service runs in Swarm: a key that only Swarm uses, or else the command that deploys it.
     /// A command is no evidence if the project is also started with Compose.
     pub fn swarm_evidence(&self, service: ProcessRef) -> Option<Span> {
-        let key = self.process(service)?.workload().swarm;
+        let key = self.process(service)?.workload().swarm_setting;
         let command = self.stack_deploy(service.deployment).filter(|command| !command.is_also_for_compose);
         key.or(command.map(|command| command.span))
     }
@@ -31,10 +31,14 @@ impl Model {
 
     /// Whether a command deploys the node's service to Swarm, where the name of the service leads to a load balancer.
     pub fn has_virtual_address(&self, node: &Node) -> bool {
-        let Some((at, service)) = node.process.zip(self.process_of(node)) else { return false };
-        let starts = self.compose.stages.starts.get(&at.deployment);
-        let mut unbalanced = starts.into_iter().flat_map(|starts| &starts.without_load_balancer);
-        self.stack_deploy(at.deployment).is_some() && !unbalanced.any(|name| name == service.name.as_str())
+        let Some((service_ref, service)) = node.process.zip(self.process_of(node)) else { return false };
+        if self.stack_deploy(service_ref.deployment).is_none() {
+            return false;
+        }
+        let starts = self.compose.stages.starts.get(&service_ref.deployment);
+        starts.is_none_or(|starts| {
+            !starts.without_load_balancer.iter().any(|name| name == service.name.as_str())
+        })
     }
 
     /// Whether the node runs in Swarm, even if Compose starts it as well.

@@ -1,6 +1,6 @@
 //! Compose variables whose values are not in the files.
 
-/// A variable as the compose files of one folder see it. An included file in another folder has a `.env` of its own.
+/// A variable without a known value. The folder is part of its identity, because an included file in another folder has its own `.env`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnknownVariable {
     pub name: String,

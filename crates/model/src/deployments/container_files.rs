@@ -1,6 +1,6 @@
 //! Which files the container of a node has: those of its vendor's image, and those that the user adds.
 
-use super::deployment::Process;
+use super::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::ProcessRef;
@@ -9,8 +9,8 @@ use kraftlint_reading::container::Mount;
 use kraftlint_reading::text::Text;
 
 impl Model {
-    /// The image whose users, folders and programs the container has: the one that is pulled, or the base of a
-    /// Dockerfile that only copies jars and the like.
+    /// The published image whose users, folders and programs the node's container has: the image that is pulled, or the base of a
+    /// Dockerfile that only copies files such as jars.
     pub fn stock_image<'m>(&'m self, node: &'m Node) -> Option<&'m Text> {
         stock_image_of(self.process_of(node)?, node.built.as_deref())
     }
@@ -23,6 +23,7 @@ impl Model {
     }
 }
 
+/// The image that a container pulls, or the base of its `built` image if that only adds settings. `None` for any other build.
 fn stock_image_of<'m>(process: &'m Process, built: Option<&'m BuiltImage>) -> Option<&'m Text> {
     match built {
         Some(built) => built.only_has_settings().then_some(&built.base),
@@ -38,13 +39,12 @@ impl Node {
     }
 
     /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
-    // RENAME has_unchanged_settings
-    pub fn keeps_settings(&self) -> bool {
-        self.is_complete() || self.shows_all_files && self.incomplete.is_some()
+    pub fn has_unchanged_settings(&self) -> bool {
+        self.is_complete() || (self.shows_all_files && self.settings_gap.is_some())
     }
 
     /// Returns `true` if a `RUN` may have added programs and files to the vendor's image.
     pub fn has_extended_image(&self) -> bool {
-        self.built.as_ref().is_some_and(|built| built.is_changed)
+        self.built.as_ref().is_some_and(|built| built.has_run_instruction)
     }
 }

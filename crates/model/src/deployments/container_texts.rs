@@ -4,7 +4,7 @@ use crate::Process;
 use kraftlint_reading::text::Text;
 
 impl Process {
-    /// The name, image, variables, mounts, ports and commands of a container.
+    /// The name, image, restart policy, user, memory limit, mounts, ports, variables and commands of a container.
     pub fn texts(&self) -> Vec<&Text> {
         let mut texts = vec![&self.name];
         texts.extend([&self.image, &self.restart, &self.user, &self.memory].into_iter().flatten());

@@ -7,16 +7,12 @@ use kraftlint_reading::source::Span;
 #[derive(Debug)]
 pub struct ImageEntrypoint {
     /// The variables that do not become settings, in order.
-    // RENAME unused_variables
-    pub rest: Vec<Variable>,
+    pub unused_variables: Vec<Variable>,
     /// The place where a complete configuration file for the entrypoint is mounted.
-    // RENAME mounted_config
-    pub file: Option<Span>,
+    pub mounted_config: Option<Span>,
     /// False if there may be more variables than those that are known.
-    // RENAME has_all_variables
-    pub complete: bool,
+    pub has_all_variables: bool,
     /// True if the image is the vendor's: it is not the base of a custom image, and no script in it is replaced
     /// by a mount.
-    // RENAME is_unmodified
-    pub pristine: bool,
+    pub is_unmodified: bool,
 }

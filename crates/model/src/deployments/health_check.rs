@@ -8,6 +8,12 @@ use kraftlint_knowledge::script::{Command, Script};
 use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::text::Text;
 
+/// The default `timeoutSeconds` of a probe.
+const KUBERNETES_TIMEOUT_SECONDS: u32 = 1;
+
+/// The default `timeout` of a Docker health check.
+const DOCKER_TIMEOUT_SECONDS: u32 = 30;
+
 /// A health check or a probe.
 #[derive(Debug, Clone, Copy)]
 pub struct HealthCheck<'m> {
@@ -19,32 +25,9 @@ pub struct HealthCheck<'m> {
     pub default_timeout: u32,
 }
 
-/// Where a check is defined, which decides how it is written.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum CheckKind {
-    /// In the options of the container, such as `healthcheck` in Compose.
-    Container,
-    /// `HEALTHCHECK` in its Dockerfile.
-    Dockerfile,
-    /// `readinessProbe`, for which Services and later pods wait.
-    Readiness,
-    /// `startupProbe` or `livenessProbe`, which restarts the container.
-    Liveness,
-}
-
-/// What a check does.
-#[derive(Debug, Clone, Copy)]
-pub enum HealthTest<'m> {
-    /// Runs these words in the container. Docker's health checks may begin with `CMD` or `CMD-SHELL`.
-    Run(&'m CommandWords, &'m Script),
-    /// Opens a TCP connection to this port from outside the container.
-    Connect(&'m Text),
-    /// Sends an HTTP request to this port from outside the container.
-    Get(&'m Text),
-}
-
 impl<'m> HealthCheck<'m> {
     /// The program and its arguments, if the platform starts them without a shell.
+    // RENAME exec_form
     pub fn without_shell(&self) -> Option<&'m [Text]> {
         let HealthTest::Run(test, _) = self.test else { return None };
         match (self.kind, test.words.as_slice()) {
@@ -61,6 +44,30 @@ impl<'m> HealthCheck<'m> {
             HealthTest::Connect(_) | HealthTest::Get(_) => &[],
         }
     }
+}
+
+/// Where a check is defined, which decides how it is written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum CheckKind {
+    /// In the options of the container, such as `healthcheck` in Compose.
+    Container,
+    /// `HEALTHCHECK` in the container's Dockerfile.
+    Dockerfile,
+    /// `readinessProbe`, for which Services and later pods wait.
+    Readiness,
+    /// `startupProbe` or `livenessProbe`, which restarts the container.
+    Liveness,
+}
+
+/// What a check does.
+#[derive(Debug, Clone, Copy)]
+pub enum HealthTest<'m> {
+    /// Runs these words in the container. Docker's health checks may begin with `CMD` or `CMD-SHELL`.
+    Run(&'m CommandWords, &'m Script),
+    /// Opens a TCP connection to this port from outside the container.
+    Connect(&'m Text),
+    /// Sends an HTTP request to this port from outside the container.
+    Get(&'m Text),
 }
 
 impl Model {
@@ -82,7 +89,7 @@ fn check_of_probe<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
     };
     let is_readiness = pod.readiness.is_some_and(|readiness| readiness.contains(place));
     let kind = if is_readiness { CheckKind::Readiness } else { CheckKind::Liveness };
-    HealthCheck { kind, test, timeout: probe.timeout.as_ref(), default_timeout: 1 }
+    HealthCheck { kind, test, timeout: probe.timeout.as_ref(), default_timeout: KUBERNETES_TIMEOUT_SECONDS }
 }
 
 /// The health check in the options of a container, or else the `HEALTHCHECK` in the Dockerfile of its node.
@@ -97,5 +104,5 @@ fn check_of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> 
         }
     };
     let timeout = process.health_limits.as_ref().and_then(|limits| limits.timeout.as_ref());
-    Some(HealthCheck { kind, test, timeout, default_timeout: 30 })
+    Some(HealthCheck { kind, test, timeout, default_timeout: DOCKER_TIMEOUT_SECONDS })
 }

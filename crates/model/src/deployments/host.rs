@@ -9,7 +9,7 @@ use kraftlint_reading::jinja::StandIn;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::Text;
 
-/// A machine that gets its files from a template. Its folders do not exist: they are where the finished files would be.
+/// A machine that gets its files from templates. Its folders are virtual: they only give the rendered files a path.
 #[derive(Debug, Clone)]
 pub struct Host {
     pub name: String,
@@ -19,47 +19,15 @@ pub struct Host {
     pub folder: String,
     /// The IP address at which the host is managed.
     pub address: Option<String>,
-    /// The folder of the first host that is the same machine.
+    /// Identifies the machine, which several hosts may share: the `folder` of the first of those hosts.
     pub machine: String,
     /// The inventory groups that the host is in.
     pub groups: Vec<String>,
     /// Where an inventory lists the host.
     pub place: Option<Span>,
     /// The cluster ids that the host gets, if the files do not simply state them.
+    // RENAME initial_cluster_ids
     pub first_ids: Vec<FirstId>,
-}
-
-/// What is known about the machines on which programs run outside containers.
-#[derive(Debug, Default)]
-pub struct Hosts {
-    /// Deployments that represent those programs, so that doubts can refer to them. There is one for each
-    /// [setup](crate::Model::setup) with such doubts.
-    pub deployments: HashMap<String, DeploymentRef>,
-    /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
-    pub tool_folders: HashMap<String, String>,
-    /// The firewalls of the hosts of inventories, by machine.
-    pub firewalls: HashMap<String, Vec<Firewall>>,
-    /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
-    // RENAME stand_in_folders
-    pub unlisted: HashSet<String>,
-    /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
-    pub outcomes: HashMap<String, Vec<TaskOutcome>>,
-}
-
-/// A cluster id that the first run of a playbook gives to a machine without data.
-#[derive(Debug, Clone)]
-pub struct FirstId {
-    pub id: NodeClusterId,
-    /// A token by which the id can be compared if its value is unknown.
-    pub stand_in: Option<StandIn>,
-    /// The property file that the format command names.
-    pub config: Option<Text>,
-}
-
-impl FirstId {
-    fn known(&self) -> Option<&str> {
-        if let IdValue::Known(text) = &self.id.value { text.known() } else { None }
-    }
 }
 
 impl Host {
@@ -79,20 +47,55 @@ impl Host {
     }
 
     /// The cluster id from `source` for the node with the property file `config`. Returns `None` if the candidates disagree.
+    // RENAME initial_cluster_id
     pub(crate) fn first_id(&self, source: IdSource, config: Option<&str>) -> Option<&FirstId> {
-        let mut ids = Vec::from_iter(self.first_ids.iter().filter(|first| first.id.source == source));
-        if config.is_some() {
-            ids.retain(|first| first.config.as_ref().map(Text::as_str) == config);
-        }
-        let first = *ids.first()?;
-        ids.iter()
-            .all(|other| other.stand_in == first.stand_in && other.known() == first.known())
-            .then_some(first)
+        let mut candidates =
+            self.first_ids.iter().filter(|candidate| candidate.id.source == source).filter(|candidate| {
+                config.is_none() || candidate.config.as_ref().map(Text::as_str) == config
+            });
+        let first = candidates.next()?;
+        let all_agree = candidates
+            .all(|other| other.stand_in == first.stand_in && other.known_value() == first.known_value());
+        all_agree.then_some(first)
+    }
+}
+
+/// What is known about the machines on which programs run outside containers.
+#[derive(Debug, Default)]
+pub struct Hosts {
+    /// Deployments that represent the programs outside containers, so that doubts can refer to them. There is one
+    /// for each [setup](crate::Model::setup) with such doubts.
+    pub deployments: HashMap<String, DeploymentRef>,
+    /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
+    pub tool_folders: HashMap<String, String>,
+    /// The firewalls of the hosts of inventories, by machine.
+    pub firewalls: HashMap<String, Vec<Firewall>>,
+    /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
+    pub stand_in_folders: HashSet<String>,
+    /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
+    pub outcomes: HashMap<String, Vec<TaskOutcome>>,
+}
+
+/// A cluster id that the first run of a playbook gives to a machine without data.
+#[derive(Debug, Clone)]
+// RENAME InitialClusterId
+pub struct FirstId {
+    pub id: NodeClusterId,
+    /// A token by which the id can be compared if its value is unknown.
+    pub stand_in: Option<StandIn>,
+    /// The property file that the format command names.
+    pub config: Option<Text>,
+}
+
+impl FirstId {
+    fn known_value(&self) -> Option<&str> {
+        if let IdValue::Known(text) = &self.id.value { text.known() } else { None }
     }
 }
 
 /// A mismatch between the path at which a server's settings are written and the path with which its unit starts Kafka.
 #[derive(Debug)]
+// RENAME ConfigPathMismatch
 pub struct OtherFile {
     /// The path in the task or the format command.
     pub written: Text,

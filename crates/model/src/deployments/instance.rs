@@ -15,15 +15,29 @@ pub struct Workload {
     /// The Compose profiles of the workload. If there are any, it only runs when one of them is enabled.
     pub profiles: Vec<Text>,
     /// The place of a setting that only Swarm uses.
-    // RENAME swarm_setting
-    pub swarm: Option<Span>,
+    pub swarm_setting: Option<Span>,
     /// Whether other workloads extend this one, and it is never started itself.
     pub is_template: bool,
 }
 
+impl Workload {
+    /// Creates a workload without profiles, which always runs.
+    pub fn new(name: Text, count: Option<Text>) -> Workload {
+        Workload { name, count, profiles: Vec::new(), swarm_setting: None, is_template: false }
+    }
+
+    /// Returns `true` if the two workloads may run at the same time. Workloads whose profiles have nothing in common are alternatives.
+    pub fn runs_with(&self, other: &Workload) -> bool {
+        let (own, others) = (&self.profiles, &other.profiles);
+        own.is_empty()
+            || others.is_empty()
+            || own.iter().any(|p| others.iter().any(|q| p.as_str() == q.as_str()))
+    }
+}
+
 /// One running copy of a workload: a container or a pod. Its processes share `localhost`.
 ///
-/// An instance without an `ordinal` stands for all copies, and what tells them apart is a hole.
+/// An instance without an `ordinal` represents all replicas, and values that differ between them are unknown.
 #[derive(Debug)]
 pub struct Instance {
     pub workload: Arc<Workload>,
@@ -39,6 +53,7 @@ pub struct Instance {
     /// The ports that the instance publishes on its host, in order.
     pub ports: Vec<PortMapping>,
     /// Whether the instance may publish more ports than `ports` lists.
+    // RENAME may_have_more_ports
     pub ports_incomplete: bool,
     /// The location of the key that lists the ports.
     pub ports_key: Option<Span>,
@@ -48,80 +63,14 @@ pub struct Instance {
     pub links: Vec<(Text, Option<Text>)>,
 }
 
-/// The network mode of an instance or a process. The `Text` in a variant is the setting that selects the mode.
-#[derive(Debug)]
-pub enum Networking {
-    /// Has its own addresses, on the networks that it is attached to.
-    Own,
-    /// Has its own address, on one network with all other instances of the platform, as in Kubernetes.
-    Flat,
-    /// Has its own address on Docker's default bridge, which resolves no container names.
-    Bridge(Text),
-    /// Only has `localhost`.
-    Isolated(Text),
-    /// Shares the addresses and ports of the host.
-    Host(Text),
-    /// Shares the addresses and ports of the process with this name in the same deployment.
-    Of(String),
-    /// Shares the addresses and ports of the main process of the instance.
-    Sidecar,
-    /// Shares the addresses and ports of the container with this name, which may have been started elsewhere.
-    Container(String),
-    /// Any other network mode.
-    Other,
-    /// The files do not determine the mode.
-    Unknown,
-}
-
-/// A name or address by which others reach an instance.
-#[derive(Debug, Clone)]
-pub struct Endpoint {
-    pub host: Text,
-    pub kind: EndpointKind,
-    /// The only network on which the endpoint is valid; `None` for all networks of the instance.
-    pub network: Option<String>,
-}
-
-/// Where the name of an endpoint comes from.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EndpointKind {
-    /// An additional name for the instance, from a network alias or a Kubernetes Service.
-    Alias,
-    /// A fixed IP address.
-    Address,
-    /// The name of the workload.
-    Workload,
-    /// The name of the container.
-    Container,
-    /// The host name of the instance.
-    Hostname,
-}
-
-impl Workload {
-    /// Creates a workload without profiles, which always runs.
-    pub fn new(name: Text, count: Option<Text>) -> Workload {
-        Workload { name, count, profiles: Vec::new(), swarm: None, is_template: false }
-    }
-
-    /// Returns `true` if the two workloads may run at the same time. Workloads whose profiles have nothing in common are alternatives.
-    pub fn runs_with(&self, other: &Workload) -> bool {
-        let (own, others) = (&self.profiles, &other.profiles);
-        own.is_empty()
-            || others.is_empty()
-            || own.iter().any(|p| others.iter().any(|q| p.as_str() == q.as_str()))
-    }
-}
-
 impl Instance {
     /// Creates an instance that is named after its workload, and has no endpoints yet.
-    // RENAME from_workload
-    pub fn of(workload: Workload) -> Instance {
-        Instance::copy_of(Arc::new(workload), None)
+    pub fn from_workload(workload: Workload) -> Instance {
+        Instance::replica_of(Arc::new(workload), None)
     }
 
-    /// Like [`Instance::of`], but for one of several replicas that share a workload.
-    // RENAME replica_of
-    pub fn copy_of(workload: Arc<Workload>, ordinal: Option<u32>) -> Instance {
+    /// Like [`Instance::from_workload`], but for one of several replicas that share a workload.
+    pub fn replica_of(workload: Arc<Workload>, ordinal: Option<u32>) -> Instance {
         Instance {
             name: workload.name.clone(),
             ordinal,
@@ -169,8 +118,9 @@ impl Instance {
 
     /// The fixed IP address on the network with this key.
     pub fn address_on(&self, network: &str) -> Option<&Text> {
-        let is_address_on_network =
-            |to: &&Endpoint| to.kind == EndpointKind::Address && to.network.as_deref() == Some(network);
+        let is_address_on_network = |endpoint: &&Endpoint| {
+            endpoint.kind == EndpointKind::Address && endpoint.network.as_deref() == Some(network)
+        };
         self.endpoints.iter().find(is_address_on_network).map(|endpoint| &endpoint.host)
     }
 
@@ -178,4 +128,54 @@ impl Instance {
     pub fn aliases(&self) -> impl Iterator<Item = &Text> {
         self.names(EndpointKind::Alias)
     }
+}
+
+/// The network mode of an instance or a process. The `Text` in a variant is the setting that selects the mode.
+#[derive(Debug)]
+pub enum Networking {
+    /// Has its own addresses, on the networks that it is attached to.
+    Own,
+    /// Has its own address, on one network with all other instances of the platform, as in Kubernetes.
+    Flat,
+    /// Has its own address on Docker's default bridge, which resolves no container names.
+    Bridge(Text),
+    /// Only has `localhost`.
+    Isolated(Text),
+    /// Shares the addresses and ports of the host.
+    Host(Text),
+    /// Shares the addresses and ports of the process with this name in the same deployment.
+    // RENAME SharedWith
+    Of(String),
+    /// Shares the addresses and ports of the main process of the instance.
+    Sidecar,
+    /// Shares the addresses and ports of the container with this name, which may have been started elsewhere.
+    Container(String),
+    /// Any other network mode.
+    Other,
+    /// The files do not determine the mode.
+    Unknown,
+}
+
+/// A name or address by which others reach an instance.
+#[derive(Debug, Clone)]
+pub struct Endpoint {
+    pub host: Text,
+    pub kind: EndpointKind,
+    /// The only network on which the endpoint is valid; `None` for all networks of the instance.
+    pub network: Option<String>,
+}
+
+/// Where the name of an endpoint comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EndpointKind {
+    /// An additional name for the instance, from a network alias or a Kubernetes Service.
+    Alias,
+    /// A fixed IP address.
+    Address,
+    /// The name of the workload.
+    Workload,
+    /// The name of the container.
+    Container,
+    /// The host name of the instance.
+    Hostname,
 }

@@ -9,6 +9,7 @@ pub(crate) mod host;
 mod ignored_properties;
 pub(crate) mod instance;
 pub(crate) mod probe;
+pub(crate) mod process;
 mod processes;
 pub(crate) mod referenced_paths;
 pub mod start_commands;

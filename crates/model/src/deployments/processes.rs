@@ -1,20 +1,21 @@
 //! Looks up the processes of all deployments, and what they run.
 
-use super::deployment::Process;
-use crate::clients::build_folders::BuiltFrom;
+use super::process::Process;
+use crate::clients::build_folders::ApplicationImages;
 use crate::clients::client::Client;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::ProcessRef;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::reference::ImageReference;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_knowledge::script::{ConnectRequest, Script};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 
 impl Model {
     /// The requests that create connectors, each with the process that sends it, if one does.
+    // RENAME connector_requests
     pub fn requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &ConnectRequest)> {
         let of_processes = self.processes().map(|(at, process)| (Some(at), &process.outgoing.requests));
         let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
@@ -37,15 +38,16 @@ impl Model {
 
     /// The processes of all deployments.
     pub fn processes(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
-        self.deployments.entries().flat_map(|(deployment, own)| {
-            own.processes
-                .iter()
-                .enumerate()
-                .map(move |(process, one)| (ProcessRef { deployment, process }, one))
+        self.deployments.entries().flat_map(|(deployment_ref, deployment)| {
+            let processes = deployment.processes.iter().enumerate();
+            processes.map(move |(index, process)| {
+                (ProcessRef { deployment: deployment_ref, process: index }, process)
+            })
         })
     }
 
     /// The Kafka-related containers that have mounts and are not nodes: clients, known programs, and containers with Kafka's tools.
+    // RENAME kafka_programs_with_mounts
     pub fn programs(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
         let clients: HashSet<ProcessRef> = self.clients.iter().filter_map(|client| client.process).collect();
         self.processes()
@@ -58,6 +60,7 @@ impl Model {
     }
 
     /// Returns `true` if the client is a tool or an application that a script runs. Such a script is only a client if it runs on the host.
+    // RENAME is_run_by_script
     pub fn is_script(&self, client: &Client) -> bool {
         client.process.is_none() && self.scripts.get(client.anchor.file).is_some()
     }
@@ -66,25 +69,25 @@ impl Model {
     /// then runs in a container, where variables override its file.
     ///
     /// The name matters because Jib and Spring Boot build `shop/auth-service:1` from `auth_service/src/main` without Compose.
-    // RENAME is_built_into_image
-    pub fn is_built(&self, folder: &str) -> bool {
-        let BuiltFrom { contexts, images } = self.built_from.get_or_init(|| self.collect_built_from());
-        let module = folder.split_once("/src/main").map(|(top, _)| bare(path::file_name(top)));
-        path::upwards(folder).any(|above| contexts.contains(above) && path::is_below(folder, above))
-            || module.is_some_and(|module| images.contains(&module))
+    pub fn is_built_into_image(&self, folder: &str) -> bool {
+        let ApplicationImages { build_contexts, image_names } =
+            self.application_images.get_or_init(|| self.collect_application_images());
+        let module = folder.split_once("/src/main").map(|(root, _)| relaxed_name(path::file_name(root)));
+        path::upwards(folder).any(|above| build_contexts.contains(above) && path::is_below(folder, above))
+            || module.is_some_and(|module| image_names.contains(&module))
     }
 
     /// Collects the build contexts and image names of the containers that are not nodes.
-    fn collect_built_from(&self) -> BuiltFrom {
-        let mut found = BuiltFrom::default();
+    fn collect_application_images(&self) -> ApplicationImages {
+        let mut images = ApplicationImages::default();
         for (at, process) in self.processes().filter(|(at, _)| self.node_of(*at).is_none()) {
             if let Some(context) = process.build.as_ref().and_then(|build| build.folder.clone()) {
-                found.contexts.insert(context);
-            } else if self.neighbour_of(at).is_none_or(|n| !n.is_started_by_image) {
+                images.build_contexts.insert(context);
+            } else if self.neighbour_of(at).is_none_or(|neighbour| !neighbour.is_started_by_image) {
                 let name = process.image.as_ref().map(|image| ImageReference::parse(image.as_str()).name);
-                found.images.extend(name.map(|name| bare(path::file_name(name))));
+                images.image_names.extend(name.map(|name| relaxed_name(path::file_name(name))));
             }
         }
-        found
+        images
     }
 }

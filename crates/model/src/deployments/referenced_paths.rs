@@ -7,6 +7,7 @@ use kraftlint_reading::source::path;
 #[derive(Debug, Default)]
 pub struct ReferencedPaths {
     /// The files that are missing.
+    // RENAME missing_files
     pub absent: HashMap<String, MissingFileFacts>,
     /// The folders that nodes mount and that Docker has to create.
     pub new_folders: HashSet<String>,
@@ -16,14 +17,13 @@ pub struct ReferencedPaths {
 
 impl ReferencedPaths {
     /// Returns `true` if `file` is one of the files in the mounted folders.
-    // RENAME contains
-    pub fn has(&self, file: &str) -> bool {
-        self.below(file).next().is_some_and(|first| first == file)
+    pub fn contains(&self, file: &str) -> bool {
+        // The list is sorted, so the file itself comes before any path below it.
+        self.files_below(file).next().is_some_and(|first| first == file)
     }
 
     /// The files in a mounted folder, at any depth.
-    // RENAME files_below
-    pub fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
+    pub fn files_below(&self, folder: &str) -> impl Iterator<Item = &String> {
         path::all_below(&self.files, folder)
     }
 }
@@ -32,23 +32,22 @@ impl ReferencedPaths {
 #[derive(Debug, Clone, Default)]
 pub struct MissingFileFacts {
     /// Whether a `.gitignore` keeps the file out of the repository.
-    // RENAME is_git_ignored
-    pub ignored: bool,
+    pub is_git_ignored: bool,
     /// A template next to the missing file that is meant to be copied, such as `.env.example`.
     pub sample: Option<String>,
     /// Whether the file would be in a repository: there is a `.gitignore` or `.git` above it.
-    // RENAME is_in_repository
-    pub repository: bool,
+    pub is_in_repository: bool,
     /// Whether a script of the repository creates the file.
-    // RENAME is_created_by_script
-    pub written: bool,
+    pub is_created_by_script: bool,
     /// The only file with the same name, in another folder.
-    // RENAME namesake
-    pub elsewhere: Option<String>,
+    pub namesake: Option<String>,
     /// The folder above the project from which the same relative path leads to a file, and the correct path to that file.
+    // RENAME resolves_from
     pub seen_from: Option<(String, String)>,
-    /// Whether a command starts Compose with the folder in `seen_from` as `--project-directory`, so that paths may be resolved from there.
+    /// Whether a command starts Compose with the folder in `resolves_from` as `--project-directory`.
+    // RENAME is_started_from_that_folder
     pub is_started_there: bool,
     /// Whether the path leaves the repository, so that it depends on where the repository is checked out.
+    // RENAME is_outside_repository
     pub is_outside: bool,
 }

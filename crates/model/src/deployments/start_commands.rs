@@ -10,19 +10,19 @@ pub struct StartCommands {
     /// The commands, without those that only print a message.
     pub script: Script,
     /// The user's scripts that the commands call, in the order of their first calls.
+    // RENAME script_calls
     pub called: Vec<StartScriptCall>,
     /// The unfiltered commands. Only collected to compare two revisions.
-    // RENAME unfiltered
-    pub whole: WholeStart,
+    pub unfiltered: UnfilteredStart,
     /// The unfiltered commands of each init container.
-    pub preparations: Vec<WholeStart>,
+    // RENAME init_containers
+    pub preparations: Vec<UnfilteredStart>,
 }
 
 /// The unfiltered start commands of a container. Unlike [`StartCommands::script`], they include messages, and the user's scripts that the
 /// checks treat as an entrypoint or a known helper.
 #[derive(Debug, Default)]
-// RENAME UnfilteredStart
-pub struct WholeStart {
+pub struct UnfilteredStart {
     pub script: Script,
     /// The words of the container's command, and the text of each script that was followed.
     pub code: Vec<Text>,

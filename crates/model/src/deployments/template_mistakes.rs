@@ -7,7 +7,31 @@ use kraftlint_reading::source::{FileEncoding, Span};
 pub struct TemplateMistake {
     /// Where to correct the mistake.
     pub span: Span,
+    // RENAME kind
     pub mistake: TemplateMistakeKind,
+}
+
+impl TemplateMistake {
+    /// Creates a mistake for `name` at `span`, which is a misspelling of `meant`.
+    pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> TemplateMistake {
+        TemplateMistake {
+            span,
+            mistake: TemplateMistakeKind::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() },
+        }
+    }
+
+    /// Returns `true` if Ansible, Helm or Kustomize certainly fails because of the mistake.
+    // RENAME is_fatal
+    pub fn is_refused(&self) -> bool {
+        match self.mistake {
+            TemplateMistakeKind::Encoding(_)
+            | TemplateMistakeKind::Yaml(_)
+            | TemplateMistakeKind::Ini(_)
+            | TemplateMistakeKind::Jinja(_) => true,
+            TemplateMistakeKind::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
+            TemplateMistakeKind::Repeated { .. } | TemplateMistakeKind::Lacks { .. } => false,
+        }
+    }
 }
 
 /// The mistakes in the files that one program reads.
@@ -18,9 +42,11 @@ pub struct TemplateMistakes {
     /// The folder of the inventory with which the mistakes were found.
     pub inventory: Option<String>,
     /// The mistakes, at most one for each location.
+    // RENAME mistakes
     pub all: Vec<TemplateMistake>,
 }
 
+/// What is wrong in a file of Ansible, Helm or Kustomize.
 #[derive(Debug, Clone)]
 pub enum TemplateMistakeKind {
     /// The program cannot decode the file.
@@ -32,11 +58,13 @@ pub enum TemplateMistakeKind {
     /// A Jinja template does not parse, for this reason.
     Jinja(&'static str),
     /// A key replaces an earlier one.
+    // RENAME DuplicateKey
     Repeated {
         key: String,
         /// The location of the earlier key.
         first: Span,
         /// Whether both keys have the same value.
+        // RENAME has_same_value
         is_same: bool,
     },
     /// A name is very similar to a known name.
@@ -48,12 +76,14 @@ pub enum TemplateMistakeKind {
         meant: String,
     },
     /// A host lacks a variable that another host has.
+    // RENAME MissingVariable
     Lacks {
         host: String,
         variable: String,
         /// An expression that needs the variable.
         used: Span,
         /// Where the other host gets the variable.
+        // RENAME other_definition
         elsewhere: Span,
         /// Whether this host has a variable with a very similar name. If so, the mistake is reported there.
         is_misspelt: bool,
@@ -73,26 +103,4 @@ pub enum NameKind {
     Variable,
     /// A key of a kustomization.
     Field,
-}
-
-impl TemplateMistake {
-    /// Creates the mistake that `name` at `span` is a misspelling of `meant`.
-    pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> TemplateMistake {
-        TemplateMistake {
-            span,
-            mistake: TemplateMistakeKind::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() },
-        }
-    }
-
-    /// Returns `true` if Ansible, Helm or Kustomize certainly fails because of the mistake.
-    pub fn is_refused(&self) -> bool {
-        match self.mistake {
-            TemplateMistakeKind::Encoding(_)
-            | TemplateMistakeKind::Yaml(_)
-            | TemplateMistakeKind::Ini(_)
-            | TemplateMistakeKind::Jinja(_) => true,
-            TemplateMistakeKind::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
-            TemplateMistakeKind::Repeated { .. } | TemplateMistakeKind::Lacks { .. } => false,
-        }
-    }
 }

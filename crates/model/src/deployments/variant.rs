@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kraftlint_reading::source::FileId;
 
+/// The kind of file that defines a [`Variant`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VariantKind {
     /// An overlay of Kustomize.
@@ -45,7 +46,7 @@ impl Variant {
 #[derive(Debug, Default)]
 pub struct Variants {
     /// Overlays and releases of charts.
-    // RENAME generated
-    pub made: BTreeMap<String, Variant>,
+    pub generated: BTreeMap<String, Variant>,
+    /// Ansible inventories.
     pub inventories: BTreeMap<String, Variant>,
 }

@@ -4,6 +4,10 @@ use super::deployment::Deployment;
 use crate::kafka::node::Node;
 use crate::model::Model;
 
+/// The name of the service that represents the steps of a CI job.
+// RENAME CI_STEPS_SERVICE
+pub const STEPS: &str = "steps";
+
 impl Model {
     /// Returns `true` if a CI workflow starts the node for its tests.
     pub fn is_in_workflow(&self, node: &Node) -> bool {
@@ -11,6 +15,7 @@ impl Model {
     }
 
     /// Whether the node is a service of a CI job whose steps also run in a container. In that case, no client connects from the host.
+    // RENAME is_service_of_container_job
     pub fn is_beside_job(&self, node: &Node) -> bool {
         let Some(workflow) = self.workflow_of(node) else { return false };
         workflow.processes.iter().any(|process| process.name.as_str() == STEPS && process.has_own_addresses())
@@ -20,6 +25,3 @@ impl Model {
         self.deployments.get(node.process?.deployment).filter(|deployment| deployment.is_workflow())
     }
 }
-
-/// The name of the service that represents the steps of a CI job.
-pub const STEPS: &str = "steps";

@@ -3,6 +3,7 @@
 use kraftlint_reading::source::path;
 
 /// The name of the file that lists accepted deletions. Its lines read `KL971 prod/orders: reason`.
+// RENAME DELETIONS_FILE_NAME
 pub const LIST: &str = ".kraftlint-deletions";
 
 /// The accepted deletions of a run.
@@ -10,7 +11,7 @@ pub const LIST: &str = ".kraftlint-deletions";
 pub struct AcceptedDeletions {
     /// The entries of all lists.
     pub accepted: Vec<AcceptedDeletion>,
-    /// The folders that are checked, whose lists get the new lines.
+    /// The checked folders. A newly accepted deletion is added to the list in one of them.
     pub folders: Vec<String>,
 }
 
@@ -19,7 +20,7 @@ pub struct AcceptedDeletions {
 pub struct AcceptedDeletion {
     /// The code of the rule.
     pub code: String,
-    /// The folder of what is deleted, with its name.
+    /// The name of what is deleted, joined to the folder of the list, such as `prod/orders`.
     pub subject: String,
     /// Why the deletion is safe.
     pub reason: String,

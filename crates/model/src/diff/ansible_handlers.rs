@@ -30,7 +30,7 @@ pub struct RestartHandler {
 }
 
 impl TaskOutcome {
-    /// The value of `process.roles`, if the file has the settings of a node.
+    /// The value of `process.roles` in the written file, if that file sets the key.
     pub fn roles(&self) -> Option<&str> {
         let mut lines = self.text.as_ref()?.as_str().lines();
         let value = lines.find_map(|line| line.trim().strip_prefix("process.roles"))?;

@@ -9,7 +9,7 @@ use crate::table::{ClusterRef, NodeRef, Table};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Sources;
 
-pub use super::pairing::pair;
+pub use super::pairing::pair_nodes;
 
 /// What one revision defines.
 #[derive(Debug, Clone, Copy)]
@@ -40,7 +40,7 @@ pub struct ClusterChange<'m> {
 
 /// Matches the clusters of two revisions. Returns every cluster that has nodes in one of them, with the removed clusters last.
 pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<ClusterChange<'m>> {
-    let earlier_nodes = pair(before.model, after.model);
+    let earlier_nodes = pair_nodes(before.model, after.model);
     let earlier_clusters = cluster_of(before.clusters, before.model);
     let mut is_kept: Table<NodeRef, bool> = vec![false; before.model.nodes.len()].into();
     let mut successors: HashMap<ClusterRef, Successor> = HashMap::default();
@@ -49,7 +49,7 @@ pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<C
     for (at, cluster) in after.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
         let nodes = node_changes(after.model, cluster, &earlier_nodes);
         for old in nodes.iter().filter_map(|node| node.before) {
-            if let Some(is_kept) = is_kept.get_mut(old.at) {
+            if let Some(is_kept) = is_kept.get_mut(old.node_ref) {
                 *is_kept = true;
             }
         }
@@ -76,7 +76,9 @@ pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<C
         forget_files_left_behind(after.model, change);
     }
     forget_files_of_replaced_hosts(&mut changes);
-    changes.retain(|change| !change.nodes.is_empty() && !is_half_rendered(before.model, after.model, change));
+    changes.retain(|change| {
+        !change.nodes.is_empty() && !is_rendered_in_one_revision_only(before.model, after.model, change)
+    });
     changes
 }
 
@@ -105,7 +107,7 @@ fn count_origins(
 ) -> BTreeMap<ClusterRef, usize> {
     let mut origins = BTreeMap::new();
     for old in nodes.iter().filter_map(|node| node.before) {
-        if let Some(Some(origin)) = earlier_clusters.get(old.at) {
+        if let Some(Some(origin)) = earlier_clusters.get(old.node_ref) {
             *origins.entry(*origin).or_default() += 1;
         }
     }
@@ -131,17 +133,19 @@ fn removed_nodes<'m>(
 /// Returns `true` if the node is a possibly unused file that has the id of a running node, such as a container. Deleting the file removes
 /// no node, and steps to remove its id would hit the container.
 fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
-    let has_its_id = |other: &Node| other != node && other.id() == node.id();
-    model.may_be_unused(node) && model.placed_nodes(cluster).any(has_its_id)
+    let has_same_id = |other: &Node| other != node && other.id() == node.id();
+    model.may_be_unused(node) && model.placed_nodes(cluster).any(has_same_id)
 }
 
 /// Drops the new nodes that are only a possibly unused file with the id of a removed node. Such a file is the copy of a removed container's
 /// settings, and stays behind with an address of its own.
 fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     let removed = change.nodes.iter().filter(|node| node.after.is_none());
-    let removed = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
+    let removed_ids = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
     change.nodes.retain(|node| match (node.before, node.after) {
-        (None, Some(new)) => !after.may_be_unused(new) || new.id().is_none_or(|id| !removed.contains(&id)),
+        (None, Some(new)) => {
+            !after.may_be_unused(new) || new.id().is_none_or(|id| !removed_ids.contains(&id))
+        }
         _ => true,
     });
 }
@@ -167,27 +171,30 @@ fn forget_files_of_replaced_hosts(changes: &mut Vec<ClusterChange<'_>>) {
 
 /// Returns `true` if the file `name` was added, removed or edited.
 pub fn has_changed(before: &Sources, after: &Sources, name: &str) -> bool {
-    let [was, is] = [before, after].map(|sources| Some(sources.file(sources.find(name)?).bytes()));
-    was != is
+    let [old_bytes, new_bytes] =
+        [before, after].map(|sources| Some(sources.file(sources.find(name)?).bytes()));
+    old_bytes != new_bytes
 }
 
 /// Returns `true` if the cluster's chart or overlay could only be rendered in one revision. The nodes that are left in the other revision
 /// are not what runs, so the two cannot be compared.
-fn is_half_rendered(before: &Model, after: &Model, change: &ClusterChange<'_>) -> bool {
-    let (then, now) = (&before.applied.not_rendered, &after.applied.not_rendered);
+fn is_rendered_in_one_revision_only(before: &Model, after: &Model, change: &ClusterChange<'_>) -> bool {
+    let (unrendered_before, unrendered_after) = (&before.applied.not_rendered, &after.applied.not_rendered);
     let is_rendered_once = |model: &Model, node: Option<&Node>| {
         let placed = node.and_then(|node| model.placement_of(node));
-        placed.is_some_and(|placed| then.contains(&placed.file) != now.contains(&placed.file))
+        placed.is_some_and(|placed| {
+            unrendered_before.contains(&placed.file) != unrendered_after.contains(&placed.file)
+        })
     };
     // Another overlay of the same base may have worked both times.
-    let is_alike = |old: &Node, new: &Node| {
+    let are_same_variant = |old: &Node, new: &Node| {
         old.folder == new.folder && before.variant_of(old).is_some() == after.variant_of(new).is_some()
     };
 
     let mut pairs = change.nodes.iter().filter_map(|node| node.before.zip(node.after));
-    change
+    let has_node_rendered_once = change
         .nodes
         .iter()
-        .any(|node| is_rendered_once(before, node.before) || is_rendered_once(after, node.after))
-        && !pairs.any(|(old, new)| is_alike(old, new))
+        .any(|node| is_rendered_once(before, node.before) || is_rendered_once(after, node.after));
+    has_node_rendered_once && !pairs.any(|(old, new)| are_same_variant(old, new))
 }

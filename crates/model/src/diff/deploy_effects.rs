@@ -22,18 +22,16 @@ pub struct DeployEffects {
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
     /// A digest of the code in `scripts`, without comments and messages.
-    // RENAME code_digest
-    pub code: u64,
+    pub code_digest: u64,
     /// A digest of the commands that `scripts` run, with the values of their variables.
-    // RENAME commands_digest
-    pub commands: u64,
+    pub commands_digest: u64,
     /// The values of the variables that `scripts` read, by container name and variable name.
     pub read_variables: BTreeMap<(String, String), Text>,
     /// The variables of the node's container that only end up in a message.
     pub logged_variables: BTreeSet<String>,
     /// A digest of each start command whose effect is unknown.
     pub unknown_commands: BTreeSet<u64>,
-    /// Like `unknown_commands`, for each other service that has such commands and can write to the node's data.
+    /// The digests of unknown start commands for each other service that can write to the node's data.
     pub other_services: BTreeMap<String, BTreeSet<u64>>,
 }
 

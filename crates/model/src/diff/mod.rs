@@ -5,6 +5,7 @@ pub mod ansible_handlers;
 pub mod change;
 pub mod deploy_effects;
 pub mod effective;
+mod identity_keys;
 pub mod node_inputs;
 mod pairing;
 pub mod subject;

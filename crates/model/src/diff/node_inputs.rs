@@ -11,11 +11,13 @@ use kraftlint_reading::source::{self, FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
 /// The name of the part that holds all encrypted variables. If it differs, there is no way to tell what has changed.
+// RENAME ENCRYPTED_VARIABLES_PART
 pub const ENCRYPTED: &str = "encrypted variables";
 
 /// The name of the part that holds what the platform itself compares to decide whether to recreate a container. It is never shown.
 ///
 /// While this part stays the same, the sibling values that need a restart can only differ in how they are written.
+// RENAME CONTAINER_DEFINITION_PART
 pub const DEFINITION: &str = "definition of the container";
 
 /// The inputs of a node, by their names in a plan.
@@ -27,11 +29,34 @@ pub struct InputPart {
     /// What is compared.
     pub content: InputContent,
     /// What is needed for a change to take effect.
-    // RENAME takes_effect
-    pub takes: TakesEffect,
+    pub takes_effect: TakesEffect,
     pub subject: InputSubject,
     /// For a ConfigMap, a Secret or a file: the paths of the fields that name it.
     pub referrers: Vec<String>,
+}
+
+impl InputPart {
+    /// Creates a part without a subject. Until it gets one, a plan cannot interpret a change to it.
+    pub fn new(content: InputContent, takes_effect: TakesEffect) -> InputPart {
+        InputPart { content, takes_effect, subject: InputSubject::Other(""), referrers: Vec::new() }
+    }
+
+    /// Creates a part that holds a single value.
+    pub fn value(text: Text, takes_effect: TakesEffect) -> InputPart {
+        InputPart::new(InputContent::Values(vec![text]), takes_effect)
+    }
+
+    /// Creates an object or a folder. A change to it needs as much as its most disruptive part.
+    pub fn object(parts: InputParts, place: Span) -> InputPart {
+        let takes_effect = most_disruptive(&parts);
+        InputPart::new(InputContent::Object(Arc::new(parts), place), takes_effect)
+    }
+
+    /// Creates a group of parts that several nodes share.
+    pub fn shared(parts: InputParts) -> InputPart {
+        let takes_effect = most_disruptive(&parts);
+        InputPart::new(InputContent::Shared(Arc::new(parts)), takes_effect)
+    }
 }
 
 /// What is needed for a changed part to take effect, from least to most disruptive.
@@ -75,36 +100,13 @@ pub struct InputFile {
 
 impl InputFile {
     /// Creates the input for a file that is among the `sources`.
+    // RENAME from_sources
     pub fn of(sources: &Sources, id: FileId) -> InputFile {
         InputFile {
             name: sources.name(id).to_owned(),
             id: Some(id),
             content: sources.file(id).content().clone(),
         }
-    }
-}
-
-impl InputPart {
-    /// Creates a part without a subject. Until it gets one, a plan cannot interpret a change to it.
-    pub fn new(content: InputContent, takes: TakesEffect) -> InputPart {
-        InputPart { content, takes, subject: InputSubject::Other(""), referrers: Vec::new() }
-    }
-
-    /// A single value.
-    pub fn value(text: Text, takes: TakesEffect) -> InputPart {
-        InputPart::new(InputContent::Values(vec![text]), takes)
-    }
-
-    /// See [`InputContent::Object`].
-    pub fn object(parts: InputParts, place: Span) -> InputPart {
-        let takes = most_disruptive(&parts);
-        InputPart::new(InputContent::Object(Arc::new(parts), place), takes)
-    }
-
-    /// See [`InputContent::Shared`].
-    pub fn shared(parts: InputParts) -> InputPart {
-        let takes = most_disruptive(&parts);
-        InputPart::new(InputContent::Shared(Arc::new(parts)), takes)
     }
 }
 
@@ -123,5 +125,5 @@ impl InputSubject {
 }
 
 fn most_disruptive(parts: &InputParts) -> TakesEffect {
-    parts.values().map(|part| part.takes).max().unwrap_or(TakesEffect::NoRestart)
+    parts.values().map(|part| part.takes_effect).max().unwrap_or(TakesEffect::NoRestart)
 }

@@ -56,43 +56,13 @@ pub enum InputSubject {
     Other(&'static str),
 }
 
-/// How a file gets to a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum FileRoute {
-    /// The file is mounted at its path.
-    Mount,
-    /// A Dockerfile copies the file from its path.
-    Copy,
-    /// The file is a Compose secret.
-    Secret,
-    /// The file is a Compose config.
-    Config,
-    /// The file is on the node's machine.
-    Host,
-    /// The file is part of a folder or an object that reaches the node.
-    Inside,
-}
-
-/// What a task does to its host.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TaskEffect {
-    /// The task changes nothing.
-    Reads,
-    /// The task deletes, stops or unmounts something.
-    Removes,
-    /// The task edits the settings of a server.
-    EditsSettings,
-    /// The task does whatever its module usually does.
-    Usual,
-}
-
 impl InputSubject {
-    /// See [`InputSubject::Field`].
+    /// Creates the subject for the platform option at `path`.
     pub fn field(path: impl Into<String>) -> InputSubject {
         InputSubject::Field(path.into())
     }
 
-    /// See [`InputSubject::Object`].
+    /// Creates the subject for a Kubernetes object.
     pub fn object(kind: &str, name: &str) -> InputSubject {
         InputSubject::Object { kind: kind.to_owned(), name: name.to_owned() }
     }
@@ -136,4 +106,34 @@ impl fmt::Display for InputSubject {
             InputSubject::Definition(title) | InputSubject::Other(title) => f.write_str(title),
         }
     }
+}
+
+/// How a file gets to a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum FileRoute {
+    /// The file is mounted at its path.
+    Mount,
+    /// A Dockerfile copies the file from its path.
+    Copy,
+    /// The file is a Compose secret.
+    Secret,
+    /// The file is a Compose config.
+    Config,
+    /// The file is on the node's machine.
+    Host,
+    /// The file is part of a folder or an object that reaches the node.
+    Inside,
+}
+
+/// What a task does to its host.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TaskEffect {
+    /// The task changes nothing.
+    Reads,
+    /// The task deletes, stops or unmounts something.
+    Removes,
+    /// The task edits the settings of a server.
+    EditsSettings,
+    /// The task does whatever its module usually does.
+    Usual,
 }

@@ -55,7 +55,7 @@ pub enum LineRelevance {
     NamesData,
     /// The line calls a task or a script that removes a data directory or its volume.
     CallsRemoval,
-    /// The line sets a variable that a node uses, but no known start gets the variable from there.
+    /// The line sets a variable that a node uses, but no known `docker compose` command gets the variable from that line.
     SetsVariable,
     /// The line uses a variable whose value is too long to substitute, so it may do anything.
     LongValue,

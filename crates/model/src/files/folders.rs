@@ -8,7 +8,8 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::path;
 
 impl Model {
-    /// The *setup* of a file: the nearest folder above it that contains nodes, directly or in a subfolder.
+    /// The *setup* of a file: the nearest folder above it that contains nodes, directly or in a subfolder. If there is none, the setup
+    /// is the empty path, which contains all nodes.
     ///
     /// The file says nothing about the nodes of other folders, because a repository may have many examples side by side. A folder for
     /// scripts is skipped, even if one of its scripts starts a node: the scripts also apply to the folders next to it.
@@ -19,16 +20,19 @@ impl Model {
     /// The nodes in or below each folder.
     fn setups(&self) -> &HashMap<String, Vec<NodeRef>> {
         self.setups.get_or_init(|| {
-            let mut all: HashMap<String, Vec<NodeRef>> = HashMap::default();
+            let mut by_folder: HashMap<String, Vec<NodeRef>> = HashMap::default();
             for node in &self.nodes {
                 for folder in path::upwards(&node.folder) {
-                    match all.get_mut(folder) {
-                        Some(nodes) => nodes.push(node.at),
-                        None => _ = all.insert(folder.to_owned(), vec![node.at]),
+                    // Unlike `entry`, this only allocates a key for a new folder.
+                    match by_folder.get_mut(folder) {
+                        Some(nodes) => nodes.push(node.node_ref),
+                        None => {
+                            by_folder.insert(folder.to_owned(), vec![node.node_ref]);
+                        }
                     }
                 }
             }
-            all
+            by_folder
         })
     }
 
@@ -44,6 +48,7 @@ impl Model {
     }
 
     /// Whether `node` is in the setup of `file`.
+    // RENAME is_in_setup_of
     pub fn concerns(&self, file: &str, node: &Node) -> bool {
         let setup = self.setup(file);
         setup.is_empty() || path::is_below(&node.folder, setup)

@@ -4,4 +4,5 @@ pub mod config_scope;
 pub mod folders;
 pub mod note;
 pub mod possibly_unused;
+pub(crate) mod property_file;
 pub mod selection;

@@ -6,9 +6,7 @@ pub struct FileNote {
     /// The file's path, for display.
     pub path: String,
     /// True if the file's contents were used.
-    // RENAME is_used
-    pub used: bool,
+    pub is_used: bool,
     /// What the file was read as (`compose project`, `server properties`), or why it was not used.
-    // RENAME description
-    pub what: String,
+    pub description: String,
 }

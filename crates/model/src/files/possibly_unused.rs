@@ -13,26 +13,32 @@ impl Model {
     /// The nodes in a cluster of containers that only have a possibly unused property file, and that the containers can do without.
     ///
     /// `doubts` is a parameter because the model does not hold the doubts while loading adds to them.
+    // RENAME dispensable_file_nodes
     pub fn files_in_doubt(&self, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         if !nodes.clone().any(|node| has_doubt_about_use(doubts, node)) {
             return Vec::new();
         }
-        let (files, others): (Vec<&Node>, Vec<&Node>) =
+        let (files, certain_nodes): (Vec<&Node>, Vec<&Node>) =
             nodes.partition(|node| has_doubt_about_use(doubts, node));
-        if others.iter().all(|node| node.process.is_none()) {
+        if certain_nodes.iter().all(|node| node.process.is_none()) {
             return Vec::new();
         }
-        files.into_iter().filter(|file| !file.is_needed_by(&others)).map(|file| file.at).collect()
+        files
+            .into_iter()
+            .filter(|file| !file.is_needed_by(&certain_nodes))
+            .map(|file| file.node_ref)
+            .collect()
     }
 
-    /// Whether all nodes of the cluster may be unused, as when its containers are written a second time.
+    /// Whether all nodes of the cluster may be unused, as when property files only duplicate the settings of containers.
     pub fn may_all_be_unused(&self, cluster: &Cluster) -> bool {
         let mut nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         !cluster.nodes.is_empty() && nodes.all(|node| self.may_be_unused(node))
     }
 
     /// The nodes that show where a cluster runs. A file that may be unused does not, unless the cluster only has such files.
+    // RENAME nodes_showing_location
     pub fn placed_nodes<'m>(&'m self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
         let keeps_all = self.may_all_be_unused(cluster);
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
@@ -49,6 +55,7 @@ impl Model {
     }
 }
 
+/// Whether the node has no container, and a doubt says that its property file may not be in use.
 fn has_doubt_about_use(doubts: &Doubts, node: &Node) -> bool {
     node.process.is_none()
         && doubts.about(DoubtTarget::File(node.anchor.file)).any(|doubt| doubt.about == DoubtedClaim::InUse)
@@ -58,20 +65,28 @@ impl Node {
     /// Whether the `containers` need this node, which a property file defines: it is a voter that has no container, a controller that
     /// their quorum lacks, or a broker where no container is one.
     pub fn is_needed_by(&self, containers: &[&Node]) -> bool {
-        let has_container = containers.iter().any(|container| container.id() == self.id());
-        let is_listed = |container: &&Node| {
-            container.voter_ids().zip(self.id()).is_some_and(|(ids, id)| ids.contains(&id))
-        };
-        let controllers = containers.iter().filter(|container| container.is_meant_as_controller()).count();
-        let lacks_controllers =
-            |container: &&Node| container.quorum_addresses().is_some_and(|all| all.len() > controllers);
+        let is_missing_broker =
+            || self.is_broker() && !containers.iter().any(|container| container.is_broker());
+        self.is_voter_missing_from(containers)
+            || self.is_controller_missing_from(containers)
+            || is_missing_broker()
+    }
 
-        let is_missing_voter = !has_container && containers.iter().any(is_listed);
-        let is_missing_controller =
-            self.is_meant_as_controller() && (controllers == 0 || containers.iter().any(lacks_controllers));
-        if is_missing_voter || is_missing_controller {
-            return true;
+    /// Whether one of the `containers` lists this node as a voter, but none has its id.
+    fn is_voter_missing_from(&self, containers: &[&Node]) -> bool {
+        let Some(id) = self.id() else { return false };
+        let has_container = containers.iter().any(|container| container.id() == Some(id));
+        !has_container
+            && containers.iter().any(|container| container.voter_ids().is_some_and(|ids| ids.contains(&id)))
+    }
+
+    /// Whether this node is a controller, and the `containers` have no controller, or fewer than one of their quorum lists names.
+    fn is_controller_missing_from(&self, containers: &[&Node]) -> bool {
+        if !self.is_meant_as_controller() {
+            return false;
         }
-        self.is_broker() && !containers.iter().any(|container| container.is_broker())
+        let controllers = containers.iter().filter(|container| container.is_meant_as_controller()).count();
+        let mut quorums = containers.iter().filter_map(|container| container.quorum_addresses());
+        controllers == 0 || quorums.any(|quorum| quorum.len() > controllers)
     }
 }

@@ -5,7 +5,7 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
-/// The files and settings that loading left out, or takes for test data.
+/// The files and settings that the loader skipped, or treats as test data.
 #[derive(Debug, Default)]
 pub struct FileSelection {
     /// The files with server settings that are not checked as nodes, such as samples and backups.
@@ -20,28 +20,26 @@ pub struct FileSelection {
     pub test_data: HashSet<FileId>,
 }
 
-/// A setting of the six checks that has different values in a container and in an unused copy of its settings.
+/// A key setting, such as `node.id`, that has different values in a container and in an unused copy of its settings.
 #[derive(Debug)]
 pub struct ContradictingCopy {
     /// The Kafka key.
     pub key: &'static str,
     /// The value in the copy.
-    // RENAME copy_value
-    pub of_copy: Text,
+    pub copy_value: Text,
     /// The value in the container.
-    // RENAME container_value
-    pub of_container: Text,
+    pub container_value: Text,
     pub container: ProcessRef,
 }
 
 /// A file with server settings that is not checked as a node, such as a sample or a backup.
 #[derive(Debug)]
+// RENAME SetAsideServerFile
 pub struct SetAside {
     /// The span that would define the node.
     pub place: Span,
     /// What the file seems to be: `a copy of server.properties`.
-    // RENAME description
-    pub what: String,
+    pub description: String,
     /// Whether somebody may still run the file, in which case a hint says that it was not checked.
     pub is_guess: bool,
 }
@@ -52,6 +50,7 @@ pub struct OverlookedSettings {
     /// The line with the roles, the voters or the format command, or the name of the container.
     pub place: Span,
     /// Why the settings did not become a node.
+    // RENAME reason
     pub obstacle: OverlookedReason,
     /// The container that has the settings, if any.
     pub process: Option<ProcessRef>,

@@ -19,8 +19,10 @@ impl JaasFile {
     }
 
     /// Like [`JaasFile::parse`], but for a rendered template, in which quoted values may be unknown.
+    // RENAME parse_rendered
     pub fn rendered(text: Text) -> Option<JaasFile> {
-        if text.known().is_none() && jaas::is_open(&comments::blank(".jaas", text.as_str())) {
+        // An unknown part outside quotes could add sections or options.
+        if text.known().is_none() && jaas::has_unknown_structure(&comments::blank(".jaas", text.as_str())) {
             return None;
         }
         Some(JaasFile { sections: jaas::sections(text.as_str())?, text })
@@ -31,6 +33,7 @@ impl JaasFile {
     }
 
     /// The path of the JAAS file that the JVM `options` name. If they name several, the last one applies.
+    // RENAME path_in_options
     pub fn named_in(options: &str) -> Option<&str> {
         const OPTION: &str = "-Djava.security.auth.login.config=";
         // A fast path: unlike `rsplit_once`, `contains` is nearly free for the many values that are shorter than the option.
@@ -45,8 +48,8 @@ impl JaasFile {
 
     /// The section for a listener: `internal.KafkaServer`, or else `KafkaServer`.
     pub fn section(&self, listener: &str) -> Option<&JaasSection> {
-        let own = format!("{}.KafkaServer", listener.to_lowercase());
+        let listener_section = format!("{}.KafkaServer", listener.to_lowercase());
         let named = |name: &str| self.sections.iter().find(|section| section.name == name);
-        named(&own).or_else(|| named("KafkaServer"))
+        named(&listener_section).or_else(|| named("KafkaServer"))
     }
 }

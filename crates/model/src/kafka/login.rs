@@ -4,13 +4,13 @@
 //! listener, the setting for that listener and mechanism applies, or else the JAAS file of the JVM. With PLAIN, the users are options:
 //! `user_alice="…"`. With SCRAM they are in the cluster's metadata, which no file shows.
 
+use super::listeners::contains_listener;
 use super::node::Node;
 use kraftlint_knowledge::image::{self, Family, SaslListenerPurpose};
 use kraftlint_knowledge::kafka::jaas::{self, JaasEntry};
 use kraftlint_knowledge::kafka::list;
-use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_knowledge::kafka::setting::Setting;
-use kraftlint_reading::text::{Holes as _, Slice, Slices};
+use kraftlint_reading::text::{Holes as _, Slice};
 
 const PLAIN_MODULE: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
 const ENABLED_MECHANISMS: &str = "sasl.enabled.mechanisms";
@@ -37,8 +37,7 @@ pub enum LoginResult<'n> {
 /// Why a listener refuses the credentials.
 #[derive(Debug, Clone)]
 pub struct LoginRefusal<'n> {
-    // RENAME rejected_part
-    pub why: RejectedLoginPart,
+    pub rejected_part: RejectedLoginPart,
     /// Where the listener's mechanisms or users are configured.
     pub place: Slice<'n>,
     /// The key of the setting at `place`; `None` for a JAAS file.
@@ -69,6 +68,7 @@ pub struct LoginModule<'n> {
 
 /// The credentials that a node presents to other nodes on a listener.
 #[derive(Debug)]
+// RENAME NodeCredentials
 pub struct OwnLogin<'n> {
     pub user: String,
     pub password: Option<String>,
@@ -78,97 +78,39 @@ pub struct OwnLogin<'n> {
     pub key: Option<&'n str>,
 }
 
-/// Whether `text` is partly unknown, or refers to a configuration provider or system property with `${…}`.
-fn is_unresolved(text: &str) -> bool {
-    text.has_hole() || text.contains("${")
-}
-
-/// The security protocol called `name`, in any case.
-fn protocol_named(name: &str) -> Option<&'static str> {
-    PROTOCOLS.into_iter().find(|protocol| protocol.eq_ignore_ascii_case(name))
-}
-
-fn contains_listener(names: Slices<'_>, listener: &str) -> bool {
-    names.iter().any(|name| name.as_str().eq_ignore_ascii_case(listener))
-}
-
-/// Checks `login` against the `user_NAME="password"` options of a PLAIN login module.
-fn check_plain_credentials<'n>(module: &LoginModule<'n>, login: &SaslLogin<'_>) -> LoginResult<'n> {
-    let may_have_any_user =
-        module.entry.options.iter().any(|(key, _)| key.as_deref().is_some_and(is_unresolved));
-    if module.entry.module != PLAIN_MODULE || may_have_any_user || is_unresolved(login.user) {
-        return LoginResult::Unknown;
-    }
-
-    let refused = |why| LoginResult::Refused(LoginRefusal { why, place: module.place, key: module.key });
-    let Some(expected) = module.entry.option(&format!("user_{}", login.user)) else {
-        return refused(RejectedLoginPart::User);
-    };
-    let Some(password) = login.password else { return LoginResult::Unknown };
-    if is_unresolved(expected) || is_unresolved(password) {
-        return LoginResult::Unknown;
-    }
-    if expected == password { LoginResult::Accepted } else { refused(RejectedLoginPart::Password) }
-}
-
 impl Node {
-    /// The security protocol of a listener (upper case), if it is known. Kafka maps the controller listeners to PLAINTEXT if nothing
-    /// is mapped and no listener is called after a secure protocol (`KafkaConfig.effectiveListenerSecurityProtocolMap`).
-    pub fn protocol_of(&self, listener: &str) -> Option<&'static str> {
-        if let Some((_, map)) = self.protocols() {
-            return protocol_named(map.get(listener)?.protocol.known()?);
-        }
-        if self.may_have_more() {
-            return None;
-        }
-        if let Some(protocol) = protocol_named(listener) {
-            return Some(protocol);
-        }
-        let controller_names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
-        let opened = self.listeners().map(|(_, listeners)| listeners).unwrap_or_default();
-        let is_secure = |name: &str| protocol_named(name).is_some_and(|protocol| protocol != "PLAINTEXT");
-        if controller_names.iter().any(|name| is_secure(name.as_str())) || opened.names().any(is_secure) {
-            return None;
-        }
-        contains_listener(controller_names, listener).then_some("PLAINTEXT")
-    }
-
-    /// The setting that makes a listener require client certificates, if any. The listener must use SSL.
-    pub fn requires_certificate(&self, listener: &str) -> Option<&Setting> {
-        let own = format!("listener.name.{}.ssl.client.auth", listener.to_lowercase());
-        let setting = self.settings.get(&own).or_else(|| self.settings.get("ssl.client.auth"))?;
-        (setting.value.known()?.trim() == "required").then_some(setting)
-    }
-
     /// The setting with the SASL mechanisms of a listener: its own, or else that of the node.
     pub fn enabled_mechanisms(&self, listener: &str) -> Option<&Setting> {
-        let own = format!("listener.name.{}.{ENABLED_MECHANISMS}", listener.to_lowercase());
-        self.settings.get(&own).or_else(|| self.settings.get(ENABLED_MECHANISMS))
+        let listener_key = format!("listener.name.{}.{ENABLED_MECHANISMS}", listener.to_lowercase());
+        self.settings.get(&listener_key).or_else(|| self.settings.get(ENABLED_MECHANISMS))
     }
 
     /// Whether the listener (upper case) accepts these credentials. The listener must use SASL.
-    // RENAME check_login
-    pub fn answer(&self, listener: &str, login: &SaslLogin<'_>) -> LoginResult<'_> {
-        if self.may_have_more() {
+    pub fn check_login(&self, listener: &str, login: &SaslLogin<'_>) -> LoginResult<'_> {
+        if self.may_have_unknown_settings() {
             return LoginResult::Unknown;
         }
         if let Some(enabled) = self.enabled_mechanisms(listener) {
             if enabled.value.known().is_none_or(|value| value.contains("${")) {
                 return LoginResult::Unknown;
             }
-            let mechanisms: Vec<&str> = list::filled(enabled.value.slice()).map(Slice::as_str).collect();
+            let mechanisms: Vec<&str> =
+                list::non_empty_elements(enabled.value.slice()).map(Slice::as_str).collect();
             if !mechanisms.contains(&login.mechanism) {
                 return LoginResult::Refused(LoginRefusal {
-                    why: RejectedLoginPart::Mechanism(mechanisms.into_iter().map(str::to_owned).collect()),
+                    rejected_part: RejectedLoginPart::Mechanism(
+                        mechanisms.into_iter().map(str::to_owned).collect(),
+                    ),
                     place: enabled.place(),
                     key: Some(enabled.key()),
                 });
             }
         }
+
         if login.mechanism != "PLAIN" || self.has_plain_callback_handler(listener) {
             return LoginResult::Unknown;
         }
-        let Some(module) = self.module(listener, login.mechanism) else { return LoginResult::Unknown };
+        let Some(module) = self.login_module(listener, login.mechanism) else { return LoginResult::Unknown };
         check_plain_credentials(&module, login)
     }
 
@@ -181,25 +123,36 @@ impl Node {
 
     /// The PLAIN login module of a listener (upper case), if it defines no users, so that nobody can authenticate.
     pub fn module_without_users(&self, listener: &str) -> Option<LoginModule<'_>> {
-        let may_be_user = |key: &Option<String>| {
-            key.as_ref().is_none_or(|key| key.starts_with("user_") || is_unresolved(key))
-        };
-        self.module(listener, "PLAIN").filter(|module| {
-            !self.may_have_more()
-                && !self.has_plain_callback_handler(listener)
-                && module.entry.module == PLAIN_MODULE
-                && !module.entry.options.iter().any(|(key, _)| may_be_user(key))
-        })
+        let module = self.login_module(listener, "PLAIN")?;
+        if self.may_have_unknown_settings()
+            || self.has_plain_callback_handler(listener)
+            || module.entry.module != PLAIN_MODULE
+        {
+            return None;
+        }
+
+        let may_name_user = |key: &str| key.starts_with("user_") || is_unresolved(key);
+        let may_have_users =
+            module.entry.options.iter().any(|(key, _)| key.as_deref().is_none_or(may_name_user));
+        if may_have_users { None } else { Some(module) }
     }
 
     /// The user and password that the node presents to other nodes on a listener (upper case), if they are known.
+    // RENAME outgoing_credentials
     pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
-        let LoginModule { entry, place, key } = self.module(listener, mechanism)?;
+        let LoginModule { entry, place, key } = self.login_module(listener, mechanism)?;
         let is_builtin_module =
             entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
-        let user =
-            entry.option("username").filter(|user| is_builtin_module && !is_unresolved(user))?.to_owned();
-        Some(OwnLogin { user, password: entry.option("password").map(str::to_owned), place, key })
+        let user = entry.option("username")?;
+        if !is_builtin_module || is_unresolved(user) {
+            return None;
+        }
+        Some(OwnLogin {
+            user: user.to_owned(),
+            password: entry.option("password").map(str::to_owned),
+            place,
+            key,
+        })
     }
 
     /// Where the password of a `user` is written, given the PLAIN `module` of the listener. For Bitnami, the list of all passwords.
@@ -221,6 +174,7 @@ impl Node {
     /// Whether Bitnami's scripts generate the users of this listener, from variables such as `KAFKA_CLIENT_USERS`.
     pub fn has_bitnami_users(&self, listener: &str) -> bool {
         let key = || format!("listener.name.{}.plain.sasl.jaas.config", listener.to_lowercase());
+        // The value that the scripts generate is recorded as unknown.
         self.image.family() == Family::Bitnami
             && self.settings.get(&key()).is_some_and(|setting| setting.value.slice().is_all_hole())
     }
@@ -234,7 +188,10 @@ impl Node {
         } else {
             (SaslListenerPurpose::Clients, "KAFKA_CLIENT_USERS")
         };
-        self.entry.as_ref().filter(|entry| entry.complete)?;
+        if !self.entrypoint.as_ref()?.has_all_variables {
+            return None;
+        }
+
         let entry =
             image::login_module(purpose, |name| self.variable(name).map(|(_, value)| value.as_str()))?;
         let place = self.variable(users_variable).map_or(setting.place(), |(_, value)| value.slice());
@@ -242,8 +199,7 @@ impl Node {
     }
 
     /// The login module of a listener for a mechanism, if it is known.
-    // RENAME login_module
-    pub fn module(&self, listener: &str, mechanism: &str) -> Option<LoginModule<'_>> {
+    pub fn login_module(&self, listener: &str, mechanism: &str) -> Option<LoginModule<'_>> {
         let (listener, mechanism) = (listener.to_lowercase(), mechanism.to_lowercase());
         if let Some(setting) =
             self.settings.get(&format!("listener.name.{listener}.{mechanism}.sasl.jaas.config"))
@@ -255,6 +211,7 @@ impl Node {
             let entry = jaas::parse(setting.value.as_str()).ok()?;
             return Some(LoginModule { entry, place: setting.place(), key: Some(setting.key()) });
         }
+
         let file = self.jaas.as_deref()?;
         let section = file.section(&listener)?;
         // A section may have several modules, one for each mechanism.
@@ -265,7 +222,33 @@ impl Node {
             _ => ".ScramLoginModule",
         };
         let entry = section.entries.iter().find(|entry| entry.module.ends_with(class_suffix))?.clone();
-        let place = file.text().slice().range(section.at..section.at + section.name.len());
+        let place = file.text().slice().range(section.offset..section.offset + section.name.len());
         Some(LoginModule { entry, place, key: None })
     }
+}
+
+/// Checks `login` against the `user_NAME="password"` options of a PLAIN login module.
+fn check_plain_credentials<'n>(module: &LoginModule<'n>, login: &SaslLogin<'_>) -> LoginResult<'n> {
+    let may_have_any_user =
+        module.entry.options.iter().any(|(key, _)| key.as_deref().is_some_and(is_unresolved));
+    if module.entry.module != PLAIN_MODULE || may_have_any_user || is_unresolved(login.user) {
+        return LoginResult::Unknown;
+    }
+
+    let refused = |rejected_part| {
+        LoginResult::Refused(LoginRefusal { rejected_part, place: module.place, key: module.key })
+    };
+    let Some(expected) = module.entry.option(&format!("user_{}", login.user)) else {
+        return refused(RejectedLoginPart::User);
+    };
+    let Some(password) = login.password else { return LoginResult::Unknown };
+    if is_unresolved(expected) || is_unresolved(password) {
+        return LoginResult::Unknown;
+    }
+    if expected == password { LoginResult::Accepted } else { refused(RejectedLoginPart::Password) }
+}
+
+/// Whether `text` is partly unknown, or refers to a configuration provider or system property with `${…}`.
+fn is_unresolved(text: &str) -> bool {
+    text.has_hole() || text.contains("${")
 }

@@ -38,10 +38,13 @@ impl Node {
         let (ports, other_ports) = (self.listener_ports(), other.listener_ports());
         let share_port = ports.iter().any(|port| other_ports.contains(port));
 
+        // Two different IP addresses are taken for two machines, and so are two names if this node's ports are unknown.
         if let Some((own, theirs)) = self.machine_address().zip(other.machine_address()) {
             return own != theirs
                 && (share_port || ports.is_empty() || (address::is_ip(own) && address::is_ip(theirs)));
         }
+
+        // Without both addresses, a controller that is not local must show that there are several machines.
         let controllers = self.quorum_addresses().unwrap_or_default();
         share_port
             && self.id() != other.id()

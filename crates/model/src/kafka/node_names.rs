@@ -20,8 +20,7 @@ pub struct NodeNameParts {
 
 impl NodeNameParts {
     /// Splits a path, one component at a time.
-    // RENAME of_path
-    pub fn of(path: &str) -> NodeNameParts {
+    pub fn of_path(path: &str) -> NodeNameParts {
         let mut parts = NodeNameParts::default();
         for component in path.split('/') {
             match component.parse::<Ipv4Addr>() {
@@ -35,7 +34,7 @@ impl NodeNameParts {
 
     /// Splits the path of the file that defines `node`.
     pub fn of_file(node: &Node, sources: &Sources) -> NodeNameParts {
-        NodeNameParts::of(sources.name(node.anchor.file))
+        NodeNameParts::of_path(sources.name(node.anchor.file))
     }
 
     fn add_component(&mut self, name: &str) {

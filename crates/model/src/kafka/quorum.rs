@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use super::node::Node;
+use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::version::VersionSet;
+use kraftlint_knowledge::kafka::voter::{ReadVoters, VoterList};
 use kraftlint_knowledge::kafka::{address, voter};
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::text::Text;
@@ -21,11 +23,44 @@ pub struct ControllerAddress<'n> {
 impl<'n> ControllerAddress<'n> {
     fn new(id: Option<i32>, host: &'n str, port: u16) -> ControllerAddress<'n> {
         let host = if address::is_loopback(host) { "localhost" } else { host };
-        ControllerAddress { host: address::lower(host), id, port }
+        ControllerAddress { host: address::to_lower_case(host), id, port }
     }
 }
 
 impl Node {
+    /// The setting and the entries of the static voter list, if it is set.
+    pub fn voters(&self) -> Option<(&Setting, VoterList<'_>)> {
+        let setting = self.settings.get("controller.quorum.voters")?;
+        let read = self.cache.voters.get_or_init(|| ReadVoters::parse(&setting.value));
+        Some((setting, read.view(&setting.value)))
+    }
+
+    /// The ids in the static voter list, sorted, if all of them are known.
+    pub fn voter_ids(&self) -> Option<Vec<i32>> {
+        let (_, voters) = self.voters()?;
+        if voters.may_have_more || voters.invalid_entries().next().is_some() {
+            return None;
+        }
+        let mut ids: Vec<i32> = voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
+        ids.order();
+        ids.dedup();
+        if ids.is_empty() { None } else { Some(ids) }
+    }
+
+    /// Whether the node is one definition for the machines of all voters, such as a template in which only the id and some names
+    /// differ.
+    // RENAME is_template_for_all_voters
+    pub fn is_for_each_voter(&self) -> bool {
+        let Some((_, voters)) = self.voters() else { return false };
+        let has_unknown_id = self.id_setting().is_some_and(|id| id.value.known().is_none());
+        if self.process.is_some() || !self.is_controller() || !has_unknown_id {
+            return false;
+        }
+        let mut hosts = voters.iter().filter_map(|voter| voter.host());
+        let Some(first) = hosts.next() else { return false };
+        !address::stays_on_machine(first) && hosts.any(|other| other != first)
+    }
+
     /// The node's list of voters or bootstrap servers.
     pub fn quorum_list(&self) -> Option<&Text> {
         let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
@@ -36,7 +71,7 @@ impl Node {
     pub fn quorum_addresses(&self) -> Option<Vec<ControllerAddress<'_>>> {
         let mut addresses = Vec::new();
         match self.voters() {
-            Some((_, voters)) if voters.incomplete => return None,
+            Some((_, voters)) if voters.may_have_more => return None,
             Some((_, voters)) => {
                 for voter in voters.iter() {
                     addresses.push(ControllerAddress::new(Some(voter.id?), voter.host()?, voter.port()?));
@@ -58,7 +93,8 @@ impl Node {
         match self.settings.get("controller.quorum.voters") {
             Some(setting) if setting.value.slice().is_all_hole() => None,
             Some(setting) => Some(!setting.value.as_str().trim().is_empty()),
-            None => self.is_complete().then_some(false),
+            None if self.is_complete() => Some(false),
+            None => None,
         }
     }
 
@@ -73,6 +109,7 @@ impl Node {
                 .collect(),
         };
         hosts.retain(|host| !address::is_loopback(host));
+        // No sorting is needed: one entry remains only if all hosts are equal.
         hosts.dedup();
         hosts.len() > 1
     }
@@ -101,7 +138,8 @@ impl Node {
         }
         let migration = self.settings.get("zookeeper.metadata.migration.enable");
         let enabled = migration.and_then(|setting| setting.value.known());
+        let releases_with_migration = || VersionSet::between((3, 4, 0), (4, 0, 0));
         enabled.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
-            && self.versions.meets(VersionSet::between((3, 4, 0), (4, 0, 0)))
+            && self.versions.intersects(releases_with_migration())
     }
 }

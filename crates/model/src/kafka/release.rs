@@ -6,30 +6,32 @@ use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
+    // RENAME is_release_stated
     pub fn is_release_told(&self) -> bool {
-        self.evidence.first().is_some_and(|evidence| evidence.witness <= ReleaseEvidenceKind::Path)
+        // The kinds are ordered from strongest to weakest, and `Path` is the weakest that names a release.
+        self.release_evidence.first().is_some_and(|evidence| evidence.kind <= ReleaseEvidenceKind::Path)
     }
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
     /// settings in the same way, and later features are not checked.
-    // RENAME is_before_3_0
-    pub fn is_early(&self) -> bool {
-        self.evidence.last().is_some_and(|evidence| evidence.named.early)
+    pub fn is_before_3_0(&self) -> bool {
+        self.release_evidence.last().is_some_and(|evidence| evidence.named.is_before_catalog)
     }
 
     /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
-    // RENAME add_release_evidence
-    pub fn conclude(&mut self, evidence: ReleaseEvidence) {
+    pub fn add_release_evidence(&mut self, evidence: ReleaseEvidence) {
         self.versions = evidence.named.versions;
-        // Few nodes have more than one piece of evidence.
-        self.evidence.reserve_exact(1);
-        self.evidence.push(evidence);
+        // Few nodes have more than one piece of evidence, so avoid the spare capacity that `push` would allocate.
+        self.release_evidence.reserve_exact(1);
+        self.release_evidence.push(evidence);
     }
 
     /// The release that the files name for a node, if the catalog does not have it yet.
     pub fn newer_release(&self) -> Option<NewerRelease> {
-        let evidence = self.evidence.first().filter(|_| self.is_release_told())?;
-        NewerRelease::named_in(&evidence.words, self.versions)
+        if !self.is_release_told() {
+            return None;
+        }
+        NewerRelease::named_in(&self.release_evidence.first()?.text, self.versions)
     }
 
     /// Describes the releases that the node may run. A release that is newer than the catalog is shown with its own number.

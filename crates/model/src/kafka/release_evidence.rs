@@ -40,11 +40,9 @@ impl ReleaseEvidenceKind {
 /// A piece of evidence for the release.
 #[derive(Debug, Clone)]
 pub struct ReleaseEvidence {
-    // RENAME kind
-    pub witness: ReleaseEvidenceKind,
+    pub kind: ReleaseEvidenceKind,
     /// The text that indicates the release: a tag, a path or a key.
-    // RENAME text
-    pub words: String,
+    pub text: String,
     /// The location of the evidence; `None` for the command line and for the name of a jar.
     pub span: Option<Span>,
     /// The releases that are consistent with the evidence.

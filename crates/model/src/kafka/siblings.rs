@@ -8,6 +8,7 @@ use crate::uncertainty::doubts::{DoubtAspect, DoubtTarget, DoubtedClaim};
 
 impl Model {
     /// How many containers or pods the node represents; `None` if that is unknown.
+    // RENAME instance_count
     pub fn copies(&self, node: &Node) -> Option<u32> {
         if self.ordinal(node).is_some() { Some(1) } else { self.replicas(node) }
     }
@@ -25,24 +26,31 @@ impl Model {
 
     /// Whether the node is one of several that a workload, an operator or an inventory generates from one definition.
     pub fn is_numbered(&self, node: &Node) -> bool {
-        node.member.is_some() || node.host.is_some() || self.ordinal(node).is_some()
+        node.operator_member.is_some() || node.host.is_some() || self.ordinal(node).is_some()
     }
 
     /// The node's name without its index: `shop/kafka` for `shop/kafka-0`. With an operator, this is the name of the cluster, and on a
     /// host, the name of the template.
     pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
-        if let Some(name) = node.member.as_ref().map(|member| &member.cluster).or(node.template.as_ref()) {
+        if let Some(member) = &node.operator_member {
+            return &member.cluster;
+        }
+        if let Some(template) = &node.template {
+            return template;
+        }
+        if self.ordinal(node).is_some()
+            && let Some((name, _ordinal)) = node.name.rsplit_once('-')
+        {
             return name;
         }
-        let numbered = self.ordinal(node).and(node.name.rsplit_once('-'));
-        numbered.map_or(&node.name, |(name, _)| name)
+        &node.name
     }
 
     /// The overlay, values file or inventory that produces the node.
     pub fn variant_of(&self, node: &Node) -> Option<&Variant> {
         match &node.host {
             Some(host) => self.variants.inventories.get(&host.inventory),
-            None => self.variants.made.get(self.deployment_of(node.process)?.maker()?),
+            None => self.variants.generated.get(self.deployment_of(node.process)?.generator_name()?),
         }
     }
 
@@ -63,23 +71,23 @@ impl Model {
 
     /// All nodes of the node's workload in order, including the node itself.
     pub fn siblings<'m>(&'m self, node: &'m Node) -> Vec<&'m Node> {
-        let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
-        let at = |process: usize| ProcessRef { process, ..own };
+        let Some((process_ref, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
+        let ref_at = |process: usize| ProcessRef { process, ..process_ref };
         // The processes of a workload are adjacent in their deployment.
         let is_sibling = |index: &usize| {
-            self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance))
+            self.process(ref_at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance))
         };
-        let first = (0..own.process).rev().take_while(is_sibling).last().unwrap_or(own.process);
-        (first..).take_while(is_sibling).filter_map(|index| self.node_of(at(index))).collect()
+        let first =
+            (0..process_ref.process).rev().take_while(is_sibling).last().unwrap_or(process_ref.process);
+        (first..).take_while(is_sibling).filter_map(|index| self.node_of(ref_at(index))).collect()
     }
 
     /// Whether the node's workload is scaled to zero, and no command scales it up.
-    // RENAME is_scaled_to_zero
-    pub fn is_parked(&self, node: &Node) -> bool {
+    pub fn is_scaled_to_zero(&self, node: &Node) -> bool {
         if self.replicas(node) != Some(0) || self.is_in_doubt(node, DoubtAspect::Count, None) {
             return false;
         }
-        let mut node_doubts = self.doubts.about(DoubtTarget::Node(node.at));
+        let mut node_doubts = self.doubts.about(DoubtTarget::Node(node.node_ref));
         !node_doubts.any(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Count))
     }
 }

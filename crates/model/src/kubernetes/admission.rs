@@ -20,16 +20,25 @@ pub struct UpdateLimits {
     /// The workload, and the objects that its pods depend on.
     pub objects: Vec<FixedObject>,
     /// Pods with a lower ordinal keep their old template, because of `rollingUpdate.partition`.
+    // RENAME first_updated_ordinal
     pub first_updated: u32,
 }
 
 /// An object with fields that cannot change freely.
 #[derive(Debug)]
+// RENAME RestrictedObject
 pub struct FixedObject {
     pub kind: String,
     pub object: ObjectName,
     /// The restricted fields. Each kind always has the same keys, and a field that is not set has an empty value.
     pub fields: Vec<ObjectField>,
+}
+
+impl FixedObject {
+    /// The value of the field `key`.
+    pub fn field(&self, key: &str) -> Option<&Text> {
+        self.fields.iter().find(|(name, _)| *name == key).map(|(_, value)| value)
+    }
 }
 
 /// A value of the right type that Kubernetes refuses.
@@ -40,8 +49,7 @@ pub struct BadValue {
     /// The span of the whole object.
     pub object: Span,
     pub value: Text,
-    // RENAME reason
-    pub fault: BadValueReason,
+    pub reason: BadValueReason,
 }
 
 /// Why a value is refused.
@@ -63,11 +71,4 @@ pub enum BadValueReason {
     InvalidSize,
     /// A variable refers to a field of its pod that the downward API does not offer.
     UnknownFieldPath,
-}
-
-impl FixedObject {
-    /// The value of the field `key`.
-    pub fn field(&self, key: &str) -> Option<&Text> {
-        self.fields.iter().find(|(own, _)| *own == key).map(|(_, value)| value)
-    }
 }

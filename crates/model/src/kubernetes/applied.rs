@@ -24,8 +24,10 @@ pub struct AppliedManifests {
     /// The appliers of each YAML file.
     pub files: BTreeMap<String, Vec<Arc<ManifestApplier>>>,
     /// The references of each applier that could not be followed, by the title of the applier.
+    // RENAME unfollowed_references
     pub unfollowed: HashMap<String, BTreeSet<String>>,
     /// The files of the deployers whose paths are not known.
+    // RENAME deployers_with_unknown_paths
     pub open_deployers: HashSet<String>,
     /// The workloads and the operator resources, by their folder and the span of their name.
     pub objects: HashMap<(String, Span), Placement>,
@@ -46,8 +48,10 @@ pub struct AppliedManifests {
     /// The commands and resources that deploy Kafka, as far as no rule checks them. Only collected for a plan.
     pub deployers: InputParts,
     /// The lines in other files that concern a node. Only collected for a plan.
+    // RENAME lines_in_other_files
     pub searched: UnfollowedFiles,
     /// The assumptions that were needed to compare these files with the earlier revision.
+    // RENAME assumptions
     pub doubts: BTreeSet<String>,
 }
 
@@ -81,8 +85,7 @@ pub struct Placement {
 /// One way in which an object is applied.
 #[derive(Debug)]
 pub struct ApplyTarget {
-    // RENAME applier
-    pub by: Arc<ManifestApplier>,
+    pub applier: Arc<ManifestApplier>,
     /// The namespace that the object is applied to, if the files determine it.
     pub namespace: Option<Text>,
 }
@@ -93,6 +96,7 @@ pub struct HelmRelease {
     /// The name and namespace that the files give to the release.
     pub stated: ReleaseName,
     /// The name and namespace with which the chart was rendered.
+    // RENAME rendered_with
     pub used: ReleaseName,
     /// The controller that installs the release.
     pub deployer: Option<Deployer>,
@@ -113,8 +117,7 @@ pub struct ObjectLocation {
     /// Empty if the object has no namespace.
     pub namespace: String,
     /// Whether a chart or an overlay generated the object.
-    // RENAME is_generated
-    pub is_made: bool,
+    pub is_generated: bool,
 }
 
 /// A KafkaUser, a Secret, or another object that results in a Secret.
@@ -122,6 +125,7 @@ pub struct ObjectLocation {
 pub struct SecretSource {
     pub location: ObjectLocation,
     /// `authentication.type` of a KafkaUser.
+    // RENAME authentication_type
     pub login: Option<Text>,
     /// The name of the cluster of a KafkaUser.
     pub cluster: String,
@@ -137,7 +141,7 @@ pub struct SecretUse {
     pub secret: String,
 }
 
-/// The title of the words of a script, a makefile or a pipeline among the [deployers](AppliedManifests::deployers).
+/// The title of the entry in [`AppliedManifests::deployers`] for the commands of a script, a makefile or a pipeline.
 pub const DEPLOYING_COMMANDS: &str = "the commands that deploy Kafka";
 
 /// The name of the part with the variables that the [`DEPLOYING_COMMANDS`] load from an env file.

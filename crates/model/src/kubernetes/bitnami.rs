@@ -14,10 +14,10 @@ pub struct BitnamiRelease {
     /// Where the release is installed, or else where its values begin.
     pub place: Span,
     /// Whether the name or the namespace of the release is unknown, so that its Services may have other names.
+    // RENAME has_unknown_name
     pub is_unnamed: bool,
     /// Whether no file installs the release, so that its values were only recognised by their keys.
-    // RENAME is_installed_by_hand
-    pub is_by_hand: bool,
+    pub is_installed_by_hand: bool,
     /// The chart versions that the release may use, the oldest first.
     pub versions: Vec<ChartVersion>,
     /// The key under which the values are nested, if they are part of the values of an umbrella chart.
@@ -25,8 +25,25 @@ pub struct BitnamiRelease {
     /// The keys with non-empty values, each before the keys nested in it.
     pub values: Vec<ChartValue>,
     /// Why the nodes of the release are unknown, or only partly known.
-    // RENAME missing_input
-    pub lack: Option<MissingReleaseInput>,
+    pub missing_input: Option<MissingReleaseInput>,
+}
+
+impl BitnamiRelease {
+    /// Returns `true` if all values were read, and the chart version is not outside the known range.
+    pub fn has_all_values(&self) -> bool {
+        matches!(self.missing_input, None | Some(MissingReleaseInput::Version))
+    }
+
+    /// The key at `path`, if the user has set it.
+    pub fn get(&self, path: &str) -> Option<&ChartValue> {
+        self.values.iter().find(|value| value.path == path)
+    }
+
+    /// The scalar at `path`, or its default.
+    pub fn value(&self, path: &str, version: ChartVersion) -> &str {
+        let written = self.get(path).and_then(|entry| entry.value.as_ref());
+        written.map_or_else(|| bitnami_chart::default_value(path, version), Text::as_str)
+    }
 }
 
 /// A key in the values of a chart.
@@ -46,27 +63,12 @@ pub struct ChartValue {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingReleaseInput {
     /// The chart version is not pinned.
+    // RENAME UnpinnedVersion
     Version,
     /// The chart version is older or newer than the versions that kraftlint knows.
+    // RENAME UnsupportedVersion
     Knowledge,
     /// The values that are referenced at this location cannot be read.
+    // RENAME UnreadableValues
     Values(Span),
-}
-
-impl BitnamiRelease {
-    /// Returns `true` if all values were read, and the chart version is not outside the known range.
-    pub fn has_all_values(&self) -> bool {
-        matches!(self.lack, None | Some(MissingReleaseInput::Version))
-    }
-
-    /// The key at `path`, if the user has set it.
-    pub fn get(&self, path: &str) -> Option<&ChartValue> {
-        self.values.iter().find(|value| value.path == path)
-    }
-
-    /// The scalar at `path`, or its default.
-    pub fn value(&self, path: &str, version: ChartVersion) -> &str {
-        let written = self.get(path).and_then(|own| own.value.as_ref());
-        written.map_or_else(|| bitnami_chart::default(path, version), Text::as_str)
-    }
 }

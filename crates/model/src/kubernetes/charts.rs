@@ -1,4 +1,4 @@
-//! What rendering has found out about the charts themselves.
+//! Facts about Helm charts that are collected while rendering them: missing dependencies, misspelt values and guessed release names.
 
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Text;
@@ -7,6 +7,7 @@ use kraftlint_reading::text::Text;
 #[derive(Debug, Default)]
 pub struct ChartNotes {
     /// The names of the chart dependencies that are missing, but that the templates for Kafka do not need.
+    // RENAME missing_dependencies
     pub left_out: Vec<Text>,
     /// The misspelt keys in the values of the charts.
     pub misspelt: Vec<MisspeltValue>,

@@ -10,7 +10,7 @@ pub use super::applied::Deployer;
 impl Model {
     /// The controller that applies the files of a node once they are merged.
     pub fn deployer_of(&self, node: &Node) -> Option<Deployer> {
-        self.placement_of(node)?.targets.iter().find_map(|target| target.by.deployer)
+        self.placement_of(node)?.targets.iter().find_map(|target| target.applier.deployer)
     }
 
     /// Where the workload of a node, or the resource of its operator, is defined and applied.
@@ -24,8 +24,7 @@ impl Model {
 #[derive(Debug, Clone, Copy)]
 pub struct NamespaceMove<'m> {
     /// The title of the applier in the later revision.
-    // RENAME applier
-    pub by: &'m str,
+    pub applier: &'m str,
     /// The namespace in the earlier revision.
     pub from: &'m Text,
     /// A namespace that the object is applied to in the later revision.
@@ -33,26 +32,34 @@ pub struct NamespaceMove<'m> {
 }
 
 /// Returns the first move of an object out of a namespace that it was applied to.
-// RENAME find_namespace_move
-pub fn moved<'m>(old: &'m Placement, new: &'m Placement) -> Option<NamespaceMove<'m>> {
-    let is_new = |target: &&ApplyTarget| old.targets.iter().all(|was| was.by.title != target.by.title);
+pub fn find_namespace_move<'m>(old: &'m Placement, new: &'m Placement) -> Option<NamespaceMove<'m>> {
+    let is_new = |target: &&ApplyTarget| {
+        old.targets.iter().all(|old_target| old_target.applier.title != target.applier.title)
+    };
     let added = Vec::from_iter(new.targets.iter().filter(is_new));
 
-    for was in &old.targets {
-        let Some(from) = &was.namespace else { continue };
-        let mut successors = Vec::from_iter(new.targets.iter().filter(|is| is.by.title == was.by.title));
-        // Only a controller is replaced by a new one. A base may still be applied by hand when it gets its first overlay.
-        if successors.is_empty() && was.by.deployer.is_some() {
-            successors.extend(added.iter().copied().filter(|is| is.by.deployer.is_some()));
+    for old_target in &old.targets {
+        let Some(from) = &old_target.namespace else { continue };
+        let mut successors = Vec::from_iter(
+            new.targets.iter().filter(|target| target.applier.title == old_target.applier.title),
+        );
+        // If a GitOps controller is gone, new controllers replace it. Other appliers have no successor: a base may still be applied by
+        // hand when it gets its first overlay.
+        if successors.is_empty() && old_target.applier.deployer.is_some() {
+            successors.extend(added.iter().copied().filter(|target| target.applier.deployer.is_some()));
         }
 
         let may_stay =
-            |is: &&ApplyTarget| is.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
+            |target: &&ApplyTarget| target.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
         if successors.iter().chain(&added).any(may_stay) {
             continue;
         }
         if let Some(successor) = successors.last() {
-            return Some(NamespaceMove { by: &successor.by.title, from, to: successor.namespace.as_ref()? });
+            return Some(NamespaceMove {
+                applier: &successor.applier.title,
+                from,
+                to: successor.namespace.as_ref()?,
+            });
         }
     }
     None

@@ -15,6 +15,7 @@ pub struct ObjectName {
 
 impl ObjectName {
     /// Returns `true` if the files put the two objects into different namespaces. An object without a namespace may be in any.
+    // RENAME is_in_other_namespace_than
     pub fn is_apart_from(&self, other: &ObjectName) -> bool {
         self.namespace.as_ref().zip(other.namespace.as_ref()).is_some_and(|(a, b)| a.as_str() != b.as_str())
     }
@@ -25,13 +26,14 @@ pub type ObjectField = (&'static str, Text);
 
 /// The part of a StatefulSet that Kubernetes refuses to update, and what becomes of its claims.
 #[derive(Debug)]
+// RENAME ImmutableSpec
 pub struct FixedSpec {
     /// The StatefulSet.
     pub object: ObjectName,
     /// The name of the first pod.
     pub first_pod: String,
     /// `selector`, `serviceName` and `podManagementPolicy`.
-    /// If a patch or a template may set `whenScaled`, it comes last, with an unknown value.
+    /// If a patch or a template may set `whenScaled`, that field follows with an unknown value.
     pub fields: Vec<ObjectField>,
     /// `volumeClaimTemplates`, if their names are known.
     pub templates: Option<Vec<ClaimTemplate>>,
@@ -52,12 +54,30 @@ pub struct ClaimTemplate {
     pub fields: Vec<ObjectField>,
 }
 
-/// `storage` of a node pool of Strimzi.
+/// The `storage` section of a Strimzi node pool.
 #[derive(Debug)]
 pub struct PoolStorage {
     /// `jbod`, or the type of the only volume.
     pub kind: Text,
     pub volumes: Vec<PoolVolume>,
+}
+
+impl PoolStorage {
+    /// The volumes that outlast the pods.
+    pub fn claims(&self) -> impl Iterator<Item = &PoolVolume> {
+        self.volumes.iter().filter(|volume| volume.is_persistent)
+    }
+
+    /// The volume with this id.
+    pub fn volume(&self, id: Option<u32>) -> Option<&PoolVolume> {
+        self.volumes.iter().find(|volume| volume.id == id)
+    }
+
+    /// The volume with the metadata log: the one that is marked, or else the one with the lowest id.
+    pub fn metadata_volume(&self) -> Option<&PoolVolume> {
+        // `false` sorts first, so a marked volume wins.
+        self.volumes.iter().min_by_key(|volume| (volume.metadata.is_none(), volume.id))
+    }
 }
 
 /// A volume that each node of a pool has.
@@ -76,21 +96,4 @@ pub struct PoolVolume {
     pub metadata: Option<Text>,
     /// The value that findings point at: the `id`, or else the `type`.
     pub anchor: Text,
-}
-
-impl PoolStorage {
-    /// The volumes that outlast the pods.
-    pub fn claims(&self) -> impl Iterator<Item = &PoolVolume> {
-        self.volumes.iter().filter(|volume| volume.is_persistent)
-    }
-
-    /// The volume with this id.
-    pub fn volume(&self, id: Option<u32>) -> Option<&PoolVolume> {
-        self.volumes.iter().find(|volume| volume.id == id)
-    }
-
-    /// The volume with the metadata log: the one that is marked, or else the one with the lowest id.
-    pub fn metadata_volume(&self) -> Option<&PoolVolume> {
-        self.volumes.iter().min_by_key(|volume| (volume.metadata.is_none(), volume.id))
-    }
 }

@@ -40,12 +40,15 @@ impl Model {
             }
             index.machine_ports.extend(&resources.machine_ports);
             if !resources.network_policies.is_empty() || !resources.egress_policies.is_empty() {
+                // `setup` takes a file, so `*` stands for any manifest in the folder.
                 let manifest = path::child(&deployment.folder, "*");
                 index.policies.entry(self.setup(&manifest).to_owned()).or_default().push(at);
             }
         }
         for (node, _) in self.pods().filter(|(node, _)| node.is_broker()) {
-            index.brokers.extend(path::upwards(&node.folder).map(|folder| (folder.to_owned(), node.at)));
+            index
+                .brokers
+                .extend(path::upwards(&node.folder).map(|folder| (folder.to_owned(), node.node_ref)));
         }
         index
     }
@@ -81,16 +84,20 @@ impl Model {
     }
 
     /// Whether the node was derived from the values for Bitnami's chart.
+    // RENAME is_from_bitnami_values
     pub fn is_from_values(&self, node: &Node) -> bool {
-        let maker = self.deployment_of(node.process).and_then(|deployment| deployment.maker());
-        maker.is_some() && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == maker)
+        let generator = self.deployment_of(node.process).and_then(|deployment| deployment.generator_name());
+        generator.is_some()
+            && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == generator)
     }
 
+    /// Whether Kubernetes runs the node.
     pub fn is_pod(&self, node: &Node) -> bool {
         self.resources_of(node).is_some()
     }
 
     /// Whether the node is a pod, and the program is in the same Kubernetes deployment.
+    // RENAME are_in_same_kubernetes_deployment
     pub fn are_pods(&self, node: &Node, program: ProcessRef) -> bool {
         self.is_pod(node) && node.process.is_some_and(|at| at.deployment == program.deployment)
     }
@@ -125,6 +132,7 @@ impl Model {
         &'m self,
         node: &'m Node,
     ) -> impl Iterator<Item = &'m KubernetesResources> {
+        // The empty setup, which contains all nodes, is visited exactly once.
         let setups = path::upwards(&node.folder).filter(|folder| !folder.is_empty()).chain([""]);
         let deployments = setups.filter_map(|setup| self.index().policies.get(setup)).flatten();
         let own = self.deployment_of(node.process);
@@ -136,7 +144,8 @@ impl Model {
 
     /// The Strimzi cluster that this node belongs to.
     pub fn strimzi_cluster(&self, node: &Node) -> Option<&StrimziCluster> {
-        let (first, all) = (node.member.as_ref()?.first, &self.resources_of(node)?.strimzi.clusters);
-        all.get(all.binary_search_by_key(&first, |cluster| cluster.node).ok()?)
+        let first_node = node.operator_member.as_ref()?.first_node;
+        let clusters = &self.resources_of(node)?.strimzi.clusters;
+        clusters.get(clusters.binary_search_by_key(&first_node, |cluster| cluster.node).ok()?)
     }
 }

@@ -15,8 +15,33 @@ pub struct NetworkPolicy {
     /// Empty if the policy has no namespace.
     pub namespace: String,
     /// The labels that `podSelector` requires; `None` if they are unknown.
+    // RENAME pod_selector
     pub pods: Option<Vec<(String, String)>>,
     pub rules: Vec<NetworkPolicyRule>,
+}
+
+impl NetworkPolicy {
+    /// Returns `true` if the policy selects all pods of its namespace.
+    pub fn selects_all_pods(&self) -> bool {
+        self.pods.as_ref().is_some_and(Vec::is_empty)
+    }
+
+    /// Returns whether the policy selects pods with these labels, or `None` if that is unknown.
+    pub fn selects(&self, labels: &Labels) -> Option<bool> {
+        self.pods.as_deref().map(|wanted| matches_selector(wanted, labels))
+    }
+
+    /// Returns `true` if the policy may allow a connection on `port` with a peer that has these labels. `None` stands for any pod.
+    pub fn allows(&self, peer_labels: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
+        let matches_peer = |peer: &NetworkPolicyPeer| {
+            peer_labels.is_none_or(|labels| matches_selector(&peer.labels, labels))
+                && !(peer.is_same_namespace && is_in_other_namespace)
+        };
+        self.rules.iter().any(|rule| {
+            rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
+                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(matches_peer))
+        })
+    }
 }
 
 /// An entry of `ingress` or `egress`.
@@ -25,6 +50,7 @@ pub struct NetworkPolicyRule {
     /// The allowed ports; `None` if the rule may allow any port.
     pub ports: Option<Vec<RangeInclusive<u16>>>,
     /// The allowed peers; `None` if the rule may allow any peer.
+    // RENAME peers
     pub from: Option<Vec<NetworkPolicyPeer>>,
 }
 
@@ -34,33 +60,7 @@ pub struct NetworkPolicyPeer {
     /// The labels of the pods.
     pub labels: Vec<(String, String)>,
     /// Whether the entry has no `namespaceSelector`, so that it only matches pods in the namespace of the policy.
-    // RENAME is_same_namespace
-    pub is_local: bool,
-}
-
-impl NetworkPolicy {
-    /// Returns `true` if the policy selects all pods of its namespace.
-    // RENAME selects_all_pods
-    pub fn is_for_all(&self) -> bool {
-        self.pods.as_ref().is_some_and(Vec::is_empty)
-    }
-
-    /// Returns whether the policy selects pods with these labels, or `None` if that is unknown.
-    pub fn selects(&self, labels: &Labels) -> Option<bool> {
-        self.pods.as_deref().map(|wanted| matches_selector(wanted, labels))
-    }
-
-    /// Returns `true` if the policy may allow a connection on `port` with a peer that has the labels `from`. `None` stands for any pod.
-    pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
-        let matches_peer = |peer: &NetworkPolicyPeer| {
-            from.is_none_or(|labels| matches_selector(&peer.labels, labels))
-                && !(peer.is_local && is_in_other_namespace)
-        };
-        self.rules.iter().any(|rule| {
-            rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
-                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(matches_peer))
-        })
-    }
+    pub is_same_namespace: bool,
 }
 
 fn matches_selector(selector: &Labels, labels: &Labels) -> bool {

@@ -16,8 +16,7 @@ pub enum Operator {
 pub struct OperatorMember {
     pub operator: Operator,
     /// The first node of the cluster.
-    // RENAME first_node
-    pub first: NodeRef,
+    pub first_node: NodeRef,
     /// The name of the cluster, with its folder.
     pub cluster: String,
     /// The name and namespace of the cluster's resource.
@@ -27,8 +26,7 @@ pub struct OperatorMember {
     /// The position of the node in its pool. Unlike the node id, this is always known.
     pub ordinal: u32,
     /// Whether the files define all nodes of the cluster.
-    // RENAME has_all_nodes
-    pub is_whole: bool,
+    pub has_all_nodes: bool,
     /// Whether a persistent volume claim certainly keeps the node's data.
     pub keeps_data: bool,
 }

@@ -7,23 +7,10 @@ use super::service::{KubernetesService, ServiceLink, ServicePort};
 use super::volume::PodVolume;
 use crate::deployments::probe::{Probe, ProbeAction};
 use crate::kafka::node::Node;
-use crate::storage::nesting::provider;
+use crate::storage::nesting::providing_mount;
 use kraftlint_knowledge::script::Script;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
-
-/// A key that a variable of a pod refers to, but that the ConfigMap or Secret does not have.
-#[derive(Debug)]
-pub struct MissingKey {
-    pub variable: Text,
-    pub key: Text,
-    /// `ConfigMap` or `Secret`.
-    pub kind: &'static str,
-    /// The name of the ConfigMap or Secret, where it is defined.
-    pub name: Text,
-    /// The keys that the ConfigMap or Secret does have.
-    pub keys: Vec<String>,
-}
 
 /// A pod, seen from its main container.
 #[derive(Debug)]
@@ -35,8 +22,7 @@ pub struct Pod {
     /// Whether the image, the variables or the command show that the container has Kafka.
     pub has_kafka: bool,
     /// The locations of the variables whose values are unknown, but differ in each pod: the pod's uid and its address.
-    // RENAME per_pod_values
-    pub own_values: Vec<Span>,
+    pub per_pod_values: Vec<Span>,
     /// The host name, unless Kubernetes generates one.
     pub hostname: Option<Text>,
     /// The span of the readiness probe.
@@ -48,6 +34,7 @@ pub struct Pod {
     /// The port that the readiness probe checks, if each pod waits until the previous one is ready.
     pub awaited_port: Option<Text>,
     /// The number of replicas.
+    // RENAME replicas
     pub count: Option<Text>,
     /// The text of `command` and `args`, if the container has any.
     pub script: Option<String>,
@@ -55,25 +42,22 @@ pub struct Pod {
     /// The commands of the init containers and of the main container.
     pub commands: Vec<PodCommand>,
     /// The StatefulSet that numbers the pod, if its names are known.
-    // RENAME stateful_set
-    pub set: Option<StatefulSet>,
+    pub stateful_set: Option<StatefulSet>,
     /// The fields that no update can change, if the pod belongs to a StatefulSet.
-    // RENAME fixed_spec
-    pub fixed: Option<FixedSpec>,
+    pub fixed_spec: Option<FixedSpec>,
     /// The references to variables that Kubernetes does not replace, with their places.
+    // RENAME unexpanded_variables
     pub shell_variables: Vec<(Span, String)>,
     /// The variables that hold the name of the pod.
     pub name_variables: Vec<String>,
-    /// The pod may change who owns its disks: with `fsGroup`, as root, or in an init container.
-    // RENAME may_change_disk_owner
-    pub is_prepared: bool,
+    /// Whether the pod may change who owns its disks: with `fsGroup`, as root, or in an init container.
+    pub may_change_disk_owner: bool,
     /// Whether the pod has an `fsGroup`, so that it can write to a new disk.
     pub has_fs_group: bool,
     /// Whether one of the commands deals with the `lost+found` folder of a new disk.
     pub removes_lost_found: bool,
     /// The file that the container executes, if it comes from a ConfigMap without a file mode and so is not executable.
-    // RENAME non_executable_file
-    pub plain_file: Option<Text>,
+    pub non_executable_file: Option<Text>,
     /// The labels by which Services select the pod; empty if another container in the pod may answer.
     pub labels: Vec<(String, String)>,
     /// The Services of the same deployment that select the pod.
@@ -92,20 +76,19 @@ pub struct Pod {
 
 impl Pod {
     /// Returns `true` if `host` is the pod's own host name, which it resolves without a Service.
-    // RENAME has_host_name
-    pub fn is_called(&self, host: &str) -> bool {
+    pub fn has_host_name(&self, host: &str) -> bool {
         self.hostname.as_ref().is_some_and(|name| name.as_str() == host)
     }
 
     /// Returns `true` if the pod's command may change the settings of its `node` in unknown ways.
-    // RENAME may_change_settings
-    pub fn may_change(&self, node: &Node) -> bool {
+    pub fn may_change_settings(&self, node: &Node) -> bool {
         self.script.is_some() && !node.is_complete()
     }
 
     /// Returns `true` if nothing in the pod's command changes the settings of `node` in unknown ways. A patch may still add settings.
+    // RENAME has_predictable_start
     pub fn starts_as_usual(&self, node: &Node) -> bool {
-        node.entry.is_some() || !self.may_change(node)
+        node.entrypoint.is_some() || !self.may_change_settings(node)
     }
 
     /// Returns `true` if a Service selects only this pod.
@@ -128,13 +111,26 @@ impl Pod {
 
     /// The volume that provides `path`.
     pub fn volume_at(&self, path: &str) -> Option<&PodVolume> {
-        provider(&self.volumes, path, |volume| &volume.target)
+        providing_mount(&self.volumes, path, |volume| &volume.target)
     }
 
     /// The volumes with a claim that are mounted as a whole, without a `subPath`.
     pub fn disks(&self) -> impl Iterator<Item = &PodVolume> {
-        self.volumes.iter().filter(|volume| volume.claim.is_some() && !volume.is_part)
+        self.volumes.iter().filter(|volume| volume.claim.is_some() && !volume.has_sub_path)
     }
+}
+
+/// A key that a variable of a pod refers to, but that the ConfigMap or Secret does not have.
+#[derive(Debug)]
+pub struct MissingKey {
+    pub variable: Text,
+    pub key: Text,
+    /// `ConfigMap` or `Secret`.
+    pub kind: &'static str,
+    /// The name of the ConfigMap or Secret, where it is defined.
+    pub name: Text,
+    /// The keys that the ConfigMap or Secret does have.
+    pub keys: Vec<String>,
 }
 
 /// The parts of a StatefulSet that determine the names of its pods.
@@ -145,8 +141,7 @@ pub struct StatefulSet {
     /// The Service that gives the pods their names.
     pub service: Text,
     /// The ordinal of the first pod: `ordinals.start`, or 0.
-    // RENAME first_ordinal
-    pub first: u32,
+    pub first_ordinal: u32,
 }
 
 impl StatefulSet {
@@ -172,7 +167,7 @@ pub struct PodCommand {
 impl PodCommand {
     /// The mount point of the ConfigMap or Secret that provides `file`. Such a mount is always read-only.
     pub fn read_only_mount(&self, file: &str) -> Option<&Text> {
-        let (target, is_read_only) = provider(&self.mounts, file, |(target, _)| target)?;
+        let (target, is_read_only) = providing_mount(&self.mounts, file, |(target, _)| target)?;
         is_read_only.then_some(target)
     }
 }

@@ -8,21 +8,25 @@ impl Model {
     /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.
     ///
     /// Kubernetes only promises such names below a headless Service. CoreDNS also has them below others, and kube-dns does not.
+    // RENAME non_headless_service_in
     pub fn ordinary_service_in(&self, node: &Node, host: &str) -> Option<&KubernetesService> {
-        let set = self.pod(node)?.set.as_ref()?;
-        let name = set.service.as_str();
+        let pod = self.pod(node)?;
+        let stateful_set = pod.stateful_set.as_ref()?;
+        let service_name = stateful_set.service.as_str();
         let is_below_service = match *Vec::from_iter(host.split('.')) {
-            // This may also be one Service for each pod, in a namespace that is called like the StatefulSet's Service.
-            [pod, second] => second == name && !self.has_service(pod),
-            [_, second, third] => second == name && third != "svc",
-            [_, second, _, "svc", ..] => second == name,
+            // `pod.service`, unless a Service has the pod's name, which makes this `service.namespace`.
+            [pod_name, service] => service == service_name && !self.has_service(pod_name),
+            // `pod.service.namespace`, but not `service.namespace.svc`.
+            [_, service, namespace] => service == service_name && namespace != "svc",
+            // `pod.service.namespace.svc`, with or without the cluster domain.
+            [_, service, _, "svc", ..] => service == service_name,
             _ => false,
         };
-        if !is_below_service || set.ordinal_in(host).is_none() {
+        if !is_below_service || stateful_set.ordinal_in(host).is_none() {
             return None;
         }
 
-        let service = self.pod(node)?.services.iter().find(|service| service.name.as_str() == name)?;
-        (service.is_final && !service.is_headless && !service.is_external).then_some(&**service)
+        let service = pod.services.iter().find(|service| service.name.as_str() == service_name)?;
+        (service.is_unpatched && !service.is_headless && !service.is_external).then_some(&**service)
     }
 }

@@ -27,8 +27,7 @@ pub struct KubernetesResources {
     /// The ports that are opened on the machines, with `nodePort` or `hostPort`.
     pub machine_ports: Vec<u16>,
     /// The locations of the values that a chart generates at random each time that it is applied.
-    // RENAME random_values
-    pub redrawn: Vec<Span>,
+    pub random_values: Vec<Span>,
     /// Whether the manifests are for a cluster on a developer's machine, such as minikube or kind.
     pub is_local: bool,
 }

@@ -1,4 +1,4 @@
-//! Services, and what they do to pods.
+//! Kubernetes Services, their ports, and the variables that they inject into pods.
 
 use kraftlint_knowledge::kubernetes::POD_LABELS;
 use kraftlint_reading::source::Span;
@@ -17,8 +17,7 @@ pub struct KubernetesService {
     /// Whether the Service only leads to pods that are ready.
     pub is_ready_only: bool,
     /// Whether no template, patch or command changes the Service.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    pub is_unpatched: bool,
     /// The ports whose numbers are known.
     pub ports: Vec<ServicePort>,
     /// Whether `ports` is complete.
@@ -27,6 +26,7 @@ pub struct KubernetesService {
     pub selector: Vec<(String, String)>,
     pub selector_place: Span,
     /// The labels in `selector` that no pod in any manifest has, or gets from an overlay.
+    // RENAME unmatched_labels
     pub stray_labels: Vec<(String, String)>,
 }
 
@@ -50,6 +50,7 @@ pub struct ServicePort {
 
 impl ServicePort {
     /// The number of the container's port; `None` if `target` is a name.
+    // RENAME target_number
     pub fn number(&self) -> Option<u16> {
         self.target.as_str().parse().ok()
     }
@@ -65,5 +66,6 @@ pub struct ServiceLink {
     /// The container's image.
     pub image: Text,
     /// Whether the program reads the variable as its own port, rather than refusing it.
+    // RENAME is_read_as_port
     pub is_port: bool,
 }

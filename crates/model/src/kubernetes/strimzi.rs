@@ -6,7 +6,7 @@ use super::immutable_fields::{ObjectName, PoolStorage};
 use super::strimzi_details::StrimziDetails;
 use crate::table::NodeRef;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::kubernetes::is_dropped;
+use kraftlint_knowledge::kubernetes::is_dropped_by_strimzi;
 use kraftlint_reading::text::Text;
 
 /// The resources for Strimzi in one deployment.
@@ -40,6 +40,7 @@ pub struct StrimziCluster {
     /// The settings for individual brokers and volumes.
     pub details: StrimziDetails,
     /// The version of Strimzi's API that the resource is written for.
+    // RENAME api_version
     pub api: Option<Text>,
     /// `spec.kafka.version`.
     pub version: Option<Text>,
@@ -52,8 +53,7 @@ pub struct StrimziCluster {
     /// `spec.kafka.config`.
     pub config: Vec<(Text, Text)>,
     /// Whether the resource has the annotations `strimzi.io/kraft` and `strimzi.io/node-pools`, which releases up to 0.45 need for KRaft.
-    // RENAME has_kraft_annotations
-    pub is_annotated: bool,
+    pub has_kraft_annotations: bool,
     /// Whether a template, an overlay or a command may add the annotations for KRaft and node pools.
     pub may_get_annotations: bool,
     /// Whether the resource still has a section for ZooKeeper.
@@ -61,22 +61,22 @@ pub struct StrimziCluster {
     /// `spec.kafka.listeners`, if all of them are known.
     pub listeners: Option<Vec<StrimziListener>>,
     /// The value of the annotation `strimzi.io/kraft`.
-    // RENAME kraft_annotation
-    pub mode: Option<Text>,
+    pub kraft_annotation: Option<Text>,
     /// `spec.kafka.authorization.type`.
     pub authorization: Option<Text>,
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
     /// The release of Strimzi that the files install for the cluster, if they name only one.
+    // RENAME operator_version
     pub operator: Option<Text>,
     /// The addresses in the settings of programs that contain the cluster's name. If this is the only cluster, addresses with other names
     /// are included.
     pub clients: Arc<[StrimziClient]>,
     /// Whether a patch may change the resource.
     pub is_patched: bool,
-    /// Whether no template or patch changes the resource.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    /// Whether the resource is neither patched nor a template, so that it is applied as it is written.
+    // RENAME is_applied_as_written
+    pub is_unpatched: bool,
 }
 
 impl StrimziCluster {
@@ -88,15 +88,17 @@ impl StrimziCluster {
     /// Returns `true` if the cluster keeps its metadata in ZooKeeper, or has not finished migrating to KRaft.
     pub fn needs_zookeeper(&self) -> bool {
         self.has_zookeeper
-            && self.mode.as_ref().is_none_or(|mode| !mode.as_str().eq_ignore_ascii_case("enabled"))
+            && self
+                .kraft_annotation
+                .as_ref()
+                .is_none_or(|annotation| !annotation.as_str().eq_ignore_ascii_case("enabled"))
     }
 
     /// Returns `true` if Strimzi ignores this key of `spec.kafka.config`.
     ///
     /// A key for a listener is only kept if it has the listener's name and port, as in `listener.name.tls-9093.`.
-    // RENAME drops_key
-    pub fn drops(&self, key: &str, versions: VersionSet) -> bool {
-        if is_dropped(key, versions) {
+    pub fn drops_key(&self, key: &str, versions: VersionSet) -> bool {
+        if is_dropped_by_strimzi(key, versions) {
             return true;
         }
         let Some(listeners) = &self.listeners else { return false };
@@ -106,20 +108,24 @@ impl StrimziCluster {
 
     /// Returns `true` if `address`, which contains the cluster's name, may be its Service. Returns `false` for an address in another
     /// namespace or outside Kubernetes.
+    // RENAME may_have_address
     pub fn may_be_at(&self, address: &str) -> bool {
-        let mut labels = address.rsplit_once(':').map_or(address, |(host, _)| host).split('.').skip(1);
-        labels.next().zip(self.namespace.as_ref()).is_none_or(|(named, own)| named == own)
-            && labels.next().is_none_or(|label| label == "svc")
+        // A Service's name has the form `service[.namespace[.svc…]]`.
+        let host = address.rsplit_once(':').map_or(address, |(host, _port)| host);
+        let mut labels = host.split('.').skip(1);
+        let namespaces = labels.next().zip(self.namespace.as_ref());
+        let is_same_namespace = namespaces.is_none_or(|(in_address, of_cluster)| in_address == of_cluster);
+        is_same_namespace && labels.next().is_none_or(|label| label == "svc")
     }
 
     /// Returns `true` if `address` is the cluster's bootstrap Service.
     ///
     /// A cluster without a namespace is assumed to be in `kafka`, as in Strimzi's guides.
-    // RENAME has_bootstrap_address
-    pub fn is_at(&self, address: &str) -> bool {
+    pub fn has_bootstrap_address(&self, address: &str) -> bool {
         let rest =
             address.strip_prefix(self.name.as_str()).and_then(|rest| rest.strip_prefix("-kafka-bootstrap"));
         let namespace = self.namespace.as_deref().unwrap_or("kafka");
+        // The Service's name is followed by `:port`, or by `.namespace`.
         rest.is_some_and(|rest| rest.starts_with(':') || rest.split(['.', ':']).nth(1) == Some(namespace))
     }
 }
@@ -167,6 +173,7 @@ pub struct NodePool {
     /// Whether the manifest has a volume of the type `persistent-claim`.
     pub has_claims: bool,
     /// Whether a template, a patch or a command may decide the replicas or the roles.
+    // RENAME has_unknown_size
     pub has_open_size: bool,
     /// `spec.replicas`.
     pub replicas: Option<Text>,
@@ -259,16 +266,13 @@ pub struct StrimziWorker {
     /// `spec.bootstrapServers`.
     pub servers: Option<Text>,
     /// Whether the resource has, or may get, the annotation that makes Strimzi manage its connectors through `KafkaConnector` resources.
-    // RENAME uses_connector_resources
-    pub takes_resources: bool,
+    pub uses_connector_resources: bool,
     /// The keys for the replication factors of the three internal topics, each with its value if it is set.
-    // RENAME replication_factors
-    pub factors: Vec<(String, Option<Text>)>,
+    pub replication_factors: Vec<(String, Option<Text>)>,
     /// `group.id`, if it is set.
     pub group: Option<Text>,
     /// Whether no template or patch changes the resource.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    pub is_unpatched: bool,
 }
 
 /// A `KafkaConnector` resource.
@@ -278,8 +282,7 @@ pub struct StrimziConnector {
     /// The value of the label that names the connector's `KafkaConnect`.
     pub worker: Text,
     /// Whether no template or patch changes the resource.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    pub is_unpatched: bool,
 }
 
 /// A `KafkaMirrorMaker2` resource.
@@ -288,9 +291,7 @@ pub struct StrimziMirror {
     /// The aliases in `spec.clusters`.
     pub aliases: Vec<Text>,
     /// The aliases that are referred to: `connectCluster`, and the source and target of each mirror.
-    // RENAME used_aliases
-    pub used: Vec<Text>,
+    pub used_aliases: Vec<Text>,
     /// Whether no template or patch changes the resource.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    pub is_unpatched: bool,
 }

@@ -8,19 +8,23 @@ use kraftlint_reading::text::Text;
 pub struct StrimziDetails {
     pub listeners: Vec<ListenerHosts>,
     /// The first missing storage field of each pool.
+    // RENAME missing_storage_fields
     pub storage_gaps: Vec<StorageGap>,
     /// Whether the cluster has the annotation without which a cluster with ZooKeeper ignores its pools.
     pub enables_pools: bool,
     /// The pools that do not become part of the cluster, although it has no controllers or no brokers without them.
+    // RENAME omitted_pools
     pub lost_pools: Vec<LostPool>,
 }
 
 /// A node pool that is in the files, but does not become a part of its cluster.
 #[derive(Debug)]
+// RENAME OmittedPool
 pub struct LostPool {
     /// The name of the pool.
     pub name: Text,
     /// What the files lack.
+    // RENAME reason
     pub omission: OmittedPoolReason,
 }
 
@@ -28,8 +32,10 @@ pub struct LostPool {
 #[derive(Debug)]
 pub enum OmittedPoolReason {
     /// The pool has no label `strimzi.io/cluster`.
+    // RENAME MissingLabel
     Label,
     /// The kustomization that lists the cluster does not list the pool.
+    // RENAME NotInKustomization
     Resource {
         /// The entry that `resources` lacks.
         path: String,
@@ -64,6 +70,7 @@ pub struct BrokerEntry {
 
 /// A field that the storage of a pool needs, and does not have.
 #[derive(Debug)]
+// RENAME MissingStorageField
 pub struct StorageGap {
     /// The name of the pool.
     pub pool: Text,

@@ -27,13 +27,12 @@ pub struct TopicResource {
     /// Whether the operator manages the topic. Strimzi ignores a resource without a cluster label, or with `strimzi.io/managed: "false"`.
     pub is_managed: bool,
     /// Whether no template or patch changes the resource.
-    // RENAME is_unpatched
-    pub is_final: bool,
+    pub is_unpatched: bool,
 }
 
 impl TopicResource {
     /// The last value that the resource sets for `key`.
     pub fn config(&self, key: &str) -> Option<&Text> {
-        self.configs.iter().rfind(|(own, _)| own.as_str() == key).map(|(_, value)| value)
+        self.configs.iter().rfind(|(name, _)| name.as_str() == key).map(|(_, value)| value)
     }
 }

@@ -17,8 +17,7 @@ pub struct PodVolume {
     /// The `subPath` as a single hole, if a template fills it in.
     pub unknown_folder: Option<Text>,
     /// `subPath`: only a folder of the volume is mounted.
-    // RENAME has_sub_path
-    pub is_part: bool,
+    pub has_sub_path: bool,
     /// The claim for the disk behind the volume, which outlives the pod.
     pub claim: Option<VolumeClaim>,
     /// The name of the `PersistentVolumeClaim`, if that is an object in the files.
@@ -29,19 +28,6 @@ pub struct PodVolume {
     pub is_config: bool,
     /// Whether the volume is mounted with `readOnly`.
     pub is_read_only: bool,
-}
-
-/// Where the files of a volume are stored. A name may have holes.
-#[derive(Debug, PartialEq, Eq)]
-pub enum VolumeSource {
-    /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, this is the claim of the first pod.
-    Claim(String),
-    /// `hostPath`: this folder of the machine.
-    Machine(String),
-    /// The pod itself, as with an `emptyDir`.
-    Pod,
-    /// Something else, such as a file server.
-    Other,
 }
 
 impl PodVolume {
@@ -56,12 +42,25 @@ impl PodVolume {
     }
 }
 
+/// Where the files of a volume are stored. A name may have holes.
+#[derive(Debug, PartialEq, Eq)]
+pub enum VolumeSource {
+    /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, this is the claim of the first pod.
+    Claim(String),
+    /// `hostPath`: this folder of the machine.
+    // RENAME HostPath
+    Machine(String),
+    /// The pod itself, as with an `emptyDir`.
+    Pod,
+    /// Something else, such as a file server.
+    Other,
+}
+
 /// A `PersistentVolumeClaim`.
 #[derive(Debug, Default)]
 pub struct VolumeClaim {
     /// `storageClassName`, if it is in the manifests.
     pub class: Option<Text>,
     /// Whether the storage class has no provisioner, so that its volumes are prepared by hand.
-    // RENAME is_provisioned_by_hand
-    pub is_by_hand: bool,
+    pub is_provisioned_by_hand: bool,
 }

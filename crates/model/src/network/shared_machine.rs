@@ -12,8 +12,9 @@ impl Model {
     pub fn is_on_one_machine(&self, cluster: &Cluster) -> bool {
         let nodes = Vec::from_iter(self.placed_nodes(cluster));
         let Some(first) = nodes.first() else { return false };
-        let has_all_nodes = cluster.complete || cluster.declared;
+        let has_all_nodes = cluster.is_complete || cluster.is_declared;
 
+        // A single definition may still run several times, as with `replicas: 3`.
         if nodes.len() == 1 && has_all_nodes && first.id().is_some() && !first.quorum_spans_hosts() {
             return self.copies(first) == Some(1);
         }
@@ -21,9 +22,8 @@ impl Model {
             return false;
         }
 
-        let deployment = |node: &Node| node.process.map(|at| at.deployment);
         let is_one_project =
-            first.process.is_some() && nodes.iter().all(|node| deployment(node) == deployment(first));
+            first.process.is_some() && nodes.iter().all(|node| node.project() == first.project());
         if has_all_nodes && (is_one_project || first.host.is_some()) {
             return true;
         }
@@ -33,18 +33,17 @@ impl Model {
     /// Whether all nodes are in one Compose project, but their list of controllers is unknown, so there may be more nodes elsewhere.
     pub fn may_be_on_one_machine(&self, cluster: &Cluster) -> bool {
         let nodes = Vec::from_iter(self.placed_nodes(cluster));
-        let Some((first, at)) = nodes.first().and_then(|first| Some((first, first.process?))) else {
-            return false;
-        };
+        let Some(first) = nodes.first() else { return false };
+        let Some(project) = first.project() else { return false };
         // One node without an id is usually the file for each of several hosts.
         if nodes.len() == 1 && first.id().is_none() {
             return false;
         }
         nodes.iter().all(|node| {
-            node.process.is_some_and(|own| own.deployment == at.deployment)
+            node.project() == Some(project)
                 && !is_scheduled(self, node)
                 && named_machine(node).is_none()
-                && node.quorum_list().is_some_and(|list| list.as_str().chars().all(|c| c == HOLE))
+                && has_wholly_unknown_quorum_list(node)
         })
     }
 
@@ -65,9 +64,8 @@ impl Model {
         }
 
         // The services of one Compose project share a machine, even if a misspelt voter seems to be elsewhere.
-        let deployment = |node: &Node| node.process.map(|at| at.deployment);
         let is_in_first_project =
-            |other: &&Node| first.process.is_some() && deployment(other) == deployment(first);
+            |other: &&Node| first.process.is_some() && other.project() == first.project();
         if !others.is_empty() && others.iter().all(is_in_first_project) {
             return false;
         }
@@ -77,13 +75,18 @@ impl Model {
 
     /// Whether the node represents the nodes on all hosts of an Ansible play, because no inventory lists these hosts.
     pub fn is_on_unlisted_hosts(&self, node: &Node) -> bool {
-        node.host.as_ref().is_some_and(|host| self.hosts.unlisted.contains(&host.folder))
+        node.host.as_ref().is_some_and(|host| self.hosts.stand_in_folders.contains(&host.folder))
     }
 }
 
 /// Whether Kubernetes chooses the node's machine, or Swarm may do so.
 fn is_scheduled(model: &Model, node: &Node) -> bool {
     model.is_pod(node) || model.may_be_in_swarm(node)
+}
+
+/// Returns `true` if the node's list of controllers has no known text, as with `${VOTERS}`.
+fn has_wholly_unknown_quorum_list(node: &Node) -> bool {
+    node.quorum_list().is_some_and(|list| list.as_str().chars().all(|c| c == HOLE))
 }
 
 /// The machine that an inventory or an env file assigns to the node.

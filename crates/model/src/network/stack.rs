@@ -10,10 +10,13 @@ pub enum NetworkStack {
     /// The host's network stack, which all services of the project with host networking share.
     HostOfProject(DeploymentRef),
     /// The network stack of an unknown host.
+    // RENAME UnknownHost
     SomeHost,
     /// The host with this name, as proved by a command in a script or by a placement constraint of Swarm.
     Host(String),
     /// The network stack of another service, as with `network_mode: service:NAME`.
+    // RENAME SharedWith
     Of(ProcessRef),
+    /// The files do not show which network stack the node uses.
     Unknown,
 }

@@ -47,7 +47,8 @@ pub struct DataRemoval {
     pub routine: String,
     /// Where the deploy calls a routine with a name such as `reset`, if that leads to the command.
     pub reset_call: Option<Span>,
-    /// Whether the command may be meant for other containers, while only the routine's commands show that it is a deploy.
+    /// Whether the removal is uncertain: the command may be meant for other containers, and only the routine's commands suggest that it
+    /// is a deploy.
     pub is_guess: bool,
     pub data: RemovedData,
     /// The position in [`DeployRoutine::starts`] of the start that shares a branch with the command. `None` if it is in no branch.

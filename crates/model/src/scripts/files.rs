@@ -26,8 +26,7 @@ pub struct ScriptFile {
     /// Whether the file mode allows the script to be executed.
     pub is_executable: bool,
     /// The Windows line endings or encoding that the script was saved with.
-    // RENAME encoding_problem
-    pub saved: Option<ScriptEncodingProblem>,
+    pub encoding_problem: Option<ScriptEncodingProblem>,
     /// The requests that create connectors. If a container runs the script, they are stored with that process instead.
     pub requests: Vec<ConnectRequest>,
     /// The certificates that the script creates.
@@ -39,8 +38,31 @@ pub struct ScriptFile {
     /// The Kafka releases that the script names.
     pub releases: Vec<(Span, NamedReleases)>,
     /// The Java releases that the script names, unless it removes them.
-    // RENAME java_releases
-    pub javas: Vec<(Span, u32)>,
+    pub java_releases: Vec<(Span, u32)>,
+}
+
+impl ScriptFile {
+    /// The values that a unit gives to a key, in order.
+    pub fn values<'s>(&'s self, key: &'s str) -> impl Iterator<Item = &'s Text> {
+        self.settings.iter().filter(move |(name, _)| name == key).map(|(_, value)| value)
+    }
+
+    /// Returns `true` if the script names at least one Kafka release, and all that it names are within `versions`.
+    pub fn only_names_releases(&self, versions: VersionSet) -> bool {
+        !self.releases.is_empty()
+            && self
+                .releases
+                .iter()
+                .all(|(_, named)| !named.is_before_catalog && named.versions.is_subset_of(versions))
+    }
+}
+
+impl Deref for ScriptFile {
+    type Target = Script;
+
+    fn deref(&self) -> &Script {
+        &self.parsed
+    }
 }
 
 /// A call of `docker compose up` or `docker stack deploy`.
@@ -63,41 +85,19 @@ pub struct ComposeUpCall {
 /// A download of Kafka from a server that only has the newest releases, without the archive as a fallback.
 #[derive(Debug)]
 pub struct KafkaDownload {
-    /// The address, up to the release.
+    /// The URL, up to the version number.
     pub address: Text,
     /// The releases that the script or Dockerfile names.
     pub releases: Vec<(Span, NamedReleases)>,
 }
 
-impl ScriptFile {
-    /// The values that a unit gives to a key, in order.
-    pub fn values<'s>(&'s self, key: &'s str) -> impl Iterator<Item = &'s Text> {
-        self.settings.iter().filter(move |(own, _)| own == key).map(|(_, value)| value)
-    }
-
-    /// Returns `true` if the script names at least one Kafka release, and all that it names are within `versions`.
-    // RENAME only_names_releases
-    pub fn only_names(&self, versions: VersionSet) -> bool {
-        !self.releases.is_empty()
-            && self.releases.iter().all(|(_, named)| !named.early && named.versions.within(versions))
-    }
-}
-
-impl Deref for ScriptFile {
-    type Target = Script;
-
-    fn deref(&self) -> &Script {
-        &self.parsed
-    }
-}
-
-/// The scripts below the roots, and those elsewhere that containers run.
+/// The scripts in the checked folders, and those outside them that containers run.
 #[derive(Debug, Default)]
 pub struct Scripts {
     rows: Vec<ScriptFile>,
     by_file: HashMap<FileId, usize>,
     /// The indexes in `rows` of the scripts that grant ACLs.
-    granting: Vec<usize>,
+    acl_granting_rows: Vec<usize>,
     /// The files that the scripts create.
     pub created: CreatedFiles,
     /// Where the scripts and the Dockerfiles download Kafka.
@@ -108,7 +108,7 @@ impl Scripts {
     pub fn push(&mut self, script: ScriptFile) {
         self.by_file.insert(script.file, self.rows.len());
         if script.actions.commands.iter().any(|command| command.value("--allow-principal").is_some()) {
-            self.granting.push(self.rows.len());
+            self.acl_granting_rows.push(self.rows.len());
         }
         self.rows.push(script);
     }
@@ -127,9 +127,8 @@ impl Scripts {
     }
 
     /// The scripts that grant ACLs with `--allow-principal`.
-    // RENAME granting_acls
-    pub fn granting(&self) -> impl Iterator<Item = &ScriptFile> {
-        self.granting.iter().filter_map(|at| self.rows.get(*at))
+    pub fn granting_acls(&self) -> impl Iterator<Item = &ScriptFile> {
+        self.acl_granting_rows.iter().filter_map(|row| self.rows.get(*row))
     }
 
     /// The scripts that have commands for Kafka.

@@ -6,26 +6,23 @@ use crate::network::firewall::rules::Firewall;
 use kraftlint_knowledge::script::FormatCall;
 use kraftlint_reading::source::Span;
 
-/// What scripts probably do for a node. The files rarely say where a script runs, so no error may rest on it.
+/// What scripts probably do for a node. The files rarely say where a script runs, so these facts must not cause an error.
 #[derive(Debug, Default)]
 pub struct MachineSetup {
     /// The only format command that may be meant for the node, if none names the node.
     pub format: Option<FormatCall>,
     /// The node's cluster id, if a script generates a different one for each node.
-    // RENAME random_id
-    pub drawn_id: Option<DrawnId>,
+    pub random_id: Option<RandomClusterId>,
     /// The directory ids of the initial controllers, if a script generates different ones for each node. This is not a guess if the format
     /// command names the node.
-    // RENAME random_directories
-    pub drawn_directories: Option<DrawnDirectories>,
+    pub random_directories: Option<RandomDirectoryIds>,
     /// The firewalls of the node's machine. Machines that run the same commands share them.
     pub firewalls: Option<Arc<[Firewall]>>,
 }
 
 /// A list of initial controllers that has a new id for each directory.
 #[derive(Debug)]
-// RENAME RandomDirectoryIds
-pub struct DrawnDirectories {
+pub struct RandomDirectoryIds {
     /// Where the first id is generated.
     pub place: Span,
     /// The whole list.
@@ -38,11 +35,11 @@ pub struct DrawnDirectories {
 
 /// A cluster id that is new for each node.
 #[derive(Debug, Clone)]
-// RENAME RandomClusterId
-pub struct DrawnId {
+pub struct RandomClusterId {
     /// Where the id is generated.
     pub place: Span,
     /// A word in the script's path which suggests that not every host runs it.
+    // RENAME limiting_path_word
     pub narrowed_by: Option<String>,
     /// Whether the format command has `--standalone`, which is meant for one node.
     pub is_standalone: bool,

@@ -26,15 +26,19 @@ pub enum StateOwner {
     /// The state belongs to a cluster that only the earlier revision has.
     Removed,
     /// The state matches several clusters equally well.
+    // RENAME Ambiguous
     Unclear,
     /// The state matches no cluster, or no cluster has the name that the user gave.
+    // RENAME Unmatched
     Nobody,
     /// The matching cluster already has another state.
+    // RENAME ClusterHasState
     Taken,
 }
 
 impl Node {
     /// The node's advertised listeners, or else its listeners, normalised by [`address_of`].
+    // RENAME normalised_listeners
     pub fn address_in_files(&self) -> Option<String> {
         let (setting, _) = self.advertised().or(self.listeners())?;
         address_of(setting.value.known()?)
@@ -42,6 +46,7 @@ impl Node {
 }
 
 /// Normalises a list of listeners for comparison. `None` if the list names no host, and so would match any node.
+// RENAME normalised_listeners
 pub fn address_of(listeners: &str) -> Option<String> {
     let mut hosts = listeners
         .split(',')

@@ -1,5 +1,5 @@
 //! What the files that the user has saved from running nodes (`kraftlint-nodes/`) add to the model. They replace what kraftlint could
-//! not read. Such a file is *finished*: it has the final settings, with no template or variable left.
+//! not read. A saved file has the final settings, with no template or variable left.
 
 use std::collections::BTreeMap;
 
@@ -8,9 +8,11 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
 /// The name of the folder with the saved files, which has one subfolder for each node.
+// RENAME SNAPSHOT_FOLDER
 pub const FOLDER: &str = "kraftlint-nodes";
 
-/// The settings that the six founding checks compare.
+/// The settings that decide whether a cluster forms and accepts messages. Saved files are compared with the source files on these keys.
+// RENAME CORE_KEYS
 pub const FOUNDING_KEYS: [&str; 8] = [
     "node.id",
     "process.roles",
@@ -33,7 +35,8 @@ pub struct NodeSnapshots {
     pub charts: HashSet<Span>,
     /// For each folder with a deployment that was not read, or only in part: a saved node that takes its place.
     pub successors: HashMap<String, NodeRef>,
-    /// The hashes of saved files and their sources, by the path of each [`FOLDER`]. Only collected when two revisions are compared.
+    /// The hashes of saved files and their sources, by the path of each [`SNAPSHOT_FOLDER`]. Only collected when two revisions are
+    /// compared.
     pub digests: HashMap<String, FileDigests>,
     /// The saved files that have not changed since the earlier revision, each with the name of a source file that has.
     pub outdated: HashMap<FileId, String>,
@@ -59,7 +62,7 @@ pub struct FileDigests {
     pub sources: BTreeMap<String, u64>,
 }
 
-/// One of the [`FOUNDING_KEYS`] has another value in the saved file of a node.
+/// A setting among the [`CORE_KEYS`] whose value in the saved file of a node differs from that in the source files.
 #[derive(Debug)]
 pub struct SnapshotDifference {
     pub node: NodeRef,

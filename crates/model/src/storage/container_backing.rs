@@ -24,8 +24,7 @@ pub enum DirectoryBacking {
 
 impl Node {
     /// The storage behind `path` in the node's container.
-    // RENAME backing_of
-    pub fn keeper(&self, process: &Process, path: &str) -> DirectoryBacking {
+    pub fn backing_of(&self, process: &Process, path: &str) -> DirectoryBacking {
         let mount = process.mount_at(path);
         // A volume that the image declares hides that part of a volume mounted at a parent folder.
         if let Some(image_volume) = self.image_volume_at(path)
@@ -43,10 +42,11 @@ impl Node {
     }
 
     /// The data directories that are lost with the container. `None` if a directory is unknown.
+    // RENAME dirs_lost_with_container
     pub fn lost_dirs(&self, process: &Process) -> Option<Vec<StorageDir<'_>>> {
         let mut dirs = self.data_dirs()?;
         dirs.retain(|dir| {
-            !matches!(self.keeper(process, dir.path), DirectoryBacking::Named | DirectoryBacking::Other)
+            !matches!(self.backing_of(process, dir.path), DirectoryBacking::Named | DirectoryBacking::Other)
         });
         Some(dirs)
     }
@@ -59,7 +59,7 @@ impl Node {
 
     /// The data volume that the vendor's image declares.
     pub fn image_volume(&self) -> Option<&'static str> {
-        let data = self.image.facts.data?;
+        let data = self.image.facts.data_folder?;
         (data.kind == DataKind::Volume).then_some(data.folder)
     }
 

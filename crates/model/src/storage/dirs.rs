@@ -11,8 +11,7 @@ pub struct StorageDir<'n> {
     /// The path, without a trailing slash.
     pub path: &'n str,
     /// The value that sets the directory; `None` for a default.
-    // RENAME value_span
-    pub set: Option<Span>,
+    pub value_span: Option<Span>,
     /// The key or variable that sets the directory; `None` if its value lists several directories.
     pub setting: Option<&'n str>,
 }
@@ -27,12 +26,12 @@ pub(super) struct PartlyKnownDir<'n> {
 impl Node {
     /// The node's data directories, if all of them are known and absolute. `metadata.log.dir` comes last.
     pub fn data_dirs(&self) -> Option<Vec<StorageDir<'_>>> {
-        as_written(self).filter(|all| all.iter().all(|dir| dir.path.starts_with('/')))
+        configured_dirs(self).filter(|dirs| dirs.iter().all(|dir| dir.path.starts_with('/')))
     }
 
     /// The key or variable with which a user sets `log.dirs`.
     pub fn log_dirs_setting(&self) -> &'static str {
-        if self.entry.is_some() { self.image.facts.log_dirs_variable } else { "log.dirs" }
+        if self.entrypoint.is_some() { self.image.facts.log_dirs_variable } else { "log.dirs" }
     }
 }
 
@@ -40,9 +39,10 @@ impl Node {
 pub(super) fn dirs_including_relative(node: &Node) -> Option<Vec<StorageDir<'_>>> {
     let is_on_host = node.process.is_none() && node.run_volumes.is_empty();
     // A path such as `${DATA}/kafka` is a placeholder, not a relative path.
-    let is_plain = |path: &str| !path.is_empty() && !path.contains(['$', '{', '%', '<', '@']);
-    let is_known = |dir: &StorageDir<'_>| dir.path.starts_with('/') || (is_on_host && is_plain(dir.path));
-    as_written(node).filter(|all| all.iter().all(is_known))
+    let has_no_placeholder = |path: &str| !path.is_empty() && !path.contains(['$', '{', '%', '<', '@']);
+    let is_known =
+        |dir: &StorageDir<'_>| dir.path.starts_with('/') || (is_on_host && has_no_placeholder(dir.path));
+    configured_dirs(node).filter(|dirs| dirs.iter().all(is_known))
 }
 
 /// The entries of `log.dirs` and `metadata.log.dir`, even if they have unknown parts.
@@ -63,38 +63,45 @@ pub(super) fn non_blank_setting<'n>(node: &'n Node, key: &str) -> Option<&'n Set
     node.settings.get(key).filter(|setting| !setting.value.as_str().trim().is_empty())
 }
 
+/// Returns the setting `log.dirs`, or else `log.dir`.
 fn configured_log_dirs(node: &Node) -> Option<&Setting> {
     non_blank_setting(node, "log.dirs").or_else(|| non_blank_setting(node, "log.dir"))
 }
 
 /// The node's log directories, followed by `metadata.log.dir` if that is set. `None` if one of them is unknown.
-fn as_written<'n>(node: &'n Node) -> Option<Vec<StorageDir<'n>>> {
-    let name = |setting: &'n Setting| match setting.origin {
+fn configured_dirs<'n>(node: &'n Node) -> Option<Vec<StorageDir<'n>>> {
+    // A value that the image provides is reported under the name with which a user would override it.
+    let name_of = |setting: &'n Setting| match setting.origin {
         SettingOrigin::Image => node.log_dirs_setting(),
         _ => setting.name.as_str(),
     };
     let mut dirs = Vec::new();
     match configured_log_dirs(node) {
         Some(setting) => {
-            let span = (setting.origin != SettingOrigin::Image).then(|| setting.value.span());
+            let value_span = (setting.origin != SettingOrigin::Image).then(|| setting.value.span());
             let value = setting.value.known()?;
-            let name = (!value.contains(',')).then(|| name(setting));
+            let name = (!value.contains(',')).then(|| name_of(setting));
             dirs.extend(value.split(',').map(|dir| StorageDir {
                 path: trim_path(dir),
-                set: span,
+                value_span,
                 setting: name,
             }));
         }
         None if uses_kafka_default(node) => {
             let SettingLookup::Default(dir) = node.lookup("log.dir") else { return None };
             let setting = Some(node.log_dirs_setting());
-            dirs.push(StorageDir { path: dir, set: None, setting });
+            dirs.push(StorageDir { path: dir, value_span: None, setting });
         }
         None => return None,
     }
+
     if let Some(setting) = non_blank_setting(node, "metadata.log.dir") {
-        let (path, set) = (trim_path(setting.value.known()?), Some(setting.value.span()));
-        dirs.push(StorageDir { path, set, setting: Some(name(setting)) });
+        let path = trim_path(setting.value.known()?);
+        dirs.push(StorageDir {
+            path,
+            value_span: Some(setting.value.span()),
+            setting: Some(name_of(setting)),
+        });
     }
     Some(dirs)
 }
@@ -105,9 +112,11 @@ fn trim_path(path: &str) -> &str {
 
 /// Whether Kafka's own default applies if the node's files set no log directory.
 fn uses_kafka_default(node: &Node) -> bool {
-    match &node.entry {
+    match &node.entrypoint {
         Some(entry) => {
-            node.image.facts.log_dirs == LogDirs::KafkasDefault && entry.pristine && entry.complete
+            node.image.facts.log_dirs == LogDirs::KafkasDefault
+                && entry.is_unmodified
+                && entry.has_all_variables
         }
         None => node.settings.iter().any(|setting| setting.origin == SettingOrigin::File),
     }

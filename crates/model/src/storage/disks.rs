@@ -52,9 +52,8 @@ pub struct DataDir<'m> {
     pub path: &'m str,
     pub disk: Disk,
     /// The path on `disk`; empty for the root of a volume.
-    // RENAME path_on_disk
-    pub inside: String,
-    /// What the holes in `disk` and `inside` refer to, such as `${DATA}`.
+    pub path_on_disk: String,
+    /// What the holes in `disk` and `path_on_disk` refer to, such as `${DATA}`.
     pub references: Vec<String>,
     /// Where the source of `mount` starts, if that depends on the folder of a Compose project.
     pub start: Option<PathStart<'m>>,
@@ -63,8 +62,7 @@ pub struct DataDir<'m> {
     /// The mount that provides `path`.
     pub mount: Option<&'m Mount>,
     /// The value that sets `path`; `None` for a default.
-    // RENAME value_span
-    pub set: Option<Span>,
+    pub value_span: Option<Span>,
     /// Whether the directory is one of `log.dirs`.
     pub has_partitions: bool,
     /// Whether the directory holds the metadata log: it is `metadata.log.dir`, or else the first of `log.dirs`.
@@ -73,30 +71,30 @@ pub struct DataDir<'m> {
 
 impl DataDir<'_> {
     /// Whether the directory's files certainly survive a restart.
-    // RENAME is_persistent
-    pub fn lasts(&self) -> bool {
+    pub fn is_persistent(&self) -> bool {
         !matches!(self.disk, Disk::Temporary | Disk::Unknown)
     }
 
-    /// Whether the directory [lasts](DataDir::lasts), or is in a machine's `/tmp`, which is only emptied now and then.
-    // RENAME may_be_persistent
-    pub fn may_last(&self) -> bool {
-        self.lasts() || (self.disk == Disk::Temporary && !self.inside.is_empty())
+    /// Whether the directory [is persistent](DataDir::is_persistent), or is in a machine's `/tmp`, which is only emptied now and then.
+    pub fn may_be_persistent(&self) -> bool {
+        self.is_persistent() || (self.disk == Disk::Temporary && !self.path_on_disk.is_empty())
     }
 
     /// Whether both directories hold the same files, if they are on one machine. `None` if that is unknown.
+    // RENAME holds_same_files
     pub fn is_same(&self, other: &DataDir<'_>) -> Option<bool> {
         if self.may_start_in_other_folder(other) {
             return None;
         }
         let has_same_references = self.references == other.references;
         if has_same_references
-            && self.may_last()
-            && (&self.disk, &self.inside) == (&other.disk, &other.inside)
+            && self.may_be_persistent()
+            && (&self.disk, &self.path_on_disk) == (&other.disk, &other.path_on_disk)
         {
             return Some(true);
         }
-        if self.inside == other.inside && self.disk.may_be_same_claim(&other.disk) {
+
+        if self.path_on_disk == other.path_on_disk && self.disk.may_be_same_claim(&other.disk) {
             return None;
         }
         if self.may_resolve_to(other) || other.may_resolve_to(self) {
@@ -105,11 +103,13 @@ impl DataDir<'_> {
         if self.disk == Disk::Unknown || other.disk == Disk::Unknown {
             return None;
         }
-        let differs = has_same_references
+
+        // With different variables, the locations may be equal, unless their known parts rule that out.
+        let certainly_differs = has_same_references
             || self.is_on_other_kind_of_disk(other)
             || self.is_elsewhere_in_any_project(other)
             || self.has_other_volume_name(other);
-        differs.then_some(false)
+        certainly_differs.then_some(false)
     }
 
     /// Whether the directory's location depends on a variable that has no value in the files.
@@ -117,10 +117,13 @@ impl DataDir<'_> {
         !self.references.is_empty() || self.start.is_some_and(|start| start.is_working_directory)
     }
 
+    /// Returns `true` if the directory is in the machine's file system, including its `/tmp`.
     fn is_on_host(&self) -> bool {
-        matches!(self.disk, Disk::Machine | Disk::Temporary) && self.may_last()
+        matches!(self.disk, Disk::Machine | Disk::Temporary) && self.may_be_persistent()
     }
 
+    /// Returns `true` if one of two host paths starts with `${PWD}`, and their project folders differ.
+    ///
     /// `${PWD}` is only comparable with a path in the same project folder. If the compose file moves, the directory in which
     /// Compose runs may or may not move with it.
     fn may_start_in_other_folder(&self, other: &DataDir<'_>) -> bool {
@@ -135,55 +138,56 @@ impl DataDir<'_> {
     /// Whether the kinds of storage differ. A host folder, a volume and a container's file system are distinct, whatever the variables
     /// hold.
     fn is_on_other_kind_of_disk(&self, other: &DataDir<'_>) -> bool {
-        if self.may_last() != other.may_last() {
+        if self.may_be_persistent() != other.may_be_persistent() {
             return true;
         }
         // In `${DATA}:/data`, the variable may hold a path or the name of a volume.
-        let may_be_either = |dir: &DataDir<'_>| {
+        let has_variable_source = |dir: &DataDir<'_>| {
             dir.mount.is_some_and(|mount| matches!(mount.source, MountSource::Variable(_)))
         };
-        self.is_on_host() != other.is_on_host() && !may_be_either(self) && !may_be_either(other)
+        self.is_on_host() != other.is_on_host() && !has_variable_source(self) && !has_variable_source(other)
     }
 
     /// Whether this relative path may resolve to the absolute path of `other`: `data` is `/opt/kafka/data` if Kafka starts in
     /// `/opt/kafka`.
     fn may_resolve_to(&self, other: &DataDir<'_>) -> bool {
-        let end = self.inside.trim_start_matches("../");
-        let is_end =
-            end.is_empty() || other.inside.strip_suffix(end).is_some_and(|start| start.ends_with('/'));
-        !self.path.starts_with('/') && other.path.starts_with('/') && is_end
+        let suffix = self.path_on_disk.trim_start_matches("../");
+        let is_suffix = suffix.is_empty()
+            || other.path_on_disk.strip_suffix(suffix).is_some_and(|start| start.ends_with('/'));
+        !self.path.starts_with('/') && other.path.starts_with('/') && is_suffix
     }
 
     /// Whether the volume names differ for any value of their variables: `data-$n` is never `data`.
     fn has_other_volume_name(&self, other: &DataDir<'_>) -> bool {
-        let (Disk::Volume(own), Disk::Volume(theirs)) = (&self.disk, &other.disk) else { return false };
+        let (Disk::Volume(ours), Disk::Volume(theirs)) = (&self.disk, &other.disk) else { return false };
         // The name may only have moved, as from `-p shop-$STAGE` to `name: shop-${STAGE}`.
         if self.may_be_in_other_project != other.may_be_in_other_project {
             return false;
         }
-        match (own.split_once(HOLE), theirs.split_once(HOLE)) {
+        match (ours.split_once(HOLE), theirs.split_once(HOLE)) {
             (Some((start, _)), None) => !theirs.starts_with(start),
-            (None, Some((start, _))) => !own.starts_with(start),
+            (None, Some((start, _))) => !ours.starts_with(start),
             _ => false,
         }
     }
 
     /// Whether the volumes, or the folders in one volume, differ for any value of the unknown project name.
     fn is_elsewhere_in_any_project(&self, other: &DataDir<'_>) -> bool {
-        let (Some(own), Some(theirs)) =
+        let (Some(ours), Some(theirs)) =
             (self.disk.key_in_unknown_project(), other.disk.key_in_unknown_project())
         else {
             return false;
         };
-        own != theirs || self.inside != other.inside
+        ours != theirs || self.path_on_disk != other.path_on_disk
     }
 
+    /// Describes the location in the volume or claim `name`. `kind` is `volume` or `claim`.
     fn describe_on_disk(&self, kind: &str, name: &str) -> String {
         let below_disk = self.references.get(name.matches(HOLE).count()..).unwrap_or_default();
         let name = with_variable_names(name, &self.references);
-        match with_variable_names(&self.inside, below_disk).as_str() {
+        match with_variable_names(&self.path_on_disk, below_disk).as_str() {
             "" => format!("the {kind} {name}"),
-            inside => format!("the folder {inside} of the {kind} {name}"),
+            folder => format!("the folder {folder} of the {kind} {name}"),
         }
     }
 
@@ -200,8 +204,10 @@ impl fmt::Display for DataDir<'_> {
         match &self.disk {
             Disk::Volume(name) => f.write_str(&self.describe_on_disk("volume", name)),
             Disk::Claim(name) => f.write_str(&self.describe_on_disk("claim", name)),
-            _ if self.may_last() && (self.mount.is_some() || self.inside != path::normalise(self.path)) => {
-                write!(f, "{} on the host", with_variable_names(&self.inside, &self.references))
+            _ if self.may_be_persistent()
+                && (self.mount.is_some() || self.path_on_disk != path::normalise(self.path)) =>
+            {
+                write!(f, "{} on the host", with_variable_names(&self.path_on_disk, &self.references))
             }
             Disk::Machine | Disk::Temporary | Disk::Unknown => {
                 f.write_str(&with_variable_names(self.path, &self.references))

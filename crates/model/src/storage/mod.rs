@@ -6,6 +6,8 @@ pub mod container_backing;
 pub mod dirs;
 pub mod disks;
 pub mod locate;
+mod location;
+mod locator;
 pub mod mounts;
 pub(crate) mod nesting;
 pub mod partly_known;

@@ -3,15 +3,16 @@
 use crate::deployments::deployment::Process;
 use kraftlint_reading::container::{Mount, MountKind, MountSource};
 
-pub use super::nesting::{is_at_or_below, provider};
+pub use super::nesting::{is_at_or_below, providing_mount};
 
 impl Process {
     /// The mount that provides `path`: at that path, or at a folder above it.
     pub fn mount_at(&self, path: &str) -> Option<&Mount> {
-        provider(&self.mounts, path, |mount| &mount.target)
+        providing_mount(&self.mounts, path, |mount| &mount.target)
     }
 
     /// The path on the host of what the container has at `path`, if that is known.
+    // RENAME host_path_of
     pub fn file_at(&self, path: &str) -> Option<String> {
         self.mount_at(path)?.on_host(path)
     }
@@ -22,7 +23,7 @@ impl Process {
         matches!(source, Some(MountSource::Volume(_) | MountSource::Bind(..)))
     }
 
-    /// True when a mount's target or source is not known.
+    /// Returns `true` if the target or the source of any mount is unknown.
     pub fn has_unknown_mount(&self) -> bool {
         self.mounts
             .iter()

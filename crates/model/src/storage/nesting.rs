@@ -4,8 +4,7 @@ use kraftlint_reading::text::Text;
 
 /// The mount that provides `path`. Docker and Kubernetes mount outer folders first, whatever the order in the files, so the deepest mount
 /// hides the others. Of several mounts with the same target, the last one applies.
-// RENAME providing_mount
-pub fn provider<'m, T>(
+pub fn providing_mount<'m, T>(
     mounts: impl IntoIterator<Item = &'m T>,
     path: &str,
     target: impl Fn(&T) -> &Text,

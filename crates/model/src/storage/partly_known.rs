@@ -13,7 +13,10 @@ use regex::{Captures, Regex};
 /// The reference to the directory in which a command runs.
 pub(super) const WORKING_DIRECTORY: &str = "${PWD}";
 
-/// `${NAME}`, `${NAME:?message}` and `$NAME` capture the name. Other expansions, `$(command)` and `{{ expression }}` do not.
+/// Matches a reference to something unknown.
+///
+/// For `${NAME}`, `${NAME:?message}` and `$NAME`, a group captures the name. Other expansions, `$(command)` and `{{ expression }}` match
+/// without a group.
 static REFERENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(r"\$\{([[:word:]]+)(?::?\?[^}]*)?\}|\$([[:word:]]+)|\$\{[^}]*\}|\$\([^)]*\)|\{\{[^}]*\}\}")
         .ok()
@@ -41,11 +44,16 @@ impl PartlyKnown {
                 continue;
             }
             let hole = value.range(at..at + HOLE.len_utf8()).span();
-            let part = PartlyKnown::of_hole(sources.get(&hole).map_or("", String::as_str));
+            let part = PartlyKnown::parse_hole_source(sources.get(&hole).map_or("", String::as_str));
             whole.text += &part.text;
             whole.references.extend(part.references);
         }
         whole
+    }
+
+    /// Wraps a text that has no unknown parts.
+    pub(super) fn literal(text: impl Into<String>) -> PartlyKnown {
+        PartlyKnown { text: text.into(), references: Vec::new() }
     }
 
     /// Splits a text such as `${DATA}/kafka`.
@@ -54,15 +62,15 @@ impl PartlyKnown {
         let Some(pattern) = REFERENCE.as_ref() else {
             return PartlyKnown { text: written.to_owned(), references };
         };
-        let text = pattern.replace_all(written, |found: &Captures<'_>| {
-            references.push(normalise_reference(found));
+        let text = pattern.replace_all(written, |captures: &Captures<'_>| {
+            references.push(normalise_reference(captures));
             HOLE.to_string()
         });
         PartlyKnown { text: text.into_owned(), references }
     }
 
     /// Splits the text that a hole stands for. That may be more than a variable: all of `name: shop-${STAGE}` is one hole.
-    fn of_hole(written: &str) -> PartlyKnown {
+    fn parse_hole_source(written: &str) -> PartlyKnown {
         let parsed = PartlyKnown::parse(written.trim().trim_matches(['"', '\'']));
         let is_literal = |character: char| character.is_alphanumeric() || "/._-".contains(character);
         if !parsed.references.is_empty() && parsed.text.chars().all(|c| c == HOLE || is_literal(c)) {
@@ -72,6 +80,7 @@ impl PartlyKnown {
     }
 }
 
+/// Returns the normal form of a match of [`REFERENCE`], so that different spellings of one reference compare equal.
 fn normalise_reference(reference: &Captures<'_>) -> String {
     if let Some(name) = reference.get(1).or(reference.get(2)) {
         return format!("${{{}}}", name.as_str());
@@ -98,6 +107,7 @@ pub fn with_variable_names(text: &str, references: &[String]) -> String {
     named
 }
 
+/// Returns `true` for `${NAME}` without a default value or any other modifier.
 fn is_plain_variable(reference: &str) -> bool {
     let name = reference.strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
     name.is_some_and(|name| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_'))

@@ -30,10 +30,11 @@ impl InDeployment for ProcessRef {
 /// A path outside containers belongs to the deployment of the nearest folder that has one.
 impl InDeployment for &str {
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
-        path::upwards(self).chain([""]).find_map(|setup| model.hosts.deployments.get(setup))?.place(model)
+        path::upwards(self).chain([""]).find_map(|folder| model.hosts.deployments.get(folder))?.place(model)
     }
 }
 
+/// Implements [`InDeployment`] for programs, which belong to the deployment of their process, or else to that of their folder.
 macro_rules! in_container_or_folder {
     ($($program:ty),*) => {$(
         impl InDeployment for &$program {
@@ -50,41 +51,41 @@ impl Model {
     /// The doubts for which the files have evidence, about one aspect of a node, client, neighbour, process, deployment or path.
     pub fn doubts_about<D: InDeployment>(
         &self,
-        of: D,
+        item: D,
         aspect: DoubtAspect,
     ) -> impl Iterator<Item = &Doubt> + use<'_, D> {
-        self.doubts_of(of).filter(move |doubt| doubt.evidence().is_some_and(|(about, _)| about == aspect))
+        self.doubts_of(item).filter(move |doubt| doubt.evidence().is_some_and(|(about, _)| about == aspect))
     }
 
     /// Whether there is a doubt about this path, or about a folder above it. The working directory of a command is unknown, so only the
     /// last component of the path in the doubt is compared.
-    pub fn is_path_in_doubt(&self, of: impl InDeployment, about: DoubtAspect, file: &str) -> bool {
-        let reaches =
-            |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
-        self.doubts_of(of).any(|doubt| {
-            doubt.about == DoubtedClaim::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches)
+    pub fn is_path_in_doubt(&self, item: impl InDeployment, aspect: DoubtAspect, file: &str) -> bool {
+        let covers_file =
+            |subject: &str| file.split('/').any(|part| script::may_expand_to(path::file_name(subject), part));
+        self.doubts_of(item).any(|doubt| {
+            doubt.about == DoubtedClaim::Aspect(aspect) && doubt.subject.as_deref().is_none_or(covers_file)
         })
     }
 
-    /// Whether this aspect of `of` may differ from the files. `subject` limits the question to one key, name, port or path; with
+    /// Whether this aspect of `item` may differ from the files. `subject` limits the question to one key, name, port or path; with
     /// `None`, any doubt about the aspect applies.
     pub fn is_in_doubt<'s>(
         &self,
-        of: impl InDeployment,
-        about: DoubtAspect,
+        item: impl InDeployment,
+        aspect: DoubtAspect,
         subject: impl Into<Option<&'s str>>,
     ) -> bool {
         let subject = subject.into();
-        self.doubts_of(of).any(|doubt| {
-            doubt.about == DoubtedClaim::Aspect(about) && may_match(doubt.subject.as_deref(), subject)
+        self.doubts_of(item).any(|doubt| {
+            doubt.about == DoubtedClaim::Aspect(aspect) && may_match(doubt.subject.as_deref(), subject)
         })
     }
 
-    /// The doubts about the deployment of `of`, except those that are limited to another workload.
-    pub fn doubts_of<D: InDeployment>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
-        of.place(self).into_iter().flat_map(|(at, workload)| {
-            let all = self.doubts.about(DoubtTarget::Deployment(at));
-            all.filter(move |doubt| may_match(doubt.workload.as_deref(), workload))
+    /// The doubts about the deployment of `item`, except those that are limited to another workload.
+    pub fn doubts_of<D: InDeployment>(&self, item: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+        item.place(self).into_iter().flat_map(|(at, workload)| {
+            let doubts = self.doubts.about(DoubtTarget::Deployment(at));
+            doubts.filter(move |doubt| may_match(doubt.workload.as_deref(), workload))
         })
     }
 }

@@ -1,5 +1,5 @@
 //! *Doubts*: the reasons why what runs may differ from the files. All doubts of a run are recorded here. A doubt can drop or lower a
-//! finding, or make the result of one of the six checks "not known".
+//! finding, or make the result of a cluster check "not known".
 
 use std::sync::OnceLock;
 
@@ -9,7 +9,8 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 
-/// The keys on which the founding checks rely.
+/// The Kafka keys that decide whether nodes form a working cluster, such as their ids, roles and listeners.
+// RENAME CLUSTER_CRITICAL_KEYS
 pub const KEYS: [&str; 11] = [
     "broker.id",
     "cluster.id",
@@ -39,6 +40,46 @@ pub struct Doubt {
     pub place: Option<Span>,
     /// The project that the doubt is limited to. Stages share their lines, but not their commands.
     pub project: Option<DeploymentRef>,
+}
+
+impl Doubt {
+    /// Creates a doubt about an assumption of loading. `text` explains the assumption to the user.
+    pub fn assumed(about: DoubtedClaim, text: impl Into<String>) -> Doubt {
+        Doubt {
+            about,
+            subject: None,
+            workload: None,
+            cause: DoubtCause::Assumption(text.into()),
+            place: None,
+            project: None,
+        }
+    }
+
+    /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
+    pub fn evidence(&self) -> Option<(DoubtAspect, Span)> {
+        let DoubtedClaim::Aspect(aspect) = self.about else { return None };
+        Some((aspect, self.place?))
+    }
+
+    /// Whether another text may take the place of the doubt's target.
+    pub fn may_replace_text(&self) -> bool {
+        matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::Replaced)
+    }
+
+    /// Whether the doubt may concern `node`, given the project that the doubt is limited to.
+    pub fn is_for(&self, node: &Node) -> bool {
+        self.project.is_none_or(|project| node.process.is_none_or(|at| at.deployment == project))
+    }
+
+    /// Limits the doubt to one subject, if that is known.
+    pub fn with_subject(self, subject: Option<&str>) -> Doubt {
+        Doubt { subject: subject.map(str::to_owned), ..self }
+    }
+
+    /// Limits the doubt to one workload, if that is known.
+    pub fn with_workload(self, name: Option<&str>) -> Doubt {
+        Doubt { workload: name.map(str::to_owned), ..self }
+    }
 }
 
 /// What raises a doubt.
@@ -72,6 +113,30 @@ pub enum DoubtCause {
     Assumption(String),
 }
 
+impl DoubtCause {
+    /// A doubt about any subject of this aspect.
+    pub fn may_change(self, aspect: DoubtAspect, place: Span) -> Doubt {
+        Doubt {
+            about: DoubtedClaim::Aspect(aspect),
+            subject: None,
+            workload: None,
+            cause: self,
+            place: Some(place),
+            project: None,
+        }
+    }
+
+    /// A doubt about one setting.
+    pub fn may_set(self, key: &str, place: Span) -> Doubt {
+        self.may_change(DoubtAspect::Settings, place).with_subject(Some(key))
+    }
+
+    /// Whether a change is so likely that rules drop the findings which it would make false. Such doubts are about deployments.
+    pub fn is_likely(&self) -> bool {
+        matches!(self, DoubtCause::Command | DoubtCause::Overlay | DoubtCause::Code)
+    }
+}
+
 /// A claim that findings may depend on, and that may be false.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DoubtedClaim {
@@ -82,19 +147,24 @@ pub enum DoubtedClaim {
     /// The parts of a cluster belong together. See [`super::guessed_joins`].
     JoinedByVoter,
     /// The client or topic belongs to the cluster that it is compared with. A subject is the default host of a script.
+    // RENAME BelongsToCluster
     Together,
     /// The doubt's target is deployed with these files, in the order in which they were read.
     Merged(Vec<FileId>),
     /// The doubt's target takes effect as it is written: the command runs, or the value is final.
     AsWritten,
     /// Someone uses this value, although each known command replaces it.
+    // RENAME ReplacedValueIsUsed
     Replaced,
     /// A value in an example env file is meant literally, and is not a placeholder.
+    // RENAME ExampleIsLiteral
     Example,
     /// The node gets the files that it was loaded with. The files are certainly meant for some node.
+    // RENAME NodeGetsFiles
     Placed,
     /// An excerpt of a property file next to containers has all settings of a node. Findings that span several files do not depend on
     /// this claim.
+    // RENAME ExcerptIsComplete
     Note,
     /// A node runs with this property file. See [`crate::files::possibly_unused`].
     InUse,
@@ -151,13 +221,14 @@ impl DoubtAspect {
     }
 }
 
-/// A program that has settings. Clients and neighbours are indexes into the model.
+/// A program that has settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DoubtedProgram {
     /// A broker or controller.
     Node(NodeRef),
+    /// A client, by its index in `Model::clients`.
     Client(usize),
-    /// A known program beside the brokers.
+    /// A known program that connects to the brokers, by its index in `Model::neighbours`.
     Neighbour(usize),
 }
 
@@ -183,82 +254,10 @@ pub struct Doubts {
     groups: Vec<Vec<Doubt>>,
     /// For each target, the indexes into `groups`.
     by_target: HashMap<DoubtTarget, Vec<usize>>,
+    /// Whether [`Doubt::may_replace_text`] is true for any doubt that has a target.
     may_replace_text: bool,
     /// An index of the [`DoubtTarget::Text`] targets, sorted by span. Built on first use, and cleared when doubts are added.
     texts: OnceLock<Vec<SortedText>>,
-}
-
-#[derive(Debug)]
-struct SortedText {
-    span: Span,
-    /// The largest end offset of this span and of the spans before it in the same file.
-    max_end: u32,
-}
-
-impl DoubtCause {
-    /// A doubt about any subject of this aspect.
-    pub fn may_change(self, aspect: DoubtAspect, place: Span) -> Doubt {
-        Doubt {
-            about: DoubtedClaim::Aspect(aspect),
-            subject: None,
-            workload: None,
-            cause: self,
-            place: Some(place),
-            project: None,
-        }
-    }
-
-    /// A doubt about one setting.
-    pub fn may_set(self, key: &str, place: Span) -> Doubt {
-        self.may_change(DoubtAspect::Settings, place).subject(Some(key))
-    }
-
-    /// Whether a change is so likely that rules drop the findings which it would make false. Such doubts are about deployments.
-    pub fn is_likely(&self) -> bool {
-        matches!(self, DoubtCause::Command | DoubtCause::Overlay | DoubtCause::Code)
-    }
-}
-
-impl Doubt {
-    /// Creates a doubt about an assumption of loading. `text` explains the assumption to the user.
-    pub fn assumed(about: DoubtedClaim, text: impl Into<String>) -> Doubt {
-        Doubt {
-            about,
-            subject: None,
-            workload: None,
-            cause: DoubtCause::Assumption(text.into()),
-            place: None,
-            project: None,
-        }
-    }
-
-    /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
-    pub fn evidence(&self) -> Option<(DoubtAspect, Span)> {
-        let DoubtedClaim::Aspect(aspect) = self.about else { return None };
-        Some((aspect, self.place?))
-    }
-
-    /// Whether another text may take the place of the doubt's target.
-    pub fn may_replace_text(&self) -> bool {
-        matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::Replaced)
-    }
-
-    /// Whether the doubt may concern `node`, given the project that the doubt is limited to.
-    pub fn is_for(&self, node: &Node) -> bool {
-        self.project.is_none_or(|project| node.process.is_none_or(|at| at.deployment == project))
-    }
-
-    /// Limits the doubt to one subject, if that is known.
-    // RENAME with_subject
-    pub fn subject(self, subject: Option<&str>) -> Doubt {
-        Doubt { subject: subject.map(str::to_owned), ..self }
-    }
-
-    /// Limits the doubt to one workload, if that is known.
-    // RENAME with_workload
-    pub fn workload(self, name: Option<&str>) -> Doubt {
-        Doubt { workload: name.map(str::to_owned), ..self }
-    }
 }
 
 impl Doubts {
@@ -295,10 +294,11 @@ impl Doubts {
             texts.partition_point(|text| (text.span.file, text.span.start) <= (place.file, place.start));
         let before = texts.iter().take(end).rev();
         // Once `max_end` is before the end of `place`, no earlier span can contain it.
-        let near = before.take_while(move |text| text.span.file == place.file && text.max_end >= place.end);
-        let around =
-            near.filter(move |text| text.span.contains(place)).map(|text| DoubtTarget::Text(text.span));
-        around.chain([DoubtTarget::File(place.file)]).flat_map(|target| self.about(target))
+        let candidates =
+            before.take_while(move |text| text.span.file == place.file && text.max_end >= place.end);
+        let containing =
+            candidates.filter(move |text| text.span.contains(place)).map(|text| DoubtTarget::Text(text.span));
+        containing.chain([DoubtTarget::File(place.file)]).flat_map(|target| self.about(target))
     }
 
     fn sorted_texts(&self) -> Vec<SortedText> {
@@ -319,4 +319,12 @@ impl Doubts {
         }
         texts
     }
+}
+
+/// An entry in the index of texts that are in doubt.
+#[derive(Debug)]
+struct SortedText {
+    span: Span,
+    /// The largest end offset of this span and of the spans before it in the same file.
+    max_end: u32,
 }

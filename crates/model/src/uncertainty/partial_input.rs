@@ -16,6 +16,7 @@ pub struct PartialInput {
 /// What the caller knows about one file.
 #[derive(Debug, Clone, Default)]
 pub struct PartialFile {
+    /// How much of the file is given.
     pub extent: FileCoverage,
     /// The name of the file's setup. Only nodes of the same setup form clusters.
     pub setup: String,
@@ -28,6 +29,7 @@ pub struct PartialFile {
 /// How much of a file is given.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum FileCoverage {
+    /// The whole file.
     #[default]
     Whole,
     /// Probably the whole file.

@@ -1,4 +1,4 @@
-//! What looks like a Kafka deployment, but was not read.
+//! Input that looks like a Kafka deployment but was not read in full, and the settings and limits that were recovered from it.
 
 use crate::kafka::node::Node;
 use crate::table::NodeRef;
@@ -9,8 +9,7 @@ use kraftlint_reading::source::{FileId, Span};
 pub struct UnreadDeployment {
     /// The text by which the deployment was recognised.
     pub span: Span,
-    // RENAME kind
-    pub form: UnreadKind,
+    pub kind: UnreadKind,
 }
 
 /// The kind of input that was not read.
@@ -27,6 +26,7 @@ pub enum UnreadKind {
     /// Input that Helm or Kustomize should have rendered.
     NotRendered {
         /// A chart, a values file or an overlay.
+        // RENAME input_kind
         what: &'static str,
         /// Why rendering was refused, or the tool's error message.
         reason: String,
@@ -57,6 +57,7 @@ pub enum UnreadKind {
 
 /// A size limit that was found by its name, without the program that it belongs to.
 #[derive(Debug, Clone, Copy)]
+// RENAME UnattributedSizeLimit
 pub struct LooseLimit {
     /// Where the limit is set.
     pub place: Span,
@@ -76,6 +77,7 @@ pub struct Excerpt {
     /// Whether the lines belong to a service that runs together with the other services of its file.
     pub is_service: bool,
     /// Whether several hosts seem to get these lines, while nothing near the lines sets a node id.
+    // RENAME is_shared_by_hosts
     pub is_shared: bool,
     /// Whether something near the lines may forward another port to the controller listener.
     pub may_forward: bool,

@@ -186,13 +186,13 @@ fn add(lines: &[String], node: &Node, model: &Model, sources: &Sources) -> Optio
 
     let is_variable = name_in(&lines[0]).starts_with(char::is_uppercase);
     let mut alike =
-        Vec::from_iter(written(node, sources).filter(|setting| setting.mapped.is_some() == is_variable));
+        Vec::from_iter(written(node, sources).filter(|setting| setting.mapped_key.is_some() == is_variable));
     alike.sort_by_key(|setting| !matches!(setting.origin, SettingOrigin::File | SettingOrigin::Environment));
     if let Some(setting) = alike.first() {
         return Some(Entry::of(setting, sources).insert(lines));
     }
 
-    if node.member.is_some() {
+    if node.operator_member.is_some() {
         return first_config(lines, node, sources);
     }
 

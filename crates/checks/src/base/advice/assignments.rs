@@ -104,7 +104,7 @@ impl<'m> SettingAssignments<'m> {
             Some(MovedPort { published: port.published?.start, from: port.target.start, to })
         });
         Advice::Set(NewValues {
-            node: self.node.at,
+            node: self.node.node_ref,
             lead: lead.into(),
             values: self.values.clone(),
             has_blank: self.has_blank,

@@ -3,7 +3,7 @@
 use crate::base::diagnostic::rule_properties::DataPrecaution;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable::without_prefix;
-use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, data_at_stake};
 
 const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has been running with: empty controllers can outvote \
      the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
@@ -99,7 +99,7 @@ pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<DataCaution
         DataPrecaution::ByKeyUnlessHint if !finding.is_serious() => return None,
         DataPrecaution::ByKey | DataPrecaution::ByKeyUnlessHint => by_key(finding)?,
         DataPrecaution::IfRetention
-            if finding.keys.iter().any(|key| stake(key) == Some(DataAtStake::Retention)) =>
+            if finding.keys.iter().any(|key| data_at_stake(key) == Some(DataAtStake::Retention)) =>
         {
             CHECK_RETENTION.into()
         }
@@ -149,6 +149,6 @@ fn stake_of(written: &str) -> Option<DataAtStake> {
     }
 
     let key = name.to_ascii_lowercase().replace('_', ".");
-    let meant = || stake(catalog::nearest(&[ConfigScope::Server], &key, catalog::all_releases())?.key);
-    stake(&key).or_else(meant)
+    let meant = || data_at_stake(catalog::nearest(&[ConfigScope::Server], &key, catalog::all_releases())?.key);
+    data_at_stake(&key).or_else(meant)
 }

@@ -10,7 +10,7 @@ pub(crate) fn for_brokers<'m>(node: &'m Node, too_high: &[&str], brokers: u32) -
 
     // Writes would otherwise stop with the first broker, or up to 3.6 never work (KAFKA-15583).
     let in_sync = (i64::from(brokers) - 1).max(1);
-    let default_matters = brokers > 1 || node.versions.meets(VersionSet::before((3, 7, 0)));
+    let default_matters = brokers > 1 || node.versions.intersects(VersionSet::before((3, 7, 0)));
     for (factor, minimum) in [
         ("transaction.state.log.replication.factor", "transaction.state.log.min.isr"),
         ("offsets.topic.replication.factor", "min.insync.replicas"),

@@ -21,7 +21,7 @@ impl ListenerEntry {
 
     /// `None` if a part of the list is unknown or invalid.
     fn all(listeners: &ListenerList<'_>) -> Option<Vec<ListenerEntry>> {
-        if listeners.incomplete || !listeners.faults.is_empty() {
+        if listeners.may_have_more || !listeners.invalid_entries.is_empty() {
             return None;
         }
 
@@ -100,7 +100,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
 
         let as_voter = own_voter_port(cx, node);
         for other in cx.nodes_near(node.anchor.file) {
-            if other != node && cx.model.same_stack(node, other) == Some(true) {
+            if other != node && cx.model.share_network_stack(node, other) == Some(true) {
                 taken.extend(other.listener_ports());
                 taken.extend(own_voter_port(cx, other).filter(|port| Some(*port) != as_voter));
             }
@@ -145,7 +145,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let old = self.advertised.as_mut()?.iter_mut().find(|entry| entry.name == name)?;
         let old = std::mem::replace(old, ListenerEntry::new(name, host, own));
 
-        let Some(process) = self.cx.process_of(self.node).filter(|process| process.is_called(host)) else {
+        let Some(process) = self.cx.process_of(self.node).filter(|process| process.has_host_name(host)) else {
             return Some(());
         };
         let Some(published) =
@@ -283,9 +283,9 @@ fn is_asked_for(cx: &Context<'_>, node: &Node, port: u16) -> bool {
 
 /// The port in the container to which `host:port` leads.
 fn inner_port(cx: &Context<'_>, node: &Node, host: &str, port: u16) -> u16 {
-    match cx.model.through(node, port) {
+    match cx.model.host_port_target(node, port) {
         HostPortTarget::To(_, target)
-            if !cx.process_of(node).is_some_and(|process| process.is_called(host)) =>
+            if !cx.process_of(node).is_some_and(|process| process.has_host_name(host)) =>
         {
             target
         }

@@ -14,7 +14,7 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
     let metadata = if is_set("metadata.log.dir") { dirs.pop() } else { None };
 
     if node.image.facts.log_dirs == LogDirs::Overwritten
-        && node.entry.is_some()
+        && node.entrypoint.is_some()
         && let Some((old, new)) = dirs.iter().find_map(|dir| Some((dir.path, new_path(dir.path)?)))
     {
         return move_parent(node, lead, old, &new);

@@ -24,17 +24,17 @@ impl<'s> SampleEntry<'s> {
     /// Where `node` gets new settings: in its property file if it has one, and beside its id, which it shares with no other node.
     pub(crate) fn of_node(cx: &Context<'s>, node: &Node) -> Option<SampleEntry<'s>> {
         let all = || node.id_setting().into_iter().chain(node.settings.iter());
-        let in_file = all().filter(|s| s.origin == SettingOrigin::File && s.mapped.is_none());
+        let in_file = all().filter(|s| s.origin == SettingOrigin::File && s.mapped_key.is_none());
         let variables = all().filter(|s| {
             matches!(s.origin, SettingOrigin::Environment | SettingOrigin::EnvFile)
-                || s.origin == SettingOrigin::File && s.mapped.is_some()
+                || s.origin == SettingOrigin::File && s.mapped_key.is_some()
         });
         let sample = in_file.chain(variables).find_map(|setting| SampleEntry::of_setting(cx, node, setting));
         sample.or_else(|| SampleEntry::of_container(cx, node).filter(|_| !starts_with_sample(node)))
     }
 
     pub(crate) fn of_setting(cx: &Context<'s>, node: &Node, setting: &Setting) -> Option<SampleEntry<'s>> {
-        SampleEntry::of(cx, node, &setting.name, setting.mapped.is_some())
+        SampleEntry::of(cx, node, &setting.name, setting.mapped_key.is_some())
     }
 
     /// The first variable of its container. Services may share it, so several nodes may need the same edit.
@@ -144,7 +144,7 @@ impl<'s> SampleEntry<'s> {
 
 /// Does a command start it with Kafka's sample file? Then no script turns variables into settings.
 pub(super) fn starts_with_sample(node: &Node) -> bool {
-    node.entry.is_none() && node.sample.is_some()
+    node.entrypoint.is_none() && node.sample.is_some()
 }
 
 /// The setting of `node` for `key`, unless it comes from its image.
@@ -154,14 +154,14 @@ pub(crate) fn written<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 
 /// The name under which `node` gets `key` in the place of `sample`.
 pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&SampleEntry<'_>>) -> Option<String> {
-    if sample.map_or(node.entry.is_none(), |sample| !sample.is_variable) {
+    if sample.map_or(node.entrypoint.is_none(), |sample| !sample.is_variable) {
         return Some(key.to_owned());
     }
     if let Some(variable) = for_own_script(node, key) {
         return Some(variable);
     }
-    let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
-    style::of_container(node.image.facts, names)?.variable(key, node.versions)
+    let names = node.settings.iter().filter(|s| s.mapped_key.is_some()).map(|s| s.name.as_str());
+    style::of_container(node.image.facts, names)?.variable_for_key(key, node.versions)
 }
 
 /// Gives the container of `node` a variable that it does not have.
@@ -217,7 +217,7 @@ pub(crate) fn removal(cx: &Context<'_>, node: &Node, setting: &Setting) -> Optio
         && !file.text(line.start..end).ends_with(['\\', ',']);
     let has_same_roles =
         |other: &Node| other.is_broker() == node.is_broker() && other.is_controller() == node.is_controller();
-    if !is_alone || !setting.overrides.is_empty() || !sharing(cx, node, setting).all(has_same_roles) {
+    if !is_alone || !setting.overridden.is_empty() || !sharing(cx, node, setting).all(has_same_roles) {
         return None;
     }
     let next =

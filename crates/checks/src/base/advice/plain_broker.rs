@@ -44,7 +44,7 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
 /// The node whose voters KL116 tells the others to copy, if the lists differ. Going by another list would give the opposite advice.
 fn with_right_list<'n>(cx: &Context<'_>, nodes: &[&'n Node]) -> Option<&'n Node> {
     let lists = listed(nodes.iter().copied());
-    let whole = Vec::from_iter(lists.iter().filter(|list| !list.voters.incomplete));
+    let whole = Vec::from_iter(lists.iter().filter(|list| !list.voters.may_have_more));
     reference::choose(cx, &whole).map(|list| list.node)
 }
 

@@ -2,7 +2,7 @@
 
 use super::new_lines;
 use crate::base::prelude::*;
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 
 /// The `entry` if it leads to `target` in the container. Its address and its variables stay as they are written.
 pub(crate) fn leading_to(cx: &Context<'_>, entry: &PortMapping, target: u16) -> Option<String> {
@@ -15,7 +15,7 @@ pub(crate) fn leading_to(cx: &Context<'_>, entry: &PortMapping, target: u16) -> 
 
 /// The `entry` if it publishes `target` as `published` for other hosts, which do not reach a loopback address.
 pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &PortMapping, published: u16, target: u16) -> String {
-    if is_local(entry) {
+    if is_loopback_only(entry) {
         return format!("{published}:{target}");
     }
     let old_ports = entry.published.map(|old| format!(":{}:{}", old.start, entry.target.start));

@@ -14,7 +14,7 @@ pub(crate) const UNKNOWN: &str = "<protocol>";
 /// The listeners that `node` names, and the `added` ones, as far as its map lacks them.
 fn unmapped(node: &Node, added: &[&str]) -> Option<Vec<String>> {
     let map = node.protocols().map(|(_, map)| map);
-    if map.as_ref().is_some_and(|map| map.incomplete || !map.faults.is_empty()) {
+    if map.as_ref().is_some_and(|map| map.may_have_more || !map.invalid_entries.is_empty()) {
         return None;
     }
     let named = [node.listeners(), node.advertised()].into_iter().flatten();
@@ -43,7 +43,7 @@ fn completed(cx: &Context<'_>, node: &Node, added: &[&str]) -> Option<String> {
     let mut entries = Vec::new();
     if let Some(old) = node.settings.get(MAP) {
         old.value.known()?;
-        entries.extend(list::filled(old.value.slice()).map(|entry| entry.as_str().to_owned()));
+        entries.extend(list::non_empty_elements(old.value.slice()).map(|entry| entry.as_str().to_owned()));
     } else if node.listeners().is_none() && node.advertised().is_none() {
         entries.push("PLAINTEXT:PLAINTEXT".to_owned());
     }
@@ -127,7 +127,7 @@ pub(crate) fn is_named_for_quorum(name: &str) -> bool {
 fn evident(node: &Node, name: &str) -> Option<&'static str> {
     let keys = || node.settings.iter().map(Setting::key);
     let is_plain = || {
-        node.incomplete.is_none()
+        node.settings_gap.is_none()
             && node.is_plaintext()
             && !keys().any(|key| key.contains("ssl.") || key.contains("sasl."))
     };

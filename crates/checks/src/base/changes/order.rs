@@ -20,7 +20,7 @@ impl RolloutOrder<'_> {
     /// Whether a node of the later revision restarts before the others.
     pub fn goes_first(&self, new: &Node) -> bool {
         let RolloutOrder::NodeByNode(special) = self else { return false };
-        special.repaired.contains(&new.at) || special.losing_vote.contains(&new.at)
+        special.repaired.contains(&new.node_ref) || special.losing_vote.contains(&new.node_ref)
     }
 }
 

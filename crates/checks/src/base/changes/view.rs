@@ -142,7 +142,7 @@ impl NodePair<'_> {
 }
 
 pub(crate) fn may_have_data(model: &Model, node: &Node) -> bool {
-    model.keeps_data(node) || model.data_dirs(node).iter().any(DataDir::may_last)
+    model.keeps_data(node) || model.data_dirs(node).iter().any(DataDir::may_be_persistent)
 }
 
 /// A broker in ZooKeeper mode has no role.
@@ -162,5 +162,5 @@ fn missing_from<'m>(dirs: &[DataDir<'m>], candidates: &[DataDir<'m>]) -> Vec<Dat
 
 /// Temporary directories never have the same files, so only their paths tell them apart.
 fn differs(one: &DataDir<'_>, other: &DataDir<'_>) -> bool {
-    one.is_same(other) == Some(false) && (one.may_last() || other.may_last() || one.path != other.path)
+    one.is_same(other) == Some(false) && (one.may_be_persistent() || other.may_be_persistent() || one.path != other.path)
 }

@@ -131,7 +131,7 @@ impl<'m> Context<'m> {
 
     /// The cluster of a node.
     pub(crate) fn cluster_of(&self, node: &Node) -> Option<ClusterRef> {
-        self.cluster_of.get(node.at).copied().flatten()
+        self.cluster_of.get(node.node_ref).copied().flatten()
     }
 
     /// All nodes of the cluster that `node` is in.
@@ -174,9 +174,9 @@ impl<'m> Context<'m> {
         let Some(process) = program.process.and_then(|at| self.model.process(at)) else { return false };
         process.environment.iter().any(|variable| match &variable.value {
             Some(value) => {
-                variable.name.as_str() == program.program.java_options && value.as_str().contains(part)
+                variable.name.as_str() == program.program.java_options_variable && value.as_str().contains(part)
             }
-            None => program.program.key(variable.name.as_str()).is_some_and(|key| key.contains(part)),
+            None => program.program.key_for_variable(variable.name.as_str()).is_some_and(|key| key.contains(part)),
         })
     }
 
@@ -197,7 +197,7 @@ impl<'m> Context<'m> {
     }
 
     pub(crate) fn blame(&self, node: &Node, finding: &mut Finding) {
-        finding.add_node(node.at);
+        finding.add_node(node.node_ref);
         finding.cluster = self.cluster_of(node);
     }
 
@@ -256,13 +256,13 @@ pub(crate) struct OneCluster<'m> {
 impl<'m> OneCluster<'m> {
     pub(crate) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
         let listed = voter_lists::listed(context.nodes(cluster));
-        let connections = client_connections::of(context.model, cluster);
+        let connections = client_connections::of_cluster(context.model, cluster);
         OneCluster {
             context,
             at,
             cluster,
             listed,
-            links: ClusterLinks::of(context.model, cluster),
+            links: ClusterLinks::new(context.model, cluster),
             connections,
             calls: [CalledRole::Controllers, CalledRole::Brokers]
                 .map(|side| calls::calls(context.nodes(cluster), side)),

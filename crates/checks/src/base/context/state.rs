@@ -75,9 +75,9 @@ impl<'m> OneState<'m> {
         let (mut matched, mut taken) = (HashMap::default(), HashSet::default());
         for claim in [Claim::AddressAndId, Claim::Address, Claim::Id] {
             let mut claimants: HashMap<i32, Vec<NodeRef>> = HashMap::default();
-            for member in self.members.iter().filter(|member| !matched.contains_key(&member.new.at)) {
+            for member in self.members.iter().filter(|member| !matched.contains_key(&member.new.node_ref)) {
                 if let Some(id) = self.claimed_id(*member, claim) {
-                    claimants.entry(id).or_default().push(member.new.at);
+                    claimants.entry(id).or_default().push(member.new.node_ref);
                 }
             }
 
@@ -110,7 +110,7 @@ impl<'m> OneState<'m> {
 
     /// The id with which a node runs.
     pub(crate) fn real_id(&self, member: RunningNode<'_>) -> Option<i32> {
-        self.real_ids.get(&member.new.at).copied()
+        self.real_ids.get(&member.new.node_ref).copied()
     }
 
     pub(crate) fn broker(&self, member: RunningNode<'_>) -> Option<&'m BrokerState> {

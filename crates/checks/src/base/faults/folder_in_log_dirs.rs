@@ -32,13 +32,13 @@ fn nested(node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
         dirs.iter().find_map(|inner| Some((outer, inner, foreign(inner.path, outer.path)?)))
     })?;
     let is_metadata =
-        node.settings.get("metadata.log.dir").is_some_and(|s| Some(s.value.span()) == inner.set);
+        node.settings.get("metadata.log.dir").is_some_and(|s| Some(s.value.span()) == inner.value_span);
     let key = if is_metadata { "metadata.log.dir" } else { "log.dirs" };
     let message =
         format!("{key} of {} is inside {}, another one of its log directories", node.title(), outer.path);
-    let finding = Finding::new(Code::KL308, inner.set?, message)
+    let finding = Finding::new(Code::KL308, inner.value_span?, message)
         .label(format!("`{name}` is not the name of a partition"));
-    let finding = match outer.set {
+    let finding = match outer.value_span {
         Some(span) => finding.related(span, "the outer directory"),
         None => finding,
     };
@@ -79,7 +79,7 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<
     let finding = Finding::at(Code::KL308, mount.target.slice(), message)
         .label(format!("`{name}` is not the name of a partition"))
         .help(format!("{HELP} Mount it outside {}.", dir.path));
-    Some(match dir.set {
+    Some(match dir.value_span {
         Some(span) => finding.related(span, "the log directory"),
         None => finding,
     })
@@ -108,7 +108,7 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Findin
     let finding = Finding::at(Code::KL308, value.slice(), message)
         .label("not the name of a partition")
         .help(format!("{HELP} Set LOG_DIR to a directory outside {}.", dir.path));
-    Some(match dir.set {
+    Some(match dir.value_span {
         Some(span) => finding.related(span, "the log directory"),
         None => finding,
     })

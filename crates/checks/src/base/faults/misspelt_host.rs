@@ -1,7 +1,7 @@
 //! A host that is one letter away from `localhost` or from the node's own name.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::spelling::is_slip;
+use kraftlint_knowledge::spelling::is_host_typo;
 
 /// `is_together`: the cluster is in one project. One on several machines may name them much like its services.
 pub(crate) fn judge(
@@ -32,8 +32,8 @@ fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: boo
         let aliases = process.instance.aliases();
         aliases.chain(process.instance.container_name()).chain(cx.model.default_host(node))
     });
-    let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
+    let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_host_typo(host, name))?;
 
-    let is_free = node.process.is_none_or(|at| cx.model.is_nobodys(at.deployment, host));
+    let is_free = node.process.is_none_or(|at| cx.model.is_undefined_host(at.deployment, host));
     (is_free && matches!(cx.model.resolve(node, host), ResolvedHost::Outside(_))).then_some(right)
 }

@@ -26,8 +26,8 @@ pub(crate) struct VoterAddressFault<'m> {
 impl<'m> VoterAddressFault<'m> {
     /// `None` if the link has no barrier, or one that another rule reports.
     pub(crate) fn of(link: &NodeLink<'m>) -> Option<VoterAddressFault<'m>> {
-        let (barrier, node, id) = (link.barrier()?, link.to?, link.asked.id?);
-        let (host, port) = (link.asked.host()?, link.asked.port()?);
+        let (barrier, node, id) = (link.barrier()?, link.to?, link.address.id?);
+        let (host, port) = (link.address.host()?, link.address.port()?);
         let listeners = node.controller_listeners().filter(|all| !all.is_empty())?;
         let its_id = || Some(node.id_setting()?.value.slice().trim());
 
@@ -133,9 +133,9 @@ pub(crate) fn finding(entries: &[&NodeLink<'_>]) -> Option<Finding> {
     let fault = entries.iter().find_map(|link| VoterAddressFault::of(link))?;
     let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
 
-    let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)
+    let mut finding = Finding::at(Code::KL117, shown.address.entry, fault.message)
         .severity(fault.severity)
-        .label(format!("where other nodes look for node {}", shown.asked.id?))
+        .label(format!("where other nodes look for node {}", shown.address.id?))
         .help(WHY)
         .advise(fault.advice)
         .node(shown.to?)
@@ -148,7 +148,7 @@ pub(crate) fn finding(entries: &[&NodeLink<'_>]) -> Option<Finding> {
     }
     for link in entries.iter().filter(|link| link.from != shown.from) {
         finding = finding
-            .related_value(link.asked.entry, format!("the same entry in the list of {}", link.from))
+            .related_value(link.address.entry, format!("the same entry in the list of {}", link.from))
             .node(link.from);
     }
     Some(finding)

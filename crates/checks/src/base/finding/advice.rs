@@ -86,7 +86,7 @@ pub(crate) struct KeepDisk {
 impl KeepDisk {
     pub(crate) fn new(node: &Node, dirs: &[StorageDir<'_>], volume: Option<&Mount>) -> KeepDisk {
         KeepDisk {
-            node: node.at,
+            node: node.node_ref,
             dirs: dirs.iter().map(|dir| dir.path.to_owned()).collect(),
             volume: volume.map(|mount| mount.path().to_owned()),
             is_over_programs: false,

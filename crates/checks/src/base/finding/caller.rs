@@ -34,7 +34,7 @@ impl CallingClient {
     }
 
     pub(crate) fn of(connection: &ClientConnection<'_>) -> CallingClient {
-        let place = connection.asked.span();
+        let place = connection.address.span();
         let caller = connection.client.map_or_else(
             || {
                 CallingClient::named(

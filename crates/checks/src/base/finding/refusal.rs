@@ -19,7 +19,7 @@ pub(crate) fn refusal(node: &Node, refusing: VersionSet, by: RefusedBy, finding:
     }
     let mut finding = finding.node(node).effect(Effect::RefusesStart, Some(by));
     finding.impact.refused_in = hit;
-    Some(finding.severity(if node.versions.within(hit) { Severity::Error } else { Severity::Warning }))
+    Some(finding.severity(if node.versions.is_subset_of(hit) { Severity::Error } else { Severity::Warning }))
 }
 
 /// Like [`refusal`], but for a client; `index` is its position in the model.
@@ -36,8 +36,8 @@ pub(crate) fn refusal_of_client(
     finding.client = Some(index);
     finding.impact.refused_in = hit;
     // A placeholder would be rejected, but someone will fill it in before the client starts.
-    finding.assessment.quiet |= finding.keys.iter().any(|key| client.is_to_fill(key));
-    let severity = if client.releases().within(hit) { Severity::Error } else { Severity::Warning };
+    finding.assessment.quiet |= finding.keys.iter().any(|key| client.is_left_to_fill_in(key));
+    let severity = if client.releases().is_subset_of(hit) { Severity::Error } else { Severity::Warning };
     // A hint stays a hint.
     let severity = severity.min(finding.severity);
     Some(finding.effect(Effect::RefusesStart, Some(RefusedBy::Client)).severity(severity))
@@ -62,7 +62,7 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
         let mut kept: Vec<(usize, VersionSet)> = Vec::new();
         for i in all {
             let Some(refusing) = found.get(i).map(|d| d.impact.refused_in) else { continue };
-            match kept.iter_mut().find(|(_, by)| !by.meets(refusing)) {
+            match kept.iter_mut().find(|(_, by)| !by.intersects(refusing)) {
                 Some((_, by)) => {
                     *by = by.or(refusing);
                     settled.insert(i, Settled::Dropped);
@@ -74,16 +74,16 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             let is_known = node.is_some_and(|n| n.is_release_told() && n.versions != VersionSet::all());
             // Nothing says which library a container has, not even --kafka-version, so a recent one counts.
             let is_past = client.is_some_and(|c| c.versions.is_empty())
-                && refusing.within(VersionSet::before((3, 9, 0)));
-            let verdict = if versions.within(refusing) {
+                && refusing.is_subset_of(VersionSet::before((3, 9, 0)));
+            let verdict = if versions.is_subset_of(refusing) {
                 let alone = found.get(i).is_some_and(|d| d.impact.refused_in == refusing);
                 if alone { Settled::AsFound } else { Settled::Sure }
-            } else if is_past || node.is_some_and(Node::is_early) || !is_known && is_odd(refusing) {
+            } else if is_past || node.is_some_and(Node::is_before_3_0) || !is_known && is_odd(refusing) {
                 Settled::Dropped
             } else if code == Code::KL505
                 && client.is_some()
                 && versions == VersionSet::all()
-                && !VersionSet::since((3, 9, 0)).within(refusing)
+                && !VersionSet::since((3, 9, 0)).is_subset_of(refusing)
             {
                 Settled::ByLibrary(refusing)
             } else {
@@ -129,5 +129,5 @@ enum Settled {
 
 /// If the release is unknown, a fault that affects a single release or only very old ones is not worth reporting.
 fn is_odd(refusing: VersionSet) -> bool {
-    refusing.is_single() || refusing.within(VersionSet::before((3, 3, 0)))
+    refusing.is_single() || refusing.is_subset_of(VersionSet::before((3, 3, 0)))
 }

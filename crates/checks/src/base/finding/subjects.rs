@@ -26,7 +26,7 @@ impl Finding {
 
     /// Adds a node, unless it is already there.
     pub(crate) fn node(mut self, node: &Node) -> Finding {
-        self.add_node(node.at);
+        self.add_node(node.node_ref);
         self
     }
 

@@ -19,8 +19,8 @@ impl<'m> Brokers<'m> {
 
         let cluster = cx.cluster;
         let is_listed =
-            cluster.declared || cluster.complete && cx.members().all(|node| node.member.is_some());
-        if !is_listed && (!cluster.complete || has_stray_broker(cx)) {
+            cluster.is_declared || cluster.is_complete && cx.members().all(|node| node.operator_member.is_some());
+        if !is_listed && (!cluster.is_complete || has_stray_broker(cx)) {
             return None;
         }
         let (mut nodes, mut count) = (Vec::new(), 0u32);

@@ -30,7 +30,7 @@ impl<'n> NodeCall<'n> {
     /// What follows if `server` turns it away.
     pub(crate) fn refused_by(&self, server: &Node) -> ClusterDamage {
         match self.side {
-            CalledRole::Controllers => ClusterDamage::Refuses { caller: self.node.at, server: server.at },
+            CalledRole::Controllers => ClusterDamage::Refuses { caller: self.node.node_ref, server: server.node_ref },
             CalledRole::Brokers => ClusterHarm::NoReplication.into(),
         }
     }
@@ -88,14 +88,14 @@ impl<'n> NodeCall<'n> {
             return self.side == CalledRole::Controllers && other.node.is_broker();
         }
         let ids = self.node.id().zip(other.node.id());
-        ids.is_some_and(|(a, b)| a != b) && model.together(self.node, other.node)
+        ids.is_some_and(|(a, b)| a != b) && model.run_together(self.node, other.node)
     }
 
     /// The listeners of this node for calls to this side, with their protocols. `None` if a part is unknown.
     pub(crate) fn listeners(&self) -> Option<Vec<(String, &'static str)>> {
         let listeners = match self.side {
             CalledRole::Controllers => self.node.controller_listeners()?,
-            CalledRole::Brokers => self.node.advertised_listeners().iter().map(|a| a.opened).collect(),
+            CalledRole::Brokers => self.node.advertised_listeners().iter().map(|a| a.opened_listener).collect(),
         };
         let all = listeners.iter().map(|l| Some((l.name.to_owned(), self.node.protocol_of(l.name)?)));
         all.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::listener::{PROTOCOLS, upper};
+use kraftlint_knowledge::kafka::listener::{PROTOCOLS, to_upper_case};
 
 /// A listener that the node opens, or at which a broker connects to its controllers.
 pub(crate) struct Channel<'n> {
@@ -73,7 +73,7 @@ impl<'n> Channel<'n> {
             out.push(Channel {
                 node,
                 name: entry.name,
-                protocol: upper(protocol),
+                protocol: to_upper_case(protocol),
                 place: entry.entry,
                 opened: false,
                 to_controllers: true,
@@ -100,7 +100,7 @@ impl<'n> Channel<'n> {
 
 pub(crate) fn protocol<'n>(node: &'n Node, name: &'n str) -> Option<Cow<'n, str>> {
     match node.protocols() {
-        Some((_, map)) => map.get(name)?.protocol.known().map(upper),
+        Some((_, map)) => map.get(name)?.protocol.known().map(to_upper_case),
         None => PROTOCOLS.contains(&name).then(|| name.into()),
     }
 }

@@ -49,7 +49,7 @@ pub(crate) fn workers<'m>(
     let model = cx.model;
     let neighbours = cluster.neighbours.iter().filter_map(|n| model.neighbours.get(*n));
     neighbours
-        .filter(|n| connect::is_worker(n.program) && n.get("config.storage.topic").is_some())
+        .filter(|n| connect::is_worker(n.program) && n.non_blank_setting("config.storage.topic").is_some())
         .map(|n| ClientRole { name: &n.name, settings: &n.settings })
 }
 

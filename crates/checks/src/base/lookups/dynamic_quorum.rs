@@ -25,18 +25,18 @@ pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
 
 /// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
 pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if node.image.facts.formatting != EntrypointFormatting::Plain || !node.formats.is_empty() {
+    if node.image.facts.formatting != EntrypointFormatting::Plain || !node.format_calls.is_empty() {
         return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
-    let mut rest = node.entry.iter().flat_map(|e| &e.rest);
+    let mut rest = node.entrypoint.iter().flat_map(|e| &e.unused_variables);
     let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
     is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
 }
 
 /// Does the controller list itself with another port than this bootstrap server has, and is that port open?
 pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
-    let (Some(to), AddressSource::BootstrapServer, true) = (link.to, link.asked.source, link.is_identified)
+    let (Some(to), AddressSource::BootstrapServer, true) = (link.to, link.address.source, link.is_identified)
     else {
         return false;
     };
@@ -44,11 +44,11 @@ pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
         .links
         .listed_on(to)
         .iter()
-        .filter(|own| own.to == link.to && own.asked.host() == link.asked.host());
+        .filter(|own| own.to == link.to && own.address.host() == link.address.host());
     own.any(|own| {
-        own.asked.port() != link.asked.port()
+        own.address.port() != link.address.port()
             && matches!(
-                own.way,
+                own.outcome,
                 LinkOutcome::Reaches(..)
                     | LinkOutcome::Blocked(LinkBarrier::WrongPort { through: Some(_), .. })
             )

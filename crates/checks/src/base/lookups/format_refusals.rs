@@ -10,9 +10,9 @@ use kraftlint_model::MetaProperties;
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
 pub(crate) fn notices(node: &Node) -> VersionSet {
-    let (mut on, formats) = (VersionSet::NONE, node.formats.iter().filter(|f| !f.looks_for_meta));
+    let (mut on, formats) = (VersionSet::NONE, node.format_calls.iter().filter(|f| !f.looks_for_meta));
     for (fault, releases) in formats.flat_map(|f| faults(node, f).0) {
-        if matches!(fault.kind, FormatErrorKind::Directory(_)) && fault.at.is_some() {
+        if matches!(fault.kind, FormatErrorKind::Directory(_)) && fault.rejected_text.is_some() {
             on = on.or(releases);
         }
     }
@@ -26,7 +26,7 @@ pub(crate) fn faults<'n>(
     let (dirs, metas) = directories(node);
     let setting = |key: &str| match node.settings.get(key) {
         Some(setting) => setting.value.known().map_or(StorageToolSetting::Unknown, StorageToolSetting::Known),
-        None if node.incomplete.is_some() => StorageToolSetting::Unknown,
+        None if node.settings_gap.is_some() => StorageToolSetting::Unknown,
         None => StorageToolSetting::Unset,
     };
     let server = StorageToolInput {
@@ -38,7 +38,7 @@ pub(crate) fn faults<'n>(
         log_dirs: log_dirs(node).len(),
         directories: dirs,
     };
-    (storage_tool::faults(&format.words, &server, node.versions), metas)
+    (storage_tool::format_errors(&format.words, &server, node.versions), metas)
 }
 
 /// Host and port of the first controller listener, as the tool finds them: from the advertised listeners, else from `listeners`.
@@ -54,7 +54,7 @@ fn controller_listener(node: &Node) -> Option<(&str, &str)> {
 /// The known elements of `log.dirs`.
 pub(crate) fn log_dirs(node: &Node) -> Vec<&str> {
     let setting = node.settings.log_dirs();
-    setting.into_iter().flat_map(|s| list::filled(s.value.slice())).filter_map(|e| e.known()).collect()
+    setting.into_iter().flat_map(|s| list::non_empty_elements(s.value.slice())).filter_map(|e| e.known()).collect()
 }
 
 /// The log directories, and the `meta.properties` found for some of them.
@@ -66,14 +66,14 @@ fn directories(node: &Node) -> (Vec<LogDirectory<'_>>, Vec<&MetaProperties>) {
     paths.dedup();
 
     let (mut directories, mut metas) = (Vec::new(), Vec::new());
-    let only = paths.len() == 1 && node.metas.len() == 1;
+    let only = paths.len() == 1 && node.meta_properties.len() == 1;
     for dir in &paths {
-        let mut meta = node.metas.iter().find(|m| only || may_be(&m.folder, dir));
+        let mut meta = node.meta_properties.iter().find(|m| only || may_be(&m.folder, dir));
         let has_unique_name =
             paths.iter().filter(|p| path::file_name(p) == path::file_name(dir)).count() == 1;
         if meta.is_none() && has_unique_name {
             let name = path::file_name(dir.trim_end_matches('/'));
-            meta = node.metas.iter().find(|m| path::file_name(&m.folder) == name);
+            meta = node.meta_properties.iter().find(|m| path::file_name(&m.folder) == name);
         }
         metas.extend(meta);
 

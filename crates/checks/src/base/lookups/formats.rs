@@ -9,7 +9,7 @@ const ASSUMPTION: &str =
 /// Makes one warning of the findings that rest on the same assumed command. All findings about [`Node::likely_formats`] must pass
 /// through here.
 pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
-    let is_assumed = |at: &NodeRef| model.node(*at).is_some_and(|node| node.scripted.format.is_some());
+    let is_assumed = |at: &NodeRef| model.node(*at).is_some_and(|node| node.machine_setup.format.is_some());
     let (assumed, mut all): (Sink, Sink) =
         found.into_iter().partition(|finding| finding.nodes.iter().any(is_assumed));
 
@@ -22,6 +22,6 @@ pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
 
 /// Does a condition that the files do not answer decide whether the node is formatted as a first voter?
 pub(crate) fn has_open_choice(node: &Node) -> bool {
-    let (first, others): (Vec<_>, Vec<_>) = node.formats.iter().partition(|format| format.makes_voters());
+    let (first, others): (Vec<_>, Vec<_>) = node.format_calls.iter().partition(|format| format.names_initial_voters());
     !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
 }

@@ -29,7 +29,7 @@ pub(crate) fn deciding<'s>(test: &CommandWords, script: &'s Script) -> Option<&'
     let inverts =
         |option: &str| option.starts_with('-') && !option.starts_with("--") && option.contains(['v', 'c']);
     let commands: Vec<&Command> =
-        script.commands.iter().filter(|c| !c.delegates && !is(c, "unset")).collect();
+        script.commands.iter().filter(|c| !c.only_starts_commands && !is(c, "unset")).collect();
     match (text.matches('|').count(), commands.as_slice()) {
         // `nc -z localhost 9092 && echo ok`
         (0, [first, ..]) => Some(first),
@@ -48,7 +48,7 @@ pub(crate) fn deciding<'s>(test: &CommandWords, script: &'s Script) -> Option<&'
 /// The only command of a check. `|| exit 1` changes nothing.
 pub(crate) fn only(script: &Script) -> Option<&Command> {
     let counts = |c: &&Command| {
-        !c.delegates && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
+        !c.only_starts_commands && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
     };
     let mut commands = script.commands.iter().filter(counts);
     let first = commands.next()?;

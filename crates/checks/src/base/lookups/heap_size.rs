@@ -8,20 +8,20 @@ pub(crate) const MEBIBYTE: u64 = 1 << 20;
 /// The maximum heap of the broker, and where it is set.
 pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
     let is_plain = node.image.facts.java.has_usual_heap;
-    if node.entry.as_ref().is_some_and(|e| !is_plain || !e.pristine) {
+    if node.entrypoint.as_ref().is_some_and(|e| !is_plain || !e.is_unmodified) {
         return None;
     }
     if let Some((_, value)) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, v)| !v.as_str().trim().is_empty())
     {
         return Some((heap(value.known()?)?, Some(value)));
     }
-    let entry = node.entry.as_ref()?;
+    let entry = node.entrypoint.as_ref()?;
     let others =
         ["KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "EXTRA_ARGS"];
     let may_set =
         |name: &&str| node.variable(name).is_some_and(|(_, v)| v.known().is_none_or(|v| v.contains("-X")));
     let is_set =
-        !entry.complete || others.iter().any(may_set) || entry.rest.iter().any(|v| v.name.known().is_none());
+        !entry.has_all_variables || others.iter().any(may_set) || entry.unused_variables.iter().any(|v| v.name.known().is_none());
     (!is_set).then_some((1024 * MEBIBYTE, None))
 }
 

@@ -121,7 +121,7 @@ pub(crate) fn actual(node: &Node, key: &str) -> Option<String> {
         "log.retention.ms" => {
             // The smallest unit that is set wins.
             let ms = |key: &str, unit: i64| node.lookup(key).known()?.parse::<i64>().ok()?.checked_mul(unit);
-            let (units, _) = synonyms::of(key)?;
+            let (units, _) = synonyms::group_of(key)?;
             Some(units.iter().find_map(|(key, unit)| ms(key, *unit))?.to_string())
         }
         "inter.broker.listener.name" => Some(node.inter_broker()?.name().to_owned()),
@@ -139,6 +139,6 @@ pub(crate) fn is_unused(node: &Node, key: &str) -> bool {
     };
     let lacks_it = |name: &str| node.protocol_of(name).is_some_and(|protocol| !protocol.contains(part));
     node.listeners()
-        .is_some_and(|(_, all)| !all.incomplete && all.iter().all(|listener| lacks_it(listener.name)))
+        .is_some_and(|(_, all)| !all.may_have_more && all.iter().all(|listener| lacks_it(listener.name)))
         && node.controller_names().is_none_or(|(_, names)| names.iter().all(|name| lacks_it(name.as_str())))
 }

@@ -23,8 +23,8 @@ pub(crate) fn variables(node: &Node) -> impl Iterator<Item = (&Text, &Text)> {
 /// The variables with options for the Java machine, if all of them are known: those of a container, or of the unit that starts the node.
 pub(crate) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
     let node = cx.node;
-    if let Some(entry) = &node.entry {
-        let is_known = entry.complete && entry.pristine;
+    if let Some(entry) = &node.entrypoint {
+        let is_known = entry.has_all_variables && entry.is_unmodified;
         return is_known.then(|| variables(node).map(|(_, value)| value.clone()).collect());
     }
     let [start] = node.starts.as_slice() else { return None };

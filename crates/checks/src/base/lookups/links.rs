@@ -35,7 +35,7 @@ pub(crate) fn clusters_at(
     let nodes = |host: String| match model.resolve_from(from, &host) {
         ResolvedHost::Node(node) => vec![node],
         ResolvedHost::Outside(host) => {
-            let claimed = model.claimed(&host).iter().filter_map(|n| model.node(*n));
+            let claimed = model.nodes_claiming(&host).iter().filter_map(|n| model.node(*n));
             let mut found: Vec<&Node> =
                 claimed.filter(|node| host.contains(['.', ':']) || is_near(node)).collect();
             // Of those above it, the nearest one hides the others.
@@ -72,7 +72,7 @@ pub(crate) fn mirrors(
     let mut found: HashMap<ClusterRef, Vec<&Neighbour>> = HashMap::default();
     for mirror in model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name) {
         let clusters: HashSet<ClusterRef> =
-            mirror.links().flat_map(|link| clusters_at(model, mirror, &link, &cluster_of)).collect();
+            mirror.connections().flat_map(|link| clusters_at(model, mirror, &link, &cluster_of)).collect();
         clusters.into_iter().for_each(|cluster| found.entry(cluster).or_default().push(mirror));
     }
     found

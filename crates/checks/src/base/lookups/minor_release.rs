@@ -27,7 +27,7 @@ impl MinorRelease {
             return Some(MinorRelease::new(newer.major, newer.minor));
         }
         let (major, minor, _) = node.versions.oldest()?.parts();
-        node.versions.within(VersionSet::minor(major, minor)).then_some(MinorRelease { major, minor })
+        node.versions.is_subset_of(VersionSet::minor(major, minor)).then_some(MinorRelease { major, minor })
     }
 }
 

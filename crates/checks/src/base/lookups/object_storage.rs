@@ -19,7 +19,7 @@ fn runs_automq(cx: &Context<'_>, node: &Node) -> bool {
         // Its own configuration files turn the switch on.
         Some(image) if ImageReference::parse(image.as_str()).name.starts_with("automq") => !says("false"),
         // Kafka ignores the key.
-        Some(_) if node.image_known && node.built.is_none() => false,
+        Some(_) if node.is_image_known && node.built.is_none() => false,
         _ => says("true"),
     }
 }

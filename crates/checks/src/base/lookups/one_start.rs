@@ -47,7 +47,7 @@ fn is_started_in_parts(cx: &OneCluster<'_>, project: DeploymentRef) -> bool {
 fn names_several_hosts(cx: &OneCluster<'_>) -> bool {
     let mut hosts = HashSet::default();
     for link in &cx.links.listed {
-        let host = link.asked.address.host;
+        let host = link.address.address.host;
         let is_container =
             |name| matches!(cx.model.resolve(link.from, name), ResolvedHost::Own | ResolvedHost::Node(_));
         if !host.known().is_some_and(is_container) {

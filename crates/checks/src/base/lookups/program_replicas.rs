@@ -13,7 +13,7 @@ pub(crate) fn factor<'n>(
     let is_created = match topic.created {
         TopicCreationTime::Always | TopicCreationTime::Capped => true,
         TopicCreationTime::With(key) => {
-            neighbour.get(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
+            neighbour.non_blank_setting(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
         }
         TopicCreationTime::AtSource => is_source(cx, neighbour),
         TopicCreationTime::AtTarget => is_target(cx, neighbour),
@@ -32,7 +32,7 @@ pub(crate) fn factor<'n>(
     if !is_created || neighbour.settings.iter().any(is_own) {
         return None;
     }
-    if let Some(setting) = neighbour.get(topic.key) {
+    if let Some(setting) = neighbour.non_blank_setting(topic.key) {
         return Some((setting.value.number()?, Some(setting)));
     }
 
@@ -56,8 +56,8 @@ pub(crate) fn is_target(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
 fn mirrors(cx: &OneCluster<'_>, neighbour: &Neighbour, is_part: impl Fn(&str, &str) -> bool) -> bool {
     let flows = neighbour.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
     let flows: Vec<&str> = flows.filter_map(|s| s.key().strip_suffix(".enabled")).collect();
-    neighbour.links().filter(|link| leads_to(cx, neighbour, link)).any(|link| {
-        let alias = link.base.trim_end_matches('.');
+    neighbour.connections().filter(|link| leads_to(cx, neighbour, link)).any(|link| {
+        let alias = link.key_prefix.trim_end_matches('.');
         flows.iter().any(|flow| is_part(flow, alias))
     })
 }

@@ -7,7 +7,7 @@ pub(crate) fn value<'n>(
     neighbour: &'n Neighbour,
     (key, default): (&str, Option<&'n str>),
 ) -> Option<&'n str> {
-    match neighbour.get(key) {
+    match neighbour.non_blank_setting(key) {
         Some(setting) => setting.value.known().map(str::trim),
         None if neighbour.is_complete => default,
         None => None,

@@ -28,7 +28,7 @@ impl<'m> NodeProjects<'m> {
 
 /// Is the whole cluster in one project, so that a name without dots must be defined there?
 pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    cluster.complete && cx.model.is_in_one_project(cluster)
+    cluster.is_complete && cx.model.is_in_one_project(cluster)
 }
 
 /// Whether a variable such as `REGISTRY` only reaches a container because the project's `.env` is also its `env_file`.

@@ -37,12 +37,12 @@ pub(crate) fn difference(
     mechanism: &str,
     password: Option<&str>,
 ) -> Option<(Span, ScramUserDifference)> {
-    let password = password.filter(|p| !p.contains('$') && !placeholder::is_in(p));
+    let password = password.filter(|p| !p.contains('$') && !placeholder::has_placeholder(p));
     let fitting = || creating(cx, user).filter(|u| may_be(&u.mechanism, mechanism));
     if fitting().any(|u| password.is_none_or(|password| may_be(&u.password, password))) {
         return None;
     }
-    let is_here = |u: &&ScramUser| u.name.is_some() && !u.password.as_deref().is_some_and(placeholder::is_in);
+    let is_here = |u: &&ScramUser| u.name.is_some() && !u.password.as_deref().is_some_and(placeholder::has_placeholder);
     match fitting().next() {
         Some(_) => Some((fitting().find(is_here)?.span, ScramUserDifference::Password)),
         None => Some((creating(cx, user).find(is_here)?.span, ScramUserDifference::Mechanism)),

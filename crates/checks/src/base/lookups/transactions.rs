@@ -2,13 +2,13 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::KSQLDB;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::ClientFeature;
 
 /// The place at which a program asks for them.
 pub(crate) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     let asks = |setting: &&Setting| {
-        let key = bare(setting.key());
+        let key = relaxed_name(setting.key());
         let value = setting.value.as_str().trim();
         match () {
             () if key.ends_with("transactionalid") || key.ends_with("transactionidprefix") => {
@@ -23,7 +23,7 @@ pub(crate) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     let neighbours = cx.neighbours();
     // ksqlDB writes its command topic in transactions.
     let ksqldb = neighbours.clone().find(|n| n.program.name == KSQLDB);
-    let ksqldb = ksqldb.and_then(|n| n.links().next()).map(|link| link.servers);
+    let ksqldb = ksqldb.and_then(|n| n.connections().next()).map(|link| link.servers);
     let setting =
         settings.chain(neighbours.map(|n| &n.settings)).flat_map(|all| all.iter()).find(asks).or(ksqldb);
     setting

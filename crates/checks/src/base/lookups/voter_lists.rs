@@ -83,12 +83,12 @@ pub(crate) fn is_listed_as_controller(model: &Model, node: &Node) -> bool {
     let is_own = |entry: &ControllerAddress<'_>| match model.resolve(node, &entry.host) {
         ResolvedHost::Own => true,
         ResolvedHost::Outside(host) => {
-            model.claims(node, &host) || entry.id.is_some() && model.claimed(&host).is_empty()
+            model.claims(node, &host) || entry.id.is_some() && model.nodes_claiming(&host).is_empty()
         }
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
     let is_at_port = |entry: &ControllerAddress<'_>| {
-        let inner = if let HostPortTarget::To(_, target) = model.through(node, entry.port) {
+        let inner = if let HostPortTarget::To(_, target) = model.host_port_target(node, entry.port) {
             target
         } else {
             entry.port

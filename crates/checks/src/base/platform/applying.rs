@@ -84,7 +84,7 @@ impl StaticUpdate<'_> {
 
     /// Source: the handlers of its roles `kafka_broker` and `kafka_controller`.
     fn with_cp_ansible(&self) -> ApplyEffect {
-        if self.new.handling.is_on_hold {
+        if self.new.deploy_effects.is_on_hold {
             return ApplyEffect::Ignores(NotAppliedReason::SkipsRestarts);
         }
         ApplyEffect::Recreates
@@ -120,7 +120,7 @@ impl StaticUpdate<'_> {
             return false;
         }
 
-        let is_dynamic = versions.within(VersionSet::from_bits(catalog::dynamic_in(key)));
+        let is_dynamic = versions.is_subset_of(VersionSet::from_bits(catalog::dynamic_in(key)));
         if self.new.is_controller() && !self.new.is_broker() {
             return !strimzi::concerns_controllers(key)
                 || (is_dynamic && self.strimzi_reconfigures_controllers());
@@ -131,7 +131,7 @@ impl StaticUpdate<'_> {
     /// It does from 0.49 on, which also brought Kafka 4.1.1 and the API v1.
     fn strimzi_reconfigures_controllers(&self) -> bool {
         let Some(cluster) = self.model.strimzi_cluster(self.new) else { return false };
-        self.new.versions.within(VersionSet::since((4, 1, 1)))
+        self.new.versions.is_subset_of(VersionSet::since((4, 1, 1)))
             || cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1")
             || cluster.operator.as_ref().is_some_and(|release| {
                 MinorRelease::parse(release.as_str()) >= Some(MinorRelease::new(0, 49))
@@ -141,7 +141,7 @@ impl StaticUpdate<'_> {
     /// Source: `kraft/dynamic-quorum/README.md` in confluentinc/confluent-kubernetes-examples.
     fn with_confluents_operator(&self) -> ApplyEffect {
         const SERVERS: &str = "controller.quorum.bootstrap.servers";
-        let release = self.new.handling.operator_release.as_deref();
+        let release = self.new.deploy_effects.operator_release.as_deref();
         let lists = self.old.settings.get(SERVERS).zip(self.new.settings.get(SERVERS));
         let grows = lists.is_some_and(|(old, new)| new.value.as_str().starts_with(old.value.as_str()));
 

@@ -5,7 +5,7 @@ use kraftlint_model::BitnamiRelease;
 
 /// The release whose values make `node`.
 pub(crate) fn release_of<'m>(model: &'m Model, node: &Node) -> Option<&'m BitnamiRelease> {
-    let maker = model.deployment_of(node.process)?.maker()?;
+    let maker = model.deployment_of(node.process)?.generator_name()?;
     model.bitnami_releases.iter().find(|release| release.folder.as_deref() == Some(maker))
 }
 

@@ -13,7 +13,7 @@ use kraftlint_reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
 pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {
-    if let Some(member) = &node.member {
+    if let Some(member) = &node.operator_member {
         return member.keeps_data;
     }
     let dirs = model.data_dirs(node);
@@ -22,7 +22,7 @@ pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {
 
 /// Does the node certainly lose a directory when it gets a change?
 pub(crate) fn is_erased_by_restart(model: &Model, node: &Node) -> bool {
-    if let Some(member) = &node.member {
+    if let Some(member) = &node.operator_member {
         let mut pools = model.strimzi_cluster(node).into_iter().flat_map(|cluster| &cluster.pools);
         let own = pools.find(|pool| pool.name.as_str() == member.pool);
         return own.is_some_and(|pool| pool.ephemeral.is_some() && !pool.has_claims && !pool.is_patched);
@@ -35,7 +35,7 @@ pub(crate) fn is_erased_by_restart(model: &Model, node: &Node) -> bool {
 /// Compose only passes an unnamed volume on to the same service, and only if no mount takes its place.
 pub(crate) fn leaves_container_data(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     let dirs = after.data_dirs(new);
-    if old.member.is_some() || dirs.is_empty() {
+    if old.operator_member.is_some() || dirs.is_empty() {
         return false;
     }
 
@@ -45,7 +45,7 @@ pub(crate) fn leaves_container_data(before: &Model, old: &Node, after: &Model, n
     }
 
     let is_renamed = compose_name(before, old) != compose_name(after, new);
-    let may_stay = |was: &DataDir<'_>| dirs.iter().any(|is| is.path == was.path && !is.may_last());
+    let may_stay = |was: &DataDir<'_>| dirs.iter().any(|is| is.path == was.path && !is.may_be_persistent());
     dirs_in_container(before, old).iter().any(|was| is_renamed || !may_stay(was))
 }
 
@@ -54,7 +54,7 @@ fn uses_image_volume(model: &Model, node: &Node) -> bool {
     model
         .data_dirs(node)
         .iter()
-        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), DirectoryBacking::Image))
+        .any(|dir| dir.is_persistent() && matches!(node.backing_of(process, dir.path), DirectoryBacking::Image))
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
@@ -66,7 +66,7 @@ fn dirs_in_container<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
     }
 
     let mut dirs = model.data_dirs(node);
-    dirs.retain(|dir| dir.disk == Disk::Temporary && !dir.may_last());
+    dirs.retain(|dir| dir.disk == Disk::Temporary && !dir.may_be_persistent());
     dirs.retain(
         |dir| if node.is_controller() { dir.has_metadata || node.is_broker() } else { dir.has_partitions },
     );
@@ -82,11 +82,11 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
         ConfigForm::DockerRun => true,
         _ => model.is_in_swarm(node),
     };
-    match node.keeper(process, dir.path) {
+    match node.backing_of(process, dir.path) {
         DirectoryBacking::Anonymous | DirectoryBacking::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
         DirectoryBacking::Container => {
-            loses_unnamed_volumes || node.image_known && node.image.facts.is_kafka()
+            loses_unnamed_volumes || node.is_image_known && node.image.facts.is_kafka()
         }
         DirectoryBacking::Named | DirectoryBacking::Other => {
             dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs)

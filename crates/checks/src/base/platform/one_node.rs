@@ -5,7 +5,7 @@ use crate::base::wording::config_form::ConfigForm;
 
 /// Can it be changed and stopped by itself? The pods of a workload or an operator only do that together.
 pub(crate) fn stands_alone(model: &Model, node: &Node) -> bool {
-    node.member.is_none() && model.siblings(node).len() == 1
+    node.operator_member.is_none() && model.siblings(node).len() == 1
 }
 
 /// Does a command of Docker stop and start it?

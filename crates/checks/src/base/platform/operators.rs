@@ -8,17 +8,17 @@ use kraftlint_reading::state::ClusterState;
 
 /// Does the node get an image although its files name none?
 pub(crate) fn operator_chooses_image(node: &Node) -> bool {
-    node.member.is_some()
+    node.operator_member.is_some()
 }
 
 /// Does an operator write the node's voters or bootstrap servers?
 pub(crate) fn operator_sets_quorum(node: &Node) -> bool {
-    node.member.is_some()
+    node.operator_member.is_some()
 }
 
 /// What people call the operator that writes them.
 pub(crate) fn manager_of_quorum(node: &Node) -> Option<&'static str> {
-    Some(match node.member.as_ref().filter(|_| node.is_kraft())?.operator {
+    Some(match node.operator_member.as_ref().filter(|_| node.is_kraft())?.operator {
         Operator::Strimzi => "Strimzi",
         Operator::Confluent => "Confluent's operator",
     })
@@ -26,7 +26,7 @@ pub(crate) fn manager_of_quorum(node: &Node) -> Option<&'static str> {
 
 /// Does an operator give a new pod the claims that the old one had?
 pub(crate) fn operator_keeps_claims(node: &Node) -> bool {
-    node.member.as_ref().is_some_and(|member| member.keeps_data)
+    node.operator_member.as_ref().is_some_and(|member| member.keeps_data)
 }
 
 /// The id of a broker from the same pool, which advertises the name of its pod. The nodes of a pool have the
@@ -47,7 +47,7 @@ pub(crate) fn id_in_pool(state: &ClusterState, node: &Node) -> Option<i32> {
 /// resource has. Kafka 4.1 needs 0.48.
 pub(crate) fn operator_updates(node: &Node, key: &str) -> bool {
     of_strimzi(node).is_some()
-        && (node.settings.get(key).is_some() || node.versions.within(VersionSet::since((4, 1, 0))))
+        && (node.settings.get(key).is_some() || node.versions.is_subset_of(VersionSet::since((4, 1, 0))))
 }
 
 /// The name and the namespace of the `Kafka` resource from which Strimzi makes the node.
@@ -57,5 +57,5 @@ pub(crate) fn names_of_resource(model: &Model, node: &Node) -> Vec<String> {
 }
 
 fn of_strimzi(node: &Node) -> Option<&OperatorMember> {
-    node.member.as_deref().filter(|member| member.operator == Operator::Strimzi)
+    node.operator_member.as_deref().filter(|member| member.operator == Operator::Strimzi)
 }

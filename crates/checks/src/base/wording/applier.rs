@@ -59,5 +59,5 @@ fn kustomizations<'m>(model: &'m Model, sources: &Sources, node: &Node) -> Vec<&
     };
 
     let targets = model.placement_of(node).into_iter().flat_map(|placed| &placed.targets);
-    distinct(targets.map(|target| target.by.path.as_str()).filter(has_one))
+    distinct(targets.map(|target| target.applier.path.as_str()).filter(has_one))
 }

@@ -50,7 +50,7 @@ pub(super) fn in_revision(
         ConfigForm::DockerRun | ConfigForm::Workflow => with_docker(model, node, step),
         ConfigForm::Host => on_hosts(node, step),
         ConfigForm::CpAnsible if !matches!(step, ApplyStep::AllAtOnce | ApplyStep::StopNode) => {
-            with_cp_ansible(&["controller", "broker"], node.handling.is_on_hold)
+            with_cp_ansible(&["controller", "broker"], node.deploy_effects.is_on_hold)
         }
         ConfigForm::Ansible | ConfigForm::CpAnsible => with_ansible(node, step),
         ConfigForm::BitnamiValues | ConfigForm::Manifests | ConfigForm::Overlay | ConfigForm::Chart => {

@@ -36,7 +36,7 @@ impl ConfigForm {
 
     /// The same for a node of any revision.
     pub(crate) fn in_revision(model: &Model, node: &Node) -> ConfigForm {
-        if let Some(member) = &node.member {
+        if let Some(member) = &node.operator_member {
             return match member.operator {
                 Operator::Strimzi => ConfigForm::Strimzi,
                 Operator::Confluent => ConfigForm::ConfluentOperator,

@@ -135,7 +135,7 @@ const CONFLUENT: OperatorWording = OperatorWording {
 
 /// The words of the operator that runs `node`, if one does.
 pub(crate) fn of_operator(node: &Node) -> Option<&'static OperatorWording> {
-    Some(match node.member.as_ref()?.operator {
+    Some(match node.operator_member.as_ref()?.operator {
         Operator::Strimzi => &STRIMZI,
         Operator::Confluent => &CONFLUENT,
     })

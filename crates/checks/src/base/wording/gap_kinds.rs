@@ -30,8 +30,8 @@ pub(crate) fn at(cx: &Context<'_>, place: Span, kind: GapKind) -> GapKind {
 
 /// The kind of gap for a setting with a hole.
 pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> GapKind {
-    if node.is_finished && node.member.is_none() {
-        let is_saved = cx.model.finished.files.contains(&setting.value.file());
+    if node.is_completed_by_snapshot && node.operator_member.is_none() {
+        let is_saved = cx.model.snapshots.files.contains(&setting.value.file());
         return if is_saved { GapKind::PlaceholderInSavedFile } else { GapKind::PlaceholderAboveSavedFile };
     }
     if let Some(variables) = only_variables(cx, node, &setting.value) {
@@ -52,7 +52,7 @@ fn release_without_version<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Bitn
     let file = cx.sources.origin(node.anchor).file;
     let mut releases = cx.model.bitnami_releases.iter();
     releases
-        .find(|release| release.lack == Some(MissingReleaseInput::Version) && release.files.contains(&file))
+        .find(|release| release.missing_input == Some(MissingReleaseInput::Version) && release.files.contains(&file))
 }
 
 /// The kind of gap for a node that may have more settings than the files show.
@@ -60,14 +60,14 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
     if lacks_image(cx, node) && ConfigForm::of(cx, node) == ConfigForm::Compose {
         return GapKind::MissingBaseFile;
     }
-    if node.unknown_image.is_some() && node.incomplete.is_none() {
+    if node.unknown_image.is_some() && node.settings_gap.is_none() {
         return image(cx, node);
     }
     if let Some(mount) = missing_mount(cx, node) {
         return of_gap(&mount);
     }
 
-    let own = match &node.incomplete {
+    let own = match &node.settings_gap {
         // A script creates that file, or it is outside the folder.
         Some(InputGap { cause: GapCause::MissingMount(_), .. }) => GapKind::SettingsElsewhere,
         Some(gap) => of_gap(gap),
@@ -151,19 +151,19 @@ pub(crate) fn missing_file(file: &str) -> GapKind {
 
 /// The kind for a release of Bitnami's chart without an exact version.
 pub(crate) fn chart_version(cx: &Context<'_>, release: &BitnamiRelease) -> GapKind {
-    let kind = if release.is_by_hand { GapKind::UnknownChartVersion } else { GapKind::UnpinnedChart };
+    let kind = if release.is_installed_by_hand { GapKind::UnknownChartVersion } else { GapKind::UnpinnedChart };
     at(cx, release.place, kind)
 }
 
 /// Returns the gap of a node that starts with a mounted script or property file that does not exist.
 pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<InputGap> {
     let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
-    let of_settings = node.incomplete.as_ref().filter(|gap| matches!(gap.cause, GapCause::MissingMount(_)));
+    let of_settings = node.settings_gap.as_ref().filter(|gap| matches!(gap.cause, GapCause::MissingMount(_)));
     for mount in &process.mounts {
         let Some(source) = mount.beside() else { continue };
         let absent = cx.model.paths.absent.get(source);
         // Such a file is only missing here, so a copy from the running node is the way to see it.
-        if absent.is_some_and(|absent| absent.written || absent.is_outside) {
+        if absent.is_some_and(|absent| absent.is_created_by_script || absent.is_outside) {
             continue;
         }
 
@@ -210,7 +210,7 @@ fn of_whole_node(cx: &Context<'_>, node: &Node) -> Option<GapKind> {
     if is_template(cx, node) {
         return Some(GapKind::UnfilledTemplate);
     }
-    if node.member.is_some() && node.owners_gap().is_some() && !has_operator_defaults(cx, node) {
+    if node.operator_member.is_some() && node.gap_unless_installer().is_some() && !has_operator_defaults(cx, node) {
         return Some(GapKind::MadeByOperator);
     }
     let is_open = |own: &Setting| own.origin == SettingOrigin::Override && own.value.known().is_none();
@@ -221,7 +221,7 @@ fn of_whole_node(cx: &Context<'_>, node: &Node) -> Option<GapKind> {
 fn is_template(cx: &Context<'_>, node: &Node) -> bool {
     let name = cx.sources.name(node.anchor.file);
     let has_placeholders =
-        || node.incomplete.as_ref().is_some_and(|gap| gap.cause == GapCause::UnfilledTemplate);
+        || node.settings_gap.as_ref().is_some_and(|gap| gap.cause == GapCause::UnfilledTemplate);
     node.process.is_none()
         && node.host.is_none()
         && (jinja::is_template(name) || name.ends_with(".properties") && has_placeholders())
@@ -269,7 +269,7 @@ pub(crate) fn holes(value: &Text) -> impl Iterator<Item = Span> {
 }
 
 pub(crate) fn is_left_to_operator(node: &Node, key: &str) -> bool {
-    node.member.is_some()
+    node.operator_member.is_some()
         && node.settings.get(key).is_none_or(|setting| setting.origin == SettingOrigin::Image)
 }
 
@@ -284,7 +284,7 @@ pub(crate) fn lacks_only_facts(node: &Node, setting: &Setting) -> bool {
     let is_filled_in = node.host.as_ref().is_some_and(|host| host.place.is_some());
     is_filled_in
         && own.key() == setting.key()
-        && !voters.incomplete
+        && !voters.may_have_more
         && voters.iter().all(|voter| voter.id.is_some() && voter.port().is_some())
 }
 

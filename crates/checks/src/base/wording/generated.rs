@@ -93,7 +93,7 @@ pub(crate) fn choose_quorum(cx: &Context<'_>, node: &Node, kraft_version: u8) ->
     }
 
     let values = values(release_of(cx.model, node)?);
-    let since = bitnami_chart::first_with("kraftVersion");
+    let since = bitnami_chart::first_version_with("kraftVersion");
     Some(format!(
         "Set `kraftVersion: {kraft_version}` in {values}, with version {since} of the chart or later."
     ))
@@ -131,7 +131,7 @@ pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
 
 /// Does an operator or a chart decide this setting? The model then only has a likeness of the real value.
 pub(crate) fn is_only_modelled(cx: &Context<'_>, node: &Node, setting: Option<&Setting>) -> bool {
-    let is_generated = node.member.is_some() || cx.model.is_from_values(node) || !node.never_added.is_empty();
+    let is_generated = node.operator_member.is_some() || cx.model.is_from_values(node) || !node.never_added.is_empty();
     let Some(setting) = setting else { return is_generated };
     (is_generated && setting.origin == SettingOrigin::Image)
         || super::tools::is_made_up(cx.model, node, setting.value.as_str())

@@ -86,7 +86,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// The files do not show who votes in a dynamic quorum.
     fn check_voters(&self) -> Option<String> {
-        let began_alone = |node: &Node| node.formats.iter().any(|format| format.standalone.is_some());
+        let began_alone = |node: &Node| node.format_calls.iter().any(|format| format.standalone.is_some());
         let mut restarts = self
             .steps
             .iter()
@@ -277,18 +277,18 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     fn format_voter(&self, new: &Node) -> Option<String> {
-        if new.formats.iter().any(|format| format.no_initial_controllers.is_some()) {
+        if new.format_calls.iter().any(|format| format.no_initial_controllers.is_some()) {
             return None;
         }
 
         let (model, title) = (self.cluster.model, new.title());
-        if new.formats.iter().any(FormatCall::makes_voters) {
+        if new.format_calls.iter().any(FormatCall::names_initial_voters) {
             return Some(format!(
                 "The quorum exists already, so let the format command of {title} use {WITHOUT_VOTERS}, and \
                  neither --standalone nor --initial-controllers."
             ));
         }
-        if !new.formats.is_empty() || ConfigForm::in_revision(model, new) != ConfigForm::Host {
+        if !new.format_calls.is_empty() || ConfigForm::in_revision(model, new) != ConfigForm::Host {
             return Some(format!(
                 "Only go on if {title} gets formatted with {WITHOUT_VOTERS}, which the files do not show. \
                  Otherwise it may start a quorum of its own."
@@ -308,12 +308,12 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let (RolloutOrder::NodeByNode(special), RolloutAction::Restart) = (self.order, step.action) else {
             return Vec::new();
         };
-        step.latest().filter(|new| special.losing_vote.contains(&new.at) && !self.is_managed(new)).collect()
+        step.latest().filter(|new| special.losing_vote.contains(&new.node_ref) && !self.is_managed(new)).collect()
     }
 
     /// The voter's own format command could give an empty disk the vote of the old one, or a quorum of its own.
     fn format_other_disk(&self, new: &Node) -> Option<String> {
-        let formats_safely = new.formats.iter().any(|format| format.no_initial_controllers.is_some());
+        let formats_safely = new.format_calls.iter().any(|format| format.no_initial_controllers.is_some());
         if formats_safely || bootstrap_servers(new).is_none() || is_erased_by_restart(self.cluster.model, new)
         {
             return None;
@@ -362,7 +362,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     fn check_listed_voters(&self) -> Option<String> {
         let old = self.cluster.earlier().find(|old| old.is_controller())?;
         let new = self.cluster.later().find(|new| new.is_controller())?;
-        if self.is_managed(new) || old.versions.within(VersionSet::before((4, 1, 0))) {
+        if self.is_managed(new) || old.versions.is_subset_of(VersionSet::before((4, 1, 0))) {
             return None;
         }
         if new.voter_ids()?.len() <= old.voter_ids()?.len() {
@@ -376,7 +376,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// These vendors have procedures of their own for voters.
     fn is_managed(&self, new: &Node) -> bool {
-        new.member.is_some() || ConfigForm::in_revision(self.cluster.model, new) == ConfigForm::CpAnsible
+        new.operator_member.is_some() || ConfigForm::in_revision(self.cluster.model, new) == ConfigForm::CpAnsible
     }
 
     /// A broker may report its other directory too late for the election at its start.
@@ -395,7 +395,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let later = self.cluster.model.data_dirs(new);
         let is_gone = |was: &DataDir<'_>| later.iter().all(|is| was.is_same(is) == Some(false));
         !later.is_empty()
-            && self.cluster.before.model.data_dirs(old).iter().any(|was| was.lasts() && is_gone(was))
+            && self.cluster.before.model.data_dirs(old).iter().any(|was| was.is_persistent() && is_gone(was))
     }
 
     fn fill_brokers(&self) -> Option<String> {
@@ -405,7 +405,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             return None;
         }
 
-        if self.cluster.later().any(|new| new.member.is_some() || self.is_confluent_server(new)) {
+        if self.cluster.later().any(|new| new.operator_member.is_some() || self.is_confluent_server(new)) {
             return Some(format!(
                 "{STAYS_EMPTY} Reassign some, unless automatic rebalancing is switched on."
             ));
@@ -491,7 +491,7 @@ pub(super) fn has_format_step(new: &Node) -> bool {
 
 fn joins_by_itself(new: &Node) -> bool {
     let setting = new.lookup("controller.quorum.auto.join.enable").known();
-    new.versions.within(VersionSet::since((4, 2, 0)))
+    new.versions.is_subset_of(VersionSet::since((4, 2, 0)))
         && setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
 }
 
@@ -500,7 +500,7 @@ pub(super) fn tool_sentence(tools: &KafkaTools, lead: &'static str, task: AdminT
 }
 
 pub(super) fn lacks_quorum_tool(cluster: ClusterTransition<'_>) -> bool {
-    cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))))
+    cluster.earlier().any(|old| old.versions.is_subset_of(VersionSet::before((3, 3, 0))))
 }
 
 pub(super) fn list_lags(tools: &KafkaTools, lead: &'static str) -> String {

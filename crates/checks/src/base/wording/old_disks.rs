@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 
 /// Says so if they are deleted when the node's workload is.
 pub(crate) fn deleted_with_workload(model: &Model, node: &Node) -> Option<&'static str> {
-    if let (Some(cluster), Some(member)) = (model.strimzi_cluster(node), &node.member) {
+    if let (Some(cluster), Some(member)) = (model.strimzi_cluster(node), &node.operator_member) {
         let pool = cluster.pools.iter().find(|pool| pool.name.as_str() == member.pool)?;
         let sentence =
             "deleteClaim is true, so deleting the resources also deletes the claims and their data.";
@@ -16,13 +16,13 @@ pub(crate) fn deleted_with_workload(model: &Model, node: &Node) -> Option<&'stat
 
     let sentence =
         "whenDeleted is Delete, so deleting the StatefulSet also deletes the claims and their data.";
-    model.pod(node)?.fixed.as_ref()?.deletes_claims_with_set.then_some(sentence)
+    model.pod(node)?.fixed_spec.as_ref()?.deletes_claims_with_set.then_some(sentence)
 }
 
 /// Says so if they are deleted when the workload gets fewer replicas.
 pub(crate) fn deleted_with_replicas(model: &Model, node: &Node) -> Option<&'static str> {
     let sentence = "whenScaled is Delete, so Kubernetes deletes the claims of these pods and their data.";
-    model.pod(node)?.fixed.as_ref()?.deletes_claims_with_pods.then_some(sentence)
+    model.pod(node)?.fixed_spec.as_ref()?.deletes_claims_with_pods.then_some(sentence)
 }
 
 /// What must come before these nodes are stopped, which means that their workloads are scaled to zero.
@@ -33,7 +33,7 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
 
     let (mut places, mut is_certain) = (BTreeSet::new(), false);
     for node in nodes {
-        let Some(set) = model.pod(node).and_then(|pod| pod.fixed.as_ref()) else { continue };
+        let Some(set) = model.pod(node).and_then(|pod| pod.fixed_spec.as_ref()) else { continue };
         let has_unknown_policy = set.fields.iter().any(|(key, _)| *key == "whenScaled");
         if !set.deletes_claims_with_pods && !has_unknown_policy {
             continue;

@@ -39,7 +39,7 @@ fn old_paths(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>, lead: &str
 
     let mut values = Vec::new();
     if list(&was) != list(&is) {
-        if new.image.facts.log_dirs == LogDirs::Overwritten && new.entry.is_some() {
+        if new.image.facts.log_dirs == LogDirs::Overwritten && new.entrypoint.is_some() {
             return format!("{lead} set {} to {}.", new.log_dirs_setting(), list(&was)).into();
         }
         values.push(("log.dirs", list(&was)));
@@ -85,7 +85,7 @@ fn old_mount(
 
     let (mount, is_compose) = (from.mount?, ConfigForm::of(cx, pair.new) == ConfigForm::Compose);
     let target = mount.path();
-    let is_mounted = matches!(now.disk, Disk::Volume(_)) && from.inside == now.inside;
+    let is_mounted = matches!(now.disk, Disk::Volume(_)) && from.path_on_disk == now.path_on_disk;
     let is_guess = cx.before.model.has_guessed_name(pair.old, from);
     // Ansible's compose files name their volumes in the same way.
     let is_declared = cx.model.project_name(pair.new).is_some();

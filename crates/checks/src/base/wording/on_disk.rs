@@ -126,7 +126,7 @@ pub(super) fn path_as_word(path: &str) -> Option<String> {
 
 impl<'m> Access<'m> {
     fn to(before: &'m Revision, node: &'m Node) -> Option<Access<'m>> {
-        if node.member.is_some() || !node.run_volumes.is_empty() {
+        if node.operator_member.is_some() || !node.run_volumes.is_empty() {
             return None;
         }
         let all = before.model.data_dirs(node);
@@ -137,7 +137,7 @@ impl<'m> Access<'m> {
             return Some(Access { dirs, metadata_dir, container: None });
         };
         if all.iter().any(|dir| {
-            matches!(node.keeper(process, dir.path), DirectoryBacking::Container | DirectoryBacking::Other)
+            matches!(node.backing_of(process, dir.path), DirectoryBacking::Container | DirectoryBacking::Other)
         }) {
             return None;
         }

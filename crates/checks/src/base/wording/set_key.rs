@@ -44,7 +44,7 @@ impl KeySpelling {
         let sample = SampleEntry::of_node(cx, node);
         let notation = match (&sample, of_operator(node)) {
             (Some(sample), _) => sample.notation,
-            (None, _) if node.entry.is_some() => cx.wording(node.process).notation,
+            (None, _) if node.entrypoint.is_some() => cx.wording(node.process).notation,
             (None, Some(operator)) => operator.notation,
             (None, None) => EntryNotation::PROPERTY,
         };

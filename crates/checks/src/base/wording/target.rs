@@ -33,7 +33,7 @@ impl ComposeInvocation {
 /// project. Each has a space before it.
 pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
     // No command is known for it, and one without the variables of the others may move their data.
-    if model.stage_of(node.process).is_some_and(|stage| stage.basis == StartEvidence::Plain) {
+    if model.stage_of(node.process).is_some_and(|stage| stage.evidence == StartEvidence::Plain) {
         return None;
     }
     let project = model.deployment_of(node.process)?;
@@ -91,7 +91,7 @@ pub(super) fn compose_options(
         options.push(("--project-directory", if directory.is_empty() { ".".to_owned() } else { directory }));
     }
     // Compose only finds the `.env` of a home when it starts there.
-    let is_away = folder.is_none() && project.home.is_some();
+    let is_away = folder.is_none() && project.start_folder.is_some();
     if is_away
         || !started.env_files.is_empty()
         || !env_files.iter().all(|name| path::file_name(name) == ".env" && node.host.is_none())
@@ -129,7 +129,7 @@ pub(super) fn workload_argument(model: &Model, node: &Node) -> Option<String> {
 
 /// The name of an object that is deployed with `node`. A guessed name of its release becomes a blank.
 pub(super) fn name_beside(model: &Model, node: &Node, name: &str) -> String {
-    let maker = model.deployment_of(node.process).and_then(Deployment::maker);
+    let maker = model.deployment_of(node.process).and_then(Deployment::generator_name);
     let release = maker.and_then(|maker| model.chart_notes.guessed_releases.get(maker));
     match release.and_then(|release| name.strip_prefix(release)) {
         Some(rest) if rest.is_empty() || rest.starts_with('-') => object_name(&format!("PREFIX{rest}")),
@@ -155,9 +155,9 @@ pub(super) fn namespace<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str>
     {
         return namespace.known();
     }
-    if let Some(namespace) = node.member.as_ref().and_then(|member| member.object.namespace.as_ref()) {
+    if let Some(namespace) = node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref()) {
         return namespace.known();
     }
-    let of_object = || model.pod(node)?.fixed.as_ref()?.object.namespace.as_ref()?.known();
+    let of_object = || model.pod(node)?.fixed_spec.as_ref()?.object.namespace.as_ref()?.known();
     of_object().or_else(|| model.deployment_of(node.process)?.namespace.as_deref())
 }

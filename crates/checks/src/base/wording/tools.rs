@@ -35,7 +35,7 @@ impl KafkaTools {
         NodePair { old, new }: NodePair<'_>,
     ) -> Option<KafkaTools> {
         let endpoint = |model: &Model, node: &Node, one: &AdvertisedListener<'_>| {
-            (one.opened.name.to_owned(), address_of(model, node, one), node.protocol_of(one.opened.name))
+            (one.opened_listener.name.to_owned(), address_of(model, node, one), node.protocol_of(one.opened_listener.name))
         };
         let earlier = Vec::from_iter(old.advertised_listeners().iter().map(|one| endpoint(before, old, one)));
         let is_kept = |one: &AdvertisedListener<'_>| {
@@ -59,12 +59,12 @@ impl KafkaTools {
             cleared: cleared(model, node),
             address: "HOST:PORT".to_owned(),
             protocol: None,
-            operator: node.member.as_ref().map(|member| member.operator),
+            operator: node.operator_member.as_ref().map(|member| member.operator),
         };
 
         if let Some(listener) = listener {
             tools.address = address_of(model, node, &listener);
-            tools.protocol = node.protocol_of(listener.opened.name);
+            tools.protocol = node.protocol_of(listener.opened_listener.name);
         } else if node.is_complete() && node.lookup("listeners").is_unset() {
             "localhost:9092".clone_into(&mut tools.address);
             tools.protocol = node.protocol_of("PLAINTEXT");
@@ -168,17 +168,17 @@ fn best_listener(
     let inter_broker = node.inter_broker();
     let inter_broker = inter_broker.as_ref().map(kraftlint_model::InterBroker::name);
 
-    match node.member.as_ref().map(|member| member.operator) {
+    match node.operator_member.as_ref().map(|member| member.operator) {
         // Only Strimzi's own components have a certificate for that listener.
-        Some(Operator::Strimzi) => listeners.retain(|one| Some(one.opened.name) != inter_broker),
+        Some(Operator::Strimzi) => listeners.retain(|one| Some(one.opened_listener.name) != inter_broker),
         // What the others ask for depends on defaults that are not public.
-        Some(Operator::Confluent) => listeners.retain(|one| one.opened.name == "INTERNAL"),
+        Some(Operator::Confluent) => listeners.retain(|one| one.opened_listener.name == "INTERNAL"),
         None => {}
     }
 
     listeners.into_iter().min_by_key(|one| {
-        let is_inter_broker = Some(one.opened.name) == inter_broker;
-        (!is_reachable_inside(node, one), access(node, one.opened.name), is_inter_broker)
+        let is_inter_broker = Some(one.opened_listener.name) == inter_broker;
+        (!is_reachable_inside(node, one), access(node, one.opened_listener.name), is_inter_broker)
     })
 }
 
@@ -187,16 +187,16 @@ fn best_listener(
 fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>) -> bool {
     let inter_broker = node.inter_broker();
     let inter_broker = inter_broker.as_ref().map(kraftlint_model::InterBroker::name);
-    if Some(one.opened.name) == inter_broker {
+    if Some(one.opened_listener.name) == inter_broker {
         return true;
     }
 
-    let inner = node.advertised_listeners().into_iter().find(|other| Some(other.opened.name) == inter_broker);
+    let inner = node.advertised_listeners().into_iter().find(|other| Some(other.opened_listener.name) == inter_broker);
     let inner_host = inner.and_then(|inner| inner.listener.host());
     let is_for_docker_host = |host: &str| address::is_loopback(host) || host.ends_with(".docker.internal");
     let host = one.listener.host();
 
-    one.listener.port() == one.opened.port()
+    one.listener.port() == one.opened_listener.port()
         && (host == inner_host
             || host.is_some_and(|host| !is_for_docker_host(host))
             || node.process.is_none())
@@ -220,7 +220,7 @@ fn access(node: &Node, listener: &str) -> Access {
 }
 
 fn address_of(model: &Model, node: &Node, one: &AdvertisedListener<'_>) -> String {
-    if let Some(service) = strimzis_service(model, node, &one.opened) {
+    if let Some(service) = strimzis_service(model, node, &one.opened_listener) {
         return service;
     }
 
@@ -233,9 +233,9 @@ fn address_of(model: &Model, node: &Node, one: &AdvertisedListener<'_>) -> Strin
     }
 
     // A certificate is rarely valid for localhost.
-    let is_unencrypted = matches!(node.protocol_of(one.opened.name), Some("PLAINTEXT" | "SASL_PLAINTEXT"));
-    let host = if is_unencrypted && one.opened.host().is_some_and(is_any) { "localhost" } else { "HOST" };
-    match one.opened.port() {
+    let is_unencrypted = matches!(node.protocol_of(one.opened_listener.name), Some("PLAINTEXT" | "SASL_PLAINTEXT"));
+    let host = if is_unencrypted && one.opened_listener.host().is_some_and(is_any) { "localhost" } else { "HOST" };
+    match one.opened_listener.port() {
         Some(port) => format!("{host}:{port}"),
         None => format!("{host}:PORT"),
     }

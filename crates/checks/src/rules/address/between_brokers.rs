@@ -21,13 +21,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let mut in_scripts = Sink::new();
     for link in blocked {
-        let Some((to, port)) = link.to.filter(|to| !reported.contains(&to.at)).zip(link.asked.port()) else {
+        let Some((to, port)) = link.to.filter(|to| !reported.contains(&to.node_ref)).zip(link.address.port()) else {
             continue;
         };
         match link.barrier() {
             Some(LinkBarrier::Firewall(wall)) => {
                 let finding = firewall::before_broker(to, port, wall)
-                    .related_value(link.asked.entry, "other brokers connect here");
+                    .related_value(link.address.entry, "other brokers connect here");
                 if to.host.is_none() { in_scripts.push(finding) } else { out.push(finding) }
             }
             Some(LinkBarrier::NoSharedNetwork) => out.push(without_network(link, to)),
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn without_network(link: &NodeLink<'_>, to: &Node) -> Finding {
-    let (from, host) = (link.from, link.asked.address.host);
+    let (from, host) = (link.from, link.address.address.host);
     let message = format!(
         "{to} advertises {host} to the other brokers, but that name does not resolve on any network of \
              {from}"
@@ -56,7 +56,7 @@ fn without_network(link: &NodeLink<'_>, to: &Node) -> Finding {
         .advise("Put all brokers on a common network.")
         .knows_cause()
         .node(to)
-        .key(link.asked.setting.key())
+        .key(link.address.setting.key())
 }
 
 /// If the nodes reach the controller at the same address, nothing forwards it to the broker.
@@ -66,17 +66,17 @@ fn at_controller(
     to: &Node,
     controller: Listener<'_>,
 ) -> Option<Finding> {
-    let asked = link.asked;
+    let asked = link.address;
     let own = to
         .advertised_listeners()
         .into_iter()
         .find(|own| own.listener.entry.bounds() == asked.entry.bounds())?;
-    let port = own.opened.port().filter(|port| Some(*port) != asked.port())?;
+    let port = own.opened_listener.port().filter(|port| Some(*port) != asked.port())?;
     let is_listed = cx
         .links
         .listed_on(to)
         .iter()
-        .any(|other| (other.asked.host(), other.asked.port()) == (asked.host(), asked.port()));
+        .any(|other| (other.address.host(), other.address.port()) == (asked.host(), asked.port()));
 
     let message = format!(
         "{} advertises {}, but that port belongs to its controller listener",

@@ -25,7 +25,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn asked_by_tools<'m>(cx: &Context<'m>) -> Vec<HealthCheckTarget<'m>> {
     let mut servers = Vec::new();
     for command in cx.model.scripts.iter().flat_map(|script| &script.actions.commands) {
-        if !command.delegates && command.hosts.is_empty() && command.mentions("--bootstrap-controller") {
+        if !command.only_starts_commands && command.hosts.is_empty() && command.mentions("--bootstrap-controller") {
             servers.extend(asked(command).unwrap_or_default());
         }
     }
@@ -71,7 +71,7 @@ fn nameless<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Nameless<'m>> {
     {
         return None;
     }
-    if !is_dynamic(node) && !node.versions.within(VersionSet::between((3, 7, 0), (4, 2, 1))) {
+    if !is_dynamic(node) && !node.versions.is_subset_of(VersionSet::between((3, 7, 0), (4, 2, 1))) {
         return None;
     }
 
@@ -85,7 +85,7 @@ fn nameless<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Nameless<'m>> {
     // Earlier releases advertise 0.0.0.0 as it is, or refuse it.
     let host = listener.host()?;
     let has_none =
-        host.is_empty() || (host == "0.0.0.0" && node.versions.meets(VersionSet::since((3, 9, 1))));
+        host.is_empty() || (host == "0.0.0.0" && node.versions.intersects(VersionSet::since((3, 9, 1))));
     let port = opened.port()?;
     let is_published = instance.ports.iter().any(|published| published.target.covers(port));
     (has_none && is_published).then_some(Nameless { node, listener })
@@ -112,7 +112,7 @@ fn leads_in(
     server: &HealthCheckTarget<'_>,
     Nameless { node, listener }: &Nameless<'_>,
 ) -> bool {
-    let HostPortTarget::To(_, inner) = cx.model.through(node, server.port) else { return false };
+    let HostPortTarget::To(_, inner) = cx.model.host_port_target(node, server.port) else { return false };
     if listener.port() != Some(inner) || !cx.concerns(server.place.span().file, node) {
         return false;
     }
@@ -140,7 +140,7 @@ fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
 /// Older releases refuse a controller listener in `advertised.listeners`, and some images refuse the whole
 /// key on a dedicated controller.
 fn advice(Nameless { node, listener }: &Nameless<'_>) -> String {
-    if !node.is_broker() || !node.versions.within(VersionSet::since((3, 9, 0))) {
+    if !node.is_broker() || !node.versions.is_subset_of(VersionSet::since((3, 9, 0))) {
         return "Give each controller's container a host name that resolves to its machine from outside, and \
              publish this port under the same number.".to_owned();
     }

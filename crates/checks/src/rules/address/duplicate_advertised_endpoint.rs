@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for near in comparable(cx, all, host, *port) {
             rivals.extend(near.iter().filter(|a| near.iter().any(|b| are_rivals(cx, a, b, host, *port))));
         }
-        groups.add(Vec::from_iter(rivals.iter().map(|a| a.node.at)), rivals);
+        groups.add(Vec::from_iter(rivals.iter().map(|a| a.node.node_ref)), rivals);
     }
     for shared in groups.into_values() {
         out.extend(finding(cx, &shared));
@@ -64,7 +64,7 @@ fn comparable<'a, 'm>(
     host: &str,
     port: u16,
 ) -> Vec<&'a [Advertiser<'m>]> {
-    let has_one_port = all.is_sorted_by(|a, b| a.advertised.opened.port() == b.advertised.opened.port());
+    let has_one_port = all.is_sorted_by(|a, b| a.advertised.opened_listener.port() == b.advertised.opened_listener.port());
     if !has_one_port || !address::is_loopback(host) {
         return vec![all];
     }
@@ -77,11 +77,11 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
     // Files with the same id are versions of one node, or KL101 reports them.
     let ids = a.node.id().zip(b.node.id());
     // Pods are different nodes, whichever ids they get.
-    let are_pods = a.node != b.node && a.node.keeps_settings() && cx.model.are_siblings(a.node, b.node);
-    if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.together(a.node, b.node) {
+    let are_pods = a.node != b.node && a.node.has_unchanged_settings() && cx.model.are_siblings(a.node, b.node);
+    if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.run_together(a.node, b.node) {
         return false;
     }
-    let own = |x: &Advertiser<'_>| x.advertised.opened.port();
+    let own = |x: &Advertiser<'_>| x.advertised.opened_listener.port();
     let own_ports = own(a).zip(own(b)).is_some_and(|(a, b)| a != b);
     // With the same port, only one of them can run on a host.
     if !address::is_loopback(host) {
@@ -97,8 +97,8 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
 
 /// Is this the broker that answers at the address?
 fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) -> bool {
-    let own = broker.advertised.opened.port();
-    match cx.model.through(broker.node, port) {
+    let own = broker.advertised.opened_listener.port();
+    match cx.model.host_port_target(broker.node, port) {
         HostPortTarget::To(_, target) => own == Some(target),
         HostPortTarget::Direct => own == Some(port),
         HostPortTarget::No | HostPortTarget::Unknown => {
@@ -157,7 +157,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
 
 /// The pods of one workload have one text, so no address that is written out can be right for all.
 fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: bool) -> Finding {
-    let AdvertisedListener { setting, listener, opened } = &one.advertised;
+    let AdvertisedListener { setting, listener, opened_listener: opened } = &one.advertised;
     let (entry, workload) = (listener.entry, mention(cx.model.workload_name(one.node)));
     let names = cx.process_of(one.node).into_iter().flat_map(|process| process.instance.aliases());
     let own = format!("{}.", kraftlint_reading::source::path::file_name(&one.node.name));

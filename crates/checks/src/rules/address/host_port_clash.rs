@@ -89,7 +89,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         if process.workload().is_template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
             continue;
         }
-        let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.deployment.fragment;
+        let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.deployment.is_fragment;
         let who = Who { node, process: Some(process), name: process.name.as_str(), is_ours };
         match process.networking() {
             Networking::Own | Networking::Flat | Networking::Bridge(_) => {

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
         let quorum = if node.is_controller() { node.controller_listeners() } else { None };
         for listener in quorum.unwrap_or_default().iter().filter(|l| bound(l)) {
-            let Some(peer) = members.elsewhere(cx.model, node).or_else(|| at_other_address(cx, node)) else {
+            let Some(peer) = members.concurrent_node_in_other_stack(cx.model, node).or_else(|| at_other_address(cx, node)) else {
                 continue;
             };
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             } else if let Some(caller) = callers.in_containers(node, listener.name) {
                 let name = caller_of(caller);
                 finding(node, listener, format!("but {name} connects to it from another container"))
-                    .related_value(caller.asked, format!("{name} connects here"))
+                    .related_value(caller.address, format!("{name} connects here"))
                     .help(help)
             } else if let Some(port) = published(cx, node, listener) {
                 finding(node, listener, "but its port is published".to_owned())
@@ -61,8 +61,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     .help("Nothing answers at the advertised address.")
                     .advise(format!("Leave out the host in `listeners`: {unbound}."))
             } else if let Some(link) = link.filter(|link| is_own_name(cx, link)) {
-                finding(node, listener, format!("but advertises {}", link.asked.address.host))
-                    .related_value(link.asked.entry, "advertised to clients")
+                finding(node, listener, format!("but advertises {}", link.address.address.host))
+                    .related_value(link.address.entry, "advertised to clients")
                     .help(help)
             } else {
                 continue;
@@ -79,12 +79,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// In a dynamic quorum: a node that looks for this controller at an address which it does not have itself.
 fn at_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m Node> {
     let is_remote = |link: &&NodeLink<'m>| {
-        link.asked.id.is_none()
+        link.address.id.is_none()
             && link.is_identified
             && link.to == Some(controller)
             && matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
             && link.from.says_where_it_is()
-            && link.asked.host().is_some_and(|host| !cx.model.claims(link.from, &address::lower(host)))
+            && link.address.host().is_some_and(|host| !cx.model.claims(link.from, &address::to_lower_case(host)))
     };
     cx.links.listed.iter().find(is_remote).map(|link| link.from).filter(|peer| *peer != controller)
 }
@@ -99,7 +99,7 @@ fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {
 fn is_own_name(cx: &Context<'_>, link: &NodeLink<'_>) -> bool {
     matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
         && link.from.stack == NetworkStack::Container
-        && link.asked.host().is_some_and(|host| cx.model.resolve(link.from, host) == ResolvedHost::Own)
+        && link.address.host().is_some_and(|host| cx.model.resolve(link.from, host) == ResolvedHost::Own)
 }
 
 /// What a node outside of containers advertises for a listener, if that is the same port at an address of the network.
@@ -125,7 +125,7 @@ fn for_other_machines<'m>(
 
 /// Do other machines reach the node under this name? Then it does not stand for its loopback address.
 fn is_used_by_peers(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
-    cx.links.to_broker(node).is_some_and(|link| link.from != node && link.asked.host() == Some(host))
+    cx.links.to_broker(node).is_some_and(|link| link.from != node && link.address.host() == Some(host))
 }
 
 /// The `ports` entry that publishes a container's listener.

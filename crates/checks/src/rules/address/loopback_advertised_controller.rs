@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
     let peers = PeerIndex::new(cx.model, cx.cluster, |n| n.is_controller() || n.is_broker());
     let mut found: Option<Finding> = None;
-    for node in cx.members().filter(|n| n.is_controller() && n.versions.meets(sends)) {
+    for node in cx.members().filter(|n| n.is_controller() && n.versions.intersects(sends)) {
         let (Some((_, names)), Some((setting, advertised))) = (node.controller_names(), node.advertised())
         else {
             continue;
@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         });
         // One text may stand for several machines or pods.
         let is_several = node.is_for_each_voter() || cx.model.copies(node).is_some_and(|copies| copies > 1);
-        let peer = peers.elsewhere(cx.model, node).or(is_several.then_some(node));
+        let peer = peers.concurrent_node_in_other_stack(cx.model, node).or(is_several.then_some(node));
         let (Some(wrong), is_apart) = (wrong, peer.is_some()) else { continue };
         let is_dynamic = node.voters().is_none_or(|(_, v)| v.is_empty());
         let Some(peer) = peer.or_else(|| with_other_address(cx, node).filter(|_| is_dynamic)) else {
@@ -43,7 +43,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         let list =
             if is_dynamic { "controller.quorum.bootstrap.servers" } else { "controller.quorum.voters" };
-        let is_certain = is_apart && is_dynamic && node.versions.within(sends);
+        let is_certain = is_apart && is_dynamic && node.versions.is_subset_of(sends);
         let message = format!("the controller {} advertises {}, but {other}", node.title(), wrong.host);
         found = Some(
             Finding::at(Code::KL229, wrong.entry, message)
@@ -70,11 +70,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// A node that looks for the `controller` at another host than its own. That proves nothing: one machine may have both names.
 fn with_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m Node> {
     for link in cx.links.listed.iter().filter(|link| link.to == Some(controller)) {
-        let (Some(own), Some(asked)) = (link.from.machine_address(), link.asked.host()) else { continue };
+        let (Some(own), Some(asked)) = (link.from.machine_address(), link.address.host()) else { continue };
         let is_other = !address::stays_on_machine(asked)
             && !own.eq_ignore_ascii_case(asked)
             && !may_be_one_host(own, asked);
-        let is_beside = cx.model.same_stack(link.from, controller) == Some(true)
+        let is_beside = cx.model.share_network_stack(link.from, controller) == Some(true)
             || controller.machine().is_some_and(|machine| link.from.machine() == Some(machine));
         if is_other && !is_beside {
             return Some(link.from);

@@ -9,12 +9,12 @@ pub(super) fn other_listener(
     node: &Node,
     advertised: &AdvertisedListener<'_>,
 ) -> Option<Finding> {
-    let (port, own) = (advertised.listener.port()?, advertised.opened.port()?);
+    let (port, own) = (advertised.listener.port()?, advertised.opened_listener.port()?);
     if port == own || is_for_host(cx, node, port, own) {
         return None;
     }
     let other = on_port(node, port).answer()?.listener;
-    let protocols = node.protocol_of(other.name).zip(node.protocol_of(advertised.opened.name));
+    let protocols = node.protocol_of(other.name).zip(node.protocol_of(advertised.opened_listener.name));
     let why = if node.controller_listeners()?.iter().any(|l| l.name == other.name) {
         "is only for the controller quorum".to_owned()
     } else if let Some((speaks, _)) = protocols.filter(|(a, b)| a != b) {
@@ -43,7 +43,7 @@ pub(super) fn other_node(
     advertised: &AdvertisedListener<'_>,
     other: &Node,
 ) -> Option<Finding> {
-    let (port, own) = (advertised.listener.port()?, advertised.opened.port()?);
+    let (port, own) = (advertised.listener.port()?, advertised.opened_listener.port()?);
     let is_same = |theirs: &AdvertisedListener<'_>| {
         theirs.listener.entry.as_str() == advertised.listener.entry.as_str()
     };
@@ -58,7 +58,7 @@ pub(super) fn other_node(
         _ => return None,
     };
     let (setting, _) = other.listeners()?;
-    let is_apart = cx.model.same_stack(node, other) == Some(false) && cx.model.alone_in_stack(other);
+    let is_apart = cx.model.share_network_stack(node, other) == Some(false) && cx.model.alone_in_stack(other);
     // Several services may have this name, and the host may have it, too.
     let process = cx.model.process(node.process?)?;
     let has_alias = process.instance.aliases().next().is_some();
@@ -79,5 +79,5 @@ pub(super) fn other_node(
 
 /// Does the port lead to the listener for programs on the host, which may know any name?
 fn is_for_host(cx: &Context<'_>, node: &Node, port: u16, own: u16) -> bool {
-    matches!(cx.model.through(node, port), HostPortTarget::To(_, target) if target == own)
+    matches!(cx.model.host_port_target(node, port), HostPortTarget::To(_, target) if target == own)
 }

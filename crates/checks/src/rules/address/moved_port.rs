@@ -11,7 +11,7 @@ pub(super) fn judge<'m>(
     node: &'m Node,
     advertised: &AdvertisedListener<'m>,
 ) -> Option<Finding> {
-    let (listener, own) = (&advertised.listener, advertised.opened.port()?);
+    let (listener, own) = (&advertised.listener, advertised.opened_listener.port()?);
     let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
     if !is_only
         || node.stack != NetworkStack::Container
@@ -35,7 +35,7 @@ pub(super) fn judge<'m>(
         .advise(second_listener(cx, node, listener.name, published, port));
     Some(match callers.on_host(port) {
         Some(caller) => {
-            finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)))
+            finding.related_value(caller.address, format!("{} connects to this port", caller_of(caller)))
         }
         // The host may get there through a proxy.
         None if cx.model.is_forwarded(node, listener.port()?) => finding.severity(Severity::Info),

@@ -13,10 +13,10 @@ pub(super) fn judge<'m>(
 
     let listeners = node.advertised_listeners();
     let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
-    let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
+    let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened_listener.port()?)?)));
     let (inner, entry) = published.next()?;
     let name = inner.host()?;
-    if published.next().is_some() || !process.is_called(name) {
+    if published.next().is_some() || !process.has_host_name(name) {
         return None;
     }
 

@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node: &Node = cx.node;
     let Some(process) = cx.process_of(node) else { return };
     let Networking::Host(mode) = process.networking() else { return };
-    let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.incomplete) else { return };
+    let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.may_have_more) else { return };
     let is_other = |port: u16| !listeners.iter().any(|l| l.port() == Some(port));
     let moved = process
         .instance

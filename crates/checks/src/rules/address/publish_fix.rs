@@ -2,7 +2,7 @@
 
 use crate::base::advice::{new_lines, port_entries};
 use crate::base::prelude::*;
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 
 /// Says how to publish the container's port `target` as `port`. If that `is_for_host` alone, a loopback address stays.
 pub(super) fn how_to_publish(
@@ -13,7 +13,7 @@ pub(super) fn how_to_publish(
 ) -> String {
     let ports = &process.instance.ports;
     // `localhost` does not lead to another address of the host, and other hosts do not reach loopback.
-    let keeps_address = |entry: &&PortMapping| entry.host_ip.is_none() || is_local(entry) == is_for_host;
+    let keeps_address = |entry: &&PortMapping| entry.host_ip.is_none() || is_loopback_only(entry) == is_for_host;
     let on_all_addresses = || format!("{port}:{target}");
 
     if let Some(taken) = ports.iter().find(|entry| entry.publishes(port)) {
@@ -33,9 +33,9 @@ pub(super) fn how_to_publish(
 /// A port for the host alone is on loopback if it was before, or if all others are.
 pub(super) fn new_entry(process: &Process, (port, target): (u16, u16), is_for_host: bool) -> String {
     let ports = &process.instance.ports;
-    let are_all_local = ports.iter().all(is_local);
+    let are_all_local = ports.iter().all(is_loopback_only);
     let similar =
-        ports.iter().find(|entry| is_local(entry) && (are_all_local || entry.target.covers(target)));
+        ports.iter().find(|entry| is_loopback_only(entry) && (are_all_local || entry.target.covers(target)));
     match similar.filter(|_| is_for_host) {
         Some(entry) => port_entries::on_same_address(entry, port, target),
         None => format!("{port}:{target}"),

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::projects::in_one_project;
 use crate::base::prelude::*;
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let meet = meet_inside(cx, cx.cluster);
@@ -52,14 +52,14 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[PortMapping])
     let plain = node.image.facts.opens_only_kafkas_ports;
     if !plain
         || cx.model.stock_image(node).is_none()
-        || node.incomplete.is_some()
+        || node.settings_gap.is_some()
         || !cx.model.alone_in_stack(node)
     {
         return None;
     }
     let (setting, all) = node.listeners()?;
     let unknown = |l: &Listener<'_>| l.port().is_none_or(|p| p == 0);
-    if all.incomplete || all.is_empty() || all.iter().any(|l| unknown(&l) || covers(entry, &l)) {
+    if all.may_have_more || all.is_empty() || all.iter().any(|l| unknown(&l) || covers(entry, &l)) {
         return None;
     }
     let advertised = node
@@ -154,7 +154,7 @@ fn exposed_controller_listener<'m>(
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     // Swarm ignores the address, also in a file that Compose starts as well.
     let is_stack = node.process.is_some_and(|at| cx.model.stack_deploy(at.deployment).is_some());
-    if !node.is_controller() || !is_stack && (is_local(port) || port.host_ip_unknown) {
+    if !node.is_controller() || !is_stack && (is_loopback_only(port) || port.host_ip_unknown) {
         return None;
     }
     node.controller_listeners()?.into_iter().find(|listener| covers(entry, listener))

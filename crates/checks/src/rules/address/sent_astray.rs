@@ -32,7 +32,7 @@ struct Astray<'c, 'm> {
 impl<'c, 'm> CallersByListener<'c, 'm> {
     pub(super) fn new(cx: &'c OneCluster<'m>) -> CallersByListener<'c, 'm> {
         let mut by_listener: HashMap<&str, Vec<&ClientConnection<'_>>> = HashMap::default();
-        for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on)) {
+        for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.follows_advertised_addresses)) {
             if let Some(answer) = connection.answer() {
                 by_listener.entry(answer.listener.name).or_default().push(connection);
             }
@@ -43,7 +43,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
     /// An application outside of containers that asks this port of its own machine.
     pub(super) fn on_host(&self, port: u16) -> Option<&'c ClientConnection<'m>> {
         self.all.iter().find(|caller| {
-            let asked = address::host_port(caller.asked);
+            let asked = address::host_port(caller.address);
             caller.client.is_some_and(|client| client.process.is_none() && client.kind.scope().is_none())
                 && asked.is_some_and(|a| address::is_loopback(a.host.as_str()) && a.port() == Some(port))
         })
@@ -53,7 +53,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
     pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c ClientConnection<'m>> {
         self.by_listener.get(listener)?.iter().copied().find(|caller| {
             let asks_it = caller.answer().is_some_and(|answer| answer.node == node);
-            asks_it && matches!(caller.place, CallerLocation::Container(at) if node.process != Some(at))
+            asks_it && matches!(caller.location, CallerLocation::Container(at) if node.process != Some(at))
         })
     }
 
@@ -69,14 +69,14 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
             other.listener.name != used && broker.protocol_of(other.listener.name) == broker.protocol_of(used)
         });
         others.find_map(|other| {
-            let (host, port, own) = (other.listener.host()?, other.listener.port()?, other.opened.port()?);
-            let fits = match caller.place {
+            let (host, port, own) = (other.listener.host()?, other.listener.port()?, other.opened_listener.port()?);
+            let fits = match caller.location {
                 CallerLocation::Container(at) => {
                     port == own && cx.model.resolve_from(Some(at), host) == ResolvedHost::Node(broker)
                 }
                 CallerLocation::Host => {
                     address::is_loopback(host)
-                        && matches!(cx.model.through(broker, port), HostPortTarget::To(_, target) if target == own)
+                        && matches!(cx.model.host_port_target(broker, port), HostPortTarget::To(_, target) if target == own)
                 }
                 CallerLocation::Elsewhere | CallerLocation::Unknown => false,
             };
@@ -110,7 +110,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
             }
             if first.callers.len() <= MOST_LABELS {
                 let label = format!("{} has the same problem", caller_of(program.caller));
-                first.push_related(program.caller.asked.span(), label);
+                first.push_related(program.caller.address.span(), label);
             }
             first.callers.push(CallingClient::of(program.caller));
         }
@@ -127,8 +127,8 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         // The servers of one list are next to each other, and end up in the same place.
         let mut last = None;
         for caller in self.by_listener.get(advertised.listener.name).into_iter().flatten() {
-            last.take_if(|(place, _)| *place != caller.place);
-            let follow = || (caller.place, caller.onward(cx.model, broker, &advertised.listener));
+            last.take_if(|(place, _)| *place != caller.location);
+            let follow = || (caller.location, caller.advertised_target(cx.model, broker, &advertised.listener));
             let (_, onward) = *last.get_or_insert_with(follow);
             if !matches!(
                 onward,
@@ -160,10 +160,10 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         let (name, told) = (&caller_of(caller), advertised.listener.entry.as_str());
         let address = address::without_scheme(told);
         let host = advertised.listener.host.as_str();
-        let on_host = caller.place != CallerLocation::Elsewhere
-            && !matches!(caller.place, CallerLocation::Container(_));
+        let on_host = caller.location != CallerLocation::Elsewhere
+            && !matches!(caller.location, CallerLocation::Container(_));
         // A connector's file is no program: its worker runs it. A tool runs in the container of a service.
-        let process = match (caller.client, caller.place) {
+        let process = match (caller.client, caller.location) {
             (Some(client), _) => {
                 client.process.and_then(|at| cx.model.process(at)).filter(|s| s.name.span() != client.anchor)
             }
@@ -196,25 +196,25 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         };
 
         let message =
-            format!("{name} connects to {}, but the broker advertises {address}, {end}", caller.asked);
+            format!("{name} connects to {}, but the broker advertises {address}, {end}", caller.address);
         let mut finding = Finding::at(code, advertised.listener.entry, message)
             .label(label)
-            .related_value(caller.asked, format!("the bootstrap address of {name}"))
-            .related_value(advertised.opened.entry, "the listener on that port")
+            .related_value(caller.address, format!("the bootstrap address of {name}"))
+            .related_value(advertised.opened_listener.entry, "the listener on that port")
             .caller(CallingClient::of(caller));
 
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
         let is_far = |other: &&ClientConnection<'_>| {
-            other.place == CallerLocation::Elsewhere || other.client.is_none()
+            other.location == CallerLocation::Elsewhere || other.client.is_none()
         };
         let mut callers = self.by_listener.get(advertised.listener.name).into_iter().flatten();
-        if caller.place == CallerLocation::Elsewhere
+        if caller.location == CallerLocation::Elsewhere
             && !(onward == AdvertisedTarget::UnknownName && callers.all(is_far))
         {
             finding = finding.severity(Severity::Info);
         }
 
-        if let CallerLocation::Container(at) = caller.place
+        if let CallerLocation::Container(at) = caller.location
             && onward == AdvertisedTarget::UnknownName
             && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
@@ -229,21 +229,21 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
             ));
         }
 
-        let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
+        let own = advertised.opened_listener.port().map_or(String::new(), |port| port.to_string());
         if let Some(other) = self.better_address(cx, broker, caller) {
             // The finding stays as long as another of its addresses leads there, and becomes KL226 if the listener is of no use on the host either.
-            let is_published = |port| matches!(cx.model.through(broker, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened.port());
+            let is_published = |port| matches!(cx.model.host_port_target(broker, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened_listener.port());
             let is_enough = !asks_again
                 && (onward != AdvertisedTarget::Itself
                     || advertised.listener.port().is_some_and(is_published));
-            let can_fix = is_enough && !caller.asked.as_str().contains('/');
-            let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
-            finding.to_change = Some(caller.asked.span());
+            let can_fix = is_enough && !caller.address.as_str().contains('/');
+            let fix = if can_fix { Fix::replace(caller.address, &other) } else { None };
+            finding.to_change = Some(caller.address.span());
             let advice = format!("Connect to another listener, such as {other}.");
             return finding.help(ONLY_FIRST).advise(advice).fix_if(fix);
         }
 
-        if let CallerLocation::Container(at) = caller.place
+        if let CallerLocation::Container(at) = caller.location
             && onward == AdvertisedTarget::Itself
             && let Some(service) = cx.model.default_host(broker).and_then(Text::known)
             && cx.model.resolve_from(Some(at), service) == ResolvedHost::Node(broker)
@@ -251,9 +251,9 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         {
             // Each broker needs the same listeners, but has a finding of its own.
             let is_alone = cx.model.nodes_of(at.deployment).filter(|node| node.is_broker()).nth(1).is_none();
-            let is_direct = caller.asked.as_str().ends_with(&format!(":{own}"))
+            let is_direct = caller.address.as_str().ends_with(&format!(":{own}"))
                 && matches!(
-                    cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())),
+                    cx.model.resolve_from(Some(at), address::host_of(caller.address.as_str())),
                     ResolvedHost::Node(_)
                 );
             let then =
@@ -262,20 +262,20 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
             return finding.help(ONLY_FIRST).advise(lines).advise(then).fix_if(fix);
         }
 
-        let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
-        let asks_it = matches!(caller.place, CallerLocation::Container(at)
-            if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == ResolvedHost::Node(broker));
+        let is_shut = advertised.opened_listener.host().is_some_and(address::is_loopback);
+        let asks_it = matches!(caller.location, CallerLocation::Container(at)
+            if cx.model.resolve_from(Some(at), address::host_of(caller.address.as_str())) == ResolvedHost::Node(broker));
         if is_shut && asks_it && onward == AdvertisedTarget::Itself {
             let listener = advertised.listener.name;
             return finding
                 .help("The listener is also bound to loopback, so even the first connection is refused.")
                 .advise(format!(
                     "Use {listener}://:{own} in `listeners`, and advertise {}:{own} for containers.",
-                    address::host_of(caller.asked.as_str())
+                    address::host_of(caller.address.as_str())
                 ));
         }
 
-        finding.help(ONLY_FIRST).advise(match caller.place {
+        finding.help(ONLY_FIRST).advise(match caller.location {
             CallerLocation::Container(_) => format!(
                 "Add a listener that advertises {} with the listener's own port, and point {name} at that \
                  listener.",

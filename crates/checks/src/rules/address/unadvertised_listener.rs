@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let mut seen = HashSet::default();
     for connection in cx.connections().iter() {
-        if connection.call().is_none_or(|call| call.goes_on)
+        if connection.call().is_none_or(|call| call.follows_advertised_addresses)
             && let Some(finding) = asked(connection)
             && seen.insert(connection.caller)
         {
@@ -35,8 +35,8 @@ fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
     }
 
     // Without a value, all listeners are advertised.
-    let is_whole = !advertised.incomplete
-        && advertised.faults.is_empty()
+    let is_whole = !advertised.may_have_more
+        && advertised.invalid_entries.is_empty()
         && !advertised.is_empty()
         && matches!(node.lookup("advertised.listeners"), SettingLookup::Set(_));
     // Kafka refuses to start without the one between brokers.
@@ -60,14 +60,14 @@ fn advertise(node: &Node, advertised: &Setting, entry: &str) -> Advice {
 fn asked(connection: &ClientConnection<'_>) -> Option<Finding> {
     let AnsweringListener { node, listener } = connection.answer()?;
     let (setting, name) = (lacking(node, &listener)?, listener.name);
-    let asked = connection.asked.as_str();
+    let asked = connection.address.as_str();
     let address = address::without_scheme(asked);
     let message = format!(
         "{} connects to the listener {name}, but {} does not advertise it",
         caller_of(connection),
         node.title()
     );
-    let finding = Finding::at(Code::KL247, connection.asked, message)
+    let finding = Finding::at(Code::KL247, connection.address, message)
         .label(format!("leads to {name}"))
         .related_value(listener.entry, "opened here")
         .related_value(setting.place(), format!("{name} is missing here"))

@@ -124,7 +124,7 @@ fn is_virtual_address(model: &Model, node: &Node, process: &Process, host: &str)
 fn is_own_name(process: &Process, host: &str) -> bool {
     let first = host.split('.').next().unwrap_or(host);
     process
-        .names()
+        .host_names()
         .any(|name| name.has_hole() || name.eq_ignore_ascii_case(host) || name.eq_ignore_ascii_case(first))
 }
 

@@ -31,7 +31,7 @@ pub(super) fn roll_out() -> Advice {
 
 /// Stop all nodes, and start them with the change.
 pub(super) fn full_stop(new: &Node) -> Advice {
-    Advice::Apply(new.at, ApplyStep::AllAtOnce)
+    Advice::Apply(new.node_ref, ApplyStep::AllAtOnce)
 }
 
 pub(super) fn remove_voter(tools: &KafkaTools, lead: &'static str) -> Advice {

@@ -25,7 +25,7 @@ struct Others<'m> {
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(survivor) = cx.later().find(|node| node.serves_clients()).or(cx.later().next()) else { return };
-    let successors: HashMap<NodeRef, &Node> = cx.pairs().map(|pair| (pair.old.at, pair.new)).collect();
+    let successors: HashMap<NodeRef, &Node> = cx.pairs().map(|pair| (pair.old.node_ref, pair.new)).collect();
 
     // KL970 reports a workload that is scaled to zero.
     let stopped = cx.later().filter(|new| cx.model.replicas(new) == Some(0));
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     };
 
     for old in cx.earlier().filter(|old| old.serves_clients() && cx.has_data(old)) {
-        let removal = match successors.get(&old.at) {
+        let removal = match successors.get(&old.node_ref) {
             Some(new) if new.is_controller() && !new.is_broker() => role_removed(NodePair { old, new }),
             Some(new) => fewer_copies(cx, NodePair { old, new }),
             None if cx
@@ -114,13 +114,13 @@ fn gone<'m>(
     survivor: &Node,
 ) -> Option<Removal<'m>> {
     let mut pods = cx.before.model.siblings(old);
-    let Some(kept_pod) = pods.iter().find_map(|pod| successors.get(&pod.at)) else {
+    let Some(kept_pod) = pods.iter().find_map(|pod| successors.get(&pod.node_ref)) else {
         return Some(deleted(cx, old, survivor));
     };
 
     // The finding about the first pod that goes names them all.
-    let earlier: HashSet<NodeRef> = cx.earlier().map(|node| node.at).collect();
-    pods.retain(|pod| earlier.contains(&pod.at) && !successors.contains_key(&pod.at));
+    let earlier: HashSet<NodeRef> = cx.earlier().map(|node| node.node_ref).collect();
+    pods.retain(|pod| earlier.contains(&pod.node_ref) && !successors.contains_key(&pod.node_ref));
     if pods.first() != Some(&old) {
         return None;
     }

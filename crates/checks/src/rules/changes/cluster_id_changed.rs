@@ -14,9 +14,9 @@ use kraftlint_model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let repairs = RepairedNodes::of(cx);
-    let pairs = pairs_with_disk(cx).filter(|pair| !repairs.cluster_ids.contains(&pair.new.at));
+    let pairs = pairs_with_disk(cx).filter(|pair| !repairs.cluster_ids.contains(&pair.new.node_ref));
     for finding in once_per_value(pairs, |pair| judge(cx, pair)) {
-        let is_unseen = |at: &NodeRef| cx.model.node(*at).is_some_and(|node| node.metas.is_empty());
+        let is_unseen = |at: &NodeRef| cx.model.node(*at).is_some_and(|node| node.meta_properties.is_empty());
         let has_more_disks = finding.nodes.iter().skip(1).any(is_unseen);
         out.push(if has_more_disks {
             finding.advise("Check the disk of each node whose id changes.")
@@ -35,7 +35,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<Option<St
     let dir = own_disk::kept(cx, pair)?;
     let given = format_id(new, cx.cluster);
     // Kafka ignores `cluster.id` lines, so they only count if the change is meant to make them agree.
-    let read_id = if given.is_none() && cx.before.health.has_any(old.at, &[Code::KL130]) {
+    let read_id = if given.is_none() && cx.before.health.has_any(old.node_ref, &[Code::KL130]) {
         intended_id
     } else {
         disk_id
@@ -61,7 +61,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<Option<St
     let mut finding = with_outcome(finding, certainly_stops)
         .label(format!("was {}", stored.as_deref().unwrap_or("random")))
         .advise(advice(cx, pair, id, on_disk, stored.as_deref()));
-    if cx.before.health.has_any(old.at, &[Code::KL130]) {
+    if cx.before.health.has_any(old.node_ref, &[Code::KL130]) {
         finding = finding.advise("Give that id to the other nodes, too.");
     }
     Some(NodeFinding { was: stored, finding })
@@ -77,12 +77,12 @@ fn fits_disk(new: &Node, id: &str, old_id: &DiskId<'_>) -> bool {
 
 /// Up to 3.6, a format command leaves a formatted directory alone, whatever its id.
 fn comparing_releases(node: &Node) -> VersionSet {
-    node.versions.without(cluster_id::checking_releases())
+    node.versions.without(cluster_id::releases_requiring_uuid())
 }
 
 fn compares_at_each_start(node: &Node, id: &NodeClusterId) -> bool {
     let always_formats = id.source != IdSource::Format
-        || node.formats.iter().any(|format| format.is_final && !format.looks_for_meta);
+        || node.format_calls.iter().any(|format| format.is_final && !format.looks_for_meta);
     always_formats && comparing_releases(node) == node.versions
 }
 

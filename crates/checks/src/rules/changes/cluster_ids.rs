@@ -32,7 +32,7 @@ pub(super) fn disk_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<DiskId
 
 fn as_disk_id<'m>(id: &'m Text, node: &Node) -> Option<DiskId<'m>> {
     let written = id.known()?.trim();
-    let stored = cluster_id::stored(written, node.versions).unwrap_or_else(|| written.to_owned());
+    let stored = cluster_id::stored_form(written, node.versions).unwrap_or_else(|| written.to_owned());
     Some(DiskId::Known { written, stored })
 }
 
@@ -53,7 +53,7 @@ pub(super) fn place_of_intended_id(node: &Node, cluster: &Cluster) -> Option<Spa
 fn id_line(node: &Node) -> Option<&Text> {
     let id = &node.settings.get("cluster.id")?.value;
     let written = id.known()?.trim();
-    (!written.is_empty() && !placeholder::is_in(written) && !placeholder::is_blanked(written)).then_some(id)
+    (!written.is_empty() && !placeholder::has_placeholder(written) && !placeholder::is_redacted(written)).then_some(id)
 }
 
 /// What `meta.properties` should have, if that is known.

@@ -18,7 +18,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
         return None;
     }
 
-    let from = cx.before.model.data_dirs(old).into_iter().find(DataDir::lasts)?;
+    let from = cx.before.model.data_dirs(old).into_iter().find(DataDir::is_persistent)?;
     let dirs = cx.model.data_dirs(new);
     let (to, data_path) = dirs.iter().find_map(|to| Some((to, path_in_new_container(&from, to)?)))?;
 
@@ -68,25 +68,25 @@ fn path_in_new_container(old: &DataDir<'_>, new: &DataDir<'_>) -> Option<String>
         return None;
     }
 
-    let mounted = new.inside.strip_suffix(new.below_mount())?.trim_end_matches('/');
+    let mounted = new.path_on_disk.strip_suffix(new.below_mount())?.trim_end_matches('/');
     let is_whole_volume = mounted.is_empty() && new.disk != Disk::Machine;
-    if !is_whole_volume && !is_at_or_below(&old.inside, mounted) {
+    if !is_whole_volume && !is_at_or_below(&old.path_on_disk, mounted) {
         return None;
     }
 
-    let below_mount = old.inside.strip_prefix(mounted)?.trim_start_matches('/');
+    let below_mount = old.path_on_disk.strip_prefix(mounted)?.trim_start_matches('/');
     Some(path::join(new.mount?.target.as_str(), below_mount))
 }
 
 /// The user that writes the files. `None` if something may give them to another one.
 fn user(model: &Model, node: &Node) -> Option<u32> {
     let process = model.process_of(node)?;
-    if process.is_prepared || process.build.is_some() {
+    if process.has_pre_start || process.build.is_some() {
         return None;
     }
 
     match &process.user {
         Some(user_and_group) => user_and_group.known()?.split(':').next()?.trim().parse().ok(),
-        None => node.image.facts.data.map(|data| data.user),
+        None => node.image.facts.data_folder.map(|data| data.user),
     }
 }

@@ -11,7 +11,7 @@ pub(crate) fn forget_owners(found: &mut Sink, before: &Revision, model: &Model) 
     }
 
     let mut used = HashSet::default();
-    for old in before.model.nodes.iter().filter(|old| !before.health.has_any(old.at, &[Code::KL306])) {
+    for old in before.model.nodes.iter().filter(|old| !before.health.has_any(old.node_ref, &[Code::KL306])) {
         used.extend(before.model.data_dirs(old).into_iter().map(|dir| dir.disk));
     }
     used.retain(|disk| matches!(disk, Disk::Volume(_)));

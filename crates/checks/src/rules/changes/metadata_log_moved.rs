@@ -22,7 +22,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let reason = if has_own_dir { "" } else { ", which is now the first of log.dirs" };
 
     let message = format!("the metadata log of {new} changes from {from} to {}{reason}", to.path);
-    let finding = Finding::new(Code::KL953, to.set.unwrap_or(new.anchor), message)
+    let finding = Finding::new(Code::KL953, to.value_span.unwrap_or(new.anchor), message)
         .label(format!("the log was in {from}"))
         .help("Kafka finds the log in the old directory, and does not start.")
         .advise(accept_if_log_is_in(cx, old, &old_dir, to))

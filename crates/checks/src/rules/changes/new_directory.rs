@@ -33,7 +33,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     };
 
     let message = format!("{new} now also has the log directory {}, but {reason}", dir.path);
-    let finding = Finding::new(Code::KL954, dir.set.unwrap_or(new.anchor), message)
+    let finding = Finding::new(Code::KL954, dir.value_span.unwrap_or(new.anchor), message)
         .label("has a new directory")
         .severity(severity)
         .help("Kafka does not start until each directory has a meta.properties.")
@@ -44,13 +44,13 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 }
 
 fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
-    let commands: Vec<&FormatCall> = node.formats.iter().chain(&cluster.formats).collect();
+    let commands: Vec<&FormatCall> = node.format_calls.iter().chain(&cluster.formats).collect();
     if commands.iter().copied().any(may_skip_formatted_dirs) {
         return FormatStep::MayFormatTheRest;
     }
 
     let formatting =
-        if node.entry.is_some() { node.image.facts.formatting } else { EntrypointFormatting::Unknown };
+        if node.entrypoint.is_some() { node.image.facts.formatting } else { EntrypointFormatting::Unknown };
     match formatting {
         EntrypointFormatting::SkipsFormatted => FormatStep::MayFormatTheRest,
         EntrypointFormatting::Unknown if commands.is_empty() => FormatStep::NotInFiles,
@@ -60,5 +60,5 @@ fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
 
 /// A script that looks for meta.properties does not run the command again.
 fn may_skip_formatted_dirs(command: &FormatCall) -> bool {
-    command.open || (command.ignore_formatted.is_some() && !command.looks_for_meta)
+    command.has_unknown_argument || (command.ignore_formatted.is_some() && !command.looks_for_meta)
 }

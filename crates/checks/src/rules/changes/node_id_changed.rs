@@ -15,7 +15,7 @@ const WHY: &str = "Kafka only starts with the id that is in its meta.properties.
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let repairs = RepairedNodes::of(cx);
-    let pairs = pairs_with_disk(cx).filter(|pair| !repairs.node_ids.contains(&pair.new.at));
+    let pairs = pairs_with_disk(cx).filter(|pair| !repairs.node_ids.contains(&pair.new.node_ref));
     out.extend(pairs.filter_map(|pair| judge(cx, pair)));
 }
 
@@ -64,7 +64,7 @@ fn disk_of_another_node(
 ) -> Finding {
     let place = match dir.mount {
         Some(mount) => mount.target.span(),
-        None => dir.set.unwrap_or(new.anchor),
+        None => dir.value_span.unwrap_or(new.anchor),
     };
 
     let message = format!("{} now gets {dir}, which another node had", new.title());
@@ -81,7 +81,7 @@ fn disk_of_another_node(
 /// What to do if the disk has the id `was`. It starts in the middle of a sentence.
 fn keep_or_replace(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>, was: i32) -> String {
     if let Some(input) = input_of(cx, new, GeneratedPart::NodeId) {
-        if cx.earlier().any(|other| cx.before.health.has_any(other.at, &[Code::KL101, Code::KL115])) {
+        if cx.earlier().any(|other| cx.before.health.has_any(other.node_ref, &[Code::KL101, Code::KL115])) {
             return format!(
                 "{NEW_CLUSTER} With the old ids, other nodes cannot join. If this one has never run, accept the \
                  change with {ACCEPT}."
@@ -90,7 +90,7 @@ fn keep_or_replace(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>, was:
         return format!("leave {input} unchanged.");
     }
 
-    if cx.before.health.has_any(old.at, &[Code::KL101, Code::KL608]) {
+    if cx.before.health.has_any(old.node_ref, &[Code::KL101, Code::KL608]) {
         return format!(
             "leave the id {was} to the node that had it first, and give each of the others its own id."
         );

@@ -40,7 +40,7 @@ pub(super) fn unnamed_volume<'m>(
     }
 
     let is_unnamed = |model: &Model, node: &Node, path: &str| {
-        let keeper = model.process_of(node).map(|process| node.keeper(process, path));
+        let keeper = model.process_of(node).map(|process| node.backing_of(process, path));
         matches!(keeper, Some(DirectoryBacking::Anonymous | DirectoryBacking::Image))
     };
     let mut dirs = cx.model.data_dirs(new).into_iter();
@@ -56,7 +56,7 @@ pub(super) fn stored_ids<'m>(
     if originals(&cx.before.report.sources, old)? != originals(cx.sources, new)? {
         return None;
     }
-    let clusters = distinct(new.metas.iter().map(|meta| meta.cluster_id.as_ref().and_then(Text::known)));
+    let clusters = distinct(new.meta_properties.iter().map(|meta| meta.cluster_id.as_ref().and_then(Text::known)));
     let [Some(cluster)] = *clusters else { return None };
     Some(StoredIds { node: id_on_disk(new)?, cluster: cluster.trim() })
 }
@@ -64,7 +64,7 @@ pub(super) fn stored_ids<'m>(
 /// The values in its files. `None` if one has another name, because that may be an old backup.
 fn originals<'n>(sources: &Sources, node: &'n Node) -> Option<Vec<Option<&'n str>>> {
     let mut values = Vec::new();
-    for meta in &node.metas {
+    for meta in &node.meta_properties {
         if path::file_name(sources.name(meta.file)) != "meta.properties" {
             return None;
         }

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let controllers: Vec<NodePair<'_>> = cx
         .pairs_with_data()
         .filter(|pair| pair.old.is_controller() && pair.new.is_controller() && cx.kept_dir(*pair).is_some())
-        .filter(|pair| !repairs.stored_voters.contains(&pair.new.at))
+        .filter(|pair| !repairs.stored_voters.contains(&pair.new.node_ref))
         .collect();
 
     out.extend(once(controllers.iter().copied(), |pair| to_dynamic(cx, pair)));
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 fn to_dynamic(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let servers = bootstrap_servers(new)?;
-    if static_voters(old).is_none() || old.formats.iter().any(is_for_dynamic_quorum) {
+    if static_voters(old).is_none() || old.format_calls.iter().any(is_for_dynamic_quorum) {
         return None;
     }
 
@@ -33,7 +33,7 @@ fn to_dynamic(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option
     }
 
     // Since 4.1, and earlier in Confluent Server, a command that no file shows can have made the quorum dynamic.
-    let is_certain = old.versions.within(VersionSet::before((4, 1, 0)))
+    let is_certain = old.versions.is_subset_of(VersionSet::before((4, 1, 0)))
         && old.settings.get(SERVERS).is_none()
         && !operator_sets_quorum(old);
     let advice = match choose_quorum(cx, new, 0) {

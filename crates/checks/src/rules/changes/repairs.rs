@@ -38,7 +38,7 @@ impl RepairedNodes {
     pub(super) fn of(cx: &OneChange<'_>) -> RepairedNodes {
         let mut repairs = RepairedNodes::default();
         repairs.add_first_voters(cx);
-        if !cx.earlier().any(|old| cx.before.health.has_any(old.at, &FAULTS)) {
+        if !cx.earlier().any(|old| cx.before.health.has_any(old.node_ref, &FAULTS)) {
             return repairs;
         }
 
@@ -54,7 +54,7 @@ impl RepairedNodes {
 
     /// Is the old disk of this later node useless to it?
     pub(super) fn has_wrong_disk(&self, new: &Node) -> bool {
-        [&self.node_ids, &self.cluster_ids, &self.stored_voters].iter().any(|nodes| nodes.contains(&new.at))
+        [&self.node_ids, &self.cluster_ids, &self.stored_voters].iter().any(|nodes| nodes.contains(&new.node_ref))
     }
 
     fn add_node_ids(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {
@@ -63,14 +63,14 @@ impl RepairedNodes {
 
         for &NodePair { old, new } in pairs {
             let (Some(was), Some(is)) = (old.id(), new.id()) else { continue };
-            if was == is || cx.health.has_any(new.at, &[KL101, KL114, KL115, KL117, KL608]) {
+            if was == is || cx.health.has_any(new.node_ref, &[KL101, KL114, KL115, KL117, KL608]) {
                 continue;
             }
 
-            let had_id_of_another_voter = cx.before.health.has_any(old.at, &[KL117])
+            let had_id_of_another_voter = cx.before.health.has_any(old.node_ref, &[KL117])
                 && voter_host(old, is).is_some_and(|host| Some(host) == voter_host(new, is));
             if kept_ids.contains(&was) || had_id_of_another_voter {
-                self.node_ids.insert(new.at);
+                self.node_ids.insert(new.node_ref);
             }
         }
     }
@@ -87,13 +87,13 @@ impl RepairedNodes {
                     stored != is && was != written && !before.may_have_majority(&stored)
                 }
                 Some(DiskId::Random) => {
-                    cx.before.health.has_any(old.at, &[KL130, KL133])
+                    cx.before.health.has_any(old.node_ref, &[KL130, KL133])
                         && (before.all > 1 || !old.is_controller())
                 }
                 None => false,
             };
             if was_wrong && after.may_have_majority(&is) && running.is_none_or(|id| id == is) {
-                self.cluster_ids.insert(new.at);
+                self.cluster_ids.insert(new.node_ref);
             }
         }
     }
@@ -107,15 +107,15 @@ impl RepairedNodes {
         for &NodePair { old, new } in pairs.iter().filter(|pair| pair.old.is_controller()) {
             let (Some(was), Some(is)) = (old.voter_ids(), new.voter_ids()) else { continue };
             let was_wrong = lists.len() > 1 || (was.len() == 1 && controllers.len() > 1);
-            if was == is || !was_wrong || cx.health.has_any(new.at, &[KL114, KL116]) {
+            if was == is || !was_wrong || cx.health.has_any(new.node_ref, &[KL114, KL116]) {
                 continue;
             }
 
             self.has_voters = true;
             if can_both_elect(&was, &is, &ids) {
-                self.own_quorums.insert(new.at);
+                self.own_quorums.insert(new.node_ref);
             } else if stores_voters(new) {
-                self.stored_voters.insert(new.at);
+                self.stored_voters.insert(new.node_ref);
             }
         }
     }
@@ -123,8 +123,8 @@ impl RepairedNodes {
     /// A slip that is only a warning needs no new format: the first leader makes up for it.
     fn add_first_voters(&mut self, cx: &OneChange<'_>) {
         let is_cured = |rules: &[Code]| {
-            cx.earlier().any(|old| cx.before.health.has_error(old.at, rules))
-                && !cx.later().any(|new| cx.health.has_error(new.at, rules))
+            cx.earlier().any(|old| cx.before.health.has_error(old.node_ref, rules))
+                && !cx.later().any(|new| cx.health.has_error(new.node_ref, rules))
         };
         let was_split = is_cured(&SPLIT);
         if !was_split && !is_cured(&NO_LEADER) {
@@ -134,16 +134,16 @@ impl RepairedNodes {
         for NodePair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
             let (was, is) = (first_voters(old), first_voters(new));
             if was.is_some() && was != is && !cx.before.health.fails(&old.name) {
-                self.first_voters.insert(new.at);
-                self.own_quorums.extend(was_split.then_some(new.at));
+                self.first_voters.insert(new.node_ref);
+                self.own_quorums.extend(was_split.then_some(new.node_ref));
             }
         }
     }
 
     /// The list had the right addresses, but lacked the id of a controller, as if it counted from zero.
     fn add_misnumbered_voters(&mut self, cx: &OneChange<'_>) {
-        let lacks_id = cx.later().any(|new| cx.health.has_any(new.at, &[KL114]));
-        if lacks_id || !cx.earlier().any(|old| cx.before.health.has_any(old.at, &[KL114])) {
+        let lacks_id = cx.later().any(|new| cx.health.has_any(new.node_ref, &[KL114]));
+        if lacks_id || !cx.earlier().any(|old| cx.before.health.has_any(old.node_ref, &[KL114])) {
             return;
         }
 
@@ -155,7 +155,7 @@ impl RepairedNodes {
 
             self.has_voters = true;
             if stores_voters(new) && !was_refused(cx, old) {
-                self.stored_voters.insert(new.at);
+                self.stored_voters.insert(new.node_ref);
             }
         }
     }
@@ -169,14 +169,14 @@ impl RepairedNodes {
 
         for &NodePair { old, new } in pairs {
             if old.is_controller() && bootstrap_servers(old).is_some() && static_voters(new).is_some() {
-                self.stored_voters.insert(new.at);
+                self.stored_voters.insert(new.node_ref);
             }
         }
     }
 }
 
 pub(super) fn stores_voters(node: &Node) -> bool {
-    node.versions.within(VersionSet::before((3, 8, 0)))
+    node.versions.is_subset_of(VersionSet::before((3, 8, 0)))
 }
 
 /// What its format command says about the voters of a dynamic quorum.
@@ -192,12 +192,12 @@ fn voter_hosts(node: &Node) -> Option<Vec<&str>> {
 
 /// A healthy node that comes from another cluster is not repaired, but moved.
 fn may_be_repaired(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
-    pair.is_kraft() && cx.before.health.has_any(pair.old.at, &FAULTS) && !was_refused(cx, pair.old)
+    pair.is_kraft() && cx.before.health.has_any(pair.old.node_ref, &FAULTS) && !was_refused(cx, pair.old)
 }
 
 /// With an id that does not fit its voters, a node is not even formatted.
 fn was_refused(cx: &OneChange<'_>, old: &Node) -> bool {
-    cx.before.health.has_any(old.at, &[KL114, KL115])
+    cx.before.health.has_any(old.node_ref, &[KL114, KL115])
 }
 
 fn voter_host(node: &Node, id: i32) -> Option<&str> {

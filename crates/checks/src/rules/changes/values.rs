@@ -17,7 +17,7 @@ impl<'m> EffectiveNumber<'m> {
     /// `None` if it is unknown.
     pub(crate) fn of(node: &'m Node, key: &'static str) -> Option<EffectiveNumber<'m>> {
         let alone = [(key, 1)];
-        let (synonyms, wanted_unit) = match synonyms::of(key) {
+        let (synonyms, wanted_unit) = match synonyms::group_of(key) {
             Some((synonyms, unit)) if unit > 0 => (synonyms, unit),
             _ => (alone.as_slice(), 1),
         };

@@ -59,7 +59,7 @@ impl Voters {
 
 /// Did the earlier files keep this controller from starting, because it was not a voter?
 fn was_unlisted(cx: &OneChange<'_>, old: &Node) -> bool {
-    cx.before.health.has_any(old.at, &[Code::KL114])
+    cx.before.health.has_any(old.node_ref, &[Code::KL114])
 }
 
 /// The sorted ids of the voters, if all controllers list the same.
@@ -110,7 +110,7 @@ fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controlle
         );
     }
 
-    if voters.loses_some() && cx.old_cluster.complete {
+    if voters.loses_some() && cx.old_cluster.is_complete {
         return finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(
             "The voters that stay may lack the latest metadata, and the old and the new list can each elect \
              a leader.",

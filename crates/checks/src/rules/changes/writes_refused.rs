@@ -43,7 +43,7 @@ fn lower_size(cx: &OneChange<'_>, pair: NodePair<'_>, key: &'static str) -> Opti
 
 fn more_in_sync(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<OldNumber>> {
     // Since 3.7, a topic never needs more replicas in sync than it has.
-    if !pair.new.versions.within(VersionSet::before((3, 7, 0))) {
+    if !pair.new.versions.is_subset_of(VersionSet::before((3, 7, 0))) {
         return None;
     }
 

@@ -65,8 +65,8 @@ fn too_late(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old, new } = pair;
     let setting = new.settings.get(MIGRATION)?;
     let is_on = setting.value.known()?.trim().eq_ignore_ascii_case("true");
-    let is_read = new.is_controller() && new.versions.meets(VersionSet::between((3, 5, 0), (4, 0, 0)));
-    let was_off = old.is_controller() && old.incomplete.is_none() && !may_migrate(old);
+    let is_read = new.is_controller() && new.versions.intersects(VersionSet::between((3, 5, 0), (4, 0, 0)));
+    let was_off = old.is_controller() && old.settings_gap.is_none() && !may_migrate(old);
     if !is_on || !is_read || !was_off || !cx.kept_dir(pair)?.has_metadata {
         return None;
     }

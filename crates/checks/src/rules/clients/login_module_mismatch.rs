@@ -40,7 +40,7 @@ fn of_client(client: &Client) -> Option<(Span, Finding)> {
 }
 
 fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
-    let found = neighbour.links().filter_map(|link| {
+    let found = neighbour.connections().filter_map(|link| {
         let uses = neighbour.credentials_of(&link);
         let prefixes = match &link.connection.login {
             LoginKeys::Kafka(prefixes) => prefixes,
@@ -48,7 +48,7 @@ fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
             LoginKeys::Elsewhere(_) => return None,
         };
         uses.protocol.known().filter(|protocol| protocol.to_ascii_uppercase().starts_with("SASL"))?;
-        let jaas = jaas_config(&neighbour.settings, link.base, prefixes)?;
+        let jaas = jaas_config(&neighbour.settings, link.key_prefix, prefixes)?;
         let mechanism = if let LoginPart::Set(by) = &uses.mechanism { Some(by.setting) } else { None };
         judge(&neighbour.title(), mechanism, uses.mechanism.known()?, jaas)
     });
@@ -65,8 +65,8 @@ fn without_mechanism(
     if !matches!(uses.mechanism, LoginPart::Default("GSSAPI")) {
         return None;
     }
-    let user = neighbour.get(&format!("{}{}", link.base, own.user))?;
-    let key = format!("{}{}", link.base, own.mechanism.0);
+    let user = neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.user))?;
+    let key = format!("{}{}", link.key_prefix, own.mechanism.0);
     let message = format!("{} ignores its user and password, because {key} is not set", neighbour.title());
     let finding = Finding::at(Code::KL808, user.name.slice(), message)
         .label("the default is GSSAPI, which is Kerberos")

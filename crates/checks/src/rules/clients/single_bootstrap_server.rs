@@ -25,14 +25,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
 
-        if !is_its_alone(cx, &owners, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
+        if !is_its_alone(cx, &owners, only) || only.address.text().as_str().trim().contains([',', ' ', '\n']) {
             continue;
         }
         let (name, broker) = (caller_of(only), answer.node.title());
         let message = format!(
             "{name} bootstraps from only one of {brokers} brokers, so it cannot start while {broker} is down"
         );
-        let finding = Finding::at(Code::KL834, only.asked, message)
+        let finding = Finding::at(Code::KL834, only.address, message)
             .label("the only bootstrap server")
             .related_value(answer.listener.entry, "the listener on that port")
             .help(format!(
@@ -51,10 +51,10 @@ fn keeps_running(client: &Client) -> bool {
 
 /// Does the address lead to one broker only? Several may share an alias or a load balancer, and a Service has all pods behind it.
 fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &ClientConnection<'_>) -> bool {
-    let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.asked)) else {
+    let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.address)) else {
         return false;
     };
-    let host = address::lower(address.host.as_str());
+    let host = address::to_lower_case(address.host.as_str());
     let there = [None, address.port()].into_iter().filter_map(|port| owners.get(&(host.clone(), port)));
     !cx.model.platform(answer.node.process).has_flat_network()
         && there.flatten().all(|node| *node == answer.node)
@@ -63,11 +63,11 @@ fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &ClientCon
 fn owners<'m>(cx: &OneCluster<'m>) -> Owners<'m> {
     let mut owners = Owners::default();
     for node in cx.members() {
-        for name in cx.process_of(node).into_iter().flat_map(Process::names) {
-            owners.entry((address::lower(name), None)).or_default().push(node);
+        for name in cx.process_of(node).into_iter().flat_map(Process::host_names) {
+            owners.entry((address::to_lower_case(name), None)).or_default().push(node);
         }
         for AdvertisedListener { listener, .. } in node.advertised_listeners() {
-            owners.entry((address::lower(listener.host.as_str()), listener.port())).or_default().push(node);
+            owners.entry((address::to_lower_case(listener.host.as_str()), listener.port())).or_default().push(node);
         }
     }
     owners

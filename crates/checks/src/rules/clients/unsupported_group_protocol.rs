@@ -39,7 +39,7 @@ fn refuses(node: &Node) -> Option<&'static str> {
         let is_missing = !protocols.value.known()?.to_lowercase().contains("consumer");
         return is_missing.then_some("does not list it in group.coordinator.rebalance.protocols");
     }
-    let is_old = !node.versions.is_empty() && node.versions.within(VersionSet::before((4, 0, 0)));
+    let is_old = !node.versions.is_empty() && node.versions.is_subset_of(VersionSet::before((4, 0, 0)));
     let has_preview = node.settings.get("group.coordinator.new.enable").is_some();
     (is_old && node.is_complete() && !has_preview).then_some("is older than Kafka 4.0")
 }

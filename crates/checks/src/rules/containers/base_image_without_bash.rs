@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_alpine = base.name == "alpine" || is_java && base.tag.is_some_and(|tag| tag.contains("alpine"));
 
     if !is_alpine
-        || !matches!(base.space, "" | "library")
+        || !matches!(base.namespace, "" | "library")
         || built.runs.iter().any(|run| may_install(run.actions()))
     {
         return;

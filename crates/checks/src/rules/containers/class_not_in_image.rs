@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !facts.has_only_kafkas_classes || !node.shows_all_files {
         return;
     }
-    let has_unseen_variables = node.entry.as_ref().is_some_and(|entry| !entry.complete);
+    let has_unseen_variables = node.entrypoint.as_ref().is_some_and(|entry| !entry.has_all_variables);
     let Some(process) = cx.process_of(node) else { return };
     let Some(image) = cx.model.stock_image(node).map(Text::as_str) else { return };
     // A mounted folder may have the class, and CLASSPATH may name it.
@@ -44,7 +44,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // The older name of cp-server.
     let is_enterprise = image.contains("enterprise");
     if is_enterprise
-        || process.is_prepared
+        || process.has_pre_start
         || process.has_unknown_mount()
         || facts.contents(image, node.versions).is_none()
         || process.mounts.iter().chain(node.copied_files()).any(may_hold)
@@ -64,7 +64,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             && node.protocol_of(&listener).is_some_and(|protocol| protocol.starts_with("SASL"))
     };
     for setting in KEYS.iter().filter_map(|key| node.settings.get(key)).chain(handlers.filter(is_used)) {
-        let Some(class) = list::filled(setting.value.slice()).find(|c| is_foreign(*c)) else { continue };
+        let Some(class) = list::non_empty_elements(setting.value.slice()).find(|c| is_foreign(*c)) else { continue };
         let name = class.as_str();
         let is_confluent = name.starts_with("io.confluent.");
         let help = match facts.family {
@@ -92,8 +92,8 @@ fn sets_class_path(node: &Node, process: &Process) -> bool {
     if options.any(|option| matches!(option.as_str(), "-cp" | "-classpath")) {
         return true;
     }
-    if let Some(entry) = &node.entry {
-        return entry.rest.iter().any(|variable| is_class_path(&variable.name));
+    if let Some(entry) = &node.entrypoint {
+        return entry.unused_variables.iter().any(|variable| is_class_path(&variable.name));
     }
     let of_image = node.built.iter().flat_map(|built| &built.variables).map(|(name, _)| name);
     let mut names = process.environment.iter().map(|variable| &variable.name).chain(of_image);
@@ -102,13 +102,13 @@ fn sets_class_path(node: &Node, process: &Process) -> bool {
 
 /// An unseen CLASSPATH may name any folder but that of the data.
 fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
-    let has_data = node.image.facts.data.is_some_and(|data| path::is_below(data.folder, mount.path()));
+    let has_data = node.image.facts.data_folder.is_some_and(|data| path::is_below(data.folder, mount.path()));
     !has_data && !path::file_name(mount.path()).contains('.')
 }
 
 /// True for a class that is neither Kafka's nor Java's.
 fn is_foreign(class: Slice<'_>) -> bool {
     const OWN: [&str; 5] = ["org.apache.kafka.", "kafka.", "java.", "javax.", "io.confluent.telemetry."];
-    let is_name = class.known().is_some_and(kraftlint_knowledge::kafka::class::is_name);
+    let is_name = class.known().is_some_and(kraftlint_knowledge::kafka::class::is_qualified_name);
     is_name && !starts_with_any(class.as_str(), &OWN)
 }

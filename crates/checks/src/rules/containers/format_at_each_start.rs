@@ -9,8 +9,8 @@ use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let fails =
-        |f: &&FormatCall| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
-    let found = node.formats.iter().filter(fails).find_map(|format| match node.process {
+        |f: &&FormatCall| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.has_unknown_argument && f.host.is_none();
+    let found = node.format_calls.iter().filter(fails).find_map(|format| match node.process {
         Some(_) if format.is_final => Some((format, severity(cx, node)?)),
         None if is_in_command(node, format) && !is_run_once(cx, node) || is_before_each_start(cx, format) => {
             Some((format, Severity::Warning))
@@ -63,7 +63,7 @@ fn is_before_each_start(cx: &OneNode<'_>, format: &FormatCall) -> bool {
     };
     // The unit may only run once, or empty the directory first.
     let may_be_empty =
-        !format.removed.is_empty() || unit.settings.iter().any(|(key, _)| key.contains("Condition"));
+        !format.removed_folders.is_empty() || unit.settings.iter().any(|(key, _)| key.contains("Condition"));
     !may_be_empty
         && unit
             .values("ExecStartPre")

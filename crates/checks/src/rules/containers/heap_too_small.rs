@@ -38,6 +38,6 @@ fn takes_serial_collector(cx: &OneNode<'_>, node: &Node) -> bool {
     let limit = node.process.and_then(|at| limit_of(cx.model, at));
     let is_small = limit.is_some_and(|(_, most)| most < 1792 * MEBIBYTE);
     is_small
-        && node.image.facts.java.chooses_collector
+        && node.image.facts.java.jvm_chooses_collector
         && node.variable("KAFKA_JVM_PERFORMANCE_OPTS").is_none_or(|(_, v)| !v.as_str().contains("GC"))
 }

@@ -92,15 +92,15 @@ fn java_of_unit(cx: &WholeRun<'_>, script: FileId) -> Option<u32> {
 
 /// The oldest Java release that the node may run with; 0 if it is unknown. Kafka 4.0 needs Java 17.
 fn java_of(node: &Node) -> u32 {
-    if node.versions.within(VersionSet::since((4, 0, 0))) && !node.versions.is_empty() {
+    if node.versions.is_subset_of(VersionSet::since((4, 0, 0))) && !node.versions.is_empty() {
         return 17;
     }
 
     let java = node.image.facts.java;
-    if node.image.early || !node.image_known {
-        return java.oldest;
+    if node.image.is_before_3_0 || !node.is_image_known {
+        return java.oldest_release;
     }
-    java.oldest.max(java.oldest_since_kafka_3)
+    java.oldest_release.max(java.oldest_since_kafka_3)
 }
 
 /// The Java release that a script or unit chooses.
@@ -176,7 +176,7 @@ fn removed(value: &Text, java: u32) -> Option<Finding> {
 /// Sizes that Java cannot use.
 fn heap(name: &Text, value: &Text) -> Option<Finding> {
     // A template of a systemd unit need not have an ending that says so.
-    value.known().filter(|text| !placeholder::is_in(text))?;
+    value.known().filter(|text| !placeholder::has_placeholder(text))?;
     let last = |prefix: &str| jvm::options(value).filter_map(|o| jvm::after(o, prefix)).last();
     let (least, most) = (last("-Xms"), last("-Xmx"));
     for size in [least, most].into_iter().flatten() {

@@ -8,14 +8,14 @@ const NEEDED: u32 = 17;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in
-        cx.model.scripts.for_kafka().filter(|script| script.only_names(VersionSet::since((4, 0, 0))))
+        cx.model.scripts.for_kafka().filter(|script| script.only_names_releases(VersionSet::since((4, 0, 0))))
     {
         // If the script names several versions of Java, any of them may run Kafka.
-        if script.javas.iter().any(|(_, java)| *java >= NEEDED) {
+        if script.java_releases.iter().any(|(_, java)| *java >= NEEDED) {
             continue;
         }
 
-        let Some((place, java)) = script.javas.first() else { continue };
+        let Some((place, java)) = script.java_releases.first() else { continue };
         let Some((release, _)) = script.releases.first() else { continue };
         let finding = Finding::new(Code::KL623, *place, format!("Kafka 4 does not run with Java {java}"))
             .label("too old")

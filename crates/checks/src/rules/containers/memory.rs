@@ -26,7 +26,7 @@ pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn of_program(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
-    let variable = format!("{}HEAP_OPTS", program.program.java_options.strip_suffix("OPTS")?);
+    let variable = format!("{}HEAP_OPTS", program.program.java_options_variable.strip_suffix("OPTS")?);
     let process = cx.model.process(program.process?)?;
     if process.actions().mentions("HEAP_OPTS") {
         return None;
@@ -125,7 +125,7 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     };
     let enough = shown(heap + 512 * MEBIBYTE);
     let smaller = match most / 2 {
-        half if half >= OVERHEAD && node.member.is_some() => {
+        half if half >= OVERHEAD && node.operator_member.is_some() => {
             format!(", or lower -Xmx to {}m", half / MEBIBYTE)
         }
         half if half >= OVERHEAD => {
@@ -154,7 +154,7 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Finding {
 /// The memory limit of a container, as it is written and in bytes.
 pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
     let limit = model.process(at)?.memory.as_ref()?;
-    let most = model.deployment_of(at)?.platform.units().bytes(limit.known()?)?;
+    let most = model.deployment_of(at)?.platform.size_notation().bytes(limit.known()?)?;
     (most > 0).then_some((limit, most))
 }
 

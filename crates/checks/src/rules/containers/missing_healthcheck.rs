@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    if cx.deployment.fragment {
+    if cx.deployment.is_fragment {
         return;
     }
 
@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut reported: HashMap<ProcessRef, Finding> = HashMap::default();
     let mut order = Vec::new();
     for (own, waiting) in cx.processes() {
-        let stopped = cx.model.node_of(own).map(|node| node.at);
+        let stopped = cx.model.node_of(own).map(|node| node.node_ref);
         for dependency in waiting.depends_on.iter().filter(|d| d.required) {
             let Some(condition) =
                 dependency.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))
@@ -70,5 +70,5 @@ fn is_registry(process: &Process) -> bool {
 
     let Some(image) = &process.image else { return false };
     let image = ImageReference::parse(image.as_str());
-    (image.space, image.name) == ("confluentinc", "cp-schema-registry")
+    (image.namespace, image.name) == ("confluentinc", "cp-schema-registry")
 }

@@ -8,7 +8,7 @@ const FOLDER: &str = "config/kraft/";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let four = VersionSet::since((4, 0, 0));
-    for node in cx.model.nodes.iter().filter(|n| !n.versions.is_empty() && n.versions.within(four)) {
+    for node in cx.model.nodes.iter().filter(|n| !n.versions.is_empty() && n.versions.is_subset_of(four)) {
         let Some(process) = cx.process_of(node).filter(|_| cx.model.stock_image(node).is_some()) else {
             continue;
         };
@@ -17,17 +17,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 || node.copied_files().iter().any(|copy| copy.path().contains(FOLDER))
                 || process.mounts.iter().any(|mount| mount.path().ends_with("config/kraft"))
         };
-        let mut named = node.formats.iter().filter_map(|f| f.config.as_ref());
+        let mut named = node.format_calls.iter().filter_map(|f| f.config.as_ref());
         if let Some(file) = named.find(|f| f.as_str().contains(FOLDER) && !is_mounted(f.as_str())) {
             let finding = finding(file);
             out.push(cx.about(node, finding));
         }
     }
-    for script in cx.model.scripts.for_kafka().filter(|script| script.only_names(four)) {
+    for script in cx.model.scripts.for_kafka().filter(|script| script.only_names_releases(four)) {
         if script.actions.commands.iter().any(knows_better) {
             continue;
         }
-        let formats = script.actions.formats().into_iter().filter_map(|f| f.config);
+        let formats = script.actions.format_calls().into_iter().filter_map(|f| f.config);
         let starts = script.actions.server_starts().into_iter().filter_map(|s| s.config);
         out.extend(formats.chain(starts).find(|f| f.as_str().contains(FOLDER)).map(|f| finding(&f)));
     }

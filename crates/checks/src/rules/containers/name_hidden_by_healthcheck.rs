@@ -9,7 +9,7 @@ use crate::base::lookups::health_command::is_one_command;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.fragment) {
+    for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.is_fragment) {
         for (s, service) in deployment.processes.iter().enumerate() {
             let at = ProcessRef { deployment: p, process: s };
             let Some(swarm) = sign_of_swarm(cx, at, service) else { continue };

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         found.extend(command.unedited_config.map(unedited_config));
         for finding in found.iter_mut().filter(|finding| finding.impact.effect == Effect::RefusesStart) {
             finding.cluster = cx.cluster_of(first);
-            finding.impact.own_harm = Some(ClusterDamage::Stops(nodes.iter().map(|node| node.at).collect()));
+            finding.impact.own_harm = Some(ClusterDamage::Stops(nodes.iter().map(|node| node.node_ref).collect()));
         }
         found.extend(ignored_options(cx, project, command));
         if cx.model.compose.stages.starts.get(&project).is_some_and(ComposeStarts::has_raw_env_files) {

@@ -9,8 +9,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let image = node.image.facts;
     let Some(WrittenFolders { config: folder, logs }) = image.written_folders else { return };
-    let Some(entry) = &node.entry else { return };
-    if image.file_replaces_variables && entry.file.is_some() {
+    let Some(entry) = &node.entrypoint else { return };
+    if image.file_replaces_variables && entry.mounted_config.is_some() {
         return;
     }
 

@@ -56,7 +56,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
         let image = image::recognise(image, &cx.settings_of_process(process).images);
         let facts = image.facts;
-        if !facts.is_kafka() || image.early || image.versions.is_empty() {
+        if !facts.is_kafka() || image.is_before_3_0 || image.versions.is_empty() {
             continue;
         }
         let found = scripts.find_map(|script| judge(script, image.versions));
@@ -77,7 +77,7 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
         let named = &script.releases;
         let versions = match named.is_empty() {
             true => *by_folder.entry(folder).or_insert_with(|| releases_near(cx, script.file)),
-            false if named.iter().any(|(_, named)| named.early) => continue,
+            false if named.iter().any(|(_, named)| named.is_before_catalog) => continue,
             false => named.iter().fold(VersionSet::NONE, |all, (_, named)| all.or(named.versions)),
         };
         if !versions.is_empty() {
@@ -89,7 +89,7 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Those of the nodes beside a file; none unless all of them are in KRaft mode and have a known release.
 fn releases_near(cx: &WholeRun<'_>, file: FileId) -> VersionSet {
     let nodes = cx.nodes_near(file);
-    if nodes.clone().any(|node| !node.is_kraft() || node.is_early()) {
+    if nodes.clone().any(|node| !node.is_kraft() || node.is_before_3_0()) {
         return VersionSet::NONE;
     }
     nodes.fold(VersionSet::NONE, |all, node| all.or(node.versions))
@@ -100,7 +100,7 @@ fn runs_tool(script: &Script) -> bool {
 }
 
 fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
-    script.commands.iter().filter(|c| !c.delegates).find_map(|command| {
+    script.commands.iter().filter(|c| !c.only_starts_commands).find_map(|command| {
         let (first, rest) = command.words.split_first()?;
         let name = path::file_name(first.text.as_str());
         let tool = by_name::without_sh(name);
@@ -114,7 +114,7 @@ fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
         }
         REMOVED.iter().find_map(|(tools, option, since, instead)| {
             let word = rest.iter().map(|w| &w.text).find(|w| is_option(w, option))?;
-            let is_gone = tools.contains(&tool) && versions.within(VersionSet::since(*since));
+            let is_gone = tools.contains(&tool) && versions.is_subset_of(VersionSet::since(*since));
             is_gone.then(|| finding(tool, word.slice(), option, *since, instead))
         })
     })
@@ -122,7 +122,7 @@ fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
 
 fn moved(word: &Text, versions: VersionSet) -> Option<Finding> {
     let (class, since, name) = MOVED.iter().find(|(class, ..)| *class == word.as_str())?;
-    versions.within(VersionSet::since(*since)).then(|| {
+    versions.is_subset_of(VersionSet::since(*since)).then(|| {
         Finding::at(Code::KL622, word.slice(), format!("Kafka no longer has the class {class}"))
             .label(format!("moved in Kafka {}.{}", since.0, since.1))
             .help(format!(

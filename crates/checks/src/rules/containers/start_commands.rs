@@ -69,7 +69,7 @@ impl<'m> Started<'m> {
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles");
-        Some(finding.harm(ClusterDamage::Stops(self.nodes(cx).map(|(node, _)| node.at).collect())))
+        Some(finding.harm(ClusterDamage::Stops(self.nodes(cx).map(|(node, _)| node.node_ref).collect())))
     }
 
     /// KL637: too few voters are started for a majority.
@@ -107,6 +107,6 @@ impl<'m> Started<'m> {
                  Remove `profiles`, or start with --profile {profile}."
             ))
             .key("profiles");
-        Some(finding.harm(ClusterDamage::Stops(off.iter().map(|(node, _)| node.at).collect())))
+        Some(finding.harm(ClusterDamage::Stops(off.iter().map(|(node, _)| node.node_ref).collect())))
     }
 }

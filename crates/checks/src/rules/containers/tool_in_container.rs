@@ -80,7 +80,7 @@ fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool
 /// A script may be for another image: `image: ${IMAGE:-apache/kafka}`, or that of a chart that was not read.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
     let mut charts =
-        cx.model.unread.iter().filter(|unread| matches!(unread.form, kraftlint_model::UnreadKind::Chart(_)));
+        cx.model.unread_deployments.iter().filter(|unread| matches!(unread.kind, kraftlint_model::UnreadKind::Chart(_)));
     if cx.model.is_pod(node) && charts.any(|chart| cx.concerns(chart.span.file, node)) {
         return true;
     }
@@ -128,8 +128,8 @@ fn is_pod_of(pod: &str, workload: &str) -> bool {
 /// The image has the tool under another name, or not in its PATH.
 fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
-    let entry = node.entry.as_ref().filter(|_| !node.has_extended_image())?;
-    if !entry.pristine || !entry.complete || node.variable("PATH").is_some() || command.is_conditional {
+    let entry = node.entrypoint.as_ref().filter(|_| !node.has_extended_image())?;
+    if !entry.is_unmodified || !entry.has_all_variables || node.variable("PATH").is_some() || command.is_conditional {
         return None;
     }
 

@@ -24,7 +24,7 @@ fn install(node: &Node) -> Option<Finding> {
     }
     // From 8.3 on, Confluent's images have no package manager at all (confluentinc/common-docker `base-java-micro`).
     let is_bare = matches!(node.image.family(), Family::Confluent | Family::ConfluentServer)
-        && node.versions.within(VersionSet::since((4, 3, 0)));
+        && node.versions.is_subset_of(VersionSet::since((4, 3, 0)));
     built.runs.iter().find_map(|run| {
         let (script, as_user) = (run.actions(), &run.user);
         let mut words = script.commands.iter().flat_map(|c| &c.words);
@@ -107,7 +107,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     known
         .facts
         .contents(image.as_str(), known.versions)
-        .filter(|has| has.lacks("nc", known.versions) && !installs)?;
+        .filter(|has| has.lacks_tool("nc", known.versions) && !installs)?;
     let message = format!("{process} uses nc to wait for a port, but its image does not include nc");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(Severity::Warning)
@@ -128,7 +128,7 @@ fn wrong_call(process: &Process, script: &Script, facts: &ImageFacts) -> Option<
     let unpacks = |c: &Command| c.words.first().is_some_and(|w| w.text.as_str() == "tar");
     let is_nowhere =
         facts.tools.suffix.is_empty() && process.mounts.is_empty() && !script.commands.iter().any(unpacks);
-    let mut calls = script.commands.iter().filter(|c| !c.delegates && c.hosts.is_empty());
+    let mut calls = script.commands.iter().filter(|c| !c.only_starts_commands && c.hosts.is_empty());
     calls.find_map(|command| {
         let word = command.words.first()?;
         let program = word.text.known()?;
@@ -174,7 +174,7 @@ pub(super) fn misnamed(facts: &ImageFacts, name: &str, program: &str) -> Option<
             .to_owned();
         return Some(MisnamedTool { label: format!("{title} has no command-line tools"), help, right: None });
     }
-    if !(tools.is_wrong)(program) {
+    if !(tools.is_wrong_call)(program) {
         return None;
     }
 

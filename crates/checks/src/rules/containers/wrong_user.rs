@@ -6,13 +6,13 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(process) = cx.process_of(node).filter(|s| !s.is_prepared) else { return };
+    let Some(process) = cx.process_of(node).filter(|s| !s.has_pre_start) else { return };
     let (Some(user), Some(image)) = (&process.user, cx.model.stock_image(node)) else { return };
-    if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
+    if node.entrypoint.as_ref().is_none_or(|entry| !entry.is_unmodified || entry.mounted_config.is_some()) || node.image.is_before_3_0 {
         return;
     }
     let Some(contents) = node.image.facts.contents(image.as_str(), node.versions) else { return };
-    let Some(config) = contents.config else { return };
+    let Some(config) = contents.config_folder else { return };
     let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
         return;
     };
@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         },
     };
     let is_mounted = process.mount_at(config.folder).is_some();
-    if is_mounted || !config.denies(number, group) || process.switches.has_more_groups {
+    if is_mounted || !config.is_read_only_for(number, group) || process.switches.has_more_groups {
         return;
     }
     let lines = cx.wording(node.process).user_lines;

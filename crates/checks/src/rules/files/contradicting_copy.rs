@@ -7,7 +7,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for contradiction in &cx.model.selection.contradictions {
         let code = rule_for(contradiction.key);
-        if seen.insert((contradiction.of_copy.span().file, code)) {
+        if seen.insert((contradiction.copy_value.span().file, code)) {
             out.extend(finding(cx, code, contradiction));
         }
     }
@@ -25,7 +25,7 @@ fn rule_for(key: &str) -> Code {
 }
 
 fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &ContradictingCopy) -> Option<Finding> {
-    let ContradictingCopy { key, of_copy, of_container, container } = contradiction;
+    let ContradictingCopy { key, copy_value: of_copy, container_value: of_container, container } = contradiction;
     let container = cx.model.node_of(*container)?;
     let file = cx.sources.name(of_copy.span().file);
     let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });

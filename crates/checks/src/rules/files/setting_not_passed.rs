@@ -8,7 +8,7 @@ use kraftlint_model::EnvEntry;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (at, deployment) in cx.model.deployments.entries() {
-        let Some(node) = cx.model.nodes_of(at).find(|node| node.entry.is_some()) else { continue };
+        let Some(node) = cx.model.nodes_of(at).find(|node| node.entrypoint.is_some()) else { continue };
         let files = deployment.env_entries.chunk_by(|a, b| a.name.file() == b.name.file());
         out.extend(files.filter_map(|entries| of_file(cx, deployment, node, entries)));
     }
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[EnvEntry]) -> Option<Finding> {
     let sets_kafka = |name: &str| {
-        let key = node.image.facts.property(name, node.versions)?;
+        let key = node.image.facts.key_for_variable(name, node.versions)?;
         // Applications read these from .env, too.
         let is_of_client = [ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin]
             .iter()

@@ -21,7 +21,7 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
     let script = second.span.file;
     let mut formats = on_machines()
         .filter(|other| other.starts.is_empty())
-        .flat_map(|other| other.formats.iter().map(move |format| (other, format)));
+        .flat_map(|other| other.format_calls.iter().map(move |format| (other, format)));
     let (forgotten, format) = formats.find(|(_, format)| format.span.file == script)?;
     let (started, meant) =
         (second.config.as_ref()?, format.config.as_ref().filter(|file| file.known().is_some())?);
@@ -45,7 +45,7 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
 
 fn is_repeated(first: &ServerStart, second: &ServerStart) -> bool {
     let is_plain = |start: &ServerStart| {
-        !start.is_conditional && !start.open && start.host.is_none() && start.overrides.is_empty()
+        !start.is_conditional && !start.has_unknown_argument && start.host.is_none() && start.overrides.is_empty()
     };
     first.span.file == second.span.file && first.span != second.span && is_plain(first) && is_plain(second)
 }

@@ -7,16 +7,16 @@ use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::gap::InputGap;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for unread in &cx.model.unread {
+    for unread in &cx.model.unread_deployments {
         let mut finding = finding(cx, unread);
         finding.options = Vec::from_iter(option(cx, unread));
         out.push(finding);
     }
-    out.extend(cx.model.left_out.iter().map(beyond_limit));
+    out.extend(cx.model.skipped_input.iter().map(beyond_limit));
 }
 
 fn option(cx: &WholeRun<'_>, unread: &UnreadDeployment) -> Option<ProgramOption> {
-    match unread.form {
+    match unread.kind {
         UnreadKind::Settings if is_for_ansible(cx, unread.span) => None,
         UnreadKind::Chart(_) | UnreadKind::Release | UnreadKind::Values | UnreadKind::Overlay => {
             Some(ProgramOption::Render)
@@ -41,7 +41,7 @@ fn beyond_limit(gap: &InputGap) -> Finding {
         .key("limit")
 }
 
-fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, form }: &UnreadDeployment) -> Finding {
+fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, kind: form }: &UnreadDeployment) -> Finding {
     let unread = |key: &str, message: &str, kind: GapKind| {
         Finding::new(Code::KL903, *span, message)
             .label("not checked")

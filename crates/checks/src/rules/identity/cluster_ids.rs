@@ -19,7 +19,7 @@ pub(crate) fn comparable(id: &NodeClusterId, versions: VersionSet) -> Option<Str
     let IdValue::Known(text) = &id.value else { return None };
     let text = text.known()?.trim();
     // Demos really run with an id of zeros.
-    if placeholder::is_blanked(text) && text != "0000000000000000000000" {
+    if placeholder::is_redacted(text) && text != "0000000000000000000000" {
         return None;
     }
     Some(if id.source == IdSource::Meta { text.to_owned() } else { as_stored(text, versions) })
@@ -27,7 +27,7 @@ pub(crate) fn comparable(id: &NodeClusterId, versions: VersionSet) -> Option<Str
 
 /// What formatting with this id writes to the disk: releases up to 3.6 store the canonical form.
 pub(crate) fn as_stored(id: &str, versions: VersionSet) -> String {
-    if versions.meets(cluster_id::checking_releases())
+    if versions.intersects(cluster_id::releases_requiring_uuid())
         && let Ok(canonical) = cluster_id::canonical(id)
     {
         return canonical;

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
-use kraftlint_knowledge::kafka::placeholder::is_blanked;
+use kraftlint_knowledge::kafka::placeholder::is_redacted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -33,7 +33,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
         .volumes
         .iter()
         .find(|v| !v.starts_empty && used.iter().any(|name| name == v.name.as_str()))?;
-    let is_new = !node.versions.is_empty() && !node.versions.meets(cluster_id::checking_releases());
+    let is_new = !node.versions.is_empty() && !node.versions.intersects(cluster_id::releases_requiring_uuid());
     let message = format!("Kafka 3.6 and earlier store the cluster id `{id}` as `{stored}`");
     is_new.then(|| {
         Finding::at(Code::KL132, id, message)
@@ -54,7 +54,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
 /// `<cluster id>`. Someone may still replace it by hand, so it is not an error.
 fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) -> Option<Finding> {
     let text = id.known().filter(|text| text.starts_with('<') && text.ends_with('>'))?;
-    if versions.is_empty() || !versions.within(cluster_id::checking_releases()) {
+    if versions.is_empty() || !versions.is_subset_of(cluster_id::releases_requiring_uuid()) {
         return None;
     }
     let mut scripts = cx.model.scripts.iter().filter(|script| script.file != id.span().file);
@@ -83,7 +83,7 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &No
         out.push(node.into_iter().fold(finding, Finding::node));
     }
 
-    let Some(known) = value.known().filter(|v| !is_blanked(v)) else { return };
+    let Some(known) = value.known().filter(|v| !is_redacted(v)) else { return };
     let why = match cluster_id::canonical(known) {
         Err(why) => why,
         Ok(stored) => {
@@ -98,15 +98,15 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &No
     };
 
     let message = format!("the cluster id `{known}` is not a base64 UUID: it {why}");
-    let checking = cluster_id::checking_releases();
+    let checking = cluster_id::releases_requiring_uuid();
     // While a later release is possible, the id may work.
-    let is_refused = versions.within(checking) && !versions.is_empty();
+    let is_refused = versions.is_subset_of(checking) && !versions.is_empty();
     let finding = Finding::at(Code::KL132, value, message)
         .label("not a 16-byte UUID in URL-safe base64")
         .help(if is_refused {
             "Up to Kafka 3.6, kafka-storage format rejects such an id. Generate a valid one with \
              kafka-storage random-uuid, and use it on every node."
-        } else if versions.meets(checking) {
+        } else if versions.intersects(checking) {
             "Up to Kafka 3.6, kafka-storage format rejects such an id; later releases accept any text. If \
              you run 3.6 or earlier, set --kafka-version and generate an id with kafka-storage \
              random-uuid."

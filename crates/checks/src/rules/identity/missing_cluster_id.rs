@@ -80,7 +80,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let random = lacking(MissingId::Random);
     let voters = || random.iter().filter_map(|node| node.voters()).map(|(_, voters)| voters);
     let is_sure = cluster.nodes.len() > 1 || voters().any(|voters| voters.len() > 1);
-    let several = is_sure || voters().any(|voters| voters.incomplete);
+    let several = is_sure || voters().any(|voters| voters.may_have_more);
     if !several || !cluster.ids.is_empty() {
         return;
     }
@@ -118,7 +118,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Kafka 4.1.0 and 4.2.0 format their directories with an empty id, and start.
 fn empty(node: &Node) -> Finding {
     let name = variable(node);
-    let (severity, older) = match node.versions.within(VersionSet::since((4, 1, 0))) {
+    let (severity, older) = match node.versions.is_subset_of(VersionSet::since((4, 1, 0))) {
         true => (Severity::Info, ""),
         false => (
             Severity::Warning,
@@ -184,7 +184,7 @@ fn copy_from_others(cx: &OneCluster<'_>, lacking: &[&Node]) -> Option<String> {
 
 /// Points at an id in the variable of another image.
 fn with_misnamed(node: &Node, finding: Finding) -> Finding {
-    let others = cluster_id::OTHER_VARIABLES.iter().filter_map(|name| node.variable(name));
+    let others = cluster_id::MISTAKEN_VARIABLES.iter().filter_map(|name| node.variable(name));
     others.fold(finding, |finding, (name, _)| {
         finding.related_text(name, format!("the image does not read the id from {name}"))
     })
@@ -198,7 +198,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
         .any(|node| effective(node).is_some_and(|id| node.is_controller() || id.source == IdSource::Meta));
     let may_have_data = |node: &Node| cx.process_of(node).is_none_or(|process| !process.mounts.is_empty());
     let is_hidden =
-        !cx.cluster.complete || nodes().any(|node| effective(node).is_none() && may_have_data(node));
+        !cx.cluster.is_complete || nodes().any(|node| effective(node).is_none() && may_have_data(node));
     if is_hidden && !is_settled {
         return None;
     }
@@ -209,7 +209,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
     });
     let Some(first) = ids.next() else {
         let files = nodes().flat_map(|node| &node.files);
-        return Some(cluster_id::made_from(files.map(|file| cx.sources.file(*file).bytes())));
+        return Some(cluster_id::derive_from(files.map(|file| cx.sources.file(*file).bytes())));
     };
     if ids.all(|id| id == first) { first.map(str::to_owned) } else { None }
 }

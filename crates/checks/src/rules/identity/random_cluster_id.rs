@@ -12,11 +12,11 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 
 /// One script for several nodes. That it is run for each of them is an assumption.
 fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
-    let nodes = Vec::from_iter(cx.members().filter(|node| node.scripted.drawn_id.is_some()));
+    let nodes = Vec::from_iter(cx.members().filter(|node| node.machine_setup.random_id.is_some()));
     let [first, _, ..] = nodes.as_slice() else { return None };
 
     let message = "each node that this script formats gets its own random cluster id";
-    let drawn = first.scripted.drawn_id.as_ref()?;
+    let drawn = first.machine_setup.random_id.as_ref()?;
     let mut finding = Finding::new(Code::KL133, drawn.place, message)
         .label("generates a new id on each run")
         .help(HELP)
@@ -63,8 +63,8 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
         cx.model.copies(node).is_some_and(|copies| copies > 1)
             || node.is_for_each_voter() && node.anchor.file == span.file
     });
-    let mut formats = cx.nodes(cluster).flat_map(|node| &node.formats).chain(&cluster.formats);
-    let is_in_loop = formats.any(|format| format.draws_again) && !is_alone();
+    let mut formats = cx.nodes(cluster).flat_map(|node| &node.format_calls).chain(&cluster.formats);
+    let is_in_loop = formats.any(|format| format.repeats_with_random_id) && !is_alone();
     if is_in_loop || places.len() > 1 && !(has_choice && is_alone()) || own_each > 1 || is_repeated {
         let message = "several nodes are each formatted with their own random cluster id";
         let mut finding = Finding::new(Code::KL133, span, message)
@@ -82,7 +82,7 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     }
     // Most conditions are there to format only once.
     let may_pass = |format: &FormatCall| format.looks_for_meta || format.is_optional;
-    let formats_again = |n: &&Node| !n.formats.iter().any(may_pass) && keeps_data(cx, n);
+    let formats_again = |n: &&Node| !n.format_calls.iter().any(may_pass) && keeps_data(cx, n);
     let node = node.filter(formats_again)?;
     let message =
         format!("{node} gets a new random cluster id every time it starts, but keeps its data directory");

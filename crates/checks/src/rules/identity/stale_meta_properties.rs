@@ -10,20 +10,20 @@ use kraftlint_model::MetaProperties;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    for (i, meta) in node.metas.iter().enumerate() {
+    for (i, meta) in node.meta_properties.iter().enumerate() {
         one(cx, meta, out);
-        for other in node.metas.iter().take(i) {
+        for other in node.meta_properties.iter().take(i) {
             two(node, other, meta, out);
         }
     }
 
     // A format command with --ignore-formatted formats the missing directories.
-    let completes = node.formats.iter().any(|f| f.ignore_formatted.is_some());
+    let completes = node.format_calls.iter().any(|f| f.ignore_formatted.is_some());
     if completes {
         return;
     }
 
-    for dir in &node.unformatted {
+    for dir in &node.unformatted_dirs {
         missing(node, dir, out);
     }
 }
@@ -156,7 +156,7 @@ fn one(cx: &OneNode<'_>, meta: &MetaProperties, out: &mut Sink) {
 fn missing(node: &Node, dir: &str, out: &mut Sink) {
     let keys = ["log.dirs", "log.dir", "metadata.log.dir"];
     let found = keys.iter().filter_map(|k| node.settings.get(k)).find_map(|s| {
-        let element = list::filled(s.value.slice()).find(|e| e.as_str().trim_end_matches('/') == dir)?;
+        let element = list::non_empty_elements(s.value.slice()).find(|e| e.as_str().trim_end_matches('/') == dir)?;
         Some((s.key(), element))
     });
     let Some((key, element)) = found else { return };
@@ -168,7 +168,7 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
          again with --ignore-formatted added, or remove the directory from the list.",
     )
     .key(key)
-    .related_if(node.metas.first().and_then(|m| m.cluster_id.as_ref()).map(|id| id.slice().trim()), "a formatted directory of the same node");
+    .related_if(node.meta_properties.first().and_then(|m| m.cluster_id.as_ref()).map(|id| id.slice().trim()), "a formatted directory of the same node");
     push(out, node, VersionSet::all(), finding);
 }
 

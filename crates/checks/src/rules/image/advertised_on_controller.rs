@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
-    let pristine = node.entry.as_ref().is_some_and(|e| e.pristine);
+    let pristine = node.entrypoint.as_ref().is_some_and(|e| e.is_unmodified);
     // The script compares the value literally.
     let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known() == Some("controller"));
     let refusing = (node.image.facts.refuses_advertised_on_controller)();
@@ -48,10 +48,10 @@ fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
 
 fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
     // Up to 3.3.1 an empty value counts as not set.
-    let none = list::filled(setting.value.slice()).next().is_none();
+    let none = list::non_empty_elements(setting.value.slice()).next().is_none();
     let since = if none { (3, 3, 2) } else { (3, 1, 0) };
     let refusing = VersionSet::between(since, (3, 9, 0));
-    let stops = match node.versions.within(VersionSet::before((3, 3, 2))) {
+    let stops = match node.versions.is_subset_of(VersionSet::before((3, 3, 2))) {
         true => "This release rejects any value, even one for the controller listener.",
         false => {
             "Kafka up to 3.8 exits with \"The advertised.listeners config must be empty when \
@@ -68,14 +68,14 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Finding> {
             .help(format!("{stops} {advice}"));
     let mut finding = refusal(node, refusing, RefusedBy::Config, finding)?;
     // Kafka 3.9 and later allow it, so do not warn while the release is unknown.
-    finding.assessment.quiet = !node.versions.within(refusing);
+    finding.assessment.quiet = !node.versions.is_subset_of(refusing);
     Some(finding)
 }
 
 /// Confluent's images before 7.4 do not start without the variable either.
 fn is_demanded(node: &Node) -> bool {
     matches!(node.image.family(), Family::Confluent | Family::ConfluentServer)
-        && node.versions.within(VersionSet::before((3, 4, 0)))
+        && node.versions.is_subset_of(VersionSet::before((3, 4, 0)))
 }
 
 fn finding(node: &Node, setting: &Setting, message: String) -> Finding {

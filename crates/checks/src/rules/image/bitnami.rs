@@ -12,16 +12,16 @@ use kraftlint_model::ImageEntrypoint;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // The scripts check nothing if a server.properties is mounted.
-    let is_plain = |e: &&ImageEntrypoint| e.pristine && e.file.is_none();
-    let Some(entry) = node.entry.as_deref().filter(is_plain) else { return };
-    if node.image.family() != Family::Bitnami || node.image.early {
+    let is_plain = |e: &&ImageEntrypoint| e.is_unmodified && e.mounted_config.is_none();
+    let Some(entry) = node.entrypoint.as_deref().filter(is_plain) else { return };
+    if node.image.family() != Family::Bitnami || node.image.is_before_3_0 {
         return;
     }
     let strict = VersionSet::since((3, 5, 1));
     let refused = [low_port(cx, node), store_type(node), passwords(node, entry)];
     let mut found: Vec<(VersionSet, Finding)> =
         refused.into_iter().flatten().map(|finding| (strict, finding)).collect();
-    if entry.complete {
+    if entry.has_all_variables {
         found.extend(mechanism(node).map(|finding| (strict, finding)));
         found.extend(both_modes(node).map(|finding| (strict.and(VersionSet::before((4, 0, 0))), finding)));
         found.extend(plaintext(node));
@@ -117,7 +117,7 @@ fn passwords(node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
         Some((_, value)) => {
             Some(value.known()?.split([',', ';', ' ', '\t', '\n']).filter(|word| !word.is_empty()).count())
         }
-        None => entry.complete.then_some(1),
+        None => entry.has_all_variables.then_some(1),
     };
     let (names, words) = (count(users)?, count(passwords)?);
     if names == words {
@@ -198,7 +198,7 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Finding)> {
         let value = node.settings.get(key).map_or("", |s| s.value.as_str());
         value.contains("SSL") || value.contains("SASL") || value.contains(kraftlint_reading::text::HOLE)
     });
-    if !node.versions.within(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
+    if !node.versions.is_subset_of(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
         return None;
     }
     let message = format!("{node} has no value for {NAME}, which this Bitnami image needs to start");
@@ -217,7 +217,7 @@ fn old_id(node: &Node) -> Option<(VersionSet, Finding)> {
     let old = union(&[((3, 1, 0), (3, 2, 3)), ((3, 3, 0), (3, 3, 2))]);
     let is_kraft = node.variable("KAFKA_ENABLE_KRAFT").is_some_and(|(_, v)| is_yes(v));
     let names = ["KAFKA_CFG_BROKER_ID", "KAFKA_BROKER_ID", "BROKER_ID_COMMAND", "KAFKA_BROKER_ID_COMMAND"];
-    if !node.versions.within(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
+    if !node.versions.is_subset_of(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
         return None;
     }
     let message =
@@ -249,8 +249,8 @@ fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     const NAME: &str = "KAFKA_INITIAL_CONTROLLERS";
     let image = cx.process_of(node)?.image.as_ref()?;
     let image = ImageReference::parse(image.as_str());
-    let is_new = node.versions.within(VersionSet::since((4, 1, 0)))
-        || image.space == "bitnamisecure" && image.is_latest();
+    let is_new = node.versions.is_subset_of(VersionSet::since((4, 1, 0)))
+        || image.namespace == "bitnamisecure" && image.is_latest();
     let is_set = |name: &str| node.variable(name).is_some();
     let skips =
         ["KAFKA_INITIAL_CONTROLLERS_FILE", "KAFKA_SKIP_KRAFT_STORAGE_INIT"].iter().any(|name| is_set(name));
@@ -282,7 +282,7 @@ fn secret_file(node: &Node) -> Option<Finding> {
     let name = node
         .settings
         .iter()
-        .filter(|s| s.mapped.is_some())
+        .filter(|s| s.mapped_key.is_some())
         .map(|s| &s.name)
         .find(|n| is_secret(n.as_str()))?;
     let message = format!("{name} has no effect: the Bitnami image does not read this setting from a file");
@@ -300,7 +300,7 @@ fn secret_file(node: &Node) -> Option<Finding> {
 fn underscore(node: &Node) -> Option<Finding> {
     let is_lost = |name: &str| name.starts_with("KAFKA_CFG_LISTENER_NAME_") && name.contains("__");
     let name =
-        node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
+        node.settings.iter().filter(|s| s.mapped_key.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
     let message =
         format!("{name} has no effect: the Bitnami image cannot put an underscore into a setting's name");
     let finding = Finding::at(Code::KL602, name.slice(), message)

@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let is_vendors = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
+    let is_vendors = node.entrypoint.as_ref().is_some_and(|e| e.has_all_variables && e.is_unmodified);
     if node.image.family() == Family::ConfluentLocal && is_vendors {
         out.extend([jmx_port(cx, node), two_options(node), rest_proxy(cx, node)].into_iter().flatten());
     }
@@ -40,7 +40,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 fn two_options(node: &Node) -> Option<Finding> {
     let (name, value) = node.variable("KAFKA_OPTS")?;
     let several = value.known()?.split_whitespace().filter(|word| word.starts_with('-')).count() > 1;
-    if !several || !node.versions.within(VersionSet::before((4, 1, 0))) {
+    if !several || !node.versions.is_subset_of(VersionSet::before((4, 1, 0))) {
         return None;
     }
     let message = format!("confluent-local treats all options in {name} of {node} as a single option");
@@ -60,7 +60,7 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     const NAME: &str = "KAFKA_REST_BOOTSTRAP_SERVERS";
     let (name, value) = node.variable("KAFKA_LISTENERS").filter(|(_, value)| !is_blank(value))?;
     let (_, listeners) = node.listeners()?;
-    let is_known = !is_partly_known(value) && !listeners.incomplete;
+    let is_known = !is_partly_known(value) && !listeners.may_have_more;
     let answers = listeners.iter().any(|l| {
         let host = l.host.known().unwrap_or("");
         l.port() == Some(29092) && (address::is_wildcard(host) || address::is_loopback(host))

@@ -8,9 +8,9 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(entry) = node.entry.as_deref() else { return };
+    let Some(entry) = node.entrypoint.as_deref() else { return };
     let ours = matches!(node.image.family(), Family::Apache | Family::ApacheNative);
-    if !ours || !entry.pristine || !entry.complete || entry.file.is_some() || node.incomplete.is_some() {
+    if !ours || !entry.is_unmodified || !entry.has_all_variables || entry.mounted_config.is_some() || node.settings_gap.is_some() {
         return;
     }
     // This would be a ZooKeeper-mode broker.
@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let (first, lacking) = match variables.first() {
         Some(first) => (*first, lacking(node)),
         // In 3.7.0 only, a typo in the wrapper's list turns this variable into a setting (apache/kafka#15345).
-        None if node.versions.within(VersionSet::parse("3.7.0")) => {
+        None if node.versions.is_subset_of(VersionSet::parse("3.7.0")) => {
             let Some((name, _)) = node.variable("KAFKA_HEAP_OPTS") else { return };
             (name, NEEDED.to_vec())
         }

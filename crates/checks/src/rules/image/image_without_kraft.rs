@@ -5,9 +5,9 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(entry) = node.entry.as_deref() else { return };
+    let Some(entry) = node.entrypoint.as_deref() else { return };
     let Some(roles) = node.settings.get("process.roles") else { return };
-    if !has(node, "process.roles") || !entry.pristine || !entry.complete || has(node, "zookeeper.connect") {
+    if !has(node, "process.roles") || !entry.is_unmodified || !entry.has_all_variables || has(node, "zookeeper.connect") {
         return;
     }
 
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 type Judgement = (&'static str, &'static str, Severity);
 
 fn judge(node: &Node, reference: &ImageReference<'_>) -> Option<Judgement> {
-    let numbers = reference.numbers();
+    let numbers = reference.version_numbers();
     match node.image.family() {
         Family::Wurstmeister => Some((
             "wurstmeister/kafka does not support KRaft mode",
@@ -29,7 +29,7 @@ fn judge(node: &Node, reference: &ImageReference<'_>) -> Option<Judgement> {
             Severity::Error,
         )),
         Family::Confluent | Family::ConfluentServer => {
-            let old = node.is_early() || node.versions.within(VersionSet::before((3, 4, 0)));
+            let old = node.is_before_3_0() || node.versions.is_subset_of(VersionSet::before((3, 4, 0)));
             old.then_some((
                 "Confluent images before 7.4 only start in ZooKeeper mode",
                 "The image's start script exits with \"KAFKA_ZOOKEEPER_CONNECT is required.\" Use 7.4 or \

@@ -26,13 +26,13 @@ struct Missing<'d> {
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(program_logs(cx, node));
-    let Some(entry) = node.entry.as_deref() else { return };
-    if !entry.pristine || !entry.complete {
+    let Some(entry) = node.entrypoint.as_deref() else { return };
+    if !entry.is_unmodified || !entry.has_all_variables {
         return;
     }
     let bitnami = node.image.family() == Family::Bitnami;
     // Its scripts skip all checks when a server.properties is mounted.
-    if bitnami && entry.file.is_some() {
+    if bitnami && entry.mounted_config.is_some() {
         return;
     }
     if bitnami && cx.process_of(node).and_then(|s| s.image.as_ref()).is_some_and(is_first_revision) {
@@ -40,9 +40,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     // Variables that are required for the same reason share one finding.
     let mut told: Vec<Missing<'_>> = Vec::new();
-    for demand in node.image.facts.demands() {
+    for demand in node.image.facts.required_variables() {
         let versions = demand.versions();
-        if !node.versions.meets(versions) || is_given(node, entry, demand) {
+        if !node.versions.intersects(versions) || is_given(node, entry, demand) {
             continue;
         }
         let Some(why) = applies(node, demand.when) else { continue };
@@ -75,7 +75,7 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
     let is_set = process.variable_names().any(sets)
         || process.actions().operands().map(Text::as_str).any(sets)
-        || process.environment_incomplete.is_some()
+        || process.environment_gap.is_some()
         || process.mounts.iter().any(|m| m.target.as_str().starts_with("/opt/kafka"));
     if is_set {
         return None;
@@ -98,13 +98,13 @@ fn is_given(node: &Node, entry: &ImageEntrypoint, demand: &RequiredVariable) -> 
         // Confluent's newer tool only checks that the variable exists. For apache/kafka, this is not certain.
         Some((_, value)) => {
             !is_blank(value)
-                || node.image.family() != Family::Bitnami && node.versions.meets(VersionSet::since((4, 1, 0)))
+                || node.image.family() != Family::Bitnami && node.versions.intersects(VersionSet::since((4, 1, 0)))
         }
         None => false,
     };
     let from_file =
-        |name: &str| entry.rest.iter().any(|v| v.name.as_str().strip_suffix("_FILE") == Some(name));
-    std::iter::once(&demand.variable).chain(demand.others).any(|name| given(name) || from_file(name))
+        |name: &str| entry.unused_variables.iter().any(|v| v.name.as_str().strip_suffix("_FILE") == Some(name));
+    std::iter::once(&demand.variable).chain(demand.alternatives).any(|name| given(name) || from_file(name))
 }
 
 /// Where the condition is met, and why the variable is required.
@@ -159,7 +159,7 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     };
 
     let zookeeper = |demand: &RequiredVariable| {
-        let is_lost = demand.key == "process.roles" && demand.others.iter().all(|o| !o.contains("ZOOKEEPER"));
+        let is_lost = demand.key == "process.roles" && demand.alternatives.iter().all(|o| !o.contains("ZOOKEEPER"));
         if is_lost { node.settings.get("zookeeper.connect") } else { None }
     };
     let mut finding = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
@@ -228,7 +228,7 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<SettingAssignments<'m>> {
 
 fn choose_mode(cx: &OneNode<'_>) -> Advice {
     let node = cx.node;
-    let why = match node.versions.within(VersionSet::before((4, 0, 0))) {
+    let why = match node.versions.is_subset_of(VersionSet::before((4, 0, 0))) {
         true => {
             "The image's start script exits unless it gets either the KRaft settings or \
              KAFKA_ZOOKEEPER_CONNECT."

@@ -19,7 +19,7 @@ pub(super) fn has(node: &Node, key: &str) -> bool {
 
 /// The settings that come from the container's variables.
 pub(super) fn from_variables(node: &Node) -> impl Iterator<Item = &Setting> {
-    node.settings.iter().filter(|s| s.mapped.is_some())
+    node.settings.iter().filter(|s| s.mapped_key.is_some())
 }
 
 /// The keys that a KRaft node needs and that neither its variables nor its files set.

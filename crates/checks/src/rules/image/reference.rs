@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
         let is_kept = || cx.process_of(node).is_some_and(|process| node.may_keep_data(process));
         let broken = match broken(text, &reference) {
-            Some(finding) if node.entry.is_some() && (is_kept() || is_among_others(cx, node)) => {
+            Some(finding) if node.entrypoint.is_some() && (is_kept() || is_among_others(cx, node)) => {
                 Some(finding)
             }
             _ => None,
@@ -111,10 +111,10 @@ fn with_other_containers(cx: &OneDeployment<'_>, mut finding: Finding) -> Findin
 /// Keeps the registry and the tag. If `bitnamilegacy` lacks that, it takes the `other_tag`.
 fn rename_to_legacy(text: &Text, other_tag: Option<&str>) -> Option<Fix> {
     let reference = ImageReference::parse(text.known()?);
-    if reference.digest || !reference.is_of_docker_hub() || reference.space != "bitnami" {
+    if reference.has_digest || !reference.is_of_docker_hub() || reference.namespace != "bitnami" {
         return None;
     }
-    let (registry, numbers) = (reference.repository.strip_suffix("bitnami/kafka")?, reference.numbers());
+    let (registry, numbers) = (reference.repository.strip_suffix("bitnami/kafka")?, reference.version_numbers());
     let tag =
         reference.tag.filter(|_| !numbers.is_empty() && !is_newer_than_legacy(&numbers)).or(other_tag)?;
     Fix::replace(text.slice(), format!("{registry}bitnamilegacy/kafka:{tag}"))
@@ -128,11 +128,11 @@ fn is_newer_than_legacy(numbers: &[u32]) -> bool {
 fn is_among_others(cx: &OneDeployment<'_>, node: &Node) -> bool {
     let own = cx.cluster_of(node);
     let mut others = cx.model.nodes.iter().filter(|n| own.is_some() && cx.cluster_of(n) == own);
-    others.any(|n| n.image.tagged && !n.versions.meets(node.versions))
+    others.any(|n| n.image.is_version_from_tag && !n.versions.intersects(node.versions))
 }
 
 fn unpinned(text: &Text, reference: &ImageReference<'_>) -> Option<Finding> {
-    if reference.digest || text.as_str().has_hole() {
+    if reference.has_digest || text.as_str().has_hole() {
         return None;
     }
     let what = match reference.tag {
@@ -164,14 +164,14 @@ fn unavailable(
     reference: &ImageReference<'_>,
 ) -> Option<Finding> {
     let tag = reference.tag.filter(|t| !t.is_empty() && !t.has_hole());
-    if !reference.is_of_docker_hub() || reference.digest || text.as_str().starts_with(HOLE) {
+    if !reference.is_of_docker_hub() || reference.has_digest || text.as_str().starts_with(HOLE) {
         return None;
     }
 
-    let numbers = reference.numbers();
+    let numbers = reference.version_numbers();
     let before = |first: [u32; 2]| numbers.len() >= 2 && numbers.get(..2).is_some_and(|n| n < &first[..]);
     let (mut fix, mut for_chart) = (None, None);
-    let (message, help) = match (family, reference.space, reference.name) {
+    let (message, help) = match (family, reference.namespace, reference.name) {
         (Family::Apache, "apache", "kafka") if before([3, 7]) => (
             format!("{text} does not exist: the first apache/kafka image is 3.7.0"),
             "Use 3.7.1 or later. For an older Kafka version, use confluentinc/cp-kafka (7.6 contains \
@@ -241,12 +241,12 @@ fn withdrawn(text: &Text) -> Option<Finding> {
     let finding = Finding::at(Code::KL606, text.slice(), message)
         .label("the image cannot be pulled")
         .help(format!("Use {instead} instead. It has the old images, but no longer gets updates."));
-    (reference.is_of_docker_hub() && !reference.digest).then_some(finding)
+    (reference.is_of_docker_hub() && !reference.has_digest).then_some(finding)
 }
 
 fn broken(text: &Text, reference: &ImageReference<'_>) -> Option<Finding> {
     // 3.7.0 without and with a suffix; 3.7.1 has the fix.
-    let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
+    let hit = reference.namespace == "apache" && reference.name == "kafka" && reference.version_numbers() == [3, 7, 0];
     hit.then(|| {
         let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
         Finding::at(Code::KL613, text.slice(), message).label("this release has the bug").help(

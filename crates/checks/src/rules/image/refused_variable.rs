@@ -5,8 +5,8 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(entry) = node.entry.as_deref() else { return };
-    if !entry.pristine {
+    let Some(entry) = node.entrypoint.as_deref() else { return };
+    if !entry.is_unmodified {
         return;
     }
     for (variable, called) in node.image.facts.refused_variables {

@@ -5,7 +5,7 @@ use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
 use kraftlint_knowledge::image::variable::without_prefix;
-use kraftlint_knowledge::spelling::is_slip;
+use kraftlint_knowledge::spelling::is_host_typo;
 use kraftlint_model::ImageEntrypoint;
 
 /// A variable that does not become the setting that its name suggests.
@@ -19,14 +19,14 @@ struct Lost<'m> {
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(entry) = node.entry.as_deref() else { return };
-    if node.image.family() == Family::Bitnami && entry.pristine && !node.image.early {
-        out.extend(entry.rest.iter().filter_map(|variable| near_own(cx, variable)));
+    let Some(entry) = node.entrypoint.as_deref() else { return };
+    if node.image.family() == Family::Bitnami && entry.is_unmodified && !node.image.is_before_3_0 {
+        out.extend(entry.unused_variables.iter().filter_map(|variable| near_own(cx, variable)));
     }
 
     let image = node.image.facts;
     let Some(prefix) = image.prefix else { return };
-    if image.family == Family::Ubuntu || image.file_replaces_variables && entry.file.is_some() {
+    if image.family == Family::Ubuntu || image.file_replaces_variables && entry.mounted_config.is_some() {
         return;
     }
 
@@ -66,7 +66,7 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Finding> {
     }
 
     let plain = name.replacen("_CFG_", "_", 1);
-    let right = OWN.into_iter().find(|own| is_slip(&plain, own) && cx.node.variable(own).is_none())?;
+    let right = OWN.into_iter().find(|own| is_host_typo(&plain, own) && cx.node.variable(own).is_none())?;
     // A command or a health check may use it.
     let process = cx.process_of(cx.node)?;
     if process.actions().expands(name) || process.health_script().is_some_and(|test| test.expands(name)) {
@@ -92,7 +92,7 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Finding> {
 /// `KAFKA_CFG_…` on another image, which turns it into `cfg.…`.
 fn configured(node: &Node) -> Vec<Lost<'_>> {
     let cfg =
-        node.settings.iter().filter(|s| s.mapped.is_some() && s.name.as_str().starts_with("KAFKA_CFG_"));
+        node.settings.iter().filter(|s| s.mapped_key.is_some() && s.name.as_str().starts_with("KAFKA_CFG_"));
     cfg.filter_map(|setting| {
         let right = format!("KAFKA_{}", setting.name.as_str().strip_prefix("KAFKA_CFG_")?);
         lost(node, &setting.name, &setting.value, right)
@@ -107,7 +107,7 @@ fn plain<'m>(node: &'m Node, entry: &'m ImageEntrypoint, prefix: &str) -> Vec<Lo
     let is_copied = |name: &str| node.image.family() == Family::Bitnami && COPIED.contains(&name);
 
     let mut found = Vec::new();
-    for variable in &entry.rest {
+    for variable in &entry.unused_variables {
         if !variable.name.as_str().starts_with(prefix)
             && let Some(name) = without_prefix(variable.name.as_str())
             && let Some(value) = &variable.value
@@ -122,10 +122,10 @@ fn plain<'m>(node: &'m Node, entry: &'m ImageEntrypoint, prefix: &str) -> Vec<Lo
 /// `kafka_cfg_listeners`, `KAFKA_CFG_NODE.ID`, `node.id`: the images only know names with their prefix, in
 /// capitals and with underscores.
 fn misspelt<'m>(node: &'m Node, entry: &'m ImageEntrypoint, prefix: &str) -> Vec<Lost<'m>> {
-    let reads_variables = !entry.pristine || has(node, "config.providers");
-    let lost = entry.rest.iter().filter_map(|v| {
+    let reads_variables = !entry.is_unmodified || has(node, "config.providers");
+    let lost = entry.unused_variables.iter().filter_map(|v| {
         if is_property(v.name.as_str()) && !reads_variables {
-            let right = node.image.facts.variable(v.name.as_str(), node.versions)?;
+            let right = node.image.facts.variable_for_key(v.name.as_str(), node.versions)?;
             return lost(node, &v.name, v.value.as_ref()?, right);
         }
 
@@ -146,22 +146,22 @@ fn is_property(name: &str) -> bool {
 
 /// A variable whose name stands for a Kafka key, unless the right variable has the same value.
 fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Option<Lost<'m>> {
-    let key = style::of_variable(&right).property(&right, node.versions)?;
+    let key = style::of_variable(&right).key_for_variable(&right, node.versions)?;
     let twin = node.settings.get(&key).is_some_and(|s| s.value.as_str() == value.as_str());
     (is_property(&key) && !twin && !is_blank(value)).then_some(Lost { name, value, key, right })
 }
 
 /// The keys without which this node certainly does not start.
 fn fatal(node: &Node, entry: &ImageEntrypoint) -> Vec<&'static str> {
-    let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
-    if sure && node.image.facts.has_no_kraft_defaults && node.incomplete.is_none() {
+    let sure = entry.is_unmodified && entry.has_all_variables && !has(node, "zookeeper.connect");
+    if sure && node.image.facts.has_no_kraft_defaults && node.settings_gap.is_none() {
         return lacking(node);
     }
 
     match node.image.family() {
         // Its scripts copy the others that the node needs.
         Family::Bitnami
-            if sure && node.versions.within(VersionSet::since((3, 6, 0))) && node.is_controller() =>
+            if sure && node.versions.is_subset_of(VersionSet::since((3, 6, 0))) && node.is_controller() =>
         {
             lacking(node).into_iter().filter(|k| *k == "controller.listener.names").collect()
         }

@@ -13,7 +13,7 @@ pub(super) fn at(code: crate::base::diagnostic::Code, setting: &Setting, message
 
 /// The key as the file has it. For a variable: its name, then the key.
 pub(super) fn shown(setting: &Setting) -> String {
-    match &setting.mapped {
+    match &setting.mapped_key {
         Some(key) => format!("{} ({key})", setting.name),
         None => setting.key().to_owned(),
     }
@@ -27,22 +27,22 @@ pub(super) fn rename(owner: &SettingsOwner<'_>, setting: &Setting, key: &str) ->
     let swaps =
         |from: &str, to: &str| setting.key().split('.').zip(key.split('.')).any(|words| words == (from, to));
     let is_guess =
-        swaps("ssl", "sasl") || swaps("sasl", "ssl") || !catalog::units::is_stated(setting.key(), key);
+        swaps("ssl", "sasl") || swaps("sasl", "ssl") || !catalog::units::states_unit(setting.key(), key);
     if owner.settings.get(key).is_some() || is_overruled || is_guess {
         return None;
     }
 
     let name = &setting.name;
-    if setting.mapped.is_some()
+    if setting.mapped_key.is_some()
         && let Some(node) = owner.node
     {
         let names = std::iter::once(name.as_str());
-        let style = style::of_container(node.image.facts, names).unwrap_or(style::usual());
+        let style = style::of_container(node.image.facts, names).unwrap_or(style::default_convention());
         let new = match for_own_script(node, key) {
             // It is not known how the script spells these signs.
             Some(_) if key.contains(['_', '-']) => return None,
             Some(variable) => variable,
-            None => style.variable(key, node.versions)?,
+            None => style.variable_for_key(key, node.versions)?,
         };
         return name.edit(0..name.as_str().len(), &new);
     }

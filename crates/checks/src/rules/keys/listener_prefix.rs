@@ -60,7 +60,7 @@ fn letter_case(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> 
 /// A variable that writes an underscore or dash of a listener or mechanism name as a single underscore.
 fn underscores(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let (node, key) = (owner.node?, setting.key());
-    setting.mapped.as_ref()?;
+    setting.mapped_key.as_ref()?;
     let mut right = key.to_owned();
     let rest = key.strip_prefix("listener.name.");
     if let (Some(rest), Some((_, listeners))) = (rest, node.listeners()) {
@@ -129,7 +129,7 @@ fn misspelt(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let (near, only_case) = match near {
         // Kafka never looks for the lists of listeners behind the prefix of one.
         Some(near) if near.key.ends_with("listeners") => return None,
-        Some(near) => (near.key.to_owned(), near.only_case),
+        Some(near) => (near.key.to_owned(), near.differs_only_in_case),
         None => (catalog::nearest_of_mechanism(own)?, false),
     };
     let right = format!("{}{near}", key.strip_suffix(own)?);

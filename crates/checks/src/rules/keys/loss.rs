@@ -129,7 +129,7 @@ fn is_size(key: &str) -> bool {
 /// The key that has the same effect here as `key` has elsewhere.
 fn meant(owner: &SettingsOwner<'_>, key: &str) -> Option<&'static str> {
     if owner.node.is_some() {
-        return if is_size(key) { Some("message.max.bytes") } else { catalog::broker_default(key) };
+        return if is_size(key) { Some("message.max.bytes") } else { catalog::server_key_for_topic_key(key) };
     }
     (key == "message.max.bytes" && owner.scopes == [ConfigScope::Producer]).then_some("max.request.size")
 }

@@ -22,7 +22,7 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Find
     };
     let name = &setting.name;
     let advice = match (kind, owner.what) {
-        ("topic", "server") => match owner.node.zip(catalog::broker_default(key)) {
+        ("topic", "server") => match owner.node.zip(catalog::server_key_for_topic_key(key)) {
             Some((node, broker)) => {
                 format!("To set a default for all topics, set {} here.", spelled(node, broker))
             }

@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use kraftlint_model::LoadedModel;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_early());
+    let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_before_3_0());
     // Any controller may become the leader, whose metadata version counts.
     let newest = nodes()
         .filter(|n| n.is_controller())
@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if (major, minor) >= level {
             continue;
         }
-        let place = |n: &Node| n.evidence.first().map_or(n.anchor, |e| e.span.unwrap_or(n.anchor));
+        let place = |n: &Node| n.release_evidence.first().map_or(n.anchor, |e| e.span.unwrap_or(n.anchor));
         let (old, new) = (format!("{major}.{minor}"), format!("{}.{}", level.0, level.1));
         let message = format!("{node} runs Kafka {old}, but {controller} formats the cluster for {new}");
         let finding = Finding::new(Code::KL508, place(node), message)
@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Makes hints of the findings about clusters that were formatted with the `earlier` files, and are being upgraded.
 pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &LoadedModel) {
-    let pairs = std::cell::LazyCell::new(|| kraftlint_model::diff::change::pair(earlier, &now.model));
+    let pairs = std::cell::LazyCell::new(|| kraftlint_model::diff::change::pair_nodes(earlier, &now.model));
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL508) {
         let Some(cluster) = finding.cluster.and_then(|at| now.clusters.get(at)) else { continue };
         let nodes = Vec::from_iter(finding.nodes.iter().filter_map(|at| now.model.node(*at)));
@@ -76,7 +76,7 @@ fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: 
 
 /// The lowest release for which a controller may format its storage. `None` if that is unknown.
 fn level(node: &Node) -> Option<(u32, u32)> {
-    let versions = match node.formats.iter().find_map(|f| f.release_version.as_ref()) {
+    let versions = match node.format_calls.iter().find_map(|f| f.release_version.as_ref()) {
         Some(text) => VersionSet::parse(text.known()?.split("-IV").next()?),
         None => node.versions,
     };

@@ -13,7 +13,7 @@ const IGNORED: &str = "Kafka silently ignores unknown keys.";
 
 pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     let key = setting.key();
-    if owner.versions.within(known) {
+    if owner.versions.is_subset_of(known) {
         return deprecated(owner, setting);
     }
     let missing = owner.versions.without(known);
@@ -47,7 +47,7 @@ fn change(scope: ConfigScope, key: &str, kind: ChangeKind) -> Option<&'static Ke
 
 fn removed(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     let key = setting.key();
-    let sure = !owner.versions.meets(known);
+    let sure = !owner.versions.intersects(known);
     // Without a value nothing is lost.
     if setting.value.as_str().trim().is_empty() {
         return None;
@@ -74,7 +74,7 @@ fn removed(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> O
             None => format!("{IGNORED} Remove this one."),
         });
     // Another key replaces it and is not set, so nothing does what the file asks for.
-    let mut instead = change.into_iter().flat_map(KeyChange::instead).peekable();
+    let mut instead = change.into_iter().flat_map(KeyChange::replacements).peekable();
     if sure
         && instead.peek().is_some_and(|key| ignored_setting_cost::matters(key))
         && instead.all(|key| owner.settings.get(key).is_none())
@@ -89,7 +89,7 @@ fn deprecated(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let in_kraft = owner.node.is_some_and(runs_kraft);
     let scope = *owner.scopes.iter().find(|scope| catalog::known_in(**scope, key) != 0)?;
     let releases = VersionSet::from_bits(catalog::deprecated_in(scope, key, in_kraft));
-    if owner.versions.is_empty() || !owner.versions.within(releases) {
+    if owner.versions.is_empty() || !owner.versions.is_subset_of(releases) {
         return None;
     }
     let since = releases.oldest().map_or("", |r| r.name());
@@ -108,8 +108,8 @@ fn deprecated(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
 
 fn not_yet(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     // Confluent Server gets some keys before Apache Kafka does.
-    let ahead = owner.node.is_some_and(|n| n.image.facts.has_own_keys);
-    let sure = !owner.versions.meets(known);
+    let ahead = owner.node.is_some_and(|n| n.image.facts.accepts_vendor_keys);
+    let sure = !owner.versions.intersects(known);
     if ahead || !sure && !owner.is_told {
         return None;
     }
@@ -135,7 +135,7 @@ fn not_yet(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> O
 fn help(first: &str, change: Option<&KeyChange>) -> String {
     let Some(change) = change else { return first.to_owned() };
     let why = capital(change.why);
-    let keys = Vec::from_iter(change.instead());
+    let keys = Vec::from_iter(change.replacements());
     if keys.is_empty() {
         format!("{why}. Remove the setting.")
     } else if keys.iter().any(|key| change.why.contains(key)) {
@@ -152,7 +152,7 @@ fn renamed(
     change: Option<&KeyChange>,
     finding: Finding,
 ) -> Finding {
-    let Some(key) = change.and_then(KeyChange::renamed) else { return finding };
+    let Some(key) = change.and_then(KeyChange::new_name) else { return finding };
     match rename(owner, setting, key) {
         Some(edit) => {
             let message = format!("rename it to {key}");

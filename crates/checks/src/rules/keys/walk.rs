@@ -13,10 +13,10 @@ pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         what: "server",
         scopes: &[ConfigScope::Server],
         // Before 3.0, Kafka still reads the keys that 3.0 removed.
-        versions: if node.is_early() { VersionSet::NONE } else { node.versions },
+        versions: if node.is_before_3_0() { VersionSet::NONE } else { node.versions },
         node: Some(node),
         settings: &node.settings,
-        is_incomplete: node.incomplete.is_some() || !node.image_known,
+        is_incomplete: node.settings_gap.is_some() || !node.is_image_known,
         is_told: node.is_release_told(),
     };
     walk(&owner, out);
@@ -35,7 +35,7 @@ pub(super) fn of_clients(cx: &WholeRun<'_>, out: &mut Sink) {
             ClientKind::Service => continue,
         };
         let (settings, versions) = (&client.settings, VersionSet::all());
-        let is_incomplete = client.incomplete.is_some();
+        let is_incomplete = client.settings_gap.is_some();
         walk(
             &SettingsOwner { what, scopes, versions, node: None, settings, is_incomplete, is_told: false },
             out,
@@ -83,5 +83,5 @@ fn walk(owner: &SettingsOwner<'_>, out: &mut Sink) {
 
 /// True for a key of servers that all these releases know, and that nothing has happened to, like nearly all in a file.
 fn is_unchanged(key: &str, versions: VersionSet) -> bool {
-    catalog::unchanged_in(key).is_some_and(|releases| versions.within(VersionSet::from_bits(releases)))
+    catalog::unchanged_in(key).is_some_and(|releases| versions.is_subset_of(VersionSet::from_bits(releases)))
 }

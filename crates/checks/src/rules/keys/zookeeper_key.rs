@@ -21,7 +21,7 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, settings: &[&Setting]) -> Option<
     }
     // Where Kafka refuses it, KL234 reports it.
     let refused = |key: &str| {
-        key == "control.plane.listener.name" && node.versions.meets(VersionSet::parse_range("3.1..3.9"))
+        key == "control.plane.listener.name" && node.versions.intersects(VersionSet::parse_range("3.1..3.9"))
     };
     let mut found =
         settings.iter().copied().filter(|s| !s.value.as_str().trim().is_empty() && !refused(s.key()));
@@ -36,7 +36,7 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, settings: &[&Setting]) -> Option<
         .find(|change| change.kind == ChangeKind::ZooKeeper);
     let why = why.map_or(String::new(), |change| format!("{}. ", releases::capital(change.why)));
     // A migration was asked for, but the node starts an empty cluster.
-    let loses_migration = node.versions.within(VersionSet::since((4, 0, 0))) && migrates(node);
+    let loses_migration = node.versions.is_subset_of(VersionSet::since((4, 0, 0))) && migrates(node);
     let help = if loses_migration {
         "Kafka 4.0 and later cannot migrate from ZooKeeper. Finish the migration with Kafka 3.9, then upgrade.".to_owned()
     } else {
@@ -54,7 +54,7 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, settings: &[&Setting]) -> Option<
 
 /// Does the node certainly run without ZooKeeper?
 fn ignores_zookeeper(node: &Node) -> bool {
-    let may_migrate = migrates(node) && node.versions.meets(VersionSet::parse_range("3.4..3.9"));
+    let may_migrate = migrates(node) && node.versions.intersects(VersionSet::parse_range("3.4..3.9"));
     runs_kraft(node) && !node.versions.is_empty() && !may_migrate
 }
 

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // A ConfigMap or a script may set the URL.
-        if let Some(lacking) = &neighbour.code.without_registry
+        if let Some(lacking) = &neighbour.code.serializer_without_registry
             && !cx.model.is_in_doubt(neighbour, DoubtAspect::Settings, "schema.registry.url")
         {
             out.push(of_spring(lacking));
@@ -61,7 +61,7 @@ fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     if !connector.class.as_str().ends_with(".JdbcSinkConnector") || !settings.lacks("transforms") {
         return None;
     }
-    let of_worker = |key: &str| Some(&cx.model.neighbour_of(connector.worker?)?.get(key)?.value);
+    let of_worker = |key: &str| Some(&cx.model.neighbour_of(connector.worker?)?.non_blank_setting(key)?.value);
     // Only this converter reads the setting.
     let class = settings.get("value.converter").or_else(|| of_worker("value.converter"));
     if class.is_some_and(|class| !class.as_str().trim().ends_with("JsonConverter")) {

@@ -23,7 +23,7 @@ pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Wo
     for all in together.into_values() {
         for (i, a) in all.iter().enumerate() {
             for b in all.iter().skip(i + 1) {
-                if a.1.what.eq_ignore_ascii_case(b.1.what) && run_together(cx, a.0, b.0) {
+                if a.1.description.eq_ignore_ascii_case(b.1.description) && run_together(cx, a.0, b.0) {
                     pairs.push([*a, *b]);
                 }
             }
@@ -37,7 +37,7 @@ fn is_proxy(cx: &Context<'_>, neighbour: &Neighbour) -> bool {
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let command =
         process.into_iter().flat_map(|process| process.actions().own_words()).map(|word| word.as_str());
-    let is_on = |key: &str| neighbour.get(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"));
+    let is_on = |key: &str| neighbour.non_blank_setting(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"));
     neighbour.program.name == karapace::PROGRAM.name && karapace::is_only_proxy(command, is_on)
 }
 

@@ -34,7 +34,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
         for kind in ["transforms", "predicates"] {
-            let names = value(connector, kind).into_iter().flat_map(|names| list::filled(names.slice()));
+            let names = value(connector, kind).into_iter().flat_map(|names| list::non_empty_elements(names.slice()));
             out.extend(names.filter_map(|name| step(cx, connector, kind, name)));
         }
         out.extend(tolerance(connector));
@@ -43,7 +43,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The value of a setting, if it is final and not empty.
 fn value<'c>(connector: &'c Connector, key: &str) -> Option<&'c Text> {
-    let is_final = |text: &str| !text.trim().is_empty() && text != "null" && !placeholder::is_in(text);
+    let is_final = |text: &str| !text.trim().is_empty() && text != "null" && !placeholder::has_placeholder(text);
     connector.settings.get(key).filter(|value| value.known().is_some_and(is_final))
 }
 
@@ -71,7 +71,7 @@ fn wildcard(connector: &Connector) -> Option<Finding> {
 fn own_dead_letters(connector: &Connector) -> Option<Finding> {
     let dead = value(connector, DEAD_LETTERS)?;
     let name = dead.as_str().trim();
-    let is_listed = |topics: &&Text| list::filled(topics.slice()).any(|topic| topic.as_str() == name);
+    let is_listed = |topics: &&Text| list::non_empty_elements(topics.slice()).any(|topic| topic.as_str() == name);
     let is_matched = |pattern: &&Text| {
         Regex::new(&format!("^(?:{})$", pattern.as_str().trim())).is_ok_and(|pattern| pattern.is_match(name))
     };

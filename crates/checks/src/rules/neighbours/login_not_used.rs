@@ -4,12 +4,12 @@ use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::base::lookups::cluster_programs::{may_get_elsewhere, may_get_more_variables};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::login::{LoginKeys, LoginPart, OwnLoginKeys};
-use kraftlint_knowledge::neighbour::{SchemeHandling, connect, fits};
+use kraftlint_knowledge::neighbour::{SchemeHandling, connect, matches};
 use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
+        for link in neighbour.connections().filter(|link| link.connection.component.is_none()) {
             match &link.connection.login {
                 LoginKeys::Own(own)
                     if !neighbour.has_other_files && !may_get_more_variables(cx, neighbour) =>
@@ -36,33 +36,33 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The program needs a switch, which is not set. If it is set to false, that is on purpose.
 fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
-    let is_unset = |key: &str| !key.is_empty() && neighbour.get(&format!("{}{key}", link.base)).is_none();
+    let is_unset = |key: &str| !key.is_empty() && neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).is_none();
     // Vector's `librdkafka_options` can set the protocol instead of a switch.
     if neighbour.settings.iter().any(|s| {
-        s.key().starts_with(link.base)
+        s.key().starts_with(link.key_prefix)
             && s.key().contains("librdkafka_options")
             && s.key().contains("security.protocol")
     }) {
         return Vec::new();
     }
-    let login = own.set_for_login(link.base, &neighbour.settings);
+    let login = own.set_for_login(link.key_prefix, &neighbour.settings);
     // A mechanism alone is not a login.
     let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism.0));
     let mut out = Vec::new();
     if let Some(first) = login.first()
         && has_user
-        && is_unset(own.switch)
+        && is_unset(own.sasl_switch)
     {
-        out.push(without(neighbour, link, first, own.switch, "does not authenticate"));
+        out.push(without(neighbour, link, first, own.sasl_switch, "does not authenticate"));
     }
 
     // A program without a switch logs in if a user is set. KL862 reports a misspelt key for the user.
-    if own.switch.is_empty()
-        && let Some(password) = neighbour.get(&format!("{}{}", link.base, own.password))
-        && neighbour.get(&format!("{}{}", link.base, own.user)).is_none()
+    if own.sasl_switch.is_empty()
+        && let Some(password) = neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.password))
+        && neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.user)).is_none()
         && lookalike(neighbour, link, own.user).is_none()
     {
-        let user = format!("{}{}", link.base, own.user);
+        let user = format!("{}{}", link.key_prefix, own.user);
         let message = format!("{} does not authenticate, because {user} is not set", neighbour.title());
         let finding = Finding::at(Code::KL815, password.name.slice(), message)
             .label("has no effect without a user")
@@ -70,7 +70,7 @@ fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &Own
             .key(password.name.as_str());
         out.push(finding);
     }
-    let tls = own.set_for_tls(link.base, &neighbour.settings);
+    let tls = own.set_for_tls(link.key_prefix, &neighbour.settings);
     if let Some(first) = tls.first()
         && is_unset(own.tls_switch)
     {
@@ -86,10 +86,10 @@ fn without(
     switch: &str,
     effect: &str,
 ) -> Finding {
-    let switch = format!("{}{switch}", link.base);
+    let switch = format!("{}{switch}", link.key_prefix);
     let name =
-        match set.mapped.is_some() && !neighbour.program.takes_options && set.origin != SettingOrigin::File {
-            true => neighbour.program.variable(&switch),
+        match set.mapped_key.is_some() && !neighbour.program.takes_options && set.origin != SettingOrigin::File {
+            true => neighbour.program.variable_for_key(&switch),
             false if neighbour.program.takes_options => format!("--{switch}"),
             false => switch,
         };
@@ -116,14 +116,14 @@ fn without_protocol(
         return None;
     }
     let get =
-        |prefix: &str| LOGIN.iter().find_map(|key| neighbour.get(&format!("{}{prefix}{key}", link.base)));
+        |prefix: &str| LOGIN.iter().find_map(|key| neighbour.non_blank_setting(&format!("{}{prefix}{key}", link.key_prefix)));
     let (prefix, set) = prefixes.iter().find_map(|prefix| Some((prefix, get(prefix)?)))?;
     // KL862 reports that.
     if is_misspelt(neighbour, link, prefix, "security.protocol") {
         return None;
     }
-    let key = format!("{}{prefix}security.protocol", link.base);
-    let name = if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key };
+    let key = format!("{}{prefix}security.protocol", link.key_prefix);
+    let name = if neighbour.process.is_some() { neighbour.program.variable_for_key(&key) } else { key };
     let message = format!("{} does not authenticate, because {name} is not set", neighbour.title());
     let finding = Finding::at(Code::KL815, set.name.slice(), message)
         .label("has no effect with PLAINTEXT")
@@ -142,7 +142,7 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding>
             && s.value.known().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
     };
     let store = neighbour.settings.iter().find(is_store)?;
-    if neighbour.names_protocol() {
+    if neighbour.may_set_protocol() {
         return None;
     }
 
@@ -164,21 +164,21 @@ fn without_login(
     link: &NeighbourConnection<'_>,
     prefixes: &[&str],
 ) -> Option<Finding> {
-    let read = neighbour.program.java_options;
+    let read = neighbour.program.java_options_variable;
     let LoginPart::Set(protocol) = neighbour.credentials_of(link).protocol else { return None };
-    let key = |prefix: &str| format!("{}{prefix}sasl.jaas.config", link.base);
+    let key = |prefix: &str| format!("{}{prefix}sasl.jaas.config", link.key_prefix);
     let is_certain = neighbour.is_complete && neighbour.is_started_by_image;
     // Only Fluent Bit uses librdkafka, and Karapace a library for Python.
     let is_java = prefixes.iter().all(|prefix| !prefix.starts_with("rdkafka"))
         && neighbour.program.scheme != SchemeHandling::Unknown;
     if !is_certain
         || !is_java
-        || neighbour.login_file.is_some()
+        || neighbour.jaas_file.is_some()
         || neighbour.settings.iter().any(|s| s.key().ends_with(".jaas.path"))
         || prefixes.iter().any(|prefix| is_misspelt(neighbour, link, prefix, "sasl.jaas.config"))
         || prefixes
             .iter()
-            .any(|prefix| neighbour.get(&format!("{}{prefix}sasl.username", link.base)).is_some())
+            .any(|prefix| neighbour.non_blank_setting(&format!("{}{prefix}sasl.username", link.key_prefix)).is_some())
         || !protocol.value.to_ascii_uppercase().starts_with("SASL")
         || prefixes.iter().any(|prefix| neighbour.settings.get(&key(prefix)).is_some())
     {
@@ -190,7 +190,7 @@ fn without_login(
     let with_file =
         options.clone().filter(|v| v.value.as_ref().and_then(|v| v.known()).filter(names_file).is_some());
     let with_file = with_file.min_by_key(|v| v.name.as_str() == "KAFKA_OPTS");
-    let name = neighbour.program.variable(&key(prefixes.last()?));
+    let name = neighbour.program.variable_for_key(&key(prefixes.last()?));
     if let Some(variable) = with_file {
         let other = variable.name.as_str();
         return (other == "KAFKA_OPTS" && read != other && !read.is_empty()).then(|| {
@@ -224,11 +224,11 @@ fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnecti
         return None;
     }
 
-    let found = worker.links().filter(|link| link.connection.who.is_some()).find_map(|link| {
+    let found = worker.connections().filter(|link| link.connection.component.is_some()).find_map(|link| {
         let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
         without_protocol(worker, &link, prefixes).or_else(|| without_login(cx, worker, &link, prefixes))
     })?;
-    if worker.get("connector.client.config.override.policy").is_some()
+    if worker.non_blank_setting("connector.client.config.override.policy").is_some()
         || is_overridden(cx, worker, ".override.s")
     {
         return None;
@@ -271,7 +271,7 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnecti
             None
         }
     })?;
-    let name = worker.program.variable(&format!("{kind}.security.protocol"));
+    let name = worker.program.variable_for_key(&format!("{kind}.security.protocol"));
     let message = format!(
         "{} uses {}, but PLAINTEXT for the {kind}s of its connectors",
         worker.title(),
@@ -293,14 +293,14 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnect
         return None;
     }
     let inner: Vec<NeighbourConnection<'_>> =
-        neighbour.links().filter(|link| link.connection.who.is_some()).collect();
+        neighbour.connections().filter(|link| link.connection.component.is_some()).collect();
     let is_plain = |link: &NeighbourConnection<'_>| {
         matches!(neighbour.credentials_of(link).protocol, LoginPart::Default(_))
     };
     // They may ask another listener, and each connector may have a login of its own.
     let asks_elsewhere = ["producer.bootstrap.servers", "consumer.bootstrap.servers"]
         .iter()
-        .any(|key| neighbour.get(key).is_some());
+        .any(|key| neighbour.non_blank_setting(key).is_some());
     if inner.is_empty()
         || !inner.iter().all(is_plain)
         || asks_elsewhere
@@ -308,14 +308,14 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnect
     {
         return None;
     }
-    let mut who: Vec<&str> = inner.iter().filter_map(|link| link.connection.who).collect();
+    let mut who: Vec<&str> = inner.iter().filter_map(|link| link.connection.component).collect();
     who.dedup();
     let names: Vec<String> = inner
         .iter()
         .filter_map(|link| {
             let LoginKeys::Kafka(prefixes) = &link.connection.login else { return None };
             let key = format!("{}security.protocol", prefixes.last()?);
-            Some(if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key })
+            Some(if neighbour.process.is_some() { neighbour.program.variable_for_key(&key) } else { key })
         })
         .collect();
     let message =
@@ -333,7 +333,7 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnect
 
 /// Settings that look like the login's, but that the program does not read.
 fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
-    for (mark, instead) in neighbour.program.ignored {
+    for (mark, instead) in neighbour.program.ignored_login_keys {
         let found = neighbour.settings.iter().find_map(|s| Some((s, after(mark, s.key())?)));
         let Some((setting, (base, rest))) = found else { continue };
         let right = match instead.ends_with('.') {
@@ -348,7 +348,7 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
                 && built.is_none_or(|folder| path::is_below(&other.folder, folder))
                 && other.settings.iter().any(|s| s.value.as_str().contains(&reference))
         };
-        if neighbour.get(&right).is_some() || cx.model.neighbours.iter().any(takes_it) {
+        if neighbour.non_blank_setting(&right).is_some() || cx.model.neighbours.iter().any(takes_it) {
             continue;
         }
         let name = neighbour.written_like(setting, &right);
@@ -365,11 +365,11 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
 /// If `key` is one that `mark` describes: its part up to the `*`, with the dot behind it, and the part behind the mark.
 fn after<'k>(mark: &str, key: &'k str) -> Option<(&'k str, &'k str)> {
     let Some((above, below)) = mark.split_once("*.") else {
-        return fits(key, mark).then(|| ("", key.strip_prefix(mark).unwrap_or_default()));
+        return matches(key, mark).then(|| ("", key.strip_prefix(mark).unwrap_or_default()));
     };
     let dot = above.len() + key.strip_prefix(above)?.find('.')?;
     let (base, own) = key.split_at(dot + 1);
-    fits(own, below).then(|| (base, own.strip_prefix(below).unwrap_or_default()))
+    matches(own, below).then(|| (base, own.strip_prefix(below).unwrap_or_default()))
 }
 
 /// A login of Burrow that no client profile names: `[sasl.shop]`.
@@ -379,7 +379,7 @@ fn in_no_profile(neighbour: &Neighbour) -> Option<Finding> {
     }
     ["sasl", "tls"].into_iter().find_map(|kind| {
         let pattern = format!("client-profile.*.{kind}");
-        let named: Vec<&str> = neighbour.all(&pattern).map(|s| s.value.as_str().trim()).collect();
+        let named: Vec<&str> = neighbour.settings_matching(&pattern).map(|s| s.value.as_str().trim()).collect();
         let section = |s: &Setting| {
             s.key().strip_prefix(kind)?.strip_prefix('.')?.split_once('.').map(|(n, _)| n.to_owned())
         };

@@ -21,10 +21,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = || cx.members().filter(|n| n.is_broker() && n.process.is_some());
     // kafka-ui asks every broker at the same port.
     for neighbour in beside(cx) {
-        for setting in neighbour.all("kafka.clusters.*.metrics.port") {
+        for setting in neighbour.settings_matching("kafka.clusters.*.metrics.port") {
             let kind = setting.key().replace("metrics.port", "metrics.type");
             let is_http =
-                neighbour.get(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
+                neighbour.non_blank_setting(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
             let port = setting.value.known().and_then(|port| port.trim().parse().ok());
             let Some((process, port)) = neighbour.process.zip(port) else { continue };
             let (name, place, key) = (&neighbour.to_string(), setting.place(), setting.name.as_str());
@@ -65,7 +65,7 @@ fn of_scrape<'m>(
 
 /// The program looks for the broker's metrics in its own container.
 fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Finding> {
-    let inside = match cx.model.through(node, port) {
+    let inside = match cx.model.host_port_target(node, port) {
         HostPortTarget::To(_, target) => target,
         _ => port,
     };
@@ -87,7 +87,7 @@ fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Op
     let mut beside =
         cx.model.neighbours.iter().filter(|n| n.process.is_some_and(|own| own.deployment == at.deployment));
     let exporter =
-        beside.find(|n| n.program.name == KAFKA_EXPORTER && n.get("web.listen-address").is_none())?;
+        beside.find(|n| n.program.name == KAFKA_EXPORTER && n.non_blank_setting("web.listen-address").is_none())?;
     let own = exporter
         .process
         .filter(|own| exporter.program.web_port == Some(port) && cx.model.has_own_container(*own))?;
@@ -125,7 +125,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
             let host = place.as_str().trim();
             let (whose, effect) = match cx.model.resolve_from(Some(caller.process), host) {
                 _ if address::is_loopback(host) || host == "0.0.0.0" => (format!("{name} itself"), format!("There are no metrics: `Connection refused to host: {host}`.")),
-                ResolvedHost::Node(other) if other.at != node.at && cx.process_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
+                ResolvedHost::Node(other) if other.node_ref != node.node_ref && cx.process_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
                 _ => return None,
             };
             Some(
@@ -139,7 +139,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
         }
         Some(_) => None,
         // Something else may open a port, unless everything about the container is known.
-        None if opened.is_empty() && !caller.is_http && node.entry.as_ref().is_some_and(|e| e.complete && e.pristine) => Some(
+        None if opened.is_empty() && !caller.is_http && node.entrypoint.as_ref().is_some_and(|e| e.has_all_variables && e.is_unmodified) => Some(
             at(format!("{name} fetches metrics from {broker} on port {port}, but that broker has no JMX port"))
                 .label("no JMX at this port")
                 .related(node.anchor, "the broker")

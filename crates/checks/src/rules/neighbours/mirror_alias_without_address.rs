@@ -9,15 +9,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn without_address(mirror: &Neighbour) -> Option<Finding> {
-    let clusters = mirror.get("clusters").filter(|s| s.value.known().is_some_and(|v| !v.contains('$')))?;
-    let aliases: Vec<Slice<'_>> = list::filled(clusters.value.slice()).collect();
-    let known: Vec<&str> = mirror.links().map(|link| link.base.trim_end_matches('.')).collect();
+    let clusters = mirror.non_blank_setting("clusters").filter(|s| s.value.known().is_some_and(|v| !v.contains('$')))?;
+    let aliases: Vec<Slice<'_>> = list::non_empty_elements(clusters.value.slice()).collect();
+    let known: Vec<&str> = mirror.connections().map(|link| link.key_prefix.trim_end_matches('.')).collect();
     let lacking = aliases.iter().find(|alias| !known.contains(&alias.as_str()));
     let is_listed = |name: &&&str| aliases.iter().any(|alias| alias.as_str() == **name);
     let others: Vec<&str> = known.iter().filter(|name| !is_listed(name)).copied().collect();
     if let Some(alias) = lacking {
         // Without any address, the file is only a part.
-        mirror.links().next()?;
+        mirror.connections().next()?;
         let name = alias.as_str();
         let message = format!("{} has no address for its cluster {name}", mirror.title());
         let mut finding = Finding::at(Code::KL874, *alias, message)
@@ -30,7 +30,7 @@ fn without_address(mirror: &Neighbour) -> Option<Finding> {
                 join_names(&others)
             ),
         });
-        for link in mirror.links().filter(|link| others.contains(&link.base.trim_end_matches('.'))) {
+        for link in mirror.connections().filter(|link| others.contains(&link.key_prefix.trim_end_matches('.'))) {
             finding = finding.related_value(link.servers.name.slice(), "this cluster is not in the list");
         }
         return Some(finding);

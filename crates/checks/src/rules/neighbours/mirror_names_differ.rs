@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(all.filter_map(|mirror| flows(mirror).iter().find_map(|flow| into_itself(mirror, flow))));
     // Other replication policies give the copies other names.
     let is_mirror = |n: &&Neighbour| {
-        let policy = n.get("replication.policy.class").map_or("", |s| s.value.as_str().trim());
+        let policy = n.non_blank_setting("replication.policy.class").map_or("", |s| s.value.as_str().trim());
         n.program.name == mirror_maker::PROGRAM.name
             && (policy.is_empty() || policy.ends_with(".DefaultReplicationPolicy"))
     };
@@ -32,12 +32,12 @@ struct Flow<'n> {
 fn flows(mirror: &Neighbour) -> Vec<Flow<'_>> {
     let enabled = mirror.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
     let enabled = enabled.filter_map(|s| s.key().strip_suffix(".enabled")?.split_once("->"));
-    let link = |alias: &str| mirror.links().find(|link| name(link) == alias);
+    let link = |alias: &str| mirror.connections().find(|link| name(link) == alias);
     enabled.filter_map(|(from, to)| Some(Flow { from: link(from.trim())?, to: link(to.trim())? })).collect()
 }
 
 fn name<'n>(link: &NeighbourConnection<'n>) -> &'n str {
-    link.base.trim_end_matches('.')
+    link.key_prefix.trim_end_matches('.')
 }
 
 fn into_itself(mirror: &Neighbour, Flow { from, to }: &Flow<'_>) -> Option<Finding> {
@@ -86,13 +86,13 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
 /// Do both connect to one cluster? A plain name such as `kafka` can be another host on each machine.
 fn is_same(a: &NeighbourConnection<'_>, b: &NeighbourConnection<'_>, is_near: bool) -> bool {
     let known = |text: &kraftlint_reading::text::Text| -> Vec<String> {
-        let entries = list::filled(text.slice()).filter_map(|entry| {
+        let entries = list::non_empty_elements(text.slice()).filter_map(|entry| {
             let address = address::host_port(entry)?;
             // Clusters in Confluent Cloud may share an address.
             let host = address
                 .host
                 .known()
-                .filter(|host| !placeholder::is_in(host) && !host.ends_with(".confluent.cloud"))?;
+                .filter(|host| !placeholder::has_placeholder(host) && !host.ends_with(".confluent.cloud"))?;
             let is_unique = !address::is_loopback(host) && (is_near || host.contains(['.', ':']));
             if !is_unique {
                 return None;

@@ -57,14 +57,14 @@ fn has_other_worker(cx: &WholeRun<'_>) -> bool {
 /// A source connector writes to the cluster of its worker.
 fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> {
     const OVERRIDE: &str = "producer.override.bootstrap.servers";
-    let own = worker.get("bootstrap.servers")?;
-    if worker.get("producer.bootstrap.servers").is_some() {
+    let own = worker.non_blank_setting("bootstrap.servers")?;
+    if worker.non_blank_setting("producer.bootstrap.servers").is_some() {
         return None;
     }
 
     let is_own = |servers: &Text| {
-        list::filled(servers.slice())
-            .any(|one| list::filled(own.value.slice()).any(|own| own.as_str() == one.as_str()))
+        list::non_empty_elements(servers.slice())
+            .any(|one| list::non_empty_elements(own.value.slice()).any(|own| own.as_str() == one.as_str()))
     };
     let side = |key: &str| connector.settings.get(key).filter(|servers| servers.known().is_some());
     let (source, target) =
@@ -94,7 +94,7 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Findi
 
     let changes = |key: &&str| {
         let own = connector.settings.get(key);
-        match own.or_else(|| Some(&worker?.get(key)?.value)) {
+        match own.or_else(|| Some(&worker?.non_blank_setting(key)?.value)) {
             Some(class) => ends_with_any(
                 class.as_str().trim(),
                 &[".JsonConverter", ".StringConverter", ".SimpleHeaderConverter"],

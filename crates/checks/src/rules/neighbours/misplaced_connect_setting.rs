@@ -25,8 +25,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_worker(worker: &Neighbour, kind: ConfigScope, key: &str) -> Option<Finding> {
     let right = format!("{}.{key}", kind.name());
-    let setting = worker.get(key)?;
-    if worker.get(&right).is_some() || worker.has_other_files {
+    let setting = worker.non_blank_setting(key)?;
+    if worker.non_blank_setting(&right).is_some() || worker.has_other_files {
         return None;
     }
 
@@ -67,7 +67,7 @@ fn of_connector(connector: &Connector) -> Option<Finding> {
 /// `producer.override.linger.ms`, although the worker allows no such setting.
 fn forbidden(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     let worker = cx.model.neighbour_of(connector.worker?)?;
-    let policy = worker.get("connector.client.config.override.policy")?;
+    let policy = worker.non_blank_setting("connector.client.config.override.policy")?;
     let allowed: &[&str] = match policy.value.known()?.trim() {
         "None" => &[],
         "Principal" => &["security.protocol", "sasl.jaas.config", "sasl.mechanism"],

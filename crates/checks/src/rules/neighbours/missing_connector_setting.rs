@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         .model
         .neighbours
         .iter()
-        .filter_map(|n| Some((n, n.get("debezium.source.connector.class")?)))
+        .filter_map(|n| Some((n, n.non_blank_setting("debezium.source.connector.class")?)))
         .peekable();
     if servers.peek().is_none() || variables.map(|v| v.name.as_str()).any(names_history) {
         return;

@@ -14,12 +14,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn of_program(neighbour: &Neighbour) -> Option<Finding> {
-    let file = neighbour.login_file.as_ref()?;
+    let file = neighbour.jaas_file.as_ref()?;
     // With a login of its own, the program does not need the file.
-    let needs_it = neighbour.links().any(|link| {
+    let needs_it = neighbour.connections().any(|link| {
         let LoginKeys::Kafka(prefixes) = &link.connection.login else { return false };
         let has_own =
-            prefixes.iter().any(|p| neighbour.get(&format!("{}{p}sasl.jaas.config", link.base)).is_some());
+            prefixes.iter().any(|p| neighbour.non_blank_setting(&format!("{}{p}sasl.jaas.config", link.key_prefix)).is_some());
         let protocol = neighbour.credentials_of(&link).protocol;
         !has_own
             && matches!(protocol, LoginPart::Set(by) if by.value.to_ascii_uppercase().starts_with("SASL"))
@@ -59,7 +59,7 @@ fn of_node(node: &Node) -> Option<Finding> {
 fn names(file: &Text) -> Option<(Vec<String>, std::ops::Range<usize>)> {
     let sections = jaas::sections(file.known()?)?;
     let first = sections.first()?;
-    let at = first.at..first.at + first.name.len();
+    let at = first.offset..first.offset + first.name.len();
     Some((sections.into_iter().map(|s| s.name).collect(), at))
 }
 

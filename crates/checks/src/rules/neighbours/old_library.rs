@@ -9,9 +9,9 @@ use kraftlint_model::UsedLibrary;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     let kafka_4 = VersionSet::since((4, 0, 0));
-    let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.within(kafka_4));
+    let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.is_subset_of(kafka_4));
     let is_4_0_0 =
-        is_kafka_4 && cx.members().filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
+        is_kafka_4 && cx.members().filter(|n| n.is_broker()).all(|node| node.versions.is_subset_of(first_of_4()));
     let mut told = HashSet::default();
     for client in cx.clients() {
         if is_kafka_4 {
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let is_used = || {
                 let mut beside =
                     cx.model.neighbours.iter().filter(|n| n.process.is_some() || n.folder == client.folder);
-                beside.any(|n| n.get("spring.kafka.bootstrap-servers").is_some())
+                beside.any(|n| n.non_blank_setting("spring.kafka.bootstrap-servers").is_some())
                     || cx.model.is_in_doubt(
                         client,
                         DoubtAspect::Settings,

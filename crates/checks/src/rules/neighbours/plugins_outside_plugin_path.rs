@@ -39,8 +39,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         let Some((place, target, put)) = mounted.or_else(installed) else { continue };
 
-        let setting = if is_set { neighbour.get("plugin.path") } else { None };
-        let variable = neighbour.program.variable("plugin.path");
+        let setting = if is_set { neighbour.non_blank_setting("plugin.path") } else { None };
+        let variable = neighbour.program.variable_for_key("plugin.path");
         let message = format!("{} does not look for connectors in {target}", neighbour.title());
         let finding = Finding::new(Code::KL821, place, message)
             .label(format!("not below {}", join_names(&folders)))
@@ -82,7 +82,7 @@ fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, boo
     if !is_debezium && neighbour.program.name != connect::CONNECT.name {
         return None;
     }
-    let set = neighbour.get("plugin.path");
+    let set = neighbour.non_blank_setting("plugin.path");
     let list = |text: &str| text.split(',').map(|f| f.trim().trim_end_matches('/').to_owned()).collect();
     let mut folders: Vec<String> = match set {
         Some(setting) => list(setting.value.known()?),
@@ -106,7 +106,7 @@ fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, boo
 /// A folder called `connectors` often has the requests that create them, and no code. `is_installed`: the worker gets code from elsewhere.
 fn has_requests(cx: &WholeRun<'_>, mount: &Mount, is_installed: bool) -> bool {
     let MountSource::Bind(_, Some(folder)) = &mount.source else { return false };
-    let files = || cx.model.paths.below(folder);
+    let files = || cx.model.paths.files_below(folder);
     let has_json = files().any(|file| path::parent(file) == folder && file.ends_with(".json"));
     (has_json || is_installed && path::file_name(folder) == "connectors")
         && !files().any(|file| file.ends_with(".jar"))

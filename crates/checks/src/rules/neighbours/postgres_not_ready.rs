@@ -40,7 +40,7 @@ fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m
 
     let image = database.image.as_ref()?;
     let reference = ImageReference::parse(image.as_str());
-    let is_official = reference.name == "postgres" && matches!(reference.space, "" | "library" | "docker.io");
+    let is_official = reference.name == "postgres" && matches!(reference.namespace, "" | "library" | "docker.io");
     is_official.then_some((database, image))
 }
 
@@ -72,7 +72,7 @@ fn without_level(
     let is_plain =
         database.mounts.iter().all(|m| matches!(m.source, MountSource::Volume(_) | MountSource::Anonymous))
             && !database.has_unknown_word()
-            && database.environment_incomplete.is_none();
+            && database.environment_gap.is_none();
     let is_off = database.actions().operands().any(|word| word.as_str().ends_with("wal_level=replica"));
     let mut texts =
         database.actions().operands().chain(database.environment.iter().filter_map(|v| v.value.as_ref()));

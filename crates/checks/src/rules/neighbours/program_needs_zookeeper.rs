@@ -15,30 +15,30 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     for neighbour in beside(cx) {
         // The first release that fits counts, so an unknown one leads to one finding.
-        let mut needs = neighbour.program.zookeeper.iter();
+        let mut needs = neighbour.program.needs_zookeeper.iter();
         out.extend(needs.find_map(|need| judge(cx, neighbour, need)));
     }
 }
 
 fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Finding> {
-    let counts = need.releases.has(&neighbour.release);
+    let counts = need.releases.contains(&neighbour.release);
     if counts == Some(false) {
         return None;
     }
     let setting = match need.key {
         Some(key) => Some(
             neighbour
-                .all(key)
+                .settings_matching(key)
                 .find(|s| !s.value.as_str().trim().is_empty())
                 .filter(|s| s.value.known() != Some("false"))?,
         ),
         None => None,
     };
-    let protocol = need.unless_secured.and_then(|key| neighbour.get(key));
+    let protocol = need.exempting_protocol_key.and_then(|key| neighbour.non_blank_setting(key));
     if protocol.is_some_and(|s| s.value.known().map(str::trim) != Some("PLAINTEXT")) {
         return None;
     }
-    let has_servers = neighbour.links().next().is_some();
+    let has_servers = neighbour.connections().next().is_some();
     if need.is_content_with_any && has_servers && may_have_zookeeper(cx, neighbour, setting) {
         return None;
     }
@@ -65,9 +65,9 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Fi
     let help = match neighbour.program.connections.first() {
         Some(connection) if is_file => format!(
             "A KRaft cluster has no ZooKeeper. Remove it, and set {} to the brokers' address.",
-            connection.servers
+            connection.servers_key
         ),
-        _ => format!("{} {}", need.effect, need.instead),
+        _ => format!("{} {}", need.effect, need.remedy),
     };
     let is_certain = counts == Some(true)
         && (need.key.is_none() || neighbour.is_started_by_image || neighbour.program.takes_options);
@@ -90,6 +90,6 @@ fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&
     };
     let is_zookeeper = |image: &str| image.to_ascii_lowercase().contains("zookeeper");
     deployment.processes.iter().any(|s| s.image.as_ref().is_some_and(|image| is_zookeeper(image.as_str())))
-        || login::filled(&neighbour.settings, "zookeeper.servers")
+        || login::non_blank_setting(&neighbour.settings, "zookeeper.servers")
             .is_some_and(|s| s.value.as_str().contains('.'))
 }

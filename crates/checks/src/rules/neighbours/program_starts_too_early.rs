@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let (Some(client), Some(answer)) = (connection.client, connection.answer()) else { continue };
         let (Some(at), Some(broker)) = (client.process, answer.node.process) else { continue };
         let is_together = at.deployment == broker.deployment
-            && cx.model.deployment_of(at).is_some_and(|p| !p.fragment && !p.platform.starts_one_by_one());
+            && cx.model.deployment_of(at).is_some_and(|p| !p.is_fragment && !p.platform.starts_one_by_one());
         let (Some(process), Some(broker)) = (cx.model.process(at), cx.model.process(broker)) else {
             continue;
         };
@@ -28,12 +28,12 @@ fn finding(
     process: &Process,
     broker: &Process,
 ) -> Option<Finding> {
-    let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.gives_up.is_empty());
+    let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.startup_error.is_empty());
     let library =
-        || client.application.libraries.iter().find(|l| !l.facts.gives_up.is_empty() && !l.is_patient);
+        || client.application.libraries.iter().find(|l| !l.facts.startup_error.is_empty() && !l.retries_at_startup);
     let (what, says) = match neighbour {
-        Some(neighbour) => (neighbour.program.name, neighbour.program.gives_up),
-        None => library().map(|library| (library.facts.name, library.facts.gives_up))?,
+        Some(neighbour) => (neighbour.program.name, neighbour.program.startup_error),
+        None => library().map(|library| (library.facts.name, library.facts.startup_error))?,
     };
     // Without this, nobody expects the program to wait.
     let dependency = process.depends_on.iter().find(|d| d.service.as_str() == broker.name.as_str())?;

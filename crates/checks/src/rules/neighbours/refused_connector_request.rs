@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut files: HashMap<&str, Option<ConnectorJsonShape>> = HashMap::default();
     for connector in &cx.model.connectors {
         let name = path::file_name(cx.sources.name(connector.class.file()));
-        files.entry(name).and_modify(|only| *only = None).or_insert(connector.envelope);
+        files.entry(name).and_modify(|only| *only = None).or_insert(connector.json_shape);
     }
     let has_worker = cx.model.neighbours.iter().any(|neighbour| connect::is_worker(neighbour.program));
     for (at, request) in cx.model.requests() {
@@ -38,12 +38,12 @@ fn body(
         // A script may have made another file of the same name.
         Some(name) if name.starts_with("/tmp/") => None,
         Some(name) => *files.get(path::file_name(name))?,
-        None => request.envelope,
+        None => request.body_shape,
     }
 }
 
 fn without_type(request: &ConnectRequest) -> Option<Finding> {
-    request.lacks_type.then(|| {
+    request.lacks_content_type.then(|| {
         Finding::at(Code::KL881, request.url.slice(), "this request does not declare its body as JSON")
             .label("has no Content-Type")
             .help("The worker answers 415 Unsupported Media Type, and does not get the connector. Add -H 'Content-Type: application/json'.")

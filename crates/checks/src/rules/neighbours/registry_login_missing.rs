@@ -51,7 +51,7 @@ fn of_program<'m>(cx: &WholeRun<'_>, program: &'m Neighbour) -> Vec<Client<'m>> 
         _ if !program.is_complete || cx.may_get(program, ".auth.") => Vec::new(),
         _ if connect::is_worker(program.program) => {
             let is_used = |start: &&str| {
-                program.get(start.trim_end_matches('.')).is_some_and(|class| asks_registry(&class.value))
+                program.non_blank_setting(start.trim_end_matches('.')).is_some_and(|class| asks_registry(&class.value))
             };
             CONVERTERS.into_iter().filter(is_used).map(|start| client(start, start)).collect()
         }
@@ -150,7 +150,7 @@ impl Client<'_> {
         let registry =
             self.at.and_then(|at| cx.model.neighbour_of(cx.model.process_at(at.deployment, host)?));
         let demand = registry
-            .filter(|registry| registry.get("authentication.skip.paths").is_none())
+            .filter(|registry| registry.non_blank_setting("authentication.skip.paths").is_none())
             .and_then(demands_login);
         if demand.is_none() && !host.ends_with(".confluent.cloud") {
             return None;

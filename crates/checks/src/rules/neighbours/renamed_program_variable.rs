@@ -8,8 +8,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
         out.extend(of_connector(cx, neighbour));
-        let gone = |renamed: &&RenamedVariables| renamed.releases.has(&neighbour.release) == Some(true);
-        let renamed = neighbour.program.renamed.iter().filter(gone);
+        let gone = |renamed: &&RenamedVariables| renamed.releases.contains(&neighbour.release) == Some(true);
+        let renamed = neighbour.program.renamed_variables.iter().filter(gone);
         out.extend(renamed.filter_map(|renamed| {
             finding(neighbour, process, renamed).or_else(|| in_file(neighbour, renamed))
         }));
@@ -19,10 +19,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The settings of a connector that is written for release 1 of Debezium, but runs in a later one.
 fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let is_new = neighbour.program.name == connect::DEBEZIUM.name
-        && ReleaseRange::since(&[2]).has(&neighbour.release) == Some(true);
+        && ReleaseRange::since(&[2]).contains(&neighbour.release) == Some(true);
     let own =
         cx.model.connectors.iter().filter(|c| is_new && c.worker.is_some() && c.worker == neighbour.process);
-    let mut old = own.flat_map(Connector::old_settings);
+    let mut old = own.flat_map(Connector::outdated_keys);
     let (first, now) = old.next()?;
     let message = format!("the connectors of {} do not read {first}", neighbour.title());
     let mut finding = Finding::at(Code::KL823, first.slice(), message)
@@ -58,7 +58,7 @@ fn in_file(neighbour: &Neighbour, renamed: &RenamedVariables) -> Option<Finding>
 
 /// Is it the name that only later releases read?
 fn is_ahead(renamed: &RenamedVariables) -> bool {
-    renamed.releases.has(&[u32::MAX]) == Some(false)
+    renamed.releases.contains(&[u32::MAX]) == Some(false)
 }
 
 fn finding(neighbour: &Neighbour, process: &Process, renamed: &RenamedVariables) -> Option<Finding> {

@@ -6,8 +6,8 @@ use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
-            let entries = list::filled(link.servers.value.slice());
+        for link in neighbour.connections().filter(|link| link.connection.component.is_none()) {
+            let entries = list::non_empty_elements(link.servers.value.slice());
             let found = entries.filter_map(|entry| {
                 let end = address::split_scheme(entry.as_str())?.0.len();
                 judge(neighbour, &link, entry.range(0..end), entry.range(0..end + 3))
@@ -39,7 +39,7 @@ fn judge(
             let protocol = credentials.protocol.known()?;
             // One address that it keeps is enough.
             let kept = format!("{}://", protocol.to_ascii_uppercase());
-            if list::filled(link.servers.value.slice())
+            if list::non_empty_elements(link.servers.value.slice())
                 .any(|entry| entry.as_str().to_ascii_uppercase().starts_with(&kept))
             {
                 return None;

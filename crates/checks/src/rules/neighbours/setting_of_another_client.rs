@@ -8,7 +8,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let message = format!("{} does not know the setting {key}", facts.client);
         let finding = Finding::at(Code::KL830, found.key.slice(), message)
             .label("belongs to another client")
-            .help(format!("The client fails: `{}`. {}", facts.says, facts.instead))
+            .help(format!("The client fails: `{}`. {}", facts.error_message, facts.remedy))
             .key(key);
         out.push(finding);
     }

@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (client, process) in used {
         let deployment = cx.model.deployment_of(client.process);
         let mut named: Vec<(&Variable, Slice<'_>)> = process.environment.iter().flat_map(topics).collect();
-        named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.shares(variable)));
+        named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.is_from_shared_env_file(variable)));
         // Programs may also create their topics themselves; those that the commands create show that this one does not.
         if !named.iter().any(|(_, topic)| created.contains(topic.as_str())) {
             continue;
@@ -91,7 +91,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
         return None;
     }
     let create = format!("--create --topic {}", argument(topic.as_str(), "TOPIC"));
-    let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner(tool));
+    let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner_name(tool));
     let finding = Finding::at(Code::KL828, topic.slice(), message)
         .label("no command creates it")
         .related_value(broker.settings.get(AUTOMATIC)?.place(), "topics are not created automatically")

@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let springs = || cx.model.neighbours.iter().filter(|neighbour| neighbour.program.name == SPRING);
@@ -29,8 +29,8 @@ fn has_address_for_admin(spring: &Neighbour) -> bool {
 
 /// The brokers' addresses in a part of the settings.
 fn servers<'n>(neighbour: &'n Neighbour, part: &str) -> Option<&'n Setting> {
-    let wanted = bare(&format!("spring.kafka.{part}bootstrap.servers"));
-    neighbour.settings.iter().find(|s| bare(s.key()) == wanted)
+    let wanted = relaxed_name(&format!("spring.kafka.{part}bootstrap.servers"));
+    neighbour.settings.iter().find(|s| relaxed_name(s.key()) == wanted)
 }
 
 fn finding(neighbour: &Neighbour) -> Option<Finding> {
@@ -49,7 +49,7 @@ fn finding(neighbour: &Neighbour) -> Option<Finding> {
             "The admin client does not know this address and uses the default. Set \
                  spring.kafka.bootstrap-servers, which applies to all clients.",
         )
-        .severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
+        .severity(if neighbour.code.replication_factors.is_some() { Severity::Warning } else { Severity::Info })
         .key(known.key());
     Some(finding)
 }

@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names = LazyCell::new(|| -> HashSet<String> {
         let processes = cx.model.deployments.iter().flat_map(|deployment| &deployment.processes);
-        processes.flat_map(Process::names).map(str::to_ascii_lowercase).collect()
+        processes.flat_map(Process::host_names).map(str::to_ascii_lowercase).collect()
     });
     out.extend(
         cx.model.connectors.iter().filter_map(|connector| judge(cx, connector, &|host| names.contains(host))),
@@ -17,14 +17,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// `exists`: does any project have a container with this name?
 fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool) -> Option<Finding> {
-    let worker = connector.worker.filter(|at| cx.model.has_own_container(*at) && !cx.model.is_joined(*at))?;
+    let worker = connector.worker.filter(|at| cx.model.has_own_container(*at) && !cx.model.shares_localhost(*at))?;
     let asked = asked(connector)?;
     let is_name =
         |host: &&str| host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'));
     let host = asked.host.known().filter(is_name)?;
     let port = asked.port.map_or(Some(asked.kind.port), |port| port.known()?.parse().ok())?;
     let processes = &cx.model.deployment_of(worker)?.processes;
-    let found = match processes.iter().find(|process| process.is_called(host)) {
+    let found = match processes.iter().find(|process| process.has_host_name(host)) {
         Some(database) => port_of_host(&asked, port, database),
         None => {
             let databases: Vec<&Process> =

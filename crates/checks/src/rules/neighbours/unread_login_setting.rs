@@ -3,7 +3,7 @@
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::login::{LoginKeys, OwnLoginKeys};
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_knowledge::spelling;
 use kraftlint_model::NeighbourConnection;
 
@@ -32,7 +32,7 @@ const OF_BOTH: [&str; 8] = [
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for neighbour in &cx.model.neighbours {
-        for link in neighbour.links() {
+        for link in neighbour.connections() {
             let found = match &link.connection.login {
                 LoginKeys::Own(own) => misspelt(neighbour, &link, own),
                 LoginKeys::Kafka(prefixes) => {
@@ -51,8 +51,8 @@ pub(super) fn lookalike<'n>(
     link: &NeighbourConnection<'_>,
     key: &str,
 ) -> Option<&'n Setting> {
-    let key = format!("{}{key}", link.base);
-    if key == link.base || neighbour.get(&key).is_some() {
+    let key = format!("{}{key}", link.key_prefix);
+    if key == link.key_prefix || neighbour.non_blank_setting(&key).is_some() {
         return None;
     }
     let (above, name) = key.rsplit_once('.').unwrap_or(("", &key));
@@ -63,7 +63,7 @@ pub(super) fn lookalike<'n>(
 }
 
 fn is_like(own: &str, name: &str) -> bool {
-    let (own, name) = (bare(own), bare(name));
+    let (own, name) = (relaxed_name(own), relaxed_name(name));
     let short = [("user", "username"), ("login", "username"), ("pass", "password"), ("passwd", "password")];
     let is_short =
         short.iter().any(|(a, b)| own.ends_with(a) && name == format!("{}{b}", own.trim_end_matches(a)));
@@ -72,16 +72,16 @@ fn is_like(own: &str, name: &str) -> bool {
 
 /// For a program with its own keys.
 fn misspelt(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
-    let keys = [own.user, own.password, own.mechanism.0, own.switch, own.tls_switch];
+    let keys = [own.user, own.password, own.mechanism.0, own.sasl_switch, own.tls_switch];
     let known = |s: &Setting| {
-        let rest = s.key().strip_prefix(link.base).unwrap_or_default();
-        keys.contains(&rest) || own.tls.iter().any(|mark| kraftlint_knowledge::neighbour::fits(rest, mark))
+        let rest = s.key().strip_prefix(link.key_prefix).unwrap_or_default();
+        keys.contains(&rest) || own.tls.iter().any(|mark| kraftlint_knowledge::neighbour::matches(rest, mark))
     };
     let found = keys.iter().filter(|key| !key.is_empty());
     found
         .filter_map(|key| {
             let setting = lookalike(neighbour, link, key).filter(|s| !known(s))?;
-            Some(finding(neighbour, setting, &format!("{}{key}", link.base), "did you mean"))
+            Some(finding(neighbour, setting, &format!("{}{key}", link.key_prefix), "did you mean"))
         })
         .collect()
 }
@@ -90,12 +90,12 @@ fn misspelt(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLogi
 fn unknown(neighbour: &Neighbour, link: &NeighbourConnection<'_>, prefix: &str) -> Vec<Finding> {
     // Only Fluent Bit calls its library like this.
     let is_librdkafka = prefix.starts_with("rdkafka");
-    let above = format!("{}{prefix}", link.base);
+    let above = format!("{}{prefix}", link.key_prefix);
     let mut out = Vec::new();
     for setting in neighbour.settings.iter() {
         let Some(key) = setting.key().strip_prefix(above.as_str()) else { continue };
         // KL501 looks at these.
-        if neighbour.program.clients.iter().any(|clients| clients.key(setting.key(), "").is_some()) {
+        if neighbour.program.clients.iter().any(|clients| clients.kafka_key(setting.key(), "").is_some()) {
             continue;
         }
         let others: &[(&str, &str)] = if is_librdkafka { &OF_JAVA } else { &OF_LIBRDKAFKA };
@@ -103,7 +103,7 @@ fn unknown(neighbour: &Neighbour, link: &NeighbourConnection<'_>, prefix: &str) 
             Some((_, own)) => Some((*own, "it is called")),
             None => nearest(key, is_librdkafka).map(|own| (own, "did you mean")),
         };
-        let is_set = |own: &str| neighbour.get(&format!("{above}{own}")).is_some();
+        let is_set = |own: &str| neighbour.non_blank_setting(&format!("{above}{own}")).is_some();
         if let Some((own, how)) = meant.filter(|(own, _)| !is_set(own)) {
             out.push(finding(neighbour, setting, &format!("{above}{own}"), how));
         }
@@ -118,7 +118,7 @@ pub(super) fn is_misspelt(
     prefix: &str,
     key: &str,
 ) -> bool {
-    let above = format!("{}{prefix}", link.base);
+    let above = format!("{}{prefix}", link.key_prefix);
     let mut keys = neighbour.settings.iter().filter_map(|s| s.key().strip_prefix(above.as_str()));
     keys.any(|own| nearest(own, false) == Some(key))
 }

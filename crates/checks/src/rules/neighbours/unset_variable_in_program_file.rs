@@ -8,7 +8,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // A Dockerfile or a script may set it.
         let is_whole = |s: &&Process| {
-            s.environment_incomplete.is_none()
+            s.environment_gap.is_none()
                 && s.build.is_none()
                 && s.entrypoint.is_none()
                 && !s.workload().is_template
@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn unset(cx: &Context<'_>, neighbour: &Neighbour, process: &Process) -> Vec<Finding> {
     let mut out = Vec::new();
-    for link in neighbour.links().filter(|link| link.servers.value.file() != process.file) {
+    for link in neighbour.connections().filter(|link| link.servers.value.file() != process.file) {
         // Fluent Bit sets variables itself.
         let in_file = |name: &str| {
             neighbour.settings.iter().any(|s| s.name.as_str().strip_prefix("env.") == Some(name))

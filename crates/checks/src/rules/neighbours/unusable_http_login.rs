@@ -18,7 +18,7 @@ const EFFECT: &str = "It starts, but answers every request with `Unauthorized`."
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for program in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
         let Some(method) = demands_login(program) else { continue };
-        out.extend(match &program.login_file {
+        out.extend(match &program.jaas_file {
             Some(file) => without_realm(program, file).or_else(|| moved_class(cx, program, file)),
             None => without_file(cx, program, method),
         });
@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The setting with which Schema Registry, the REST proxy or ksqlDB demands a user and a password.
 pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
-    let method = program.get("authentication.method")?;
+    let method = program.non_blank_setting("authentication.method")?;
     if method.value.known()?.trim() != "BASIC" || connect::is_worker(program.program) {
         return None;
     }
@@ -53,13 +53,13 @@ fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Opt
     );
     let finding = Finding::at(Code::KL864, method.place(), message).label("needs a JAAS file").help(format!(
         "{EFFECT} Mount a JAAS file with a section for its realm, and add -D{OPTION}=PATH to {}.",
-        program.program.java_options
+        program.program.java_options_variable
     ));
     Some(finding.key(method.name.as_str()))
 }
 
 fn without_realm(program: &Neighbour, file: &Text) -> Option<Finding> {
-    let realm = program.get("authentication.realm")?;
+    let realm = program.non_blank_setting("authentication.realm")?;
     let wanted = realm.value.known()?.trim();
     let sections = jaas::sections(file.known()?)?;
     let names: Vec<&str> = sections.iter().map(|section| section.name.as_str()).collect();
@@ -76,23 +76,23 @@ fn without_realm(program: &Neighbour, file: &Text) -> Option<Finding> {
     );
     let finding = Finding::at(Code::KL864, realm.place(), message)
         .label("must be the name of a section")
-        .related_value(file.slice().range(first.at..first.at + first.name.len()), "another name")
+        .related_value(file.slice().range(first.offset..first.offset + first.name.len()), "another name")
         .help(format!("{EFFECT} Give the realm and its section the same name."));
     Some(finding.key(realm.name.as_str()))
 }
 
 fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Finding> {
     cx.model.process(program.process?).filter(|process| process.build.is_none())?;
-    let (wrong, right, releases) = match ReleaseRange::since(&[8]).has(&program.release)? {
+    let (wrong, right, releases) = match ReleaseRange::since(&[8]).contains(&program.release)? {
         true => (OLD, NEW, "from 8.0 on"),
         false => (NEW, OLD, "before 8.0"),
     };
-    let realm = program.get("authentication.realm")?.value.known()?.trim();
+    let realm = program.non_blank_setting("authentication.realm")?.value.known()?.trim();
     let text = file.known()?;
     let sections = jaas::sections(text)?;
     let section = sections.iter().find(|section| section.name == realm)?;
     let class = section.entries.iter().find_map(|entry| entry.module.strip_prefix(wrong))?;
-    let start = section.at + text.get(section.at..)?.find(&format!("{wrong}{class}"))?;
+    let start = section.offset + text.get(section.offset..)?.find(&format!("{wrong}{class}"))?;
     let message = format!(
         "{} does not find this login module, which is in another package {releases}",
         program.title()

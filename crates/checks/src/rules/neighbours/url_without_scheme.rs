@@ -5,7 +5,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::PropertiesParser;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// How the names of such settings end, in lower case and without `.`, `-` and `_`.
 const URLS: [&str; 6] = [
@@ -23,14 +23,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // The other variables of an application are its own, and an env file may be for several programs.
         let is_read = |v: &&Variable| {
             neighbour.program.parser != PropertiesParser::Framework && !v.from_file
-                || neighbour.program.key(v.name.as_str()).is_some()
+                || neighbour.program.key_for_variable(v.name.as_str()).is_some()
         };
         let variables = process.into_iter().flat_map(|s| &s.environment).filter(is_read);
         out.extend(variables.filter_map(|v| judge(&neighbour.title(), &v.name, v.value.as_ref()?)));
 
         if neighbour.program.parser == PropertiesParser::Java
             && neighbour.program.web_port.is_some()
-            && let Some(listeners) = neighbour.get("listeners")
+            && let Some(listeners) = neighbour.non_blank_setting("listeners")
         {
             out.extend(finding(&neighbour.title(), &listeners.name, &listeners.value));
         }
@@ -44,7 +44,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn judge(who: &str, name: &Text, value: &Text) -> Option<Finding> {
-    let key = bare(name.as_str());
+    let key = relaxed_name(name.as_str());
     // AKHQ names each registry: `schema-registry.url`, and kafka-ui each Connect: `kafkaconnect.0.address`.
     let is_connect = key.contains("kafkaconnect") && key.ends_with("address");
     if !is_connect && !ends_with_any(&key, &URLS) {
@@ -54,7 +54,7 @@ fn judge(who: &str, name: &Text, value: &Text) -> Option<Finding> {
 }
 
 fn finding(who: &str, name: &Text, value: &Text) -> Option<Finding> {
-    let bare = list::filled(value.slice()).find(|entry| {
+    let bare = list::non_empty_elements(value.slice()).find(|entry| {
         let port = address::host_port(*entry).and_then(|at| at.port.known()?.parse::<u16>().ok());
         port.is_some() && !entry.as_str().contains(['/', HOLE])
     })?;

@@ -5,13 +5,13 @@
 use crate::base::finding::IntendedValue;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
-use kraftlint_knowledge::neighbour::login::{LoginKeys, is_on};
+use kraftlint_knowledge::neighbour::login::{LoginKeys, is_true};
 use kraftlint_knowledge::neighbour::release::ReleaseRange;
 use kraftlint_knowledge::neighbour::{self, ValueRewrite};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        for change in neighbour.program.changes {
+        for change in neighbour.program.value_rewrites {
             match change {
                 ValueRewrite::CommaMakesList => out.extend(list(neighbour)),
                 ValueRewrite::CommaInPassword(key) => out.extend(password(neighbour, key)),
@@ -29,9 +29,9 @@ fn finding(setting: &Setting, message: String, label: &'static str, help: String
 /// A comma in a variable for a single value.
 fn list(neighbour: &Neighbour) -> Vec<Finding> {
     let mut found = Vec::new();
-    for link in neighbour.links() {
+    for link in neighbour.connections() {
         let LoginKeys::Own(own) = &link.connection.login else { continue };
-        let set = own.set_for_login(link.base, &neighbour.settings).into_iter();
+        let set = own.set_for_login(link.key_prefix, &neighbour.settings).into_iter();
         for setting in set.filter(|s| s.origin != SettingOrigin::File && s.value.as_str().contains(',')) {
             found.push(
                 finding(
@@ -55,7 +55,7 @@ fn password(neighbour: &Neighbour, key: &str) -> Vec<Finding> {
         let entry = setting.value.known().and_then(|text| jaas::parse(text).ok());
         entry.is_some_and(|entry| entry.option("password").is_some_and(|password| password.contains(',')))
     };
-    let found = neighbour.all(key).filter(has_comma).map(|setting| {
+    let found = neighbour.settings_matching(key).filter(has_comma).map(|setting| {
         finding(
             setting,
             format!("{} cannot authenticate with a comma in the password", neighbour.title()),
@@ -73,24 +73,24 @@ fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Finding> {
     const ALLOW: &str = "VECTOR_DANGEROUSLY_ALLOW_ENV_VAR_INTERPOLATION";
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let variable = |name: &str| process.and_then(|s| s.environment.iter().find(|v| v.name.as_str() == name));
-    let is_allowed = variable(ALLOW).and_then(|v| v.value.as_ref()).is_some_and(|v| is_on(v.as_str()));
+    let is_allowed = variable(ALLOW).and_then(|v| v.value.as_ref()).is_some_and(|v| is_true(v.as_str()));
     let Some(is_replaced) =
-        ReleaseRange::before(&[0, 57]).has(&neighbour.release).map(|is_old| is_old || is_allowed)
+        ReleaseRange::before(&[0, 57]).contains(&neighbour.release).map(|is_old| is_old || is_allowed)
     else {
         return Vec::new();
     };
     let mut found = Vec::new();
-    for link in neighbour.links() {
+    for link in neighbour.connections() {
         let own = neighbour
             .settings
             .iter()
-            .filter(|s| s.origin == SettingOrigin::File && s.key().starts_with(link.base));
+            .filter(|s| s.origin == SettingOrigin::File && s.key().starts_with(link.key_prefix));
         for setting in own.filter(|s| s.value.as_str().contains('$')) {
             let value = setting.value.as_str();
             if is_replaced {
                 // With braces, it is certainly meant to be a variable.
                 let is_lost = plain_variables(value).any(|name| variable(name).is_none());
-                if is_lost && process.is_none_or(|s| s.environment_incomplete.is_none()) {
+                if is_lost && process.is_none_or(|s| s.environment_gap.is_none()) {
                     found.push(finding(
                         setting,
                         format!("{} replaces a part of {} with a variable that is not set", neighbour.title(), setting.name),
@@ -140,10 +140,10 @@ fn plain_variables(text: &str) -> impl Iterator<Item = &str> {
 
 /// Plain text where the program expects base64.
 fn plain(cx: &Context<'_>, neighbour: &Neighbour, key: &str) -> Option<Finding> {
-    let setting = neighbour.get(key)?;
+    let setting = neighbour.non_blank_setting(key)?;
     let is_base64 =
         |c: char| c.is_ascii_alphanumeric() || c.is_ascii_whitespace() || matches!(c, '+' | '/' | '=' | HOLE);
-    debug_assert!(neighbour::base(key, setting.key()).is_some());
+    debug_assert!(neighbour::matched_prefix(key, setting.key()).is_some());
     (!setting.value.as_str().chars().all(is_base64)).then(|| {
         finding(
             setting,
@@ -159,7 +159,7 @@ fn plain(cx: &Context<'_>, neighbour: &Neighbour, key: &str) -> Option<Finding> 
 fn meant_lines(cx: &Context<'_>, neighbour: &Neighbour, text: &str) -> Vec<IntendedValue> {
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let in_effect = |key: &str| match key {
-        "bootstrap.servers" => neighbour.links().next()?.servers.value.known(),
+        "bootstrap.servers" => neighbour.connections().next()?.servers.value.known(),
         "schema.registry.url" => process?.variable("SCHEMAREGISTRY_CONNECT")?.value.as_ref()?.known(),
         _ => None,
     };

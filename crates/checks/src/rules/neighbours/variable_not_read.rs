@@ -14,15 +14,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for client in &cx.model.clients {
         let Some(found) = &client.application.misnamed else { continue };
         let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { continue };
-        let (name, read, set) = (process.name.as_str(), found.read.as_str(), found.set.as_str());
+        let (name, read, set) = (process.name.as_str(), found.name_in_code.as_str(), found.name_in_container.as_str());
         let message = format!("the code of {name} reads {read}, not {set}");
-        let finding = Finding::at(Code::KL829, found.set.slice(), message)
+        let finding = Finding::at(Code::KL829, found.name_in_container.slice(), message)
             .label("nothing reads this variable")
-            .related_text(&found.read, "the code expects the brokers' address here")
+            .related_text(&found.name_in_code, "the code expects the brokers' address here")
             .help(format!(
                 "The application finds no address, or uses its default. Rename the variable to {read}."
             ))
-            .replacing(found.set.slice(), read)
+            .replacing(found.name_in_container.slice(), read)
             .key(set);
         out.push(finding);
     }
@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Properties for Kafka's client in `KAFKA_OPTS`, for a program that has a variable of its own. KL815 reports a lost login.
 fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
     const SET: &str = "KAFKA_OPTS";
-    let read = program.program.java_options;
+    let read = program.program.java_options_variable;
     if ["", SET].contains(&read) || !program.is_complete || !program.is_started_by_image {
         return None;
     }
@@ -65,8 +65,8 @@ fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Findin
     let process = cx.model.process(worker.process?)?;
     let mut lost = process.environment.iter().filter_map(|variable| {
         let read = variable.name.as_str().strip_prefix("CONNECT_")?;
-        let key = worker.program.key(read).filter(|key| key.ends_with(".converter"))?;
-        let is_lost = worker.get(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
+        let key = worker.program.key_for_variable(read).filter(|key| key.ends_with(".converter"))?;
+        let is_lost = worker.non_blank_setting(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
         is_lost.then_some((&variable.name, read))
     });
     let fix = Fix::replace_all(lost.clone().map(|(set, read)| (set.slice(), read)));
@@ -90,7 +90,7 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
             && variable.value.as_ref().is_some_and(|v| v.as_str() == "true");
         starts_with_any(name, &["KEY_CONVERTER_", "VALUE_CONVERTER_"])
             && !is_default
-            && worker.program.key(&format!("CONNECT_{name}")).is_some_and(|key| worker.get(&key).is_none())
+            && worker.program.key_for_variable(&format!("CONNECT_{name}")).is_some_and(|key| worker.non_blank_setting(&key).is_none())
     });
     let fix =
         Fix::replace_all(lost.clone().map(|lost| (lost.name.slice(), format!("CONNECT_{}", lost.name))));
@@ -118,7 +118,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Finding> {
         worker.bootstrap.iter().find(|(name, _)| name.as_str() == "CONNECT_BOOTSTRAP_SERVERS")?;
     let family = image::recognise(process.image.as_ref()?, &cx.settings_of_process(process).images).family();
     let script = process.actions();
-    let mut commands = script.commands.iter().filter(|command| !command.delegates);
+    let mut commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     let (only, None) = (commands.next()?, commands.next()) else { return None };
     let tool = &only.words.first()?.text;
     // Its file may take them through a provider: `${env:CONNECT_…}`.

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         calls.filter(|call| cx.sources.template_of(call.file) != call.file).collect();
 
     for script in cx.model.scripts.iter() {
-        for command in script.actions.commands.iter().filter(|command| !command.delegates) {
+        for command in script.actions.commands.iter().filter(|command| !command.only_starts_commands) {
             let has = |option: &str| command.words.iter().any(|w| w.text.as_str().starts_with(option));
             let servers = asked(command).unwrap_or_default();
             if has(OPTION) {
@@ -62,7 +62,7 @@ fn judge(cx: &Context<'_>, asked: &HealthCheckTarget<'_>) -> Option<Finding> {
     let named = |node: &&Node| cx.process_of(node).is_some_and(|s| s.name.as_str() == host);
     let mut nodes: Vec<&Node> = cx.model.nodes.iter().filter(named).collect();
     if nodes.is_empty() {
-        nodes.extend(cx.model.claimed(&host).iter().filter_map(|at| cx.model.node(*at)));
+        nodes.extend(cx.model.nodes_claiming(&host).iter().filter_map(|at| cx.model.node(*at)));
     }
 
     // On this machine, any of the nodes here may answer.

@@ -7,8 +7,8 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let checking = VersionSet::since((3, 7, 0));
     let mut seen: HashMap<&str, (&Node, &Text)> = HashMap::default();
-    for node in cx.members().filter(|n| n.is_broker() && n.versions.meets(checking)) {
-        for id in node.metas.iter().filter_map(|m| m.directory_id.as_ref()) {
+    for node in cx.members().filter(|n| n.is_broker() && n.versions.intersects(checking)) {
+        for id in node.meta_properties.iter().filter_map(|m| m.directory_id.as_ref()) {
             let Some(text) = id.known().map(str::trim).filter(|t| !t.is_empty()) else { continue };
             let (other, theirs) = *seen.entry(text).or_insert((node, id));
             if other.id().zip(node.id()).is_none_or(|(a, b)| a == b) {
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             let message =
                 format!("{} and {} have a directory with the same directory.id", other.title(), node.title());
-            let is_certain = node.versions.within(checking);
+            let is_certain = node.versions.is_subset_of(checking);
             let finding = Finding::at(Code::KL135, id.slice(), message)
                     .label("copied from the other broker")
                     .related_text(theirs, format!("the same on {}", other.title()))

@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for node in cx.nodes(cluster) {
         let is_open = has_open_choice(node);
-        for format in &node.formats {
+        for format in &node.format_calls {
             match is_open {
                 true => of_unknown_node(node.versions, node.newer_series(), format, out),
                 false => of_node(node, format, out),
@@ -46,7 +46,7 @@ fn common_newer_series(cx: &OneCluster<'_>) -> Option<NewerRelease> {
 /// The options of an assumed command that do not fit the quorum of the node.
 fn of_likely_format(node: &Node) -> Sink {
     let mut found = Vec::new();
-    if let Some(format) = &node.scripted.format {
+    if let Some(format) = &node.machine_setup.format {
         of_node(node, format, &mut found);
     }
     found.retain(|finding| finding.has_key(key(FormatErrorKind::Quorum)));
@@ -63,7 +63,7 @@ fn of_node(node: &Node, format: &FormatCall, out: &mut Sink) {
                 continue;
             }
             // The directory is only formatted already, so a script that goes on starts the node.
-            FormatErrorKind::Directory(_) if format.is_optional && fault.at.is_none() => continue,
+            FormatErrorKind::Directory(_) if format.is_optional && fault.rejected_text.is_none() => continue,
             _ => on,
         };
         let finding = diagnostic(node, format, &fault, &metas);
@@ -90,7 +90,7 @@ fn allow_for_new_value(
 
 /// May the script remove a log directory before it formats? Where it runs is unknown, so only the last part of a path is compared.
 fn may_be_removed(node: &Node, format: &FormatCall) -> bool {
-    format.removed.iter().any(|folder| {
+    format.removed_folders.iter().any(|folder| {
         let name = path::file_name(folder.as_str().trim_end_matches("/*").trim_end_matches('/'));
         name.contains([HOLE, '*']) || log_dirs(node).iter().any(|dir| dir.split('/').any(|part| part == name))
     })
@@ -104,15 +104,15 @@ fn meant(mut faults: Vec<(FormatError, VersionSet)>, versions: VersionSet) -> Ve
     let refusing = faults.iter().fold(VersionSet::NONE, |all, (_, on)| all.or(*on));
     let any_release = versions == VersionSet::all();
     for (fault, on) in &mut faults {
-        if fault.kind == FormatErrorKind::Value && versions.within(on.or(lacking)) {
+        if fault.kind == FormatErrorKind::Value && versions.is_subset_of(on.or(lacking)) {
             *on = on.or(lacking);
         }
     }
-    let others = faults.iter().any(|(f, on)| f.kind != FormatErrorKind::NotYet && versions.within(*on));
+    let others = faults.iter().any(|(f, on)| f.kind != FormatErrorKind::NotYet && versions.is_subset_of(*on));
     faults.retain(|(fault, on)| match fault.kind {
         FormatErrorKind::NotYet if others => false,
         FormatErrorKind::NotYet | FormatErrorKind::Value => {
-            !any_release || versions.within(refusing) || versions.within(*on)
+            !any_release || versions.is_subset_of(refusing) || versions.is_subset_of(*on)
         }
         _ => true,
     });
@@ -130,8 +130,8 @@ fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &F
         log_dirs: 0,
         directories: Vec::new(),
     };
-    for (mut fault, on) in meant(storage_tool::faults(&format.words, &server, versions), versions) {
-        let all = versions.within(on);
+    for (mut fault, on) in meant(storage_tool::format_errors(&format.words, &server, versions), versions) {
+        let all = versions.is_subset_of(on);
         if !all {
             fault.message = format!("{} (rejected by Kafka {})", fault.message, on.describe());
         }
@@ -177,7 +177,7 @@ fn key(kind: FormatErrorKind) -> &'static str {
 /// The finding, at the faulty argument if there is one, else at the command.
 fn place(format: &FormatCall, fault: &FormatError) -> Finding {
     let code = code(fault.kind);
-    let finding = match &fault.at {
+    let finding = match &fault.rejected_text {
         Some(text) if text.slice().is_empty() => Finding::new(code, text.place(), fault.message.clone()),
         Some(text) => Finding::at(code, text.slice(), fault.message.clone()),
         None => Finding::new(code, format.tool, fault.message.clone()),
@@ -204,7 +204,7 @@ fn diagnostic(node: &Node, format: &FormatCall, fault: &FormatError, metas: &[&M
             for meta in metas {
                 let start = Span { file: meta.file, start: 0, end: 0 };
                 let at = meta.cluster_id.as_ref().map_or(start, |id| id.span());
-                if fault.at.is_none() {
+                if fault.rejected_text.is_none() {
                     finding = finding.related(at, "already formatted");
                 }
             }

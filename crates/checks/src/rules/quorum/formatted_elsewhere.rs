@@ -10,7 +10,7 @@ const SAMPLES: [&str; 3] =
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        let (formats, starts) = (script.actions.formats(), script.actions.server_starts());
+        let (formats, starts) = (script.actions.format_calls(), script.actions.server_starts());
         let ([format], [start]) = (formats.as_slice(), starts.as_slice()) else { continue };
         let (Some(formatted), Some(started)) = (&format.config, &start.config) else { continue };
         if format.host.is_some() || start.host.is_some() || formatted.as_str() == started.as_str() {
@@ -53,7 +53,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(before), [format]) =
-        (node.formatted_dirs.as_deref().and_then(Text::known), node.formats.as_slice())
+        (node.formatted_dirs.as_deref().and_then(Text::known), node.format_calls.as_slice())
     else {
         return;
     };
@@ -64,7 +64,7 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(setting) = node.settings.get("log.dirs") else { return };
     let is_formatted =
         |dir: &str| before.split(',').any(|other| path::normalise(other.trim()) == path::normalise(dir));
-    let mut dirs = list::filled(setting.value.slice());
+    let mut dirs = list::non_empty_elements(setting.value.slice());
     let Some(lost) = dirs.find(|dir| dir.known().is_some_and(|dir| !is_formatted(dir))) else { return };
 
     let message = format!(

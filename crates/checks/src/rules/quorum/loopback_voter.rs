@@ -10,11 +10,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let on_loopback = PeerIndex::new(cx.model, cx.cluster, |node| lists_only_loopback(cx, node));
     hits.retain(|link| is_elsewhere(cx, link, &on_loopback));
-    hits.dedup_by_key(|link| link.from.at);
+    hits.dedup_by_key(|link| link.from.node_ref);
 
     let Some(first) = hits.first() else { return };
-    let host = first.asked.address.host.as_str();
-    let id = first.asked.entry.as_str().split('@').next().unwrap_or_default();
+    let host = first.address.address.host.as_str();
+    let id = first.address.entry.as_str().split('@').next().unwrap_or_default();
     let message = format!(
         "{} looks for voter {id} at {host}, which is its own loopback address, but the nodes do not share \
          a network namespace",
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The name of a container does not count on other machines.
     let is_together = cx.members().all(|other| other.project() == first.from.project());
     let name = cx.wording(if is_together { first.from.process } else { None }).own_name;
-    let mut finding = Finding::at(Code::KL120, first.asked.entry, message)
+    let mut finding = Finding::at(Code::KL120, first.address.entry, message)
         .label("on each node, this is the node itself")
         .help(match hits.len() < cx.listed().len() {
             true => "A node that looks for a voter at its own address never reaches that voter.",
@@ -33,13 +33,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .key("controller.quorum.voters");
     for link in &hits {
         finding =
-            finding.node(link.from).related_value(link.asked.entry, format!("on {}", link.from.title()));
+            finding.node(link.from).related_value(link.address.entry, format!("on {}", link.from.title()));
     }
     out.push(finding);
 }
 
 fn is_loopback_voter(link: &NodeLink<'_>) -> bool {
-    link.asked.source == AddressSource::Voter && link.asked.host().is_some_and(address::is_loopback)
+    link.address.source == AddressSource::Voter && link.address.host().is_some_and(address::is_loopback)
 }
 
 fn lists_only_loopback(cx: &OneCluster<'_>, node: &Node) -> bool {
@@ -55,11 +55,11 @@ fn is_elsewhere(cx: &OneCluster<'_>, link: &NodeLink<'_>, on_loopback: &PeerInde
     }
 
     // Voters that all have the same port cannot be on one host. A single wrong port is for KL116 or KL117.
-    let port = link.asked.port();
+    let port = link.address.port();
     let have_one_port =
-        port.is_some() && list.len() > 1 && list.iter().all(|other| other.asked.port() == port);
+        port.is_some() && list.len() > 1 && list.iter().all(|other| other.address.port() == port);
     // A node's own entry is fine for a single node, but not if a node elsewhere has such a list, too.
     let is_copied =
-        node.id().is_some() && link.asked.id == node.id() && on_loopback.apart_from(cx.model, node).is_some();
+        node.id().is_some() && link.address.id == node.id() && on_loopback.node_in_other_stack(cx.model, node).is_some();
     (have_one_port || is_copied) && lists_only_loopback(cx, node)
 }

@@ -20,7 +20,7 @@ const FORMAT_AGAIN: DataCaution = DataCaution::procedure(
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let migrating = VersionSet::between((3, 4, 0), (4, 0, 0));
-    let nodes = || cx.members().filter(|n| n.versions.meets(migrating));
+    let nodes = || cx.members().filter(|n| n.versions.intersects(migrating));
     let old = |n: &&Node| n.roles().is_some_and(|r| !r.broker && !r.controller);
     out.extend(
         nodes().filter(|n| n.is_broker() && n.is_controller()).find_map(|n| Some(combined(n, flag(n)?))),
@@ -148,7 +148,7 @@ fn out_of_reach(controller: &Node, broker: &Node) -> Option<Finding> {
     const KEY: &str = "inter.broker.listener.name";
     let (own, theirs) = (controller.inter_broker()?, broker.inter_broker()?);
     let (setting, listeners) = broker.advertised().or_else(|| broker.listeners())?;
-    if flag(broker).is_none() || listeners.incomplete || listeners.names().any(|name| name.contains(HOLE)) {
+    if flag(broker).is_none() || listeners.may_have_more || listeners.names().any(|name| name.contains(HOLE)) {
         return None;
     }
     let name = own.name();

@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let (fixed, dynamic) = (find(&listed), find(&servers));
     for node in nodes.iter().copied() {
         let runs_with = |peer: &Node| {
-            node.id().zip(peer.id()).is_some_and(|(a, b)| a != b) && cx.model.together(node, peer)
+            node.id().zip(peer.id()).is_some_and(|(a, b)| a != b) && cx.model.run_together(node, peer)
         };
         let found = match (fixed, dynamic) {
             (Some(controller), _) if !is_dynamic && servers(node) && runs_with(controller) => {
@@ -38,12 +38,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Directories that were formatted for a dynamic quorum count more than a leftover list.
 fn is_formatted_as_dynamic(cx: &OneCluster<'_>, nodes: &[&Node]) -> bool {
-    let formats = || nodes.iter().flat_map(|n| &n.formats).chain(&cx.cluster.formats);
+    let formats = || nodes.iter().flat_map(|n| &n.format_calls).chain(&cx.cluster.formats);
     let founds = |format: &FormatCall| format.standalone.is_some() || format.initial_controllers.is_some();
     let joins = |format: &FormatCall| format.no_initial_controllers.is_some();
     // A node that waits to join only suggests a dynamic quorum. The commands of the listed voters know better.
     let is_static =
-        |n: &&Node| n.is_controller() && n.has_static_voters() == Some(true) && !n.formats.iter().all(joins);
+        |n: &&Node| n.is_controller() && n.has_static_voters() == Some(true) && !n.format_calls.iter().all(joins);
     formats().any(founds) || formats().any(joins) && !nodes.iter().any(is_static)
 }
 
@@ -63,7 +63,7 @@ fn lacks_voters((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Finding 
              controller.quorum.voters, with the same value as on the controllers.",
         )
         .node(node)
-        .node(controller).harm(ClusterDamage::Stops(vec![node.at]))
+        .node(controller).harm(ClusterDamage::Stops(vec![node.node_ref]))
         .keys([SERVERS, "controller.quorum.voters"])
 }
 

@@ -22,10 +22,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// With a known id, Kafka's own check names the node that is missing.
 fn is_countable(cx: &Context<'_>, list: &NodeWithVoters<'_>) -> bool {
     let node = list.node;
-    let is_certain = node.is_controller() && node.image_known && node.incomplete.is_none();
+    let is_certain = node.is_controller() && node.is_image_known && node.settings_gap.is_none();
     is_certain
         && node.id_setting().is_some_and(|id| id.value.slice().has_hole())
-        && list.voters.faults().len() == 0
+        && list.voters.invalid_entries().len() == 0
         && node.voter_ids().is_some()
         && list.voters.iter().all(|voter| voter.port().is_some())
         && !cx.model.is_in_doubt(node, DoubtAspect::Count, None)

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Finding> {
     let LinkBarrier::WrongPort { through, .. } = link.barrier()? else { return None };
-    let (from, asked, first) = (link.from, link.asked, link.to?);
+    let (from, asked, first) = (link.from, link.address, link.to?);
     let port = asked.port()?;
 
     let has_id = asked.id.is_some() && first.id().is_some();

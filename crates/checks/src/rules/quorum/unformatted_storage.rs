@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             |node: &&Node| node.process.is_none() && node.is_kraft() && !script.actions.mentions("zookeeper");
         let node = cx.started_by(file).or_else(|| cx.nodes_near(file).find(may_be_its));
         let Some(node) = node.filter(|n| n.is_broker() || n.is_controller()) else { continue };
-        if !node.metas.is_empty()
+        if !node.meta_properties.is_empty()
             || script.actions.commands.iter().any(upgrades)
             || may_format(cx, node, file)
         {
@@ -48,7 +48,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     // Whoever runs an image by hand may format its volume in the same way.
     let is_by_hand = cx.model.deployment_of(node.process).is_some_and(|p| p.platform.starts_one_by_one());
-    if is_by_hand || !node.metas.is_empty() {
+    if is_by_hand || !node.meta_properties.is_empty() {
         return None;
     }
 
@@ -59,7 +59,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     let start = words.words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
     let has_own = cx.process_of(node).is_some_and(|s| s.command.is_some() || s.entrypoint.is_some());
     let is_kraft = node.settings.get("process.roles").is_some()
-        || node.versions.within(VersionSet::since((4, 0, 0)))
+        || node.versions.is_subset_of(VersionSet::since((4, 0, 0)))
         || words.words.iter().any(|word| word.as_str().contains("/kraft/"));
     if has_own || !is_kraft || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
@@ -72,7 +72,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
 fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     let process = cx
         .process_of(node)
-        .filter(|process| process.build.is_none() && node.image_known && node.entry.is_none())?;
+        .filter(|process| process.build.is_none() && node.is_image_known && node.entrypoint.is_none())?;
     let start = plain_start(node, process)?;
     if !node.is_complete() || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
@@ -114,7 +114,7 @@ fn own_new_volume<'m>(cx: &WholeRun<'m>, node: &'m Node, process: &Process) -> O
     let deployment = cx.model.deployment_of(node.process)?;
     let mount = cx.model.data_dirs(node).iter().find_map(|dir| dir.mount)?;
     let MountSource::Volume(key) = &mount.source else { return None };
-    if !deployment.volume(key)?.starts_empty || process.is_prepared {
+    if !deployment.volume(key)?.starts_empty || process.has_pre_start {
         return None;
     }
 
@@ -124,14 +124,14 @@ fn own_new_volume<'m>(cx: &WholeRun<'m>, node: &'m Node, process: &Process) -> O
         deployment.processes.iter().filter(|other| other.mounts.iter().any(is_this_volume)).count() > 1;
     // `docker compose run kafka kafka-storage.sh format …` may be in any script.
     let is_formatted_by_script =
-        cx.model.scripts.for_kafka().any(|script| !script.actions.formats().is_empty());
+        cx.model.scripts.for_kafka().any(|script| !script.actions.format_calls().is_empty());
     (!is_shared && !is_formatted_by_script).then_some(mount)
 }
 
 /// An `emptyDir` or a `tmpfs` has nothing at the start, unless an init container fills it.
 fn has_only_empty_volumes(cx: &WholeRun<'_>, node: &Node, process: &Process) -> bool {
     let dirs = cx.model.data_dirs(node);
-    process.preparations.is_empty() && dirs.iter().all(|dir| dir.disk == Disk::Temporary && !dir.may_last())
+    process.preparations.is_empty() && dirs.iter().all(|dir| dir.disk == Disk::Temporary && !dir.may_be_persistent())
 }
 
 fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
@@ -146,7 +146,7 @@ fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
 
 /// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.
 fn may_format(cx: &WholeRun<'_>, node: &Node, file: FileId) -> bool {
-    cx.nodes_near(file).chain([node]).any(|node| !node.formats.is_empty())
+    cx.nodes_near(file).chain([node]).any(|node| !node.format_calls.is_empty())
         || cx.model.is_in_doubt(node, DoubtAspect::Files, "meta.properties")
         || cx.model.is_in_doubt(cx.sources.name(file), DoubtAspect::Files, "meta.properties")
 }

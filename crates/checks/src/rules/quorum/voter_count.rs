@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(list) = usual_list(cx) else { return };
-    if list.voters.incomplete || list.voters.faults().next().is_some() {
+    if list.voters.may_have_more || list.voters.invalid_entries().next().is_some() {
         return;
     }
     let Some(ids) = list.voters.iter().map(|v| v.id).collect::<Option<HashSet<i32>>>() else { return };
@@ -65,7 +65,7 @@ fn spans_machines(cx: &OneCluster<'_>) -> bool {
 
 fn single(cx: &OneCluster<'_>, list: &NodeWithVoters<'_>) -> Option<Finding> {
     let brokers = cx.members().filter(|n| n.is_broker()).count();
-    if brokers < 2 || !(cx.cluster.complete || cx.cluster.declared) {
+    if brokers < 2 || !(cx.cluster.is_complete || cx.cluster.is_declared) {
         return None;
     }
     let production = cx.is_production(cx.cluster);

@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With half of the voters missing, there is no majority.
     let majority = missing.len() * 2 >= all.len();
     let is_cut_out = |node: &Node| {
-        cx.is_picked(node.anchor.file) && cx.model.deployment_of(node.process).is_some_and(|own| own.fragment)
+        cx.is_picked(node.anchor.file) && cx.model.deployment_of(node.process).is_some_and(|own| own.is_fragment)
     };
     // Inside one project, a name without dots should be one of its services; other addresses are other machines.
     let inside = missing.values().flatten().any(|(from, v)| {
@@ -54,9 +54,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Files that only have brokers add them to a cluster that is somewhere else.
     let has_controller = cx.members().any(Node::is_controller);
     let seems_whole = has_controller && spans_hosts(cx, cluster) && !cx.is_picked(first.0.anchor.file);
-    let severity = if cluster.declared && majority {
+    let severity = if cluster.is_declared && majority {
         Severity::Error
-    } else if inside || seems_whole || cluster.declared {
+    } else if inside || seems_whole || cluster.is_declared {
         Severity::Warning
     } else {
         Severity::Info
@@ -113,7 +113,7 @@ fn may_be_any_voter(node: &Node) -> bool {
 
 /// How many nodes list the entries.
 fn distinct(entries: &[(&Node, Voter<'_>)]) -> usize {
-    entries.iter().map(|(from, _)| from.at).collect::<HashSet<_>>().len()
+    entries.iter().map(|(from, _)| from.node_ref).collect::<HashSet<_>>().len()
 }
 
 /// Whether the cluster has files of several hosts (projects, folders).
@@ -158,7 +158,7 @@ impl Controllers {
             || match leads_to(cx.model, from, voter) {
                 ResolvedHost::Node(n) => is_here(n),
                 ResolvedHost::Outside(host) => {
-                    let mut claimed = cx.model.claimed(&host).iter().filter_map(|n| cx.model.node(*n));
+                    let mut claimed = cx.model.nodes_claiming(&host).iter().filter_map(|n| cx.model.node(*n));
                     self.ids.contains(&None) && claimed.any(|n| is_here(n) && n.id().is_none())
                 }
                 ResolvedHost::Unknown => self.ids.contains(&None),

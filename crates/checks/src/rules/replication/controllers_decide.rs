@@ -59,7 +59,7 @@ fn lost(cx: &OneCluster<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]
     } else {
         // `eligible.leader.replicas.version` is on for clusters that were formatted by 4.1 or later.
         let new = VersionSet::since((4, 1, 0));
-        if !controllers.iter().all(|n| n.versions.within(new)) {
+        if !controllers.iter().all(|n| n.versions.is_subset_of(new)) {
             return None;
         }
         (

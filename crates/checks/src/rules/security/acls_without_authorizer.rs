@@ -29,23 +29,23 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 type Adding<'m> = (&'m str, Span, &'m Node);
 
 fn adds(call: &BrokerToolCall) -> bool {
-    !call.is_conditional && call.task.contains(OPTION)
+    !call.is_conditional && call.other_arguments.contains(OPTION)
 }
 
 fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let mut adding = cx.connections().iter().filter(|c| c.call().is_some_and(adds));
-    adding.find_map(|c| Some((c.caller, c.asked.span(), c.answer()?.node)))
+    adding.find_map(|c| Some((c.caller, c.address.span(), c.answer()?.node)))
 }
 
 /// A script may be for any cluster, so it has to name a machine of this one.
 fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let first = cx.members().find(|node| node.process.is_none())?;
-    let mut scripts = cx.model.scripts.granting().filter(|script| cx.concerns(script.file, first));
+    let mut scripts = cx.model.scripts.granting_acls().filter(|script| cx.concerns(script.file, first));
     scripts.find_map(|script| {
         let call = script.actions.calls().into_iter().find(adds)?;
         let servers = voter::bootstrap_servers(call.servers.slice());
         let host = servers.first()?.address?.host.known().filter(|host| !address::is_loopback(host))?;
-        let node = cx.model.claimed_by(cx.cluster, &address::lower(host)).into_iter().next()?;
+        let node = cx.model.cluster_nodes_claiming(cx.cluster, &address::to_lower_case(host)).into_iter().next()?;
         Some((path::file_name(cx.sources.name(script.file)), call.servers.span(), node))
     })
 }

@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             && authorizer(n).is_none()
             && n.settings.get("authorizer.class.name").is_none_or(|s| !s.value.slice().has_hole())
             && n.id().zip(with.id()).is_some_and(|(a, b)| a != b)
-            && cx.model.together(n, with)
+            && cx.model.run_together(n, with)
     };
     let Some(without) = nodes().find(lacks) else { return };
     let effect = if without.is_broker() {
@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn super_user(cx: &OneCluster<'_>) -> Option<Finding> {
     let (controller, theirs) =
         cx.members().filter(|n| n.is_controller() && !n.is_broker()).find_map(|n| Some((n, guard(n)?)))?;
-    let broker = cx.members().find(|n| n.is_broker() && cx.model.together(n, controller))?;
+    let broker = cx.members().find(|n| n.is_broker() && cx.model.run_together(n, controller))?;
     let setting = guard(broker)?.users?;
     let call = |side| cx.calls(side).iter().find(|call| call.node == broker);
     // KL711 reports the first of these. The second only needs rights on the brokers.
@@ -88,7 +88,7 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Finding> {
         .find_map(|n| Some((n, n.settings.get(KEY).filter(is_custom)?)))?;
     let lacks = |n: &&Node| n.is_complete() && !n.settings.iter().any(|s| s.key().ends_with(KEY));
     let controller =
-        cx.members().filter(|n| n.is_controller() && cx.model.together(n, broker)).find(lacks)?;
+        cx.members().filter(|n| n.is_controller() && cx.model.run_together(n, broker)).find(lacks)?;
     let message =
         format!("{} has a principal builder of its own, but {} has none", broker.title(), controller.title());
     let finding = Finding::at(Code::KL706, setting.place(), message)

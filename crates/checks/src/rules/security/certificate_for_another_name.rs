@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
 
             let host = advertised.listener.host()?;
-            Some((advertised, host, certificate.names.refusal(host)?))
+            Some((advertised, host, certificate.names.verification_error(host)?))
         });
         let Some((advertised, host, says)) = found else { continue };
 
@@ -58,7 +58,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .key(advertised.setting.key())
             .node(node)
             .related_if(certificate.signed_at, "signs it without alternative names");
-        out.push(certificate.names.counted().fold(finding, |f, name| match name.as_str() {
+        out.push(certificate.names.compared_names().fold(finding, |f, name| match name.as_str() {
             own if own == host => {
                 f.related_text(name, "an IP address must be a subject alternative name of type IP")
             }

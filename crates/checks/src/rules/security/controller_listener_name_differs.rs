@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let calls: Vec<&NodeCall<'_>> = cx
         .calls(CalledRole::Controllers)
         .iter()
-        .filter(|c| c.node.versions.meets(looks_up))
+        .filter(|c| c.node.versions.intersects(looks_up))
         .filter(|c| c.node.is_controller() || c.node.voters().is_none_or(|(_, voters)| voters.is_empty()))
         .collect();
     let controllers = calls.iter().filter(|c| c.node.is_controller()).filter_map(|c| {
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     else {
         return;
     };
-    let is_certain = [call, leader].iter().all(|c| c.node.versions.within(looks_up));
+    let is_certain = [call, leader].iter().all(|c| c.node.versions.is_subset_of(looks_up));
     let message = format!(
         "{} calls the controller listener {}, but {} calls it {}",
         call.node.title(),
@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(call.node)
         .node(leader.node)
-        .harm(ClusterDamage::Misnames { caller: call.node.at, server: leader.node.at })
+        .harm(ClusterDamage::Misnames { caller: call.node.node_ref, server: leader.node.node_ref })
         .key(setting.key());
     out.push(finding);
 }

@@ -4,7 +4,7 @@ use super::listener_without_users::enables;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
 use crate::base::wording::container::of_operator;
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -102,7 +102,7 @@ pub(super) fn is_reachable(cx: &OneNode<'_>, listener: &Listener<'_>) -> bool {
         return cx.model.is_on_host(at);
     }
     let leads_here = |port: u16| {
-        process.instance.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_local(p))
+        process.instance.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_loopback_only(p))
     };
     listener.port().is_some_and(leads_here)
 }

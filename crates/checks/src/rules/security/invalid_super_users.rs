@@ -43,7 +43,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 "Kafka compares names after applying the mapping rules, so this user is not a super user. \
                  Write User:{user}."
             )));
-        } else if kind.is_none() && !placeholder::is_blanked(text) {
+        } else if kind.is_none() && !placeholder::is_redacted(text) {
             let message = format!("super.users of {node} has the entry `{text}`, which has no type");
             let finding = finding(entry, message, "write User: before the name").help(
                 "Kafka refuses to start: it expects principalType:principalName. Write User:NAME, and separate several entries with \
@@ -94,6 +94,6 @@ fn renamed<'n>(node: &'n Node, entry: &str, all: &Text) -> Option<(&'n Setting, 
         return None;
     }
 
-    let user = principal::mapped(rules.value.known()?, name)?;
-    (!principal::is_among(&user, all)).then_some((rules, user))
+    let user = principal::apply_mapping_rules(rules.value.known()?, name)?;
+    (!principal::is_super_user(&user, all)).then_some((rules, user))
 }

@@ -14,7 +14,7 @@ const MECHANISMS: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
 fn other_module(node: &Node, listener: &Listener<'_>, mechanism: &str) -> Option<Finding> {
     const SCRAM: &str = "org.apache.kafka.common.security.scram.ScramLoginModule";
     const PLAIN: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
-    let module = node.module(listener.name, mechanism)?;
+    let module = node.login_module(listener.name, mechanism)?;
     let (right, wrong) = if mechanism == "PLAIN" { (PLAIN, SCRAM) } else { (SCRAM, PLAIN) };
     // Another listener may have the right class loaded. PLAIN also needs the users in its own module.
     let is_loaded =

@@ -71,7 +71,7 @@ fn refused(call: &NodeCall<'_>, server: &NodeCall<'_>) -> Option<Finding> {
         user: own.as_ref().map_or("", |l| l.user.as_str()),
         password: own.as_ref().and_then(|l| l.password.as_deref()),
     };
-    let LoginResult::Refused(LoginRefusal { why, place, key }) = server.node.answer(&listener.0, &login)
+    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, key }) = server.node.check_login(&listener.0, &login)
     else {
         return None;
     };
@@ -170,7 +170,7 @@ fn password_elsewhere<'t>(login: Slice<'t>, option: &str) -> Option<Slice<'t>> {
 /// A module that only lists the users of others.
 fn without_user(call: &NodeCall<'_>, mechanism: &str) -> Option<Finding> {
     let node = call.node;
-    let module = node.module(&call.listener, mechanism)?;
+    let module = node.login_module(&call.listener, mechanism)?;
     if !node.is_complete() {
         return None;
     }
@@ -181,7 +181,7 @@ fn without_user(call: &NodeCall<'_>, mechanism: &str) -> Option<Finding> {
         return None;
     }
 
-    let option = module.entry.lacks()?;
+    let option = module.entry.missing_option()?;
     let message = format!(
         "{} authenticates to other nodes on {}, but its login module there has no {option}",
         node.title(),

@@ -83,7 +83,7 @@ impl Authorizer<'_> {
     pub(crate) fn lets_in(&self, name: &str) -> bool {
         self.users.is_some_and(|users| match name {
             SUBJECT => users.value.as_str().contains('='),
-            _ => principal::is_among(name, &users.value),
+            _ => principal::is_super_user(name, &users.value),
         })
     }
 }
@@ -112,7 +112,7 @@ fn at_start(node: &Node) -> Option<Authorizer<'_>> {
     }
     let users = node.settings.get(SUPER);
     let is_known = users
-        .is_none_or(|s| s.value.known().is_some_and(|v| !v.contains("${") && !placeholder::is_blanked(v)));
+        .is_none_or(|s| s.value.known().is_some_and(|v| !v.contains("${") && !placeholder::is_redacted(v)));
     is_known.then_some(Authorizer { authorizer, users, is_open })
 }
 

@@ -12,7 +12,7 @@ const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let is_new = !node.versions.is_empty() && node.versions.within(VersionSet::since((4, 0, 0)));
+    let is_new = !node.versions.is_empty() && node.versions.is_subset_of(VersionSet::since((4, 0, 0)));
     if !is_new {
         return;
     }
@@ -64,7 +64,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     let title = node.title();
 
-    if !node.versions.within(careless) {
+    if !node.versions.is_subset_of(careless) {
         let message = format!(
             "{title} cannot fetch the signing keys from {address}, because {PROPERTY} does not allow it"
         );
@@ -87,21 +87,21 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// A tool in an image of Kafka 4 that asks for a token.
 pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.tools.iter().filter_map(|tool| {
-        let setting = tool.file()?.get("sasl.oauthbearer.token.endpoint.url")?;
+        let setting = tool.file_settings()?.get("sasl.oauthbearer.token.endpoint.url")?;
         let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;
-        let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
+        let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_gap.is_none())?;
         let images = &cx.settings_of_process(process).images;
         let image = image::recognise(process.image.as_ref()?, images);
 let facts = image.facts;
-        let handler = tool.file()?.get("sasl.login.callback.handler.class")?;
+        let handler = tool.file_settings()?.get("sasl.login.callback.handler.class")?;
         let may_allow = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().and_then(Text::known).is_none_or(|options| options.contains(PROPERTY)));
         let is_refused = facts.is_kafka()
-            && image.versions.within(VersionSet::since((4, 0, 0)))
+            && image.versions.is_subset_of(VersionSet::since((4, 0, 0)))
             && handler.value.as_str().trim().starts_with("org.apache.kafka.")
             && !jvm::VARIABLES.iter().any(may_allow)
             && !cx.model.is_in_doubt(tool.process()?, DoubtAspect::Settings, PROPERTY);
         is_refused.then(|| {
-            let message = format!("{} cannot fetch a token from {address}, because {PROPERTY} does not allow it", cx.model.runner(tool));
+            let message = format!("{} cannot fetch a token from {address}, because {PROPERTY} does not allow it", cx.model.runner_name(tool));
             Finding::at(Code::KL714, setting.place(), message)
                 .label("not an allowed address")
                 .help(format!("From 4.0 on, Kafka's tools only connect to OAuth URLs that are explicitly allowed. Add this option to KAFKA_OPTS: -D{PROPERTY}={address}"))

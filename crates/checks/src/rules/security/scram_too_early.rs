@@ -10,7 +10,7 @@ const HELP: &str = "Before Kafka 3.5, KRaft mode cannot store SCRAM users, so SC
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if !node.versions.within(VersionSet::before((3, 5, 0))) {
+    if !node.versions.is_subset_of(VersionSet::before((3, 5, 0))) {
         return;
     }
     let has_own_users = node.settings.iter().any(|s| s.key().ends_with("sasl.server.callback.handler.class"));
@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// Clients have no other mechanism than SCRAM.
 fn for_clients(node: &Node) -> Option<Finding> {
     let setting = node.settings.get("sasl.enabled.mechanisms")?;
-    let mut mechanisms = list::filled(setting.value.slice()).peekable();
+    let mut mechanisms = list::non_empty_elements(setting.value.slice()).peekable();
     let is_all =
         mechanisms.peek().is_some() && mechanisms.all(|mechanism| mechanism.as_str().starts_with("SCRAM-"));
     let has_own = node.settings.iter().any(|s| s.key().ends_with(".sasl.enabled.mechanisms"));

@@ -22,9 +22,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         });
         let Some((call, mechanism, by)) = found else { continue };
 
-        let formats = call.node.formats.iter().chain(&cx.cluster.formats);
+        let formats = call.node.format_calls.iter().chain(&cx.cluster.formats);
         let place = match formats.clone().next() {
-            Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.open) => format.span,
+            Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.has_unknown_argument) => format.span,
             None if formats_itself(call.node) => call.node.anchor,
             _ => continue,
         };
@@ -71,8 +71,8 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> 
     let (mechanism, by) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
     let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
         cx.members().partition(|node| node.may_be_controller());
-    let is_known = |node: &&Node| !node.formats.is_empty() && node.formats.iter().all(|format| !format.open);
-    if !cx.cluster.complete
+    let is_known = |node: &&Node| !node.format_calls.is_empty() && node.format_calls.iter().all(|format| !format.has_unknown_argument);
+    if !cx.cluster.is_complete
         || !controllers.iter().all(is_known)
         || cx.is_in_doubt(DoubtAspect::Settings, mechanism)
     {
@@ -90,7 +90,7 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> 
     let message = format!(
         "the brokers authenticate to each other as `{user}`, but no controller is formatted with that user"
     );
-    let finding = Finding::new(Code::KL710, controller.formats.first()?.span, message)
+    let finding = Finding::new(Code::KL710, controller.format_calls.first()?.span, message)
         .label(format!("formats {controller} without the user"))
         .related(*created.first()?, "has no effect on a broker")
         .help(
@@ -105,7 +105,7 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> 
 
 /// The places of the users in the format commands of these nodes.
 fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
-    let formats = nodes.iter().flat_map(|node| &node.formats);
+    let formats = nodes.iter().flat_map(|node| &node.format_calls);
     formats.flat_map(formatted_users).map(|user| user.span).collect()
 }
 
@@ -115,10 +115,10 @@ fn refused(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> {
         return None;
     }
 
-    let login = call.login().filter(|login| !placeholder::is_in(&login.user))?;
-    let formats = || call.node.formats.iter().chain(&cx.cluster.formats);
+    let login = call.login().filter(|login| !placeholder::has_placeholder(&login.user))?;
+    let formats = || call.node.format_calls.iter().chain(&cx.cluster.formats);
     let format = formats().find(|format| !format.add_scram.is_empty())?;
-    if formats().any(|format| format.open) {
+    if formats().any(|format| format.has_unknown_argument) {
         return None;
     }
 
@@ -183,5 +183,5 @@ fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    node.image.facts.formatting == EntrypointFormatting::Plain && node.entry.is_some()
+    node.image.facts.formatting == EntrypointFormatting::Plain && node.entrypoint.is_some()
 }

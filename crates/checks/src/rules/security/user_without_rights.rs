@@ -78,7 +78,7 @@ fn finding<'m>(
     let message = format!(
         "{name} connects as User:{user}, but nothing in these files grants that user any permissions"
     );
-    let place = setting.map_or(connection.asked, |s| s.place());
+    let place = setting.map_or(connection.address, |s| s.place());
     let finding = Finding::at(Code::KL719, place, message)
         .label(if setting.is_some() { "its user" } else { "a listener without authentication" })
         .related_value(guard.authorizer.place(), "turns on authorization")

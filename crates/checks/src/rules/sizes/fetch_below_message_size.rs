@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 continue;
             };
             // A single broker does not replicate. Report a written value anyway.
-            let alone = key.starts_with("replica.") && brokers.len() < 2 && cluster.complete;
+            let alone = key.starts_with("replica.") && brokers.len() < 2 && cluster.is_complete;
             if alone && fetch.setting.is_none() {
                 continue;
             }

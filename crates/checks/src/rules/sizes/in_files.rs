@@ -6,7 +6,7 @@ use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number, possible_brokers};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_knowledge::neighbour::{SPRING, connect};
 
 pub(crate) const BUFFER_MEMORY: &str = "buffer.memory";
@@ -116,7 +116,7 @@ fn set_by_producers(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
             all.push(new(name, MAX_REQUEST_SIZE, value.span()));
         }
     }
-    if let Some(found) = cx.model.size_limits.with_default.get(&cx.at) {
+    if let Some(found) = cx.model.size_limits.default_producers.get(&cx.at) {
         let limit = new(&found.name, found.key, found.place).with_default(DEFAULT_REQUEST);
         all.push(SizeLimit { is_by_name: true, ..limit });
     }
@@ -130,7 +130,7 @@ fn of_java_producers(cx: &OneCluster<'_>, level: &LimitLevel, key: &str, default
         let limit = SizeLimit::new(cx, level.clone(), &client.name, key, client.anchor);
         all.push(match client.settings.get(key) {
             Some(setting) => limit.with_setting(setting),
-            None if client.incomplete.is_some() => limit,
+            None if client.settings_gap.is_some() => limit,
             None => limit.with_default(default),
         });
     }
@@ -138,7 +138,7 @@ fn of_java_producers(cx: &OneCluster<'_>, level: &LimitLevel, key: &str, default
     for program in cx.neighbours() {
         for names in names_in(program, key) {
             let found = names.iter().find_map(|name| Some((name, setting_of(program, name)?)));
-            let sample = program.links().next().map(|link| link.servers);
+            let sample = program.connections().next().map(|link| link.servers);
             let Some((name, sample)) = found.or(names.first().zip(sample)) else { continue };
 
             let key = program.written_like(sample, name);
@@ -168,7 +168,7 @@ fn names_in(program: &Neighbour, key: &str) -> Vec<Vec<String>> {
     }
 
     let mut all = vec![plain];
-    if program.settings.iter().any(|setting| bare(setting.key()).starts_with("springkafkastreams")) {
+    if program.settings.iter().any(|setting| relaxed_name(setting.key()).starts_with("springkafkastreams")) {
         let streams = "spring.kafka.streams.properties";
         all.push(vec![format!("{streams}.{key}"), format!("{streams}.producer.{key}"), common]);
     }
@@ -176,8 +176,8 @@ fn names_in(program: &Neighbour, key: &str) -> Vec<Vec<String>> {
 }
 
 fn setting_of<'m>(program: &'m Neighbour, name: &str) -> Option<&'m Setting> {
-    let name = bare(name);
-    program.settings.iter().find(|setting| bare(setting.key()) == name)
+    let name = relaxed_name(name);
+    program.settings.iter().find(|setting| relaxed_name(setting.key()) == name)
 }
 
 /// One entry for all brokers that have the same limit.

@@ -3,7 +3,7 @@
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::clients::size_limits::{LikelyProducer, LimitUse, ProducerReach};
 
 /// One producer, or several that share the line with their limit.
@@ -119,9 +119,9 @@ impl<'m> Producers<'m> {
             return self.add(with_default(LimitBasis::Default, parts.any(compresses)));
         }
 
-        let worked_out = &cx.model.size_limits.worked_out;
+        let worked_out = &cx.model.size_limits.evaluated_expressions;
         for settings in parts {
-            match (settings.get(MAX_REQUEST_SIZE), &client.incomplete) {
+            match (settings.get(MAX_REQUEST_SIZE), &client.settings_gap) {
                 (Some(setting), _) => match setting.value.known().and_then(number) {
                     Some(bytes) => self.add(Producer {
                         bytes,
@@ -210,7 +210,7 @@ fn console_topics<'m>(cx: &OneCluster<'m>) -> Consoles<'m> {
 
 fn keeps_default(cx: &Context<'_>, client: &Client) -> bool {
     let is_producer = client.kind == ClientKind::Producer || client.output.has_java_producer;
-    is_producer && client.incomplete.is_none() && !client.output.names_limit && !may_set_limit(cx, client)
+    is_producer && client.settings_gap.is_none() && !client.output.may_set_size_limit && !may_set_limit(cx, client)
 }
 
 fn compresses(settings: &KafkaSettings) -> bool {
@@ -221,7 +221,7 @@ fn compresses(settings: &KafkaSettings) -> bool {
 /// The `buffer.memory` beside this `limit`.
 fn buffer(cx: &OneCluster<'_>, limit: &Setting, settings: &KafkaSettings) -> Option<i64> {
     // librdkafka has no such setting.
-    if bare(limit.name.as_str()).ends_with("messagemaxbytes") {
+    if relaxed_name(limit.name.as_str()).ends_with("messagemaxbytes") {
         return None;
     }
     if let Some(setting) = settings.get("buffer.memory") {
@@ -231,7 +231,7 @@ fn buffer(cx: &OneCluster<'_>, limit: &Setting, settings: &KafkaSettings) -> Opt
     // Spring also takes `64MB`, which does not become a setting of the producer here.
     let programs = cx.cluster.neighbours.iter().filter_map(|at| cx.model.neighbours.get(*at));
     let mut of_programs = programs.flat_map(|program| program.settings.iter());
-    (!of_programs.any(|setting| bare(setting.key()).ends_with("buffermemory"))).then_some(DEFAULT_BUFFER)
+    (!of_programs.any(|setting| relaxed_name(setting.key()).ends_with("buffermemory"))).then_some(DEFAULT_BUFFER)
 }
 
 fn topics<'m>(cx: &Context<'_>, client: &'m Client, consoles: &Consoles<'m>) -> Vec<&'m Text> {

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         Some("kafka.security.auth.SimpleAclAuthorizer") => {
             // Up to 3.2 the configuration class creates the authorizer, later the node does.
-            let early = node.versions.within(VersionSet::before((3, 3, 0)));
+            let early = node.versions.is_subset_of(VersionSet::before((3, 3, 0)));
             let by = if early { RefusedBy::Config } else { RefusedBy::Broker };
             (VersionSet::all(), by, "removed in 3.0")
         }

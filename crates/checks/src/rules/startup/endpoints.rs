@@ -116,7 +116,7 @@ impl<'n> Written<'n> {
         if !complete && (listeners.is_none() || names.is_none()) || names.is_some_and(Slice::has_hole) {
             return None;
         }
-        let readable = |l: &ListenerList<'n>| l.names_known() && l.faults.is_empty();
+        let readable = |l: &ListenerList<'n>| l.names_known() && l.invalid_entries.is_empty();
         let listeners = match listeners {
             Some((_, listeners)) => Some(Some(listeners).filter(readable)?),
             None => None,
@@ -156,7 +156,7 @@ impl<'w, 'n> Era<'w, 'n> {
     fn of(written: &'w Written<'n>, since: VersionNumbers) -> Era<'w, 'n> {
         let mut controllers: Vec<Slice<'n>> = match written.names {
             None => Vec::new(),
-            Some(names) if since >= (4, 1, 0) => list::filled(names).collect(),
+            Some(names) if since >= (4, 1, 0) => list::non_empty_elements(names).collect(),
             // As Java's split does: spaces stay, empty elements at the end do not.
             Some(names) => {
                 let mut all: Vec<Slice<'n>> = names.trim().split(b',').collect();
@@ -195,7 +195,7 @@ impl<'w, 'n> Era<'w, 'n> {
     /// Whether the advertised listener is exactly one that the node opens for controllers. 3.0 refuses only that.
     fn repeated(&self, entry: &Listener<'_>) -> bool {
         let twin = |l: &Listener<'_>| {
-            l.name == entry.name && l.host.as_str() == entry.host.as_str() && l.number() == entry.number()
+            l.name == entry.name && l.host.as_str() == entry.host.as_str() && l.port_as_int() == entry.port_as_int()
         };
         let opened = self.written.listeners.as_ref();
         self.since < (3, 1, 0)
@@ -208,7 +208,7 @@ impl<'w, 'n> Era<'w, 'n> {
         let written = self.written;
         let Some(map) = &written.map else { return false };
         if let Some(map) = map {
-            return !map.incomplete && map.faults.is_empty() && map.get(name).is_none();
+            return !map.may_have_more && map.invalid_entries.is_empty() && map.get(name).is_none();
         }
         !(PROTOCOLS.contains(&name) || self.adds && self.is_controller(name))
     }
@@ -312,18 +312,18 @@ fn names(era: &Era<'_, '_>, key: &'static str, listeners: &ListenerList<'_>, say
 
 /// KL204.
 fn ports(era: &Era<'_, '_>, listeners: &ListenerList<'_>, say: &mut impl FnMut(Finding)) {
-    if !has_twins(listeners.iter().filter_map(|l| l.number())) {
+    if !has_twins(listeners.iter().filter_map(|l| l.port_as_int())) {
         return;
     }
     let all = kept(era.since, listeners);
     let mut of: HashMap<i32, Vec<&Listener<'_>>> = HashMap::default();
     for listener in &all {
-        if let Some(port) = listener.number().filter(|p| *p != 0) {
+        if let Some(port) = listener.port_as_int().filter(|p| *p != 0) {
             of.entry(port).or_default().push(listener);
         }
     }
     for listener in &all {
-        let Some(port) = listener.number() else { continue };
+        let Some(port) = listener.port_as_int() else { continue };
         let Some((first, same)) = of.get(&port).and_then(|same| Some((*same.first()?, same))) else {
             continue;
         };
@@ -519,7 +519,7 @@ fn legacy(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     if era.since >= (3, 3, 0)
         && let Some(setting) = node.settings.get("early.start.listeners")
     {
-        for name in list::filled(setting.value.slice()).filter(|n| !n.has_hole()) {
+        for name in list::non_empty_elements(setting.value.slice()).filter(|n| !n.has_hole()) {
             if !era.is_opened(name.as_str()) {
                 say(say::early_start(node, name));
             }
@@ -531,7 +531,7 @@ fn legacy(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
 fn written_wrong(node: &Node, out: &mut ListenerRefusals) {
     for (setting, listeners) in [node.listeners(), node.advertised()].into_iter().flatten() {
         let key = setting.key();
-        for fault in listeners.faults.iter() {
+        for fault in listeners.invalid_entries.iter() {
             out.push((VersionSet::all(), say::no_listener(key, fault)));
         }
         for listener in listeners.iter() {
@@ -539,7 +539,7 @@ fn written_wrong(node: &Node, out: &mut ListenerRefusals) {
                 continue;
             }
             let advertises = key == "listeners" || node.is_broker();
-            match listener.number() {
+            match listener.port_as_int() {
                 None => out.push((VersionSet::all(), say::no_port(key, &listener, RefusedBy::Config))),
                 Some(port) if !(0..=65535).contains(&port) && advertises => {
                     out.push((VersionSet::all(), say::no_port(key, &listener, RefusedBy::Broker)));

@@ -101,7 +101,7 @@ fn missing_roles(node: &Node) -> Option<Finding> {
     // Kafka 2.x has no roles.
     if node.settings.get("process.roles").is_some()
         || !node.is_complete()
-        || node.is_early()
+        || node.is_before_3_0()
         || only_has_defaults(node)
         || is_excerpt(node)
     {
@@ -247,7 +247,7 @@ fn quorum(node: &Node) -> Option<Finding> {
 
     let set = |key: &str| match node.lookup(key) {
         SettingLookup::Set(s) => {
-            Some(list::filled(s.value.slice()).next().is_some() || s.value.slice().has_hole())
+            Some(list::non_empty_elements(s.value.slice()).next().is_some() || s.value.slice().has_hole())
         }
         _ if !node.is_complete() => None,
         _ => Some(false),
@@ -300,7 +300,7 @@ fn bootstrap(node: &Node) -> Vec<Finding> {
                 (format!("`{text}` is not a valid address: its port is above 65535"), "port above 65535")
             }
             // Some releases ignore what comes before the host.
-            Some(found) if found.skipped.is_some() => {
+            Some(found) if found.skipped_prefix.is_some() => {
                 refusing = refusing.without(address::lax_releases());
                 let label = if text.contains('@') { "remove the id and the @" } else { "needs host:port" };
                 (format!("`{text}` is not a valid address of the form host:port"), label)
@@ -315,7 +315,7 @@ fn bootstrap(node: &Node) -> Vec<Finding> {
             .key(KEY);
         out.extend(refused(node, refusing, finding));
         // One finding is enough, unless some releases accept the entry.
-        if node.versions.within(refusing) {
+        if node.versions.is_subset_of(refusing) {
             break;
         }
     }

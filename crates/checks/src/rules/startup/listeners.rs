@@ -303,7 +303,7 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Findi
 fn without(listener: &Listener<'_>) -> Option<Fix> {
     let whole = listener.entry.text().slice().trim();
     let others = Vec::from_iter(
-        list::filled(whole).filter(|entry| entry.bounds() != listener.entry.bounds()).map(Slice::as_str),
+        list::non_empty_elements(whole).filter(|entry| entry.bounds() != listener.entry.bounds()).map(Slice::as_str),
     );
     if others.is_empty() {
         return None;
@@ -561,7 +561,7 @@ const MAP_FORM: &str = "Kafka refuses to start. Write listener.security.protocol
 
 /// KL206.
 pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut ListenerRefusals) {
-    for fault in map.faults.iter() {
+    for fault in map.invalid_entries.iter() {
         let value = if fault.is_empty() { setting.value.slice().trim() } else { fault };
         let message = if fault.is_empty() {
             "the protocol map has an empty entry".to_owned()

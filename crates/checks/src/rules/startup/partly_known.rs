@@ -52,7 +52,7 @@ fn offered(node: &Node) -> Vec<Listener<'_>> {
 }
 
 fn readable<'n>(list: Option<(&Setting, ListenerList<'n>)>) -> Option<ListenerList<'n>> {
-    list.map(|(_, all)| all).filter(|all| all.names_known() && all.faults.is_empty())
+    list.map(|(_, all)| all).filter(|all| all.names_known() && all.invalid_entries.is_empty())
 }
 
 fn may_be_for_controllers(node: &Node, listener: &str) -> bool {
@@ -66,7 +66,7 @@ fn may_be_for_controllers(node: &Node, listener: &str) -> bool {
 fn lacks_protocol(node: &Node, listener: &str) -> bool {
     match node.protocols() {
         _ if listener.has_hole() => false,
-        Some((_, map)) => !map.incomplete && map.faults.is_empty() && map.get(listener).is_none(),
+        Some((_, map)) => !map.may_have_more && map.invalid_entries.is_empty() && map.get(listener).is_none(),
         None => {
             // Bitnami's older scripts have listeners of their own with these names.
             let may_have_default = PROTOCOLS.contains(&listener) || matches!(listener, "INTERNAL" | "CLIENT");
@@ -78,6 +78,6 @@ fn lacks_protocol(node: &Node, listener: &str) -> bool {
 /// Are all unseen settings defaults of Bitnami's image? They depend on its revision, but none knows the user's own listeners.
 fn lacks_only_defaults(node: &Node) -> bool {
     node.image.family() == Family::Bitnami
-        && node.image_known
-        && node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine && entry.file.is_none())
+        && node.is_image_known
+        && node.entrypoint.as_ref().is_some_and(|entry| entry.has_all_variables && entry.is_unmodified && entry.mounted_config.is_none())
 }

@@ -70,7 +70,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     let enabled = node.settings.get(&own).or_else(|| node.settings.get(ENABLED));
     let list: Vec<&str> = match enabled {
         Some(setting) if setting.value.slice().has_hole() => return None,
-        Some(setting) => list::filled(setting.value.slice()).map(|e| e.as_str()).collect(),
+        Some(setting) => list::non_empty_elements(setting.value.slice()).map(|e| e.as_str()).collect(),
         None => vec!["GSSAPI"],
     };
     if list.contains(&wanted) {

@@ -20,7 +20,7 @@ fn no_directory(node: &Node) -> Option<Finding> {
         (None, _) => return None,
     };
     let value = setting.value.slice();
-    if value.has_hole() || list::filled(value).next().is_some() {
+    if value.has_hole() || list::non_empty_elements(value).next().is_some() {
         return None;
     }
     let finding = Finding::at(
@@ -39,7 +39,7 @@ fn no_directory(node: &Node) -> Option<Finding> {
 fn not_expanded(node: &Node) -> Option<Finding> {
     let setting = node.settings.log_dirs()?;
     let is_for_shell = |e: &Slice<'_>| starts_with_any(e.as_str(), &["~/", "$HOME", "${HOME}", "file:"]);
-    let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
+    let directory = list::non_empty_elements(setting.value.slice()).find(is_for_shell)?;
     let message = format!("{} of {node} is `{directory}`, which Kafka takes literally", setting.key());
     let finding = Finding::at(Code::KL301, directory, message)
         .label("not replaced by a path")
@@ -77,7 +77,7 @@ fn several(node: &Node) -> Option<Finding> {
     let flag = node.settings.get(KEY)?;
     let setting = node.settings.log_dirs()?;
     let on = flag.value.known()?.trim().eq_ignore_ascii_case("true");
-    if !on || list::filled(setting.value.slice()).count() < 2 {
+    if !on || list::non_empty_elements(setting.value.slice()).count() < 2 {
         return None;
     }
     let message = format!("{node} uses tiered storage with several log directories");
@@ -106,10 +106,10 @@ fn cordoned(node: &Node) -> Option<Finding> {
     }
 
     let known: Vec<&str> = match directories {
-        Some(setting) => list::filled(setting.value.slice()).map(Slice::as_str).collect(),
+        Some(setting) => list::non_empty_elements(setting.value.slice()).map(Slice::as_str).collect(),
         None => vec!["/tmp/kafka-logs"],
     };
-    let names: Vec<Slice<'_>> = list::filled(setting.value.slice()).collect();
+    let names: Vec<Slice<'_>> = list::non_empty_elements(setting.value.slice()).collect();
     let all = names.iter().find(|n| n.as_str() == "*");
     let (place, message) = match all {
         Some(all) if names.iter().any(|n| n.as_str() != "*") => {

@@ -30,7 +30,7 @@ fn unroutable(node: &Node, voters: &VoterList<'_>, out: &mut Sink) {
             .key("controller.quorum.voters")
     };
     let early = if by_configuration(node) { VersionSet::since((4, 2, 1)) } else { VersionSet::NONE };
-    if node.versions.within(early) {
+    if node.versions.is_subset_of(early) {
         out.extend(refusal(node, early, RefusedBy::Config, finding()));
         return;
     }
@@ -56,7 +56,7 @@ fn by_configuration(node: &Node) -> bool {
 }
 
 fn entries(node: &Node, setting: &Setting, voters: &VoterList<'_>, out: &mut Sink) {
-    for (entry, fault) in voters.faults() {
+    for (entry, fault) in voters.invalid_entries() {
         let text = entry.as_str();
         let (message, label) = match fault {
             VoterError::Empty => ("the voter list has an empty entry".to_owned(), "remove the extra comma"),
@@ -91,12 +91,12 @@ fn entries(node: &Node, setting: &Setting, voters: &VoterList<'_>, out: &mut Sin
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
     for voter in voters.iter() {
-        let Some(skipped) = voter.address.skipped else { continue };
+        let Some(skipped) = voter.address.skipped_prefix else { continue };
         let taken = voter.address.host.as_str();
         let all = voter.entry.as_str().split_once('@').map_or("", |(_, rest)| rest);
         let all = all.rsplit_once(':').map_or(all, |(host, _)| host);
         let lax = address::lax_releases();
-        if node.versions.within(lax) {
+        if node.versions.is_subset_of(lax) {
             let message = format!(
                 "`{all}` is not a valid host name; Kafka {} silently uses `{taken}`",
                 node.versions.describe()
@@ -139,7 +139,7 @@ fn for_unlisted(cx: &Context<'_>, node: &Node) -> Advice {
 
 fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &VoterList<'_>, out: &mut Sink) {
     let (Some(id), Some(roles)) = (node.id(), node.roles()) else { return };
-    if voters.incomplete || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
+    if voters.may_have_more || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
         return;
     }
 
@@ -209,7 +209,7 @@ fn is_only_in_own_list(cx: &Context<'_>, broker: &Node, voters: &VoterList<'_>, 
         peer.voters().is_some_and(|(_, theirs)| {
             let is_own =
                 |voter: Voter<'_>| voter.id.is_some_and(|other| other != id && voters.get(other).is_some());
-            !theirs.incomplete && theirs.len() + 1 == voters.len() && theirs.iter().all(is_own)
+            !theirs.may_have_more && theirs.len() + 1 == voters.len() && theirs.iter().all(is_own)
         })
     };
     voters.len() > 1 && peers.iter().any(|peer| peer.is_controller()) && peers.iter().all(has_the_rest)

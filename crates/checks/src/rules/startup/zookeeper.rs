@@ -15,7 +15,7 @@ const NAMES: &str = "controller.listener.names";
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let old = VersionSet::before((4, 0, 0));
     let node = cx.node;
-    if !(node.is_complete() && node.versions.meets(old)) {
+    if !(node.is_complete() && node.versions.intersects(old)) {
         return;
     }
     let mut found = Vec::new();
@@ -84,10 +84,10 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
         return;
     }
     let names = node.settings.get(NAMES);
-    let filled = |s: &Setting| list::filled(s.value.slice()).next().is_some();
+    let filled = |s: &Setting| list::non_empty_elements(s.value.slice()).next().is_some();
     broker_id(node, out);
     if let Some(setting) = node.settings.get("group.coordinator.rebalance.protocols")
-        && let Some(protocol) = list::filled(setting.value.slice()).find(|p| p.as_str() == "consumer")
+        && let Some(protocol) = list::non_empty_elements(setting.value.slice()).find(|p| p.as_str() == "consumer")
     {
         let message = format!(
             "{node} runs in ZooKeeper mode, which does not support the rebalance protocol `consumer`"
@@ -167,7 +167,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
         out.push((VersionSet::between((3, 4, 0), (3, 5, 1)), finding));
     }
     let directories = node.settings.log_dirs();
-    if let Some(setting) = directories.filter(|s| list::filled(s.value.slice()).count() > 1) {
+    if let Some(setting) = directories.filter(|s| list::non_empty_elements(s.value.slice()).count() > 1) {
         // Without the setting, the default of the release applies, which is high enough.
         let level = node.settings.get(PROTOCOL);
         let old = level.map_or(VersionSet::NONE, |s| {
@@ -293,7 +293,7 @@ fn below(node: &Node, setting: &Setting, least: &str) -> VersionSet {
     let Some(value) = setting.value.known() else { return VersionSet::NONE };
     catalog::defs(ConfigScope::Server, setting.key())
         .iter()
-        .filter(|def| VersionSet::from_bits(def.releases).meets(node.versions))
+        .filter(|def| VersionSet::from_bits(def.releases).intersects(node.versions))
         .filter(|def| match (version_rank(def, value), version_rank(def, least)) {
             (Some(is), Some(least)) => is < least,
             (Some(_), None) => true,

@@ -79,7 +79,7 @@ pub(crate) fn too_old(rule: Code, state: &ClusterState, node: &Node) -> Option<F
 }
 
 pub(crate) fn place_of_release(node: &Node) -> Span {
-    node.evidence.iter().find_map(|evidence| evidence.span).unwrap_or(node.anchor)
+    node.release_evidence.iter().find_map(|evidence| evidence.span).unwrap_or(node.anchor)
 }
 
 /// Does the change start this node anew?

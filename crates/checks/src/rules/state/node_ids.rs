@@ -56,7 +56,7 @@ fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
 
 fn not_in_files(cx: &OneState<'_>) -> Option<Finding> {
     // These files are known to be only a part of the cluster.
-    if !cx.cluster.complete && !cx.cluster.declared {
+    if !cx.cluster.is_complete && !cx.cluster.is_declared {
         return None;
     }
 

@@ -11,7 +11,7 @@ const LONGEST_QUOTE: usize = 160;
 
 /// The keys that set the same thing as `key`, the strongest first.
 pub(crate) fn family(key: &str) -> Vec<&str> {
-    match synonyms::of(key) {
+    match synonyms::group_of(key) {
         Some((group, _)) => group.iter().map(|(key, _)| *key).collect(),
         None => vec![key],
     }
@@ -19,7 +19,7 @@ pub(crate) fn family(key: &str) -> Vec<&str> {
 
 /// One text for all spellings and units of a value.
 pub(crate) fn canonical(key: &str, text: &str) -> String {
-    match (synonyms::of(key), text.trim().parse::<i64>()) {
+    match (synonyms::group_of(key), text.trim().parse::<i64>()) {
         // In every unit, -1 means that there is no limit.
         (Some((_, unit @ 1..)), Ok(number)) => number.saturating_mul(unit).max(-1).to_string(),
         _ => normalise(key, text.trim()),
@@ -49,7 +49,7 @@ pub(crate) fn dynamic_setting<'s, 'k>(
 pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
     match setting(node, key) {
         Some(setting) => Some(canonical(setting.key(), setting.value.known()?)),
-        None if node.image_known && node.lookup(key).is_unset() => default(node, key),
+        None if node.is_image_known && node.lookup(key).is_unset() => default(node, key),
         None => None,
     }
 }

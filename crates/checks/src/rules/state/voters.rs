@@ -126,7 +126,7 @@ fn without_vote(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
 /// A dynamic quorum keeps a voter until somebody removes it.
 fn not_in_files(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
     let first = cx.nodes(cx.cluster).find(|node| is_dynamic_controller(node))?;
-    if !cx.cluster.complete && !cx.cluster.declared {
+    if !cx.cluster.is_complete && !cx.cluster.is_declared {
         return None;
     }
 

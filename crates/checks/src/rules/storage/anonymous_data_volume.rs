@@ -43,7 +43,7 @@ fn starts_with_machine(cx: &Context<'_>, node: &Node) -> bool {
 /// The container of a node, if its mounts show what becomes of the data.
 fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
     // An operator mounts the storage that its resource names, and some images choose their own directories.
-    let is_managed = node.member.is_some()
+    let is_managed = node.operator_member.is_some()
         || matches!(node.image.facts.log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
     if is_managed || !node.is_kraft() {
         return None;
@@ -53,13 +53,13 @@ fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
 
 fn keeps_all(cx: &Context<'_>, node: &Node) -> bool {
     let (Some(process), Some(dirs)) = (container(cx, node), node.data_dirs()) else { return false };
-    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), DirectoryBacking::Named))
+    dirs.iter().all(|dir| matches!(node.backing_of(process, dir.path), DirectoryBacking::Named))
 }
 
 fn lost<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Lost<'m>> {
     let process = container(cx, node)?;
     let dirs = node.lost_dirs(process)?;
-    let place = match node.keeper(process, dirs.first()?.path) {
+    let place = match node.backing_of(process, dirs.first()?.path) {
         DirectoryBacking::Container => "in the container itself",
         _ => terms(cx, node).unnamed,
     };
@@ -76,7 +76,7 @@ fn finding(cx: &OneCluster<'_>, lost: &[Lost<'_>], kept: Option<&Node>) -> Optio
     let who = if lost.len() == cx.cluster.nodes.len() { "The whole cluster" } else { "Such a node" };
     let mut finding = Finding::new(Code::KL611, first.node.anchor, message)
         .label(format!("data in {}", dir.path))
-        .related_if(dir.set, "the data is written here")
+        .related_if(dir.value_span, "the data is written here")
         .help(format!("{who} then starts empty."))
         .advise(Advice::keep_disk(first.node, &first.dirs, None))
         .precaution(terms.precaution)

@@ -32,9 +32,9 @@ fn whole_disk(node: &Node, dirs: &[StorageDir], disks: &[(String, Span)]) -> Opt
         return None;
     }
     let mounted_by = |dir: &str| disks.iter().find(|(path, _)| path == dir).map(|(_, command)| *command);
-    let dir = dirs.iter().find(|dir| dir.set.is_some() && mounted_by(dir.path).is_some())?;
+    let dir = dirs.iter().find(|dir| dir.value_span.is_some() && mounted_by(dir.path).is_some())?;
 
-    let finding = Finding::new(Code::KL308, dir.set?, full(node, dir.path))
+    let finding = Finding::new(Code::KL308, dir.value_span?, full(node, dir.path))
         .label("the root of the disk")
         .related_if(mounted_by(dir.path), "mounts the disk here");
     Some(finding.help(HELP).advise(use_subfolders(node, |path| mounted_by(path).is_some())))

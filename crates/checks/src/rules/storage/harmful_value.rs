@@ -44,7 +44,7 @@ static VALUES: [Harmful; 8] = [
     Harmful {
         key: "num.replica.fetchers",
         // Later releases refuse it (KL505).
-        is_harmful: |value, node| value == "0" && node.versions.within(VersionSet::before((4, 2, 0))),
+        is_harmful: |value, node| value == "0" && node.versions.is_subset_of(VersionSet::before((4, 2, 0))),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
         harm: ClusterDamage::Like(ClusterHarm::None),

@@ -46,7 +46,7 @@ pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
                 let dir = dirs.iter().find(|d| is_at_or_below(d.path, target))?;
                 let message = format!("{} keeps its data on {shown}", node.title());
                 let finding =
-                    Finding::new(Code::KL309, dir.set?, message).label("Kafka's data is written here");
+                    Finding::new(Code::KL309, dir.value_span?, message).label("Kafka's data is written here");
                 Some(finding.related(*span, "mounts the network file system").help(HELP).key("log.dirs"))
             },
         );

@@ -15,7 +15,7 @@ fn several(node: &Node) -> Option<Finding> {
     }
 
     let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
-    let count = list::filled(setting.value.slice()).count();
+    let count = list::non_empty_elements(setting.value.slice()).count();
     if count < 2 {
         return None;
     }
@@ -34,7 +34,7 @@ fn several(node: &Node) -> Option<Finding> {
         // `KafkaConfig.validateWithMetadataVersion`, which the tool has called since 3.7.1 and no longer calls since 3.9. For a
         // version on the command line, KL505 reports it.
         let refusing = VersionSet::between((3, 7, 1), (3, 9, 0));
-        let is_later = node.versions.within(VersionSet::since((3, 9, 0)));
+        let is_later = node.versions.is_subset_of(VersionSet::since((3, 9, 0)));
         return match key {
             PROTOCOL if !is_later => refusal(node, refusing, RefusedBy::Format, old),
             _ => is_later.then(|| old.severity(Severity::Warning)),
@@ -45,17 +45,17 @@ fn several(node: &Node) -> Option<Finding> {
         format!("{node} has {count} log directories, which KRaft mode does not support before Kafka 3.7");
     let help = "If one disk fails, the controller does not learn that its partitions are gone, and they stay without a leader. Upgrade to 3.7 \
                 or later, or use a single directory.";
-    node.versions.within(VersionSet::before((3, 7, 0))).then(|| finding(message).help(help))
+    node.versions.is_subset_of(VersionSet::before((3, 7, 0))).then(|| finding(message).help(help))
 }
 
 /// What makes the directories be formatted with a metadata version before 3.7-IV2 (KIP-858), and what to remove.
 fn old_level(node: &Node) -> Option<(&Text, &'static str)> {
-    if let Some(level) = node.formats.iter().find_map(|f| f.release_version.as_ref()) {
+    if let Some(level) = node.format_calls.iter().find_map(|f| f.release_version.as_ref()) {
         return is_old(level).then_some((level, "--release-version"));
     }
     // Up to 3.9, the tool uses this setting by default. Later releases ignore it.
     let level = &node.settings.get(PROTOCOL)?.value;
-    let reads = node.versions.meets(VersionSet::before((4, 0, 0)));
+    let reads = node.versions.intersects(VersionSet::before((4, 0, 0)));
     (reads && is_old(level)).then_some((level, PROTOCOL))
 }
 

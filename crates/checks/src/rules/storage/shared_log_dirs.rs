@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::base::prelude::*;
 use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
-use kraftlint_model::storage::mounts::provider;
+use kraftlint_model::storage::mounts::providing_mount;
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, StorageDir<'m>);
@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let known = users.entry(place).or_default();
             // Files with the same id are versions of one node.
             let is_rival = |(first, _): &User<'_>| {
-                node.id().zip(first.id()).is_some_and(|(a, b)| a != b) && cx.model.together(node, first)
+                node.id().zip(first.id()).is_some_and(|(a, b)| a != b) && cx.model.run_together(node, first)
             };
             if known.first().is_none_or(is_rival) {
                 known.push((node, dir));
@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let mut reported: Vec<Vec<NodeRef>> = Vec::new();
     for users in users.values().filter(|users| users.len() > 1) {
-        let nodes: Vec<NodeRef> = users.iter().map(|(node, _)| node.at).collect();
+        let nodes: Vec<NodeRef> = users.iter().map(|(node, _)| node.node_ref).collect();
         if !reported.contains(&nodes) {
             reported.push(nodes);
             out.extend(finding(cx, users));
@@ -55,7 +55,7 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &StorageDir) -> Option<Place> {
         return Some((None, format!("{machine} {}", dir.path)));
     };
     let process = cx.model.process(at).filter(|s| !s.has_unknown_mount())?;
-    if !matches!(node.keeper(process, dir.path), DirectoryBacking::Named) {
+    if !matches!(node.backing_of(process, dir.path), DirectoryBacking::Named) {
         return None;
     }
     let volume = cx.model.volume_at(node, dir.path)?;
@@ -70,7 +70,7 @@ fn behind_volume(options: &[Text], dir: &str) -> Option<String> {
     };
     let mounts = Vec::from_iter(options.iter().filter_map(source_and_target));
 
-    let (source, target) = provider(&mounts, dir, |(_, target)| target)?;
+    let (source, target) = providing_mount(&mounts, dir, |(_, target)| target)?;
     let below = dir.strip_prefix(target.as_str().trim_end_matches('/'))?;
     Some([source.known()?.trim_end_matches('/'), below].concat())
 }
@@ -114,9 +114,9 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
         source.map(|source| format!(", because each mounts {}", path::file_name(source))).unwrap_or_default();
     let message =
         format!("{} store their data in the same directory, {}{mounted}", join_names(&titles), dir.path);
-    let mut finding = Finding::new(Code::KL302, dir.set.unwrap_or(node.anchor), message)
+    let mut finding = Finding::new(Code::KL302, dir.value_span.unwrap_or(node.anchor), message)
         .label(format!("uses the same storage as {}", first.title()))
-        .related(theirs.set.unwrap_or(first.anchor), format!("the directory of {}", first.title()))
+        .related(theirs.value_span.unwrap_or(first.anchor), format!("the directory of {}", first.title()))
         .help(
             "The first node to start claims the directory, so the others cannot start. Give each \
              node its own directory or volume, and format the new ones.",
@@ -135,6 +135,6 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
     Some(users.iter().fold(finding, |finding, (node, dir)| {
         finding
             .node(node)
-            .related(dir.set.unwrap_or(node.anchor), format!("the directory of {}", node.title()))
+            .related(dir.value_span.unwrap_or(node.anchor), format!("the directory of {}", node.title()))
     }))
 }

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     dirs.retain(|dir| is_at_or_below(dir.path, "/tmp"));
     let Some(dir) = dirs.first() else { return };
 
-    let (place, label) = match dir.set.or(node.sample) {
+    let (place, label) = match dir.value_span.or(node.sample) {
         Some(place) => (place, "a temporary directory"),
         None => (node.anchor, "log.dirs is not set; this is the default"),
     };

@@ -45,7 +45,7 @@ fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
         .advise(Advice::keep_disk(node, &lost, Some(mount)))
         .precaution(terms.precaution)
         .key("log.dirs");
-    Some(match dir.set {
+    Some(match dir.value_span {
         Some(span) => finding.related(span, "the data is written here"),
         None => finding.related(node.anchor, format!("log.dirs is not set; the default is {}", dir.path)),
     })

@@ -3,7 +3,7 @@
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
-use kraftlint_knowledge::image::scripts::start_scripts;
+use kraftlint_knowledge::image::scripts::start_scripts_path;
 use kraftlint_model::storage::dirs::StorageDir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -13,10 +13,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(contents) = node.image.facts.contents(image.as_str(), node.versions) else { return };
     for mount in &process.mounts {
         let target = mount.path();
-        if node.entry.is_some() {
+        if node.entrypoint.is_some() {
             out.extend(hides_scripts(cx, mount));
         }
-        if !contents.programs.contains(&target) {
+        if !contents.program_folders.contains(&target) {
             continue;
         }
 
@@ -52,7 +52,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn keep_data(cx: &OneNode<'_>, mount: &Mount, finding: Finding) -> Finding {
     let is_on_other_disk = |dir: &StorageDir<'_>| {
         let place = cx.model.dir_at(cx.node, dir.path);
-        place.lasts() && place.mount.is_some_and(|other| other.path() != mount.path())
+        place.is_persistent() && place.mount.is_some_and(|other| other.path() != mount.path())
     };
     let mut dirs = cx.node.data_dirs().unwrap_or_default();
     if !dirs.is_empty() && dirs.iter().all(is_on_other_disk) {
@@ -74,7 +74,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
         .mounts
         .iter()
         .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));
-    start_scripts(mount, mount.beside()?)
+    start_scripts_path(mount, mount.beside()?)
         .filter(|folder| is_apaches && !is_restored && cx.model.paths.new_folders.contains(folder))?;
     let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node);
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)

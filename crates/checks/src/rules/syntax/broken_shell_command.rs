@@ -50,7 +50,7 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
         }
     }
     // A script from a ConfigMap has no file of its own.
-    let calls = started.script.commands.iter().filter(|command| command.delegates);
+    let calls = started.script.commands.iter().filter(|command| command.only_starts_commands);
     for path in distinct(calls.flat_map(Command::texts)) {
         if let Some(mount) = process.mount_at(path)
             && let MountSource::Content(text) = &mount.source
@@ -154,7 +154,7 @@ fn unparsable(cx: &Context<'_>, process: &Process, script: &Text) -> Option<Find
 
 /// A shell runs each line before it parses the next one, so it never sees an error below `exec kafka-server-start.sh`.
 fn lets_script_continue(command: &Command) -> bool {
-    if script::is_in_background(command) || command.delegates {
+    if script::is_in_background(command) || command.only_starts_commands {
         return true;
     }
     let program = command.program();

@@ -8,9 +8,9 @@ use kraftlint_reading::source::File;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
-        let Some(saved) = script.saved else { continue };
+        let Some(saved) = script.encoding_problem else { continue };
         let source = cx.sources.file(script.file);
-        let format = script.actions.formats().first().map(|f| (f.span, "formats the storage"));
+        let format = script.actions.format_calls().first().map(|f| (f.span, "formats the storage"));
         let start = script.actions.server_starts().first().map(|s| (s.span, "starts Kafka"));
         let topics = script.actions.created_topics().first().map(|t| (t.span, "creates topics"));
         let nodes = cx.model.nodes.iter();

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::{class, jaas, jaas_section};
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 const HELP: &str = "Java cannot parse this JAAS configuration, and fails with \"Configuration Error\" or \"Could not find \
      a … entry\". Write the module, the word required, the options with their values in double quotes, and \
@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
         for finding in byte_order_mark(cx, file).into_iter().chain(in_file(cx, file)) {
             let readers = cx.nodes_near(file).filter(|node| needs_file(cx, node, file));
-            out.push(finding.harm(ClusterDamage::Stops(readers.map(|node| node.at).collect())));
+            out.push(finding.harm(ClusterDamage::Stops(readers.map(|node| node.node_ref).collect())));
         }
     }
     for neighbour in &cx.model.neighbours {
@@ -23,12 +23,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(neighbour.settings.iter().find_map(|setting| own_module(neighbour, setting)));
     }
     // The file of a client is checked as a whole.
-    let of_clients = cx.model.documents.iter().filter(|document| document.node.is_none());
+    let of_clients = cx.model.property_files.iter().filter(|document| document.node.is_none());
     let mut seen: HashSet<FileId> = of_clients.map(|document| document.file).collect();
     for tool in &cx.model.tools {
-        let Some(settings) = tool.file() else { continue };
+        let Some(settings) = tool.file_settings() else { continue };
         if settings.iter().next().is_some_and(|first| seen.insert(first.name.file())) {
-            out.extend(in_settings(&|| cx.model.runner(tool).to_owned(), settings));
+            out.extend(in_settings(&|| cx.model.runner_name(tool).to_owned(), settings));
             out.extend(tool.process().and_then(|at| absent(cx, at, settings)));
         }
     }
@@ -119,13 +119,13 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
 
     let text = &without_comment_lines(&source.content().with_blank_mark());
     let finding = |mistake: jaas_section::JaasMistake| {
-        let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
-        Finding::new(Code::KL860, Span::new(file, mistake.at), message)
+        let message = format!("in the JAAS section {}, {}", mistake.section, mistake.problem);
+        Finding::new(Code::KL860, Span::new(file, mistake.range), message)
             .label("Java cannot read this")
             .help(HELP)
             .key("sasl.jaas.config")
     };
-    let without_name = jaas_section::without_name(text).map(|at| {
+    let without_name = jaas_section::unnamed_section(text).map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "this login module is in no JAAS section")
             .label("Java expects the name of a section here")
             .help(
@@ -147,7 +147,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             .key("sasl.jaas.config")
     });
     let mut mistakes = jaas_section::mistakes(text);
-    mistakes.retain(|mistake| !ends_piece(text, &mistake.at));
+    mistakes.retain(|mistake| !ends_piece(text, &mistake.range));
     if by_name::is_source(source.name()) {
         mistakes.retain(|mistake| is_in_string(text, mistake));
     }
@@ -156,7 +156,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
 
 /// Whether the section of a mistake is inside a string literal. Outside of one, `throws LoginException {` only looks like a section.
 fn is_in_string(code: &str, mistake: &jaas_section::JaasMistake) -> bool {
-    let before_mistake = code.get(..mistake.at.start).unwrap_or_default();
+    let before_mistake = code.get(..mistake.range.start).unwrap_or_default();
     let (before, _) = before_mistake.rsplit_once(&mistake.section).unwrap_or_default();
     let before = before.replace("\\\"", "").replace("'\"'", "");
     let may_be_in_heredoc = contains_any(&before, &["<<~", "<<-", "<<<"]);
@@ -186,16 +186,16 @@ fn in_settings(who: &dyn Fn() -> String, settings: &KafkaSettings) -> impl Itera
 fn is_final(login: &str) -> bool {
     let login = login.trim();
     let inside = login.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(login);
-    !inside.trim_matches('"').is_empty() && !jaas::is_open(inside)
+    !inside.trim_matches('"').is_empty() && !jaas::has_unknown_structure(inside)
 }
 
 /// Spring has a key for the module alone: `jaas.login-module`.
 fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
-    if !setting.value.as_str().contains("Mod") || !bare(setting.key()).ends_with("jaasloginmodule") {
+    if !setting.value.as_str().contains("Mod") || !relaxed_name(setting.key()).ends_with("jaasloginmodule") {
         return None;
     }
 
-    let meant = class::meant(setting.value.known()?.trim())?;
+    let meant = class::intended_class(setting.value.known()?.trim())?;
     let message = format!("{} names a login module that does not exist", neighbour.title());
     let finding = Finding::at(Code::KL860, setting.place(), message)
         .label("no such class")
@@ -212,7 +212,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
     let protocol =
         settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
     if settings.get("sasl.jaas.config").is_some()
-        || process.environment_incomplete.is_some()
+        || process.environment_gap.is_some()
         || process.values().any(|value| value.as_str().contains(FILE))
         || cx.model.is_in_doubt(at, DoubtAspect::Settings, FILE)
     {
@@ -230,7 +230,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
 /// KL815: a login without its user or password. A callback handler may bring them, and so may the code of an application.
 fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<Finding> {
     let entry = jaas::parse(setting.value.as_str()).ok().filter(|entry| !entry.options.is_empty())?;
-    let option = entry.lacks()?;
+    let option = entry.missing_option()?;
     if settings.iter().any(|s| s.key().ends_with("callback.handler.class")) {
         return None;
     }
@@ -248,7 +248,7 @@ fn unreadable(who: &str, setting: &Setting) -> Option<Finding> {
     let fault = match jaas::parse(text) {
         Err(fault) => fault.to_owned(),
         Ok(entry) => {
-            let meant = class::meant(&entry.module)?;
+            let meant = class::intended_class(&entry.module)?;
             format!("names a login module that does not exist; {meant} does")
         }
     };

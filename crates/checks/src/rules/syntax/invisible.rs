@@ -30,9 +30,9 @@ struct Unseen<'d> {
 
 /// The invisible characters in containers: one finding for each node.
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for node in cx.model.nodes.iter().filter(|node| !node.invisible.is_empty()) {
+    for node in cx.model.nodes.iter().filter(|node| !node.invisible_characters.is_empty()) {
         let all: Vec<Unseen<'_>> = node
-            .invisible
+            .invisible_characters
             .iter()
             .map(|u| {
                 let setting = node.settings.iter().find(|s| s.name.as_str() == u.variable);

@@ -3,7 +3,7 @@
 use super::known_keys;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_model::PropertyFileKind;
 
 const ONLY_EQUALS: &str = "In a list, only `=` separates the name of a variable from its value.";
@@ -23,9 +23,9 @@ fn with_colon(cx: &Context<'_>, at: ProcessRef, process: &Process, variable: &Va
     let node = cx.model.node_of(at);
     let is_read = match (node, cx.model.neighbour_of(at)) {
         (Some(_), _) => is_for_image(name),
-        (None, Some(neighbour)) => neighbour.program.key(name).is_some(),
+        (None, Some(neighbour)) => neighbour.program.key_for_variable(name).is_some(),
         // .NET has colons in its names: `Kafka:Servers=…`.
-        (None, None) => variable.value.is_none() && names_servers(name),
+        (None, None) => variable.value.is_none() && may_hold_servers(name),
     };
     if !is_read || process.variable(name).is_some() {
         return None;
@@ -40,7 +40,7 @@ fn with_colon(cx: &Context<'_>, at: ProcessRef, process: &Process, variable: &Va
 
     let Some(node) = node else { return Some(finding.typo()) };
     let image = node.image.facts;
-    let finding = match image.property(name, node.versions) {
+    let finding = match image.key_for_variable(name, node.versions) {
         _ if name == image.cluster_id_variable(node.versions) => finding.key("cluster.id").typo(),
         // Other findings about such a key would remain after the fix.
         Some(key) if node.lookup(&key).known() == Some(value) => {
@@ -59,19 +59,19 @@ fn meant_name<'a>(node: Option<&Node>, written: &'a str) -> Option<&'a str> {
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || "_.".contains(c);
     let rest = written.trim_start_matches(is_in_name);
     // Spring also accepts hyphens: `SPRING_KAFKA_BOOTSTRAP-SERVERS`.
-    if rest.is_empty() || (names_servers(written) && rest.chars().all(|c| is_in_name(c) || c == '-')) {
+    if rest.is_empty() || (may_hold_servers(written) && rest.chars().all(|c| is_in_name(c) || c == '-')) {
         return Some(written);
     }
 
     let name = written.strip_suffix(rest)?;
     let value = rest.strip_prefix(['-', ' ', '+', ';'])?;
-    let is_known = names_servers(name) || node.is_some_and(|node| is_setting(node, name));
+    let is_known = may_hold_servers(name) || node.is_some_and(|node| is_setting(node, name));
     (is_known && value.starts_with(char::is_alphanumeric)).then_some(name)
 }
 
 /// Does the image of `node` turn the variable `name` into a setting that Kafka knows?
 fn is_setting(node: &Node, name: &str) -> bool {
-    let key = node.image.facts.property(name, node.versions);
+    let key = node.image.facts.key_for_variable(name, node.versions);
     key.is_some_and(|key| known_keys::is_known(PropertyFileKind::Server, &key))
 }
 

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::mention::{has_telltale_word, says_kafka};
+use kraftlint_knowledge::kafka::mention::{has_telltale_word, contains_kafka};
 use kraftlint_reading::jinja;
 use kraftlint_reading::source::{File, Role, role_of};
 
@@ -112,7 +112,7 @@ impl<'s> KafkaFiles<'s> {
 }
 
 fn is_about_kafka(file: &File) -> bool {
-    says_kafka(file.name()) || has_telltale_word(file.as_str())
+    contains_kafka(file.name()) || has_telltale_word(file.as_str())
 }
 
 /// The names by which other files refer to `file`: its own, and that of its Ansible role or else of its folder.

@@ -160,7 +160,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Does the variable stand for a setting that only tunes Kafka?
 fn is_tuning(name: &str) -> bool {
     style::of_variable(name)
-        .property(name, VersionSet::all())
+        .key_for_variable(name, VersionSet::all())
         .is_some_and(|key| ignored_setting_cost::is_tuning(&key))
 }
 
@@ -184,7 +184,7 @@ impl Members {
         for node in &cx.model.nodes {
             let Some(at) = node.process else { continue };
             let Some(members) = all.get_mut(at.deployment) else { continue };
-            members.nodes.push(node.at);
+            members.nodes.push(node.node_ref);
             members.processes.push(at.process);
         }
         for at in cx.model.clients.iter().filter_map(|c| c.process) {

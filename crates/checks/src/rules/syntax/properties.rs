@@ -78,7 +78,7 @@ fn stray(document: &PropertyFile, property: &Property, out: &mut Sink) {
     if !alone
         || is_known(document.kind, key)
         || is_variable(key)
-        || placeholder::unknown(&property.key).slice().is_all_hole()
+        || placeholder::replace_with_holes(&property.key).slice().is_all_hole()
         || key.is_empty() && property.line.is_empty()
     {
         return;

@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 
     let mut told = HashSet::default();
-    for slips in &cx.model.slips {
+    for slips in &cx.model.template_mistakes {
         let own = slips.inventory.as_deref().and_then(|inventory| nodes.get(inventory));
         for slip in &slips.all {
             let mut finding = finding(slips.program, slip);

@@ -20,7 +20,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         if !matches!(setting.origin, SettingOrigin::Environment | SettingOrigin::EnvFile) {
             continue;
         }
-        if setting.mapped.is_some() {
+        if setting.mapped_key.is_some() {
             value_of = Some(setting);
             if setting.origin == SettingOrigin::Environment {
                 out.extend(retyped(cx, &setting.name, &setting.value, setting.key()));
@@ -33,7 +33,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     // Variables for the image's scripts, such as passwords.
-    for variable in cx.node.entry.iter().flat_map(|entry| &entry.rest).filter(|v| !v.from_file && !v.listed) {
+    for variable in cx.node.entrypoint.iter().flat_map(|entry| &entry.unused_variables).filter(|v| !v.from_file && !v.listed) {
         let found = variable
             .value
             .as_ref()

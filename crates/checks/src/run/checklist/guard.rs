@@ -79,8 +79,8 @@ impl Guard<'_> {
     /// Saved files show what a node runs with, whatever has made them.
     fn may_change(&self, node: &Node, key: &str) -> bool {
         let is_saved = match key {
-            CLUSTER_ID => node.metas.iter().any(|meta| self.cx.model.finished.files.contains(&meta.file)),
-            _ => node.is_finished,
+            CLUSTER_ID => node.meta_properties.iter().any(|meta| self.cx.model.snapshots.files.contains(&meta.file)),
+            _ => node.is_completed_by_snapshot,
         };
         !is_saved && !reserved_keys::has(node, key)
     }
@@ -88,7 +88,7 @@ impl Guard<'_> {
     /// An operator gives each further copy an id of its own.
     fn counts(&self, node: &Node) -> bool {
         match self.reliance.members {
-            _ if gap_kinds::is_left_to_operator(node, "node.id") || node.is_finished => false,
+            _ if gap_kinds::is_left_to_operator(node, "node.id") || node.is_completed_by_snapshot => false,
             FixedMembers::Any => false,
             FixedMembers::Controllers => node.may_be_controller(),
             FixedMembers::All => true,
@@ -97,7 +97,7 @@ impl Guard<'_> {
 }
 
 fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
-    let own = guard.cx.model.doubts.about(DoubtTarget::Node(node.at));
+    let own = guard.cx.model.doubts.about(DoubtTarget::Node(node.node_ref));
     guard.cx.model.doubts_of(node).chain(own).find_map(|doubt| {
         let (what, kind) = explain(doubt, &guard.touched(node, doubt)?);
         Some(Inconclusive::to_supply(what, doubt.place?, kind))
@@ -108,7 +108,7 @@ fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
 fn may_format(cx: &FoundingContext<'_>, node: &Node, file: FileId) -> bool {
     let is_compared = cx.cluster.formats.iter().any(|format| cx.sources.origin(format.tool).file == file);
     let has_own =
-        !node.formats.is_empty() || !node.metas.is_empty() || gap_kinds::cluster_id(cx, node).is_some();
+        !node.format_calls.is_empty() || !node.meta_properties.is_empty() || gap_kinds::cluster_id(cx, node).is_some();
     node.process.is_none() && !has_own && !is_compared && !cx.is_single_node()
 }
 

@@ -16,7 +16,7 @@ impl ShownBySource {
         cluster: &Cluster,
         check: FoundingCheck,
     ) -> Option<Span> {
-        let saved = &cx.model.finished.files;
+        let saved = &cx.model.snapshots.files;
         let is_shown = |node: &Node| self.0.get(&node.name).is_some_and(|checks| checks.contains(&check));
         if saved.is_empty() || cx.nodes(cluster).all(is_shown) {
             return None;
@@ -24,7 +24,7 @@ impl ShownBySource {
 
         let metas = cx
             .nodes(cluster)
-            .flat_map(|node| &node.metas)
+            .flat_map(|node| &node.meta_properties)
             .map(|meta| meta.file)
             .find(|file| saved.contains(file));
         let settings =
@@ -36,7 +36,7 @@ impl ShownBySource {
 
 /// The name of a file whose edit has made the saved file at `place` out of date.
 pub(super) fn edited_source<'m>(cx: &Context<'m>, place: Span) -> Option<&'m String> {
-    cx.model.finished.outdated.get(&place.file)
+    cx.model.snapshots.outdated.get(&place.file)
 }
 
 /// What is left of an outcome that needs the saved file at `place`.

@@ -33,7 +33,7 @@ fn placeholder_of(finding: &Finding, cx: &Context<'_>, env_files: &HashSet<FileI
         return None;
     }
     let mut parts = finding.unfilled_parts.iter().copied();
-    parts.find(|part| env_files.contains(&part.file) && placeholder::is_in(&cx.sources.text(*part)))
+    parts.find(|part| env_files.contains(&part.file) && placeholder::has_placeholder(&cx.sources.text(*part)))
 }
 
 fn united(cx: &Context<'_>, place: Span, all: Vec<Finding>) -> Option<Finding> {

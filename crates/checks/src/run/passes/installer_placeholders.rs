@@ -25,5 +25,5 @@ pub(crate) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
 fn is_placeholder(word: &str) -> bool {
     let is_constant = word.contains('_') && word.chars().all(|c| c.is_ascii_uppercase() || c == '_');
     let is_kafkas = starts_with_any(word, &["KAFKA_", "SASL_"]);
-    placeholder::is_in(word) || (is_constant && word.len() > 1 && !is_kafkas)
+    placeholder::has_placeholder(word) || (is_constant && word.len() > 1 && !is_kafkas)
 }

@@ -67,7 +67,7 @@ impl UnparsedFiles {
                 return false;
             }
 
-            self.gap(cx, cluster).is_err() || (!cluster.complete && self.may_have_rest_of(cx, cluster))
+            self.gap(cx, cluster).is_err() || (!cluster.is_complete && self.may_have_rest_of(cx, cluster))
         };
         found.retain(|finding| finding.code == Code::KL002 || !rests_on_one(finding));
     }

@@ -8,7 +8,7 @@ use crate::base::context::problem_counts::{ProblemSubject, TrackedProblem};
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};
-use kraftlint_model::diff::change::pair;
+use kraftlint_model::diff::change::pair_nodes;
 use kraftlint_model::{Table, cluster_of};
 
 /// The errors and warnings about the files, for the comparison with a later revision.
@@ -135,13 +135,13 @@ impl<'r> Earlier<'r> {
             }
         }
         let clusters = cluster_of(&revision.clusters, &revision.model);
-        Earlier { revision, nodes: pair(&revision.model, cx.model), clusters, by_subject, counts }
+        Earlier { revision, nodes: pair_nodes(&revision.model, cx.model), clusters, by_subject, counts }
     }
 
     /// The earlier cluster that the nodes of the later `cluster` were in.
     fn cluster(&self, cx: &Context<'_>, cluster: ClusterRef) -> Option<ClusterRef> {
         let old = cx.cluster_at(cluster)?.nodes.iter().find_map(|node| self.nodes.get(node))?;
-        *self.clusters.get(old.at)?
+        *self.clusters.get(old.node_ref)?
     }
 
     fn verdict(&self, cluster: ClusterRef) -> Option<ClusterVerdict> {
@@ -161,7 +161,7 @@ impl<'r> Earlier<'r> {
     /// The earlier problems of the same rule and key that a later `subject` had.
     fn of_subject(&self, problem: &TrackedProblem, subject: &ProblemSubject) -> Vec<&'r TrackedProblem> {
         let old_subject = match subject {
-            ProblemSubject::Node(node) => self.nodes.get(node).map(|old| ProblemSubject::Node(old.at)),
+            ProblemSubject::Node(node) => self.nodes.get(node).map(|old| ProblemSubject::Node(old.node_ref)),
             ProblemSubject::File(_) => Some(subject.clone()),
         };
         let Some(old_subject) = old_subject else { return Vec::new() };

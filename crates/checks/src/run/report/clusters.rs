@@ -86,7 +86,7 @@ pub(crate) fn clusters(
         .map(|cluster| {
             (
                 cluster,
-                if routes.is_some() { ClusterLinks::of(model, cluster) } else { ClusterLinks::default() },
+                if routes.is_some() { ClusterLinks::new(model, cluster) } else { ClusterLinks::default() },
             )
         })
         .map(|(cluster, links)| report::Cluster {
@@ -104,9 +104,9 @@ pub(crate) fn clusters(
                         .unwrap_or_default(),
                     host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
                     // `Cluster::lacks_nodes` asks for them.
-                    voters: (wanted > Detail::Names || !cluster.complete).then(|| voters(n)).flatten(),
+                    voters: (wanted > Detail::Names || !cluster.is_complete).then(|| voters(n)).flatten(),
                     settings: settings(n, &secrets, wanted),
-                    ..node(sources, n, refused.get(&n.at).copied().unwrap_or_default(), wanted)
+                    ..node(sources, n, refused.get(&n.node_ref).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
             clients: clients(cluster),
@@ -159,10 +159,10 @@ fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detai
 
     let unknown = constructor::judge(client).unknown;
     let starts = |releases: VersionSet| {
-        if releases.within(stopped) {
+        if releases.is_subset_of(stopped) {
             Some(false)
         } else {
-            (!releases.meets(stopped.or(unknown))).then_some(true)
+            (!releases.intersects(stopped.or(unknown))).then_some(true)
         }
     };
     let one = |release: KafkaRelease| starts(VersionSet::from(release));
@@ -179,7 +179,7 @@ fn files(sources: &Sources, files: &[FileId]) -> Vec<String> {
 
 fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> report::Node {
     // A release older than the catalog is checked as the catalog's first one, which is not reliable enough for a verdict.
-    let early = node.is_early();
+    let early = node.is_before_3_0();
     let known = |versions: VersionSet, early: bool| if early { VersionSet::NONE } else { versions };
     let named = report::Node {
         name: node.name.clone(),
@@ -195,11 +195,11 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     }
     let (undecided, outside) = (undecided(node), !outside_requirements::needs(node).is_empty());
     let verdict = |release: VersionSet| {
-        let stops = refused.starts.is_some_and(|r| release.within(r));
+        let stops = refused.starts.is_some_and(|r| release.is_subset_of(r));
         let config = match refused.config {
-            Some(refusing) if release.within(refusing) => Config::Refused,
-            Some(refusing) if release.meets(refusing) => Config::Unknown,
-            _ if release.meets(undecided) => Config::Unknown,
+            Some(refusing) if release.is_subset_of(refusing) => Config::Refused,
+            Some(refusing) if release.intersects(refusing) => Config::Unknown,
+            _ if release.intersects(undecided) => Config::Unknown,
             _ => Config::Accepted,
         };
         let starts = if stops {
@@ -208,7 +208,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
             (config == Config::Accepted
                 && !refused.doubt
                 && !outside
-                && !refused.starts.is_some_and(|r| release.meets(r)))
+                && !refused.starts.is_some_and(|r| release.intersects(r)))
             .then_some(true)
         };
         (starts, config)
@@ -225,13 +225,13 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         all => all,
     };
     let evidence = |e: &ReleaseEvidence| report::Evidence {
-        kind: e.witness.name(),
-        text: e.words.replace(HOLE, "${…}"),
+        kind: e.kind.name(),
+        text: e.text.replace(HOLE, "${…}"),
         span: e.span,
-        versions: known(e.named.versions, e.named.early),
+        versions: known(e.named.versions, e.named.is_before_catalog),
     };
     report::Node {
-        releases_from: node.evidence.iter().map(evidence).collect(),
+        releases_from: node.release_evidence.iter().map(evidence).collect(),
         image: node.image.facts.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
             IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
@@ -263,7 +263,7 @@ fn voters(node: &Node) -> Option<Vec<String>> {
 fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
     let value = node.settings.get(key)?.value.slice();
     let shown = Text::decoded(mask::only_harmless(key, value.known()?), value.span());
-    Some(list::filled(shown.slice()).map(|entry| entry.as_str().to_owned()).collect())
+    Some(list::non_empty_elements(shown.slice()).map(|entry| entry.as_str().to_owned()).collect())
 }
 
 fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::Setting> {
@@ -275,7 +275,7 @@ fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::S
         .iter()
         // A line without a separator is not a setting and may be anything, even a password that lost its key.
         .filter(|s| !s.value.as_str().is_empty() || s.key().contains('.'))
-        .map(|s| node.provided.iter().find(|written| written.key() == s.key()).unwrap_or(s))
+        .map(|s| node.provider_settings.iter().find(|written| written.key() == s.key()).unwrap_or(s))
         .map(|s| report::Setting {
             key: if secrets.is_part_of_secret(s.key(), &s.name) {
                 mask::HIDDEN.to_owned()
@@ -283,13 +283,13 @@ fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::S
                 s.key().replace(HOLE, "${…}")
             },
             value: s.value.as_str().replace(HOLE, "${…}"),
-            origin: if s.origin == SettingOrigin::Image && node.member.is_some() {
+            origin: if s.origin == SettingOrigin::Image && node.operator_member.is_some() {
                 "operator"
             } else {
                 s.origin.name()
             },
             span: (s.origin != SettingOrigin::Image).then(|| s.value.span()),
-            overrides: s.overrides.iter().rev().copied().collect(),
+            overrides: s.overridden.iter().rev().copied().collect(),
         })
         .collect();
     if wanted == Detail::Defaults {

@@ -35,7 +35,7 @@ pub(crate) fn faults(cx: &Context<'_>, found: Sink) -> Vec<MergedFindings> {
         if let Some(node) = numbered_node(cx.model, &finding) {
             // If one pod has it twice, these are two faults.
             let cause = cause(cx, &finding, node);
-            let time = times.entry((node.at, cause.clone())).or_default();
+            let time = times.entry((node.node_ref, cause.clone())).or_default();
             *time += 1;
             position = *positions.entry((cause, *time)).or_insert(position);
         }

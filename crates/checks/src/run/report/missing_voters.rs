@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 const LISTS: [&str; 2] = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
 pub(super) fn has_every_voter(model: &Model, cluster: &Cluster) -> bool {
-    if cluster.complete {
+    if cluster.is_complete {
         return true;
     }
 

@@ -39,7 +39,7 @@ fn compared(finding: &Finding, nodes: &[&Node], sources: &Sources) -> Vec<(NodeR
             .map(|(_, span)| *span)
             .collect();
         let first = *own.first()?;
-        own.iter().all(|span| value(*span) != odd).then_some((node.at, first))
+        own.iter().all(|span| value(*span) != odd).then_some((node.node_ref, first))
     });
     let compared: Vec<_> = compared.collect();
     if compared.len() < finding.nodes.len() { compared } else { Vec::new() }

@@ -31,7 +31,7 @@ pub(crate) fn needs(node: &Node) -> Vec<OutsideRequirement> {
         let protocol = protocol.to_ascii_uppercase();
         if protocol.ends_with("SSL") {
             let is_by_strimzi =
-                node.member.is_some() && matches!(name, "CONTROLPLANE-9090" | "REPLICATION-9091");
+                node.operator_member.is_some() && matches!(name, "CONTROLPLANE-9090" | "REPLICATION-9091");
             needs.push(if is_by_strimzi {
                 OutsideRequirement::StrimziCertificates
             } else {
@@ -86,5 +86,5 @@ fn has_plain_login(node: &Node, name: &str) -> Option<bool> {
 
 fn is_plugin(setting: &Setting) -> bool {
     let is_class = ends_with_any(setting.key(), &[".class", ".class.name", ".reporters"]);
-    is_class && !list::filled(setting.value.slice()).all(|name| catalog::class(name.as_str()).is_some())
+    is_class && !list::non_empty_elements(setting.value.slice()).all(|name| catalog::class(name.as_str()).is_some())
 }

@@ -8,7 +8,7 @@ use kraftlint_reading::source::Sources;
 /// Marks the places from which all secret settings and variables get their values.
 pub fn hide_passed_secrets(model: &Model, sources: &mut Sources) {
     let of_clients = model.clients.iter().flat_map(|client| {
-        [&client.settings, &client.login].into_iter().chain(client.parts.iter().map(|(_, part)| part))
+        [&client.settings, &client.login].into_iter().chain(client.embedded_clients.iter().map(|(_, part)| part))
     });
     let settings = model.nodes.iter().map(|node| &node.settings).chain(of_clients);
     let settings = settings.chain(model.neighbours.iter().map(|neighbour| &neighbour.settings));

@@ -36,9 +36,9 @@ impl<'m> ReportedConnections<'m> {
             let settings = 0..self.model.clients.get(i).map_or(0, |client| client.bootstrap.len());
             let found = settings.flat_map(|setting| {
                 let setting = BootstrapRef { client: i, setting };
-                let away = home.elsewhere.binary_search_by_key(&setting, |(away, _)| *away).ok();
+                let away = home.outgoing_bootstraps.binary_search_by_key(&setting, |(away, _)| *away).ok();
                 let cluster =
-                    away.and_then(|at| self.clusters.get(home.elsewhere.get(at)?.1)).unwrap_or(home);
+                    away.and_then(|at| self.clusters.get(home.outgoing_bootstraps.get(at)?.1)).unwrap_or(home);
                 client_connections::of_setting(self.model, cluster, setting)
                     .map(|c| self.of_client(cluster, &c))
             });
@@ -54,7 +54,7 @@ impl<'m> ReportedConnections<'m> {
     pub(crate) fn of_tools(&self, cluster: &'m Cluster) -> Vec<report::Tool> {
         let mut tools = Groups::default();
         let mut seen = HashSet::default();
-        for connection in client_connections::of(self.model, cluster)
+        for connection in client_connections::of_cluster(self.model, cluster)
             .iter()
             .filter(|c| c.client.is_none() && c.tool.is_some())
         {
@@ -73,12 +73,12 @@ impl<'m> ReportedConnections<'m> {
     fn of_client(&self, cluster: &'m Cluster, connection: &ClientConnection<'m>) -> report::Connection {
         let answer = connection.answer();
         let sent_to = answer.iter().flat_map(|answer| {
-            let own = self.cluster_of.get(answer.node.at).and_then(|at| self.clusters.get((*at)?));
+            let own = self.cluster_of.get(answer.node.node_ref).and_then(|at| self.clusters.get((*at)?));
             let told = self.brokers(own.unwrap_or(cluster)).flat_map(Node::advertised_listeners);
             told.filter(|told| told.listener.name == answer.listener.name)
         });
         let own = connection.credentials(self.model, cluster);
-        let plain = asks(connection.asked, answer);
+        let plain = asks(connection.address, answer);
         report::Connection {
             asked: self.secrets.without_cut_password(&plain.asked, plain.span),
             sent_to: sent_to.map(|told| shown(address(told.listener.entry))).collect(),
@@ -97,7 +97,7 @@ impl<'m> ReportedConnections<'m> {
         node: &'m Node,
     ) -> Vec<report::Connection> {
         let others =
-            links.listed_on(node).iter().filter(|link| link.asked.id.is_none() || link.asked.id != node.id());
+            links.listed_on(node).iter().filter(|link| link.address.id.is_none() || link.address.id != node.id());
         let mut all = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
         add_login(&mut all, "quorum", NodeCall::of(CalledRole::Controllers, node));
 
@@ -119,9 +119,9 @@ impl<'m> ReportedConnections<'m> {
 
 /// A link as `caller` sees it, with the listener that answers, even if it is the wrong one.
 fn of_link<'m>(link: &NodeLink<'m>, caller: &'m Node) -> report::Connection {
-    let on = |node| WantedRole::Broker.on_port(node, link.asked.port()?).answer();
-    let answer = match link.way {
-        _ if !link.is_identified || link.asked.host().is_none() => None,
+    let on = |node| WantedRole::Broker.on_port(node, link.address.port()?).answer();
+    let answer = match link.outcome {
+        _ if !link.is_identified || link.address.host().is_none() => None,
         LinkOutcome::Reaches(listener, _)
         | LinkOutcome::Blocked(LinkBarrier::WrongPort { listener: Some(listener), .. }) => {
             link.to.map(|node| AnsweringListener { node, listener })
@@ -131,7 +131,7 @@ fn of_link<'m>(link: &NodeLink<'m>, caller: &'m Node) -> report::Connection {
         LinkOutcome::Blocked(_) | LinkOutcome::Unknown(_) => None,
     };
 
-    let entry = link.asked.entry;
+    let entry = link.address.entry;
     asks(entry.split_once(b'@').map_or(address(entry), |(_, address)| address), answer)
 }
 

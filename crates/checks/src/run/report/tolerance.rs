@@ -37,7 +37,7 @@ impl Use {
 
 /// `None` if the files do not show the whole cluster.
 pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<Tolerance> {
-    if !cluster.complete && !cluster.declared {
+    if !cluster.is_complete && !cluster.is_declared {
         return None;
     }
 
@@ -52,7 +52,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     let controllers: Vec<&Node> = nodes.iter().copied().filter(|n| n.is_controller()).collect();
     // From 4.1 on, their min.insync.replicas counts; see KL317.
     let is_new = !controllers.is_empty()
-        && controllers.iter().all(|n| n.versions.within(VersionSet::since((4, 1, 0))));
+        && controllers.iter().all(|n| n.versions.is_subset_of(VersionSet::since((4, 1, 0))));
     let brokers: Vec<&Node> = nodes.iter().copied().filter(|n| n.is_broker()).collect();
     if brokers.is_empty() {
         return None;
@@ -157,8 +157,8 @@ fn real_observers(quorum: &QuorumState, controllers: &[&Node]) -> Vec<String> {
 /// The controllers of a dynamic quorum that nothing in the files makes voters.
 fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<String> {
     let starts_as_observer = |node: &Node| {
-        !node.formats.is_empty()
-            && node.formats.iter().all(|format| format.no_initial_controllers.is_some())
+        !node.format_calls.is_empty()
+            && node.format_calls.iter().all(|format| format.no_initial_controllers.is_some())
             && node.has_static_voters() == Some(false)
             && node.settings.get(AUTO_JOIN).is_none_or(|setting| setting.value.as_str().trim() == "false")
     };
@@ -180,11 +180,11 @@ fn fewest_replicas(program: &Neighbour) -> Option<i64> {
     let topics = program.program.topics.iter().filter(|topic| match topic.created {
         TopicCreationTime::Always | TopicCreationTime::Capped => true,
         TopicCreationTime::With(key) => {
-            program.get(key).is_some_and(|setting| setting.value.as_str().trim() != "false")
+            program.non_blank_setting(key).is_some_and(|setting| setting.value.as_str().trim() != "false")
         }
         TopicCreationTime::AtSource | TopicCreationTime::AtTarget => false,
     });
-    let factors = topics.filter_map(|topic| match program.get(topic.key) {
+    let factors = topics.filter_map(|topic| match program.non_blank_setting(topic.key) {
         Some(setting) => setting.value.number(),
         None if program.is_complete => topic.default.map(i64::from),
         None => None,

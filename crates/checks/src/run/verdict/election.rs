@@ -117,7 +117,7 @@ impl<'e, 'm> Election<'e, 'm> {
         for &impact in &impacts {
             match impact {
                 FaultImpact::Fatal(why) => election.fatal = Some(why),
-                FaultImpact::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
+                FaultImpact::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.node_ref)),
                 FaultImpact::Divides(_) | FaultImpact::Refuses { .. } => election.rifts.push(impact),
                 FaultImpact::Links => election.are_barriers_certain = true,
                 FaultImpact::Clash { .. }
@@ -197,8 +197,8 @@ impl<'e, 'm> Election<'e, 'm> {
         let Some(mut voters) = roster.voters() else { return Some(ElectionOutcome::without(stopped)) };
         let made_up = self.made_up_voters();
         if !made_up.is_empty() {
-            let others = roster.nodes.iter().filter(|node| !made_up.contains(&node.at));
-            voters = others.filter_map(|node| Some(self.lists.get(&node.at)?.len())).max().unwrap_or(voters);
+            let others = roster.nodes.iter().filter(|node| !made_up.contains(&node.node_ref));
+            voters = others.filter_map(|node| Some(self.lists.get(&node.node_ref)?.len())).max().unwrap_or(voters);
         }
 
         // A broker that has taken the id of a running controller costs the quorum no vote.
@@ -208,7 +208,7 @@ impl<'e, 'm> Election<'e, 'm> {
         let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
             true => voters,
             false => roster
-                .count(stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.at))),
+                .count(stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.node_ref))),
         };
         let left = voters.saturating_sub(lost);
         Some(if left > voters / 2 {
@@ -220,27 +220,27 @@ impl<'e, 'm> Election<'e, 'm> {
 
     /// The brokers that list themselves as voters, although the controllers' lists do not have them.
     fn made_up_voters(&self) -> HashSet<NodeRef> {
-        let lists = self.roster.controllers().filter_map(|node| self.lists.get(&node.at));
+        let lists = self.roster.controllers().filter_map(|node| self.lists.get(&node.node_ref));
         let listed = HashSet::from_iter(lists.flat_map(HashMap::keys));
         let mut found = HashSet::default();
         for node in self.roster.nodes.iter().filter(|node| !node.may_be_controller() && self.is_voter(node)) {
             if !listed.is_empty() && node.id().is_some_and(|id| !listed.contains(&id)) {
-                found.insert(node.at);
+                found.insert(node.node_ref);
             }
         }
         found
     }
 
     fn runs(&self, node: &Node) -> bool {
-        !self.stopped.contains(&node.at)
+        !self.stopped.contains(&node.node_ref)
     }
 
     fn is_founder(&self, node: &Node) -> bool {
-        self.founders.binary_search_by_key(&node.at, |founder| founder.at).is_ok()
+        self.founders.binary_search_by_key(&node.node_ref, |founder| founder.node_ref).is_ok()
     }
 
     fn is_voter(&self, node: &Node) -> bool {
-        match self.lists.get(&node.at).zip(node.id()) {
+        match self.lists.get(&node.node_ref).zip(node.id()) {
             Some((list, id)) => list.contains_key(&id),
             None => self.is_founder(node),
         }
@@ -249,7 +249,7 @@ impl<'e, 'm> Election<'e, 'm> {
     /// The voters that `candidate` can ask, itself included.
     fn votes(&self, candidate: &'m Node) -> Vec<&'m Node> {
         let mut voters = Vec::new();
-        if let Some(list) = self.lists.get(&candidate.at) {
+        if let Some(list) = self.lists.get(&candidate.node_ref) {
             let is_static = self.roster.wiring.initial_on(candidate).is_empty();
             for (id, wire) in list {
                 if candidate.id() == Some(*id) {
@@ -271,7 +271,7 @@ impl<'e, 'm> Election<'e, 'm> {
 
     /// How many voters there are in the eyes of `candidate`.
     fn size(&self, candidate: &Node) -> usize {
-        match self.lists.get(&candidate.at) {
+        match self.lists.get(&candidate.node_ref) {
             Some(list) => list.len(),
             None => self.founders.len(),
         }
@@ -302,14 +302,14 @@ impl<'e, 'm> Election<'e, 'm> {
     /// The leader with the shortest list, and another node that can win without its voters.
     fn two_majorities(&self, leaders: &[&'m Node]) -> Option<(&'m Node, &'m Node)> {
         let first = *leaders.iter().min_by_key(|leader| self.size(leader))?;
-        let taken: HashSet<NodeRef> = self.votes(first).iter().map(|voter| voter.at).collect();
+        let taken: HashSet<NodeRef> = self.votes(first).iter().map(|voter| voter.node_ref).collect();
 
         for &other in leaders
             .iter()
-            .filter(|other| !taken.contains(&other.at) && self.roster.cx.model.together(first, other))
+            .filter(|other| !taken.contains(&other.node_ref) && self.roster.cx.model.run_together(first, other))
         {
             let mut votes = self.votes(other);
-            votes.retain(|voter| !taken.contains(&voter.at));
+            votes.retain(|voter| !taken.contains(&voter.node_ref));
             if self.is_majority(other, &votes) {
                 return Some((first, other));
             }
@@ -320,7 +320,7 @@ impl<'e, 'm> Election<'e, 'm> {
     /// What becomes of the cluster if this node wins.
     fn under(&self, leader: &'m Node) -> ElectionOutcome<'m> {
         let nodes =
-            self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.together(leader, node));
+            self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.run_together(leader, node));
         let informed = self.informed(leader);
         let (joined, out): (Vec<&Node>, Vec<&Node>) =
             nodes.partition(|node| self.follows(node, leader, informed.as_ref()));
@@ -345,7 +345,7 @@ impl<'e, 'm> Election<'e, 'm> {
 
     /// Does `leader` count on this node?
     fn has_vote(&self, node: &Node, leader: &Node) -> bool {
-        match self.lists.get(&leader.at).zip(node.id()) {
+        match self.lists.get(&leader.node_ref).zip(node.id()) {
             Some((list, id)) => list.contains_key(&id),
             None => self.is_founder(node),
         }
@@ -363,16 +363,16 @@ impl<'e, 'm> Election<'e, 'm> {
         if let Some(informed) = informed {
             let finds_itself = node == leader
                 && self.roster.wiring.to_controller(leader).is_some_and(|wire| wire.is_loopback);
-            return (finds_itself || self.advertises_well(leader)) && informed.contains(&node.at);
+            return (finds_itself || self.advertises_well(leader)) && informed.contains(&node.node_ref);
         }
-        match self.lists.get(&node.at).zip(leader.id()) {
+        match self.lists.get(&node.node_ref).zip(leader.id()) {
             Some((list, id)) => list.get(&id).is_some_and(|wire| self.is_open(wire)),
             None => self
                 .roster
                 .wiring
                 .listed_on(node)
                 .iter()
-                .all(|wire| wire.to != Some(leader.at) || self.is_open(wire)),
+                .all(|wire| wire.to != Some(leader.node_ref) || self.is_open(wire)),
         }
     }
 
@@ -388,9 +388,9 @@ impl<'e, 'm> Election<'e, 'm> {
             let open = servers.iter().filter(|wire| self.is_open_at_first(wire));
             let is_voter = node.may_be_controller() && self.has_vote(node, leader);
             if is_voter || servers.is_empty() || open.clone().any(|wire| !wire.is_identified) {
-                knowing.push(node.at);
+                knowing.push(node.node_ref);
             }
-            asks.extend(open.filter_map(|wire| Some((node.at, wire.to?))));
+            asks.extend(open.filter_map(|wire| Some((node.node_ref, wire.to?))));
         }
         Some(founders::spread(knowing.into_iter(), asks.into_iter()))
     }
@@ -419,10 +419,10 @@ impl<'e, 'm> Election<'e, 'm> {
     fn is_heard(&self, caller: &Node, server: &Node) -> bool {
         self.rifts.iter().all(|rift| match rift {
             FaultImpact::Divides(camps) => {
-                camps.get(&caller.at).zip(camps.get(&server.at)).is_none_or(|(own, other)| own == other)
+                camps.get(&caller.node_ref).zip(camps.get(&server.node_ref)).is_none_or(|(own, other)| own == other)
             }
             FaultImpact::Refuses { callers, servers } => {
-                !callers.contains(&caller.at) || !servers.contains(&server.at)
+                !callers.contains(&caller.node_ref) || !servers.contains(&server.node_ref)
             }
             _ => true,
         })
@@ -437,7 +437,7 @@ fn voter_lists<'m>(roster: &ClusterRoster<'m>) -> HashMap<NodeRef, HashMap<i32, 
             None => roster.wiring.initial_on(node),
         };
         if !wires.is_empty() {
-            lists.insert(node.at, wires.iter().filter_map(|wire| Some((wire.id?, wire))).collect());
+            lists.insert(node.node_ref, wires.iter().filter_map(|wire| Some((wire.id?, wire))).collect());
         }
     }
     lists

@@ -145,7 +145,7 @@ impl<'m> VerdictFault<'m> {
     pub(super) fn has_twin_voters(&self, refused: &HashSet<NodeRef>) -> bool {
         let FaultImpact::Clash { rivals, is_race: false } = &self.impact else { return false };
         let may_vote = |node: &Node| node.is_controller() && is_founder(node) != Some(false);
-        rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.at)).count() > 1
+        rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.node_ref)).count() > 1
     }
 
     /// The reason in a verdict. The finding's own message may hold a secret.
@@ -193,7 +193,7 @@ fn impact<'m>(
         ClusterHarm::CutsOff | ClusterHarm::BlocksLink | ClusterHarm::LacksNode => FaultImpact::Links,
         ClusterHarm::Refuses => FaultImpact::Refuses {
             callers: alike(nodes.first()?, roster, security),
-            servers: roster.controllers().map(|node| node.at).collect(),
+            servers: roster.controllers().map(|node| node.node_ref).collect(),
         },
         ClusterHarm::Unclear => FaultImpact::Unclear,
 
@@ -234,7 +234,7 @@ fn clash<'m>(
         [_] => return Some(FaultImpact::Unclear),
         // Other things being equal, the node that has to change loses.
         _ => match &finding.assessment.blame {
-            Some(blame) => rivals.sort_by_cached_key(|node| blame.nodes.contains(&node.at)),
+            Some(blame) => rivals.sort_by_cached_key(|node| blame.nodes.contains(&node.node_ref)),
             None if !is_race => rivals.rotate_left(1),
             None => {}
         },
@@ -256,11 +256,11 @@ fn camps(finding: &Finding, roster: &ClusterRoster<'_>) -> HashMap<NodeRef, Clus
         let in_secret = || Some(as_stored(gap_kinds::secret_cluster_id(roster.cx, node)?.1, node.versions));
         let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
             Some(value) => ClusterIdGroup::Written(value),
-            None if !named.contains(&node.at) => continue,
+            None if !named.contains(&node.node_ref) => continue,
             None if is_unseen => ClusterIdGroup::Unseen,
-            None => ClusterIdGroup::Own(node.at),
+            None => ClusterIdGroup::Own(node.node_ref),
         };
-        camps.insert(node.at, camp);
+        camps.insert(node.node_ref, camp);
     }
     camps
 }
@@ -271,7 +271,7 @@ type Setup = fn(&Node) -> Vec<String>;
 /// A rule about protocols or logins names one pair of nodes. All that are set up like `node` fare the same.
 fn alike(node: &Node, roster: &ClusterRoster<'_>, setup: Setup) -> HashSet<NodeRef> {
     let own = setup(node);
-    roster.nodes.iter().filter(|other| setup(other) == own).map(|other| other.at).collect()
+    roster.nodes.iter().filter(|other| setup(other) == own).map(|other| other.node_ref).collect()
 }
 
 fn listener_name(node: &Node) -> Vec<String> {
@@ -303,7 +303,7 @@ pub(super) fn refused(faults: &[VerdictFault<'_>], roster: &ClusterRoster<'_>) -
         faults.iter().filter(|fault| fault.is_certain && fault.finding.impact.effect == Effect::RefusesStart)
     {
         if let FaultImpact::Stops(nodes) = &fault.impact {
-            refused.extend(nodes.iter().map(|node| node.at));
+            refused.extend(nodes.iter().map(|node| node.node_ref));
         }
     }
     refused.extend(start::waiting_for(roster, &refused));

@@ -35,7 +35,7 @@ fn lost_ability(roster: &ClusterRoster<'_>, fault: &VerdictFault<'_>) -> Option<
 fn is_only_for_clients(roster: &ClusterRoster<'_>, finding: &Finding) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| roster.get(*at)) else { return false };
     let mut marked = node.advertised_listeners();
-    marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened));
+    marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened_listener));
 
     let has_other = node.inter_broker().is_some() && !marked.is_empty();
     has_other && !marked.iter().any(|one| node.is_between_brokers(one.listener.name))
@@ -51,14 +51,14 @@ fn hindered_nodes(roster: &ClusterRoster<'_>, fault: &VerdictFault<'_>) -> Vec<N
     nodes.extend(also_stopped(fault.finding));
     match &fault.impact {
         FaultImpact::Stops(others) | FaultImpact::Clash { rivals: others, .. } => {
-            nodes.extend(others.iter().map(|node| node.at));
+            nodes.extend(others.iter().map(|node| node.node_ref));
         }
         FaultImpact::Refuses { callers, .. } => nodes.extend(callers),
         _ => {}
     }
 
     if nodes.is_empty() {
-        return roster.nodes.iter().map(|node| node.at).collect();
+        return roster.nodes.iter().map(|node| node.node_ref).collect();
     }
     distinct(nodes)
 }

@@ -58,22 +58,22 @@ impl LinkSummary {
     /// The way to the address that a controller of a dynamic quorum advertises.
     pub(super) fn to_controller(&self, node: &Node) -> Option<&SummarisedLink> {
         self.to_controllers
-            .get(self.to_controllers.binary_search_by_key(&Some(node.at), |wire| wire.to).ok()?)
+            .get(self.to_controllers.binary_search_by_key(&Some(node.node_ref), |wire| wire.to).ok()?)
     }
 
     pub(super) fn to_broker(&self, node: &Node) -> Option<&SummarisedLink> {
-        self.to_brokers.get(self.to_brokers.binary_search_by_key(&Some(node.at), |wire| wire.to).ok()?)
+        self.to_brokers.get(self.to_brokers.binary_search_by_key(&Some(node.node_ref), |wire| wire.to).ok()?)
     }
 }
 
 fn starting_at<'w>(wires: &'w [SummarisedLink], node: &Node) -> &'w [SummarisedLink] {
-    let start = wires.partition_point(|wire| wire.from < node.at);
-    let end = wires.partition_point(|wire| wire.from <= node.at);
+    let start = wires.partition_point(|wire| wire.from < node.node_ref);
+    let end = wires.partition_point(|wire| wire.from <= node.node_ref);
     wires.get(start..end).unwrap_or_default()
 }
 
 fn wire(link: &NodeLink<'_>) -> SummarisedLink {
-    let state = match link.way {
+    let state = match link.outcome {
         LinkOutcome::Reaches(..) => LinkState::Open,
         LinkOutcome::Unknown(
             UnknownRoute::Firewall(_) | UnknownRoute::SecondAddress(_) | UnknownRoute::UnusedFile,
@@ -81,24 +81,24 @@ fn wire(link: &NodeLink<'_>) -> SummarisedLink {
         LinkOutcome::Unknown(_) => LinkState::Unknown,
         // A broker fetches nothing from itself, and its clients come another way.
         LinkOutcome::Blocked(_)
-            if link.asked.source == AddressSource::Broker && link.to == Some(link.from) =>
+            if link.address.source == AddressSource::Broker && link.to == Some(link.from) =>
         {
             LinkState::Open
         }
         LinkOutcome::Blocked(
             LinkBarrier::Firewall(_) | LinkBarrier::AtOtherAddress(_) | LinkBarrier::BoundElsewhere(_),
         ) => LinkState::Suspect,
-        LinkOutcome::Blocked(_) if !link.is_identified && link.asked.source == AddressSource::Voter => {
+        LinkOutcome::Blocked(_) if !link.is_identified && link.address.source == AddressSource::Voter => {
             LinkState::Suspect
         }
         LinkOutcome::Blocked(_) => LinkState::Blocked,
     };
     SummarisedLink {
-        from: link.from.at,
-        to: link.to.map(|node| node.at),
-        id: link.asked.id,
+        from: link.from.node_ref,
+        to: link.to.map(|node| node.node_ref),
+        id: link.address.id,
         is_identified: link.is_identified,
-        is_loopback: state == LinkState::Blocked && link.asked.host().is_some_and(address::is_loopback),
+        is_loopback: state == LinkState::Blocked && link.address.host().is_some_and(address::is_loopback),
         state,
     }
 }

@@ -254,7 +254,7 @@ fn whoever_leads(
     };
 
     let refused = fault::refused(faults, roster);
-    let are_refused = out.iter().all(|node| refused.contains(&node.at));
+    let are_refused = out.iter().all(|node| refused.contains(&node.node_ref));
     let may_crash = faults.iter().any(|fault| fault.is_certain && fault.impact.may_crash_voters());
     let twin_may_lead = faults.iter().any(|fault| fault.is_certain && fault.has_twin_voters(&refused));
     let verb = if are_refused { "start" } else { "join" };
@@ -288,7 +288,7 @@ fn rival_brokers<'m>(faults: &[VerdictFault<'m>], out: &[&Node]) -> Option<Vec<&
         return None;
     };
     let mut rivals = rivals.clone();
-    rivals.order_by_key(|node| node.at);
+    rivals.order_by_key(|node| node.node_ref);
     (rivals.len() == out.len() + 1 && rivals.iter().all(|node| node.is_broker())).then_some(rivals)
 }
 

@@ -22,7 +22,7 @@ impl<'m> ClusterRoster<'m> {
         has_every_voter: bool,
     ) -> ClusterRoster<'m> {
         let nodes = Vec::from_iter(cx.nodes(cluster));
-        let names_nobody = |node: &&Node| node.quorum_list().is_none() && node.incomplete.is_none();
+        let names_nobody = |node: &&Node| node.quorum_list().is_none() && node.settings_gap.is_none();
         let finds_all = !wiring.listed.is_empty()
             && wiring.listed.iter().all(|wire| wire.id.is_some() && wire.to.is_some())
             && nodes.iter().all(|node| node.voter_ids().is_some_and(|ids| ids.len() <= nodes.len()));
@@ -32,14 +32,14 @@ impl<'m> ClusterRoster<'m> {
 
         let is_whole = has_every_voter
             || finds_founders
-            || cluster.declared
+            || cluster.is_declared
             || finds_all
             || nodes.iter().all(names_nobody);
         ClusterRoster { cx, cluster, nodes, wiring, is_whole }
     }
 
     pub(super) fn get(&self, at: NodeRef) -> Option<&'m Node> {
-        self.nodes.get(self.nodes.binary_search_by_key(&at, |node| node.at).ok()?).copied()
+        self.nodes.get(self.nodes.binary_search_by_key(&at, |node| node.node_ref).ok()?).copied()
     }
 
     /// Those of `nodes` that are in this cluster.
@@ -92,7 +92,7 @@ impl<'m> ClusterRoster<'m> {
                 .iter()
                 .any(|one| one.name.as_ref().is_some_and(|name| self.cluster.name.contains(name)))
         };
-        self.cluster.declared && self.cx.settings.with_nested().any(names_it)
+        self.cluster.is_declared && self.cx.settings.with_nested().any(names_it)
     }
 
     /// How many processes run for these nodes.
@@ -104,7 +104,7 @@ impl<'m> ClusterRoster<'m> {
     pub(super) fn voters(&self) -> Option<usize> {
         let listed = self.nodes.iter().filter_map(|node| Some(node.voter_ids()?.len())).max().unwrap_or(0);
         let voters = match listed {
-            0 if self.cluster.complete || self.cluster.declared => {
+            0 if self.cluster.is_complete || self.cluster.is_declared => {
                 self.count(self.controllers().filter(|node| node.is_controller()))
             }
             _ => listed,

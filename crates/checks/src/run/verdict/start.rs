@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 pub(super) fn losers(roster: &ClusterRoster<'_>, mut rivals: Vec<&Node>, is_unlucky: bool) -> Vec<NodeRef> {
     let is_listed = |node: &Node| {
         let mut wires = roster.wiring.listed_on(node).iter().chain(roster.wiring.initial_on(node));
-        wires.any(|wire| wire.to == Some(node.at) && wire.id == node.id())
+        wires.any(|wire| wire.to == Some(node.node_ref) && wire.id == node.id())
     };
     // Among equals, either may win.
     if is_unlucky {
@@ -17,7 +17,7 @@ pub(super) fn losers(roster: &ClusterRoster<'_>, mut rivals: Vec<&Node>, is_unlu
     rivals.order_by_key(|node| {
         (node.is_controller() == is_unlucky, is_founder(node) != Some(true), !is_listed(node))
     });
-    rivals.iter().skip(1).map(|node| node.at).collect()
+    rivals.iter().skip(1).map(|node| node.node_ref).collect()
 }
 
 /// The nodes that Compose never starts, because they wait for one of the `refused` to become healthy, or for a
@@ -31,11 +31,11 @@ pub(super) fn waiting_for(roster: &ClusterRoster<'_>, refused: &HashSet<NodeRef>
             let service = model.process_named(at.deployment, dependency.service.as_str());
             let Some(other) = service.and_then(|at| model.node_of(at)) else { continue };
 
-            waits.push((node.at, other.at));
+            waits.push((node.node_ref, other.node_ref));
             let needs_health =
                 dependency.condition.as_ref().is_some_and(|one| one.known() == Some("service_healthy"));
-            if needs_health && refused.contains(&other.at) {
-                stuck.push(node.at);
+            if needs_health && refused.contains(&other.node_ref) {
+                stuck.push(node.node_ref);
             }
         }
     }

@@ -57,7 +57,7 @@ pub(super) fn step(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Option<Fat
         let (why, place, kind) = first_hidden(cx, node);
         return shared_gap(format!("some settings are not known for {whose}: {why}"), place, kind);
     }
-    if !roster.cluster.complete && !roster.cluster.declared {
+    if !roster.cluster.is_complete && !roster.cluster.is_declared {
         return shared_gap(
             "some controllers are not in these files".to_owned(),
             first.anchor,
@@ -105,7 +105,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
     if let Some(mount) = gap_kinds::missing_mount(cx, node) {
         return (mount.why.clone(), mount.span, gap_kinds::of_gap(&mount));
     }
-    let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
+    let gap = node.settings_gap.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (
         "the server.properties that Kafka starts with is not in these files".to_owned(),
         gap.unwrap_or(node.anchor),
@@ -139,7 +139,7 @@ pub(super) fn conditions(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Vec<
     if roster.nodes.iter().any(|node| has_value_of_example(roster.cx.model, node)) {
         conditions.push("the missing .env has the same values as its example");
     }
-    if roster.nodes.iter().any(|node| node.has_guard) {
+    if roster.nodes.iter().any(|node| node.has_guarded_start) {
         conditions.push("the condition that guards the start script is true");
     }
     if open(answers, FoundingCheck::ClusterId).is_some() {
@@ -209,9 +209,9 @@ pub(super) fn set_in_examples(roster: &ClusterRoster<'_>) -> Vec<(Span, String)>
 fn founding(roster: &ClusterRoster<'_>) -> Option<&'static str> {
     let is_open = |node: &Node| {
         node.has_static_voters() == Some(false)
-            && (node.entry.is_none() || node.image.facts.formatting == EntrypointFormatting::Plain)
+            && (node.entrypoint.is_none() || node.image.facts.formatting == EntrypointFormatting::Plain)
             && !is_left_to_operator(node, "cluster.id")
-            && !node.likely_formats().iter().any(FormatCall::makes_voters)
+            && !node.likely_formats().iter().any(FormatCall::names_initial_voters)
     };
     if !roster.controllers().all(is_open) {
         return None;
@@ -262,7 +262,7 @@ fn has_hidden_settings(model: &Model, node: &Node) -> bool {
         _ if is_built && shows_all_settings(node) => false,
         // The other one of these two is set.
         _ if [VOTERS, SERVERS].contains(key) && assumed_image(node).is_some() => false,
-        _ => !node.is_complete() && !node.is_finished,
+        _ => !node.is_complete() && !node.is_completed_by_snapshot,
     };
     let lacks_id = node.id().is_none() && !is_left_to_operator(node, "node.id");
     node.roles().is_none() || lacks_id || KEYS.iter().any(is_hidden)

@@ -12,9 +12,9 @@ use kraftlint_model::LoadedModel;
 
 /// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
 pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
-    let is_only_gap = !node.image_known && node.incomplete.is_none() && node.built.is_none();
+    let is_only_gap = !node.is_image_known && node.settings_gap.is_none() && node.built.is_none();
     let lists_quorum = || [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
-    if !is_only_gap || !lists_quorum() || node.is_finished {
+    if !is_only_gap || !lists_quorum() || node.is_completed_by_snapshot {
         return None;
     }
     match node.image.facts.name().filter(|_| node.unknown_image.is_some()) {
@@ -32,8 +32,8 @@ pub(crate) fn add_refusals(found: &mut Sink, loaded: &mut LoadedModel, settings:
     let unknown = model
         .nodes
         .iter()
-        .filter(|node| !node.image_known && node.entry.as_ref().is_some_and(|entry| !entry.pristine));
-    let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.at, assumed_image(node)?))));
+        .filter(|node| !node.is_image_known && node.entrypoint.as_ref().is_some_and(|entry| !entry.is_unmodified));
+    let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.node_ref, assumed_image(node)?))));
     if assumed.is_empty() {
         return;
     }
@@ -60,8 +60,8 @@ pub(crate) fn add_refusals(found: &mut Sink, loaded: &mut LoadedModel, settings:
 fn set_vendors(model: &mut Model, nodes: &[(NodeRef, &str)], is_vendors: bool) {
     for (at, _) in nodes {
         let Some(node) = model.nodes.get_mut(*at) else { continue };
-        node.image_known = is_vendors;
-        node.entry.iter_mut().for_each(|entry| entry.pristine = is_vendors);
+        node.is_image_known = is_vendors;
+        node.entrypoint.iter_mut().for_each(|entry| entry.is_unmodified = is_vendors);
     }
 }
 

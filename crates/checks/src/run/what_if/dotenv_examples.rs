@@ -123,7 +123,7 @@ fn is_credible_founding_fault(finding: &Finding, loaded: &LoadedModel) -> bool {
         Vec::from_iter(cluster.iter().flat_map(|own| &own.nodes).filter_map(|at| loaded.model.node(*at)));
     let is_unfilled = match finding.code {
         // One example for all hosts only shows where the id goes.
-        Code::KL102 | Code::KL114 => nodes.len() == 1 && cluster.is_some_and(|own| !own.complete),
+        Code::KL102 | Code::KL114 => nodes.len() == 1 && cluster.is_some_and(|own| !own.is_complete),
         // All hosts get the same default, because their examples leave the id empty.
         Code::KL101 if !are_in_one_project(&nodes) => {
             finding.nodes.len() == nodes.len() && only_has_defaults(finding, loaded)

@@ -24,7 +24,7 @@ pub(crate) fn mark_faults_among_containers(
 ) {
     let unused = loaded.model.nodes.iter().filter(|node| loaded.model.may_be_unused(node));
     let (nodes, files): (HashSet<NodeRef>, HashSet<FileId>) =
-        unused.map(|node| (node.at, node.anchor.file)).unzip();
+        unused.map(|node| (node.node_ref, node.anchor.file)).unzip();
     let shows_file = |finding: &Finding| {
         finding.labels().any(|(label, _)| files.contains(&label.span.file))
             || finding.nodes.iter().any(|node| nodes.contains(node))
@@ -69,7 +69,7 @@ pub(crate) fn separate_findings(
             .into_iter()
             .filter_map(|node| loaded.model.node(node))
         {
-            doubts.nodes.insert(node.at);
+            doubts.nodes.insert(node.node_ref);
             doubts.files.insert(node.anchor.file);
             doubts.clusters.entry(at).or_default().push(node.anchor.file);
         }

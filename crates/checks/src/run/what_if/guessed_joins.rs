@@ -53,7 +53,7 @@ fn lost_errors(apart: Sink, joined: &[Finding], model: &Model, clusters: &Cluste
             node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id]));
         if is_whole_quorum && !finding.labels().any(|(label, _)| known.contains(&(finding.code, label.span)))
         {
-            finding.cluster = cluster_of.get(node.at).copied().flatten();
+            finding.cluster = cluster_of.get(node.node_ref).copied().flatten();
             lost.push(finding);
         }
     }

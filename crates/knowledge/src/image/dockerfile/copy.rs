@@ -44,8 +44,9 @@ impl CopyContext<'_> {
                 self.context_source(written)
             };
             let name = path::file_name(written.as_str().trim_end_matches('/'));
-            let file_target = if source.is_file && (sources.len() > 1 || self.is_target_folder(&target, name))
-            {
+            let goes_into_folder =
+                source.is_file && (sources.len() > 1 || self.is_target_folder(&target, name));
+            let file_target = if goes_into_folder {
                 format!("{}/{name}", target.trim_end_matches('/'))
             } else {
                 target.clone()
@@ -122,5 +123,5 @@ fn may_be_folder(source: &str, target: &str) -> bool {
     let name = path::file_name(source);
     let is_program =
         target == "/" || source.contains("bin/") || target.trim_end_matches('/').ends_with("bin");
-    is_written_as_folder(source) || !(is_program || name.contains('*') || script::has_extension(name))
+    is_written_as_folder(source) || (!is_program && !name.contains('*') && !script::has_extension(name))
 }

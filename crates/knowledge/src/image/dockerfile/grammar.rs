@@ -8,8 +8,7 @@ pub(super) struct Instruction {
     /// The keyword, in upper case.
     pub(super) name: String,
     /// The text after the name.
-    // RENAME arguments
-    pub(super) rest: Text,
+    pub(super) arguments: Text,
     /// The here-documents that follow the instruction.
     pub(super) documents: Vec<DockerfileHeredoc>,
 }
@@ -24,7 +23,7 @@ pub(super) struct DockerfileHeredoc {
 impl Instruction {
     /// Returns the script that a `RUN` passes to the shell.
     pub(super) fn script(&self) -> Text {
-        let mut line = self.rest.slice();
+        let mut line = self.arguments.slice();
         // Skip options such as `--mount=…`.
         while line.as_str().starts_with("--")
             && let Some((_, rest)) = line.split_once(b' ')
@@ -51,8 +50,7 @@ impl Instruction {
 }
 
 /// Returns the escape character, which also continues a line: a backslash, unless an `escape` directive at the top chooses a backtick.
-// RENAME escape_character
-pub(super) fn escape_sign(text: &str) -> char {
+pub(super) fn escape_character(text: &str) -> char {
     let mut directives = text.lines().map_while(|line| {
         let (name, value) = line.trim_start().strip_prefix('#')?.split_once('=')?;
         let name = ["syntax", "escape", "check"]
@@ -63,9 +61,10 @@ pub(super) fn escape_sign(text: &str) -> char {
     if directives.any(|directive| directive == ("escape", "`")) { '`' } else { '\\' }
 }
 
+/// Splits a Dockerfile into instructions. `escape` is the character that continues a line.
 pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
     let mut lines = LineCursor { text, position: 0 };
-    let mut found = Vec::new();
+    let mut parsed = Vec::new();
     while let Some(first) = lines.next_code_line() {
         let joined = lines.join_continued(first.trim(), escape);
         let line = joined.as_str();
@@ -73,15 +72,18 @@ pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
         let name = line.get(..name_length).unwrap_or("").to_ascii_uppercase();
         let mut documents = Vec::new();
         if matches!(name.as_str(), "RUN" | "COPY" | "ADD") {
-            for (delimiter, is_quoted) in delimiters(&line.replace("<< ", "<<").replace("<<- ", "<<-")) {
+            // `<< EOF` means the same as `<<EOF`.
+            for (delimiter, is_quoted) in
+                heredoc_delimiters(&line.replace("<< ", "<<").replace("<<- ", "<<-"))
+            {
                 let text = lines.take_until(&delimiter);
                 documents.push(DockerfileHeredoc { text, delimiter, is_quoted });
             }
         }
-        let rest = joined.slice().range(name_length..line.len()).trim().to_text();
-        found.push(Instruction { name, rest, documents });
+        let arguments = joined.slice().range(name_length..line.len()).trim().to_text();
+        parsed.push(Instruction { name, arguments, documents });
     }
-    found
+    parsed
 }
 
 struct LineCursor<'t> {
@@ -93,11 +95,11 @@ struct LineCursor<'t> {
 impl<'t> LineCursor<'t> {
     /// Returns the next line, without its line ending.
     fn next_line(&mut self) -> Option<Slice<'t>> {
-        let all = self.text.as_str();
+        let source = self.text.as_str();
         let start = self.position;
-        let rest = all.get(start..).filter(|rest| !rest.is_empty())?;
+        let rest = source.get(start..).filter(|rest| !rest.is_empty())?;
         let line = rest.split_once('\n').map_or(rest, |(line, _)| line);
-        self.position = (start + line.len() + 1).min(all.len());
+        self.position = (start + line.len() + 1).min(source.len());
         Some(self.text.range(start..start + line.trim_end_matches('\r').len()))
     }
 
@@ -142,11 +144,13 @@ impl<'t> LineCursor<'t> {
 }
 
 /// The delimiters of the here-documents that start on a line, and whether each has quotes. `<<` must begin a word.
-fn delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
+fn heredoc_delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
     let mut quote = None;
     let words = line.split(move |c: char| {
-        if quote.map_or(matches!(c, '"' | '\''), |quote| quote == c) {
-            quote = quote.xor(Some(c));
+        match quote {
+            None if matches!(c, '"' | '\'') => quote = Some(c),
+            Some(open) if open == c => quote = None,
+            _ => {}
         }
         quote.is_none() && c.is_whitespace()
     });
@@ -156,8 +160,10 @@ fn delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
         let name = word.replace(['"', '\'', '\\'], "");
         let is_quoted = name != word;
         // `<<<` starts a here-string, and `$((1 <<2))` is a shift.
-        (!name.is_empty() && !name.contains(['<', ')']) && name.parse::<u32>().is_err())
-            .then_some((name, is_quoted))
+        if name.is_empty() || name.contains(['<', ')']) || name.parse::<u32>().is_ok() {
+            return None;
+        }
+        Some((name, is_quoted))
     })
 }
 
@@ -172,36 +178,36 @@ pub(super) fn command_words(rest: Slice<'_>, shell: Option<&[Text]>) -> CommandW
 
 /// Parses a JSON list of strings. Returns `None` for anything else.
 pub(super) fn json_list(rest: Slice<'_>) -> Option<Vec<Text>> {
-    let all = rest.as_str();
-    let inside = all.strip_prefix('[')?.strip_suffix(']')?;
+    let source = rest.as_str();
+    let inside = source.strip_prefix('[')?.strip_suffix(']')?;
     let end = 1 + inside.len();
     let mut at = 1;
-    let mut found = Vec::new();
-    while let Some((separator, _)) = all.get(at..end)?.split_once('"') {
+    let mut parsed = Vec::new();
+    while let Some((separator, _)) = source.get(at..end)?.split_once('"') {
         if separator.contains(|c: char| !c.is_whitespace() && c != ',') {
             return None;
         }
         let (string, after) = json_string(rest, at + separator.len() + 1, end)?;
-        found.push(string);
+        parsed.push(string);
         at = after;
     }
-    all.get(at..end)?.trim().is_empty().then_some(found)
+    source.get(at..end)?.trim().is_empty().then_some(parsed)
 }
 
 /// Decodes the string whose content begins at `start`, and returns it with the offset after its closing quote.
 ///
 /// Returns `None` if the string is not closed before `end`, or has an unsupported escape.
 fn json_string(text: Slice<'_>, start: usize, end: usize) -> Option<(Text, usize)> {
-    let all = text.as_str();
+    let source = text.as_str();
     let mut string = Text::at(text.range(start..start).span());
     let mut literal_start = start;
     let mut at = start;
     loop {
-        match all.get(at..end)?.chars().next()? {
+        match source.get(at..end)?.chars().next()? {
             '"' => break,
             '\\' => {
                 string.push(text.range(literal_start..at));
-                let escaped = match all.get(at + 1..)?.chars().next()? {
+                let escaped = match source.get(at + 1..)?.chars().next()? {
                     'n' => "\n",
                     't' => "\t",
                     '"' => "\"",

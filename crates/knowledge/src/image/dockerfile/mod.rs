@@ -12,9 +12,9 @@ mod variables;
 
 use std::sync::OnceLock;
 
-use super::scripts::is_jar_or_store;
+use super::startup_files::is_jar_or_store;
 use crate::script::{self, Script, ScriptEdit, ShellOptions};
-use grammar::{command_words, escape_sign, instructions, json_list};
+use grammar::{command_words, escape_character, instructions, json_list};
 use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::container::{CommandWords, Mount};
 use kraftlint_reading::gap::{GapCause, InputGap};
@@ -41,90 +41,28 @@ pub struct BuiltImage {
     /// Files from `COPY` and `ADD`, the last one first, in the form of mounts.
     pub files: Vec<Mount>,
     /// The paths to which `COPY --chmod` copies files.
-    // RENAME chmod_targets
-    pub with_mode: Vec<Text>,
+    pub chmod_targets: Vec<Text>,
     /// Whether the image has a health check: false after `HEALTHCHECK NONE`, and `None` if the base image decides.
     pub health_check: Option<bool>,
     /// The command of the `HEALTHCHECK`, in the form of Compose's `healthcheck.test`.
     pub health_test: Option<CommandWords>,
     health_script: OnceLock<Script>,
     /// There is a `RUN`, which may change anything.
-    // RENAME has_run_instruction
-    pub is_changed: bool,
+    pub has_run_instruction: bool,
     pub runs: Vec<RunInstruction>,
     /// The last `USER`.
     user: Option<Text>,
     /// Strings that may name the installed release: `NAME=value` of `ARG` and `ENV`, commands of `RUN`,
     /// addresses of `ADD`.
-    // RENAME release_mentions
-    pub releases: Vec<Text>,
+    pub release_mentions: Vec<Text>,
     /// The last `WORKDIR`, or `/` if there is none.
-    // RENAME workdir
-    pub folder: String,
-    /// The first use of a variable that would have added too much text.
+    pub workdir: String,
+    /// The first use of a variable whose value was over the size limits of expansion.
     too_long: Option<Span>,
     /// The paths of `VOLUME`.
     volumes: Vec<Text>,
     /// The words of the last `SHELL`.
     shell: Option<Vec<Text>>,
-}
-
-/// A `RUN` instruction, with the state in which it runs.
-#[derive(Debug, Clone)]
-pub struct RunInstruction {
-    /// The source of the commands, including here-documents.
-    pub text: Text,
-    /// The `USER` in effect, if there is one.
-    pub user: Option<Text>,
-    /// The `ARG` and `ENV` variables in effect whose names occur in `text`.
-    pub variables: Vec<(Text, Text)>,
-    /// The `WORKDIR` in effect.
-    // RENAME workdir
-    pub folder: String,
-    script: OnceLock<Script>,
-    actions: OnceLock<Script>,
-}
-
-impl RunInstruction {
-    /// The parsed commands, with loops unrolled.
-    pub fn script(&self) -> &Script {
-        self.script.get_or_init(|| self.parse())
-    }
-
-    /// Like [`Self::script`], but without the commands that only print a message.
-    pub fn actions(&self) -> &Script {
-        self.actions.get_or_init(|| self.parse().without_messages())
-    }
-
-    fn parse(&self) -> Script {
-        let shell = ShellOptions { variables: &self.variables, has_no_others: false, repeats: true };
-        let text = self.text.slice();
-        json_list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
-    }
-}
-
-/// The folders for which Docker creates an anonymous volume, unless something is mounted at exactly that path.
-pub fn volumes(built: &BuiltImage) -> &[Text] {
-    &built.volumes
-}
-
-/// The program and the arguments of a `RUN`.
-pub fn run_words(run: &RunInstruction) -> Vec<Text> {
-    command_words(run.text.slice(), None).words
-}
-
-/// The entrypoint and the command with which a container starts. Overriding the entrypoint also discards the image's command.
-// RENAME start_command
-pub fn start<'s>(
-    entrypoint: Option<&'s CommandWords>,
-    command: Option<&'s CommandWords>,
-    built: Option<&'s BuiltImage>,
-) -> impl Iterator<Item = &'s CommandWords> {
-    let (entrypoint, command) = match (entrypoint, built) {
-        (None, Some(built)) => (built.entrypoint.as_ref(), command.or(built.command.as_ref())),
-        _ => (entrypoint, command),
-    };
-    entrypoint.into_iter().chain(command)
 }
 
 impl BuiltImage {
@@ -136,15 +74,15 @@ impl BuiltImage {
             entrypoint: None,
             command: None,
             files: Vec::new(),
-            with_mode: Vec::new(),
+            chmod_targets: Vec::new(),
             health_check: None,
             health_test: None,
             health_script: OnceLock::new(),
-            is_changed: false,
+            has_run_instruction: false,
             runs: Vec::new(),
             user: None,
-            releases: Vec::new(),
-            folder: "/".to_owned(),
+            release_mentions: Vec::new(),
+            workdir: "/".to_owned(),
             too_long: None,
             volumes: Vec::new(),
             shell: None,
@@ -174,13 +112,73 @@ impl BuiltImage {
 
     /// Returns `true` if the image keeps the users, folders and programs of its base. It may set variables, and copy
     /// jars, key stores and configuration files.
+    // RENAME only_adds_configuration
     pub fn only_has_settings(&self) -> bool {
         let is_data = |file: &Mount| {
             ends_with_any(file.path(), &[".properties", ".conf", ".yml", ".yaml"])
                 || is_jar_or_store(file.path())
         };
-        !self.is_changed && self.user.is_none() && self.folder == "/" && self.files.iter().all(is_data)
+        !self.has_run_instruction
+            && self.user.is_none()
+            && self.workdir == "/"
+            && self.files.iter().all(is_data)
     }
+}
+
+/// A `RUN` instruction, with the state in which it runs.
+#[derive(Debug, Clone)]
+pub struct RunInstruction {
+    /// The source of the commands, including here-documents.
+    pub text: Text,
+    /// The `USER` in effect, if there is one.
+    pub user: Option<Text>,
+    /// The `ARG` and `ENV` variables in effect whose names occur in `text`.
+    pub variables: Vec<(Text, Text)>,
+    /// The `WORKDIR` in effect.
+    pub workdir: String,
+    script: OnceLock<Script>,
+    actions: OnceLock<Script>,
+}
+
+impl RunInstruction {
+    /// The parsed commands, with loops unrolled.
+    pub fn script(&self) -> &Script {
+        self.script.get_or_init(|| self.parse())
+    }
+
+    /// Like [`Self::script`], but without the commands that only print a message.
+    pub fn actions(&self) -> &Script {
+        self.actions.get_or_init(|| self.parse().without_messages())
+    }
+
+    fn parse(&self) -> Script {
+        let shell = ShellOptions { variables: &self.variables, has_no_others: false, unrolls: true };
+        let text = self.text.slice();
+        json_list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
+    }
+}
+
+/// The folders for which Docker creates an anonymous volume, unless something is mounted at exactly that path.
+pub fn volumes(built: &BuiltImage) -> &[Text] {
+    &built.volumes
+}
+
+/// The program and the arguments of a `RUN`.
+pub fn run_words(run: &RunInstruction) -> Vec<Text> {
+    command_words(run.text.slice(), None).words
+}
+
+/// The entrypoint and the command with which a container starts. Overriding the entrypoint also discards the image's command.
+pub fn start_command<'s>(
+    entrypoint: Option<&'s CommandWords>,
+    command: Option<&'s CommandWords>,
+    built: Option<&'s BuiltImage>,
+) -> impl Iterator<Item = &'s CommandWords> {
+    let (entrypoint, command) = match (entrypoint, built) {
+        (None, Some(built)) => (built.entrypoint.as_ref(), command.or(built.command.as_ref())),
+        _ => (entrypoint, command),
+    };
+    entrypoint.into_iter().chain(command)
 }
 
 /// Reads the Dockerfile in `file` for the settings in `build`. `is_folder` says whether a copied path is a
@@ -194,42 +192,15 @@ pub fn read_file(
     read(script::text_of(file, source).slice(), build, is_folder)
 }
 
-/// The commands of each `RUN`, in all stages.
-pub fn scripts(file: FileId, source: &str) -> Vec<Script> {
-    let text = script::text_of(file, source);
-    let all = instructions(text.slice(), escape_sign(text.as_str()));
-    let runs = all.iter().filter(|instruction| instruction.name == "RUN");
-    runs.map(|run| script::parse_words(run.script().slice())).collect()
-}
-
-/// The paths and patterns that any stage of a Dockerfile copies from its context, as they are written.
-pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
-    let all = instructions(text, escape_sign(text.as_str()));
-    let mut found = Vec::new();
-    for instruction in all.iter().filter(|instruction| matches!(instruction.name.as_str(), "COPY" | "ADD")) {
-        let rest = instruction.rest.slice();
-        let mut words =
-            json_list(rest).unwrap_or_else(|| rest.split(b' ').map(|word| word.trim().to_text()).collect());
-        if words.iter().any(|word| word.as_str().starts_with("--from")) {
-            continue;
-        }
-
-        words.retain(|word| !word.as_str().is_empty() && !word.as_str().starts_with("--"));
-        words.pop();
-        found.append(&mut words);
-    }
-    found
-}
-
 /// Like [`read_file`], but for text that may be a part of another file.
 pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> bool) -> Option<BuiltImage> {
-    let escape = escape_sign(text.as_str());
+    let escape = escape_character(text.as_str());
     let all = instructions(text, escape);
     let (head, body) = all.split_at(all.iter().position(|instruction| instruction.name == "FROM")?);
     let mut global = DockerfileVariables::new(escape);
     let empty = DockerfileVariables::new(escape);
     for instruction in head.iter().filter(|instruction| instruction.name == "ARG") {
-        global.declare(instruction.rest.slice(), build, &empty);
+        global.declare(instruction.arguments.slice(), build, &empty);
     }
 
     let chain = stage_chain(body, build, &global)?;
@@ -238,6 +209,34 @@ pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> b
         reader.apply(instruction);
     }
     Some(reader.finish())
+}
+
+/// The commands of each `RUN`, in all stages.
+pub fn scripts(file: FileId, source: &str) -> Vec<Script> {
+    let text = script::text_of(file, source);
+    let all = instructions(text.slice(), escape_character(text.as_str()));
+    let runs = all.iter().filter(|instruction| instruction.name == "RUN");
+    runs.map(|run| script::parse_words(run.script().slice())).collect()
+}
+
+/// The paths and patterns that any stage of a Dockerfile copies from its context, as they are written.
+pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
+    let all = instructions(text, escape_character(text.as_str()));
+    let mut patterns = Vec::new();
+    for instruction in all.iter().filter(|instruction| matches!(instruction.name.as_str(), "COPY" | "ADD")) {
+        let rest = instruction.arguments.slice();
+        let mut words =
+            json_list(rest).unwrap_or_else(|| rest.split(b' ').map(|word| word.trim().to_text()).collect());
+        if words.iter().any(|word| word.as_str().starts_with("--from")) {
+            continue;
+        }
+
+        words.retain(|word| !word.as_str().is_empty() && !word.as_str().starts_with("--"));
+        // The last word is the destination.
+        words.pop();
+        patterns.append(&mut words);
+    }
+    patterns
 }
 
 #[cfg(test)]
@@ -271,13 +270,13 @@ mod tests {
             words(built(source, Some("a")).unwrap().command.as_ref()).unwrap(),
             ["/etc/kafka/docker/run"]
         );
-        assert!(!last.is_changed);
-        assert!(built(source, Some("other")).unwrap().is_changed);
+        assert!(!last.has_run_instruction);
+        assert!(built(source, Some("other")).unwrap().has_run_instruction);
         assert!(built(source, Some("none")).is_none());
     }
 
     #[test]
-    fn a_value_knows_its_bytes() {
+    fn value_keeps_its_span() {
         let source = "FROM x\nENV A='1@h:9093'\n";
         let built = built(source, None).unwrap();
         let span = built.variables.first().unwrap().1.span();
@@ -285,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn knows_what_lies_where() {
+    fn resolves_copy_targets() {
         let source = "FROM x\nWORKDIR /opt\nCOPY server.properties /opt/kafka/config\nCOPY start.sh run.sh ./bin/\nCOPY conf /etc/kafka\n\
                       COPY --from=y /a /b\nCOPY <<EOF /c.properties\nnode.id=1\nEOF\n";
         let files: Vec<String> = built(source, None)
@@ -316,7 +315,7 @@ mod tests {
         #![proptest_config(proptest::prelude::ProptestConfig { failure_persistence: None, ..Default::default() })]
 
         #[test]
-        fn never_leaves_the_file(
+        fn spans_stay_inside_the_file(
             parts in proptest::collection::vec(
                 proptest::sample::select(vec![
                     "FROM ", "a", " AS b", "\n", "ENV ", "ARG ", "A=", "$A", "${A", "${A:-b}", "\"", "'", "\\", "\\\n", "#", " ", "é", "COPY ",

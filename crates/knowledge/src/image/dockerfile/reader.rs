@@ -12,6 +12,7 @@ use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 
+/// The state of a build between two instructions.
 pub(super) struct InstructionReader<'b> {
     build: &'b ServiceBuild,
     is_folder: &'b dyn Fn(&str) -> bool,
@@ -20,7 +21,7 @@ pub(super) struct InstructionReader<'b> {
     variables: DockerfileVariables,
     built: BuiltImage,
     /// The current stage has a `CMD`.
-    has_own_command: bool,
+    stage_has_command: bool,
 }
 
 impl<'b> InstructionReader<'b> {
@@ -32,33 +33,33 @@ impl<'b> InstructionReader<'b> {
         variables: DockerfileVariables,
     ) -> InstructionReader<'b> {
         let built = BuiltImage::new(base);
-        InstructionReader { build, is_folder, global, variables, built, has_own_command: false }
+        InstructionReader { build, is_folder, global, variables, built, stage_has_command: false }
     }
 
     pub(super) fn apply(&mut self, instruction: &Instruction) {
-        let rest = instruction.rest.slice();
+        let rest = instruction.arguments.slice();
         let built = &mut self.built;
         match instruction.name.as_str() {
-            "FROM" => self.has_own_command = false,
+            "FROM" => self.stage_has_command = false,
             "ARG" => {
                 let declared = self.variables.declare(rest, self.build, &self.global);
-                built.releases.extend(declared.iter().map(|(name, value)| assignment(name, value)));
+                built.release_mentions.extend(declared.iter().map(|(name, value)| assignment(name, value)));
             }
             "ENV" => {
                 let assigned = self.variables.set(rest);
-                built.releases.extend(assigned.iter().map(|(name, value)| assignment(name, value)));
+                built.release_mentions.extend(assigned.iter().map(|(name, value)| assignment(name, value)));
             }
             "SHELL" => built.shell = json_list(rest),
             "ENTRYPOINT" => {
                 built.entrypoint = Some(command_words(rest, built.shell.as_deref()));
                 // `ENTRYPOINT` discards an inherited `CMD`.
-                if !self.has_own_command {
+                if !self.stage_has_command {
                     built.command = None;
                 }
             }
             "CMD" => {
                 built.command = Some(command_words(rest, built.shell.as_deref()));
-                self.has_own_command = true;
+                self.stage_has_command = true;
             }
             "HEALTHCHECK" => {
                 built.health_check = Some(!rest.as_str().eq_ignore_ascii_case("none"));
@@ -66,9 +67,9 @@ impl<'b> InstructionReader<'b> {
             }
             "WORKDIR" => {
                 let folder = self.variables.single_word(rest);
-                built.folder = resolve_in_image(&built.folder, folder.as_ref().map_or("", Text::as_str));
+                built.workdir = resolve_in_image(&built.workdir, folder.as_ref().map_or("", Text::as_str));
             }
-            "VOLUME" => built.volumes.extend(arguments(rest, &self.variables)),
+            "VOLUME" => built.volumes.extend(expand_arguments(rest, &self.variables)),
             "USER" => built.user = Some(rest.trim().to_text()),
             "RUN" => self.apply_run(instruction),
             "COPY" | "ADD" => self.apply_copy(instruction),
@@ -78,47 +79,51 @@ impl<'b> InstructionReader<'b> {
 
     fn apply_run(&mut self, instruction: &Instruction) {
         let built = &mut self.built;
-        built.is_changed = true;
+        built.has_run_instruction = true;
         let text = instruction.script();
         let variables = self.variables.used_in(&text);
         built.runs.push(RunInstruction {
             text,
             user: built.user.clone(),
             variables,
-            folder: built.folder.clone(),
+            workdir: built.workdir.clone(),
             script: OnceLock::new(),
             actions: OnceLock::new(),
         });
-        built.releases.push(script::without_prose(&instruction.rest));
+        built.release_mentions.push(script::without_prose(&instruction.arguments));
         for document in &instruction.documents {
-            built.releases.push(script::without_prose(&document.text));
+            built.release_mentions.push(script::without_prose(&document.text));
         }
     }
 
     /// Applies a `COPY` or an `ADD`.
     fn apply_copy(&mut self, instruction: &Instruction) {
-        let words = arguments(instruction.rest.slice(), &self.variables);
+        let words = expand_arguments(instruction.arguments.slice(), &self.variables);
         let mut documents = Vec::with_capacity(instruction.documents.len());
         for document in &instruction.documents {
             let text = &document.text;
-            documents.push(if document.is_quoted { text.clone() } else { self.variables.document(text) });
+            documents.push(if document.is_quoted {
+                text.clone()
+            } else {
+                self.variables.expand_document(text)
+            });
         }
 
         let built = &mut self.built;
-        let context = CopyContext { build: self.build, is_folder: self.is_folder, workdir: &built.folder };
+        let context = CopyContext { build: self.build, is_folder: self.is_folder, workdir: &built.workdir };
         let files = context.copied_files(&words, &documents);
         if words.iter().any(|word| word.as_str().starts_with("--chmod")) {
-            built.with_mode.extend(files.iter().map(|file| file.target.clone()));
+            built.chmod_targets.extend(files.iter().map(|file| file.target.clone()));
         }
         built.files.extend(files);
         if instruction.name == "ADD" {
             built.files.extend(context.unpacked_settings(&words));
         }
-        built.releases.extend(words.into_iter().filter(|word| word.as_str().contains("://")));
+        built.release_mentions.extend(words.into_iter().filter(|word| word.as_str().contains("://")));
     }
 
     pub(super) fn finish(self) -> BuiltImage {
-        let too_long = self.global.too_long().or(self.variables.too_long());
+        let too_long = self.global.limit_reached_at().or(self.variables.limit_reached_at());
         let mut built = BuiltImage { too_long, variables: self.variables.environment(), ..self.built };
         built.files.reverse();
         built
@@ -126,9 +131,9 @@ impl<'b> InstructionReader<'b> {
 }
 
 /// Returns the expanded arguments of `COPY`, `ADD` or `VOLUME`, which are either a JSON list or words.
-fn arguments(rest: Slice<'_>, variables: &DockerfileVariables) -> Vec<Text> {
+fn expand_arguments(rest: Slice<'_>, variables: &DockerfileVariables) -> Vec<Text> {
     match json_list(rest) {
-        Some(words) => words.iter().map(|word| variables.document(word)).collect(),
+        Some(words) => words.iter().map(|word| variables.expand_document(word)).collect(),
         None => variables.words(rest),
     }
 }

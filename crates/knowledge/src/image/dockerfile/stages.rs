@@ -27,11 +27,14 @@ pub(super) fn stage_chain<'i>(
     build: &ServiceBuild,
     global: &DockerfileVariables,
 ) -> Option<StageChain<'i>> {
-    let target = build.target.as_ref().map_or(Some(""), Text::known)?.to_ascii_lowercase();
-    let all = stages_up_to(&target, body, global)?;
-    let mut stage = all.last()?;
+    let target = match &build.target {
+        Some(target) => target.known()?.to_ascii_lowercase(),
+        None => String::new(),
+    };
+    let candidates = stages_up_to(&target, body, global)?;
+    let mut stage = candidates.last()?;
     let mut stages = vec![stage.instructions];
-    while let Some(parent) = stage.parent.and_then(|index| all.get(index)) {
+    while let Some(parent) = stage.parent.and_then(|index| candidates.get(index)) {
         stages.push(parent.instructions);
         stage = parent;
     }
@@ -51,9 +54,10 @@ fn stages_up_to<'i>(
     let mut index_by_name = HashMap::default();
     for (index, instructions) in body.chunk_by(|_, next| next.name != "FROM").enumerate() {
         // `FROM [--platform=…] image [AS name]`
-        let words = global.words(instructions.first()?.rest.slice());
+        let words = global.words(instructions.first()?.arguments.slice());
         let mut words = words.into_iter().skip_while(|word| word.as_str().starts_with("--"));
         let from = words.next()?;
+        // Skip the keyword `AS`.
         let name = words.nth(1).map(|name| name.as_str().to_ascii_lowercase());
 
         let parent = index_by_name.get(&from.as_str().to_ascii_lowercase()).copied();

@@ -1,42 +1,43 @@
-//! Reads all stages of a Dockerfile, so that a plan can compare two revisions.
+//! Lists the normalised steps of a Dockerfile and the images that it names, across all stages, so that two revisions can be compared.
 
-use super::grammar::{Instruction, escape_sign, instructions, json_list};
+use super::grammar::{Instruction, escape_character, instructions, json_list};
 use super::variables::DockerfileVariables;
 use crate::script;
 use kraftlint_reading::source::{FileId, path};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::is_listed;
 
-/// The images whose tags begin with the version of Java.
+/// The images whose tags begin with the version of Java, separated by spaces.
 const JAVA_IMAGES: &str =
     "amazoncorretto eclipse-temurin openjdk sapmachine zulu-openjdk zulu-openjdk-alpine";
 
-/// Returns the instructions that decide what a container does, in a normalised form. An `ENV` is left out if `is_known` accepts its
-/// variables and no other line uses them.
-pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
+/// Returns the instructions that decide what a container does, in a normalised form.
+///
+/// An `ENV` is left out if `is_tracked_elsewhere` accepts its variables and no other line uses them.
+pub fn effective_steps(source: &str, is_tracked_elsewhere: &dyn Fn(&str) -> bool) -> Vec<String> {
     let text = script::text_of(FileId(0), source);
-    let escape = escape_sign(text.as_str());
+    let escape = escape_character(text.as_str());
     let is_unused = |(name, _): &(Text, Text)| {
-        is_known(name.as_str()) && text.as_str().matches(name.as_str()).count() == 1
+        is_tracked_elsewhere(name.as_str()) && text.as_str().matches(name.as_str()).count() == 1
     };
 
     let mut steps = Vec::new();
     for instruction in instructions(text.slice(), escape) {
-        let Instruction { name, rest, documents } = &instruction;
-        let arguments = match (name.as_str(), json_list(rest.slice())) {
+        let Instruction { name, arguments, documents } = &instruction;
+        let normalised = match (name.as_str(), json_list(arguments.slice())) {
             ("EXPOSE" | "LABEL" | "MAINTAINER", _) => continue,
-            ("ENV", _) if DockerfileVariables::new(escape).set(rest.slice()).iter().all(is_unused) => {
+            ("ENV", _) if DockerfileVariables::new(escape).set(arguments.slice()).iter().all(is_unused) => {
                 continue;
             }
             ("CMD" | "ENTRYPOINT" | "RUN", Some(words)) => {
                 format!("{:?}", Vec::from_iter(words.iter().map(script::effective_code)))
             }
-            ("CMD" | "ENTRYPOINT" | "RUN", None) if documents.is_empty() => script::effective_code(rest),
-            ("FROM", _) => Vec::from_iter(rest.as_str().split(' ').map(without_java_update)).join(" "),
-            _ => rest.as_str().to_owned(),
+            ("CMD" | "ENTRYPOINT" | "RUN", None) if documents.is_empty() => script::effective_code(arguments),
+            ("FROM", _) => Vec::from_iter(arguments.as_str().split(' ').map(without_java_update)).join(" "),
+            _ => arguments.as_str().to_owned(),
         };
-        if name != "RUN" || !arguments.is_empty() {
-            steps.push(format!("{name} {arguments}"));
+        if name != "RUN" || !normalised.is_empty() {
+            steps.push(format!("{name} {normalised}"));
             steps.extend(documents.iter().map(|document| document.text.as_str().to_owned()));
         }
     }
@@ -63,9 +64,9 @@ fn without_java_update(image: &str) -> String {
 /// The images and stages after `FROM` and `--from`, as they are written.
 pub fn named_images(file: FileId, source: &str) -> Vec<Text> {
     let text = script::text_of(file, source);
-    let mut found = Vec::new();
-    for instruction in instructions(text.slice(), escape_sign(text.as_str())) {
-        let mut words = instruction.rest.slice().split(b' ');
+    let mut images = Vec::new();
+    for instruction in instructions(text.slice(), escape_character(text.as_str())) {
+        let mut words = instruction.arguments.slice().split(b' ');
         let image = match instruction.name.as_str() {
             "FROM" => words.find(|word| !word.as_str().starts_with("--")),
             "COPY" => words
@@ -73,7 +74,7 @@ pub fn named_images(file: FileId, source: &str) -> Vec<Text> {
                 .and_then(|word| Some(word.split_once(b'=')?.1)),
             _ => None,
         };
-        found.extend(image.map(|image| image.to_text()));
+        images.extend(image.map(|image| image.to_text()));
     }
-    found
+    images
 }

@@ -9,10 +9,10 @@ use kraftlint_reading::text::{Slice, Text};
 use std::cell::Cell;
 
 /// The longest value that is inserted, in bytes. This limits the growth from a repeated `A=$A$A`.
-const MAX_VALUE: usize = 4 << 10;
+const MAX_VALUE_BYTES: usize = 4 * 1024;
 
 /// How much text variables may add in total.
-const MAX_EXPANSION: usize = 256 << 10;
+const MAX_EXPANSION_BYTES: usize = 256 * 1024;
 
 pub(super) const TOO_LONG: &str =
     "this value is too long: kraftlint inserts up to 4 KiB for a variable, and 256 KiB in a Dockerfile";
@@ -20,27 +20,32 @@ pub(super) const TOO_LONG: &str =
 /// Names and values.
 type Pairs = Vec<(Text, Text)>;
 
+/// The variables in effect at one point of a Dockerfile.
 pub(super) struct DockerfileVariables {
     /// From `ENV`.
     environment: HashMap<String, (Text, Text)>,
     /// From `ARG`.
     arguments: HashMap<String, (Text, Text)>,
     escape: char,
-    /// How many bytes of [`MAX_EXPANSION`] remain.
-    remaining: Cell<usize>,
-    too_long: Cell<Option<Span>>,
+    /// How many bytes of [`MAX_EXPANSION_BYTES`] remain.
+    remaining_bytes: Cell<usize>,
+    limit_reached_at: Cell<Option<Span>>,
 }
 
 impl DockerfileVariables {
     pub(super) fn new(escape: char) -> DockerfileVariables {
-        let (environment, arguments, too_long) = Default::default();
-        DockerfileVariables { environment, arguments, escape, remaining: Cell::new(MAX_EXPANSION), too_long }
+        DockerfileVariables {
+            environment: HashMap::default(),
+            arguments: HashMap::default(),
+            escape,
+            remaining_bytes: Cell::new(MAX_EXPANSION_BYTES),
+            limit_reached_at: Cell::new(None),
+        }
     }
 
     /// The first place at which a limit was reached.
-    // RENAME limit_reached_at
-    pub(super) fn too_long(&self) -> Option<Span> {
-        self.too_long.get()
+    pub(super) fn limit_reached_at(&self) -> Option<Span> {
+        self.limit_reached_at.get()
     }
 
     /// The `ENV` variables, in the order of the file.
@@ -52,9 +57,9 @@ impl DockerfileVariables {
 
     /// Applies an `ENV` instruction, and returns the variables that it sets.
     pub(super) fn set(&mut self, rest: Slice<'_>) -> Pairs {
-        let new = self.pairs(rest);
-        self.environment.extend(new.iter().map(|pair| (pair.0.as_str().to_owned(), pair.clone())));
-        new
+        let assigned = self.parse_env(rest);
+        self.environment.extend(by_name(&assigned));
+        assigned
     }
 
     /// Applies an `ARG` instruction, and returns the variables that get a value. `global` has the `ARG`s before the first `FROM`.
@@ -72,26 +77,27 @@ impl DockerfileVariables {
             let value = match build.args.iter().find(|(given, _)| given.as_str() == name.as_str()) {
                 // A build argument without a value takes it from the caller's shell, if it is set at all.
                 Some((name, value)) => value.clone().unwrap_or_else(|| Text::hole(name.span())),
-                None => default.or_else(|| Some(global.get(name.as_str(), name.span())?.1.clone()))?,
+                None => default
+                    .or_else(|| Some(global.look_up_and_charge(name.as_str(), name.span())?.1.clone()))?,
             };
             Some((name, value))
         };
-        let new: Pairs = self.words(rest).into_iter().filter_map(pair).collect();
-        self.arguments.extend(new.iter().map(|pair| (pair.0.as_str().to_owned(), pair.clone())));
-        new
+        let assigned: Pairs = self.words(rest).into_iter().filter_map(pair).collect();
+        self.arguments.extend(by_name(&assigned));
+        assigned
     }
 
     /// Looks up a variable that is used at `place`, and charges its value to the size limits. `ENV` overrides `ARG`.
     ///
     /// Returns `None` if the value is over a limit, or if the variable is not set here. It may then come from the base image.
-    fn get(&self, name: &str, place: Span) -> Option<&(Text, Text)> {
+    fn look_up_and_charge(&self, name: &str, place: Span) -> Option<&(Text, Text)> {
         let pair = self.environment.get(name).or_else(|| self.arguments.get(name))?;
         let length = pair.1.as_str().len();
-        if length > MAX_VALUE.min(self.remaining.get()) {
-            self.too_long.set(self.too_long().or(Some(place)));
+        if length > MAX_VALUE_BYTES.min(self.remaining_bytes.get()) {
+            self.limit_reached_at.set(self.limit_reached_at().or(Some(place)));
             return None;
         }
-        self.remaining.set(self.remaining.get() - length);
+        self.remaining_bytes.set(self.remaining_bytes.get() - length);
         Some(pair)
     }
 
@@ -99,24 +105,25 @@ impl DockerfileVariables {
     pub(super) fn used_in(&self, script: &Text) -> Pairs {
         let names = distinct(script.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
         let place = script.span();
-        names.into_iter().filter_map(|name| self.get(name, place)).cloned().collect()
+        names.into_iter().filter_map(|name| self.look_up_and_charge(name, place)).cloned().collect()
     }
 
     /// Appends `part`, which has no quotes or escapes, with its variables expanded.
     fn expand(&self, part: Slice<'_>, into: &mut Text) {
         if !part.as_str().contains('$') {
-            return into.push(part);
+            into.push(part);
+            return;
         }
         let place = part.span();
         let value = |name: &str| {
-            self.get(name, place).map_or(VariableValue::Unknown, |(_, value)| VariableValue::Set(value))
+            self.look_up_and_charge(name, place)
+                .map_or(VariableValue::Unknown, |(_, value)| VariableValue::Set(value))
         };
         into.push(interpolate(part, &value, UnsetReplacement::Hole).text.slice());
     }
 
     /// Expands the variables in a here-document or in an item of a JSON list. Quotes are kept, and a backslash protects a `$`.
-    // RENAME expand_document
-    pub(super) fn document(&self, text: &Text) -> Text {
+    pub(super) fn expand_document(&self, text: &Text) -> Text {
         let (mut out, mut rest) = (Text::at(text.place()), text.slice());
         while let Some(at) = rest.as_str().find("\\$") {
             self.expand(rest.range(0..at), &mut out);
@@ -128,7 +135,7 @@ impl DockerfileVariables {
     }
 
     /// Parses the arguments of `ENV`: either `NAME=value …`, or `NAME` followed by a value that takes the rest of the line.
-    fn pairs(&self, rest: Slice<'_>) -> Pairs {
+    fn parse_env(&self, rest: Slice<'_>) -> Pairs {
         let line = rest.as_str();
         let name_end = line.find([' ', '\t', '=']).unwrap_or(line.len());
         if line.as_bytes().get(name_end) != Some(&b'=') {
@@ -156,13 +163,13 @@ impl DockerfileVariables {
     /// Splits `line` at each unquoted character that `is_separator` accepts.
     fn split(&self, line: Slice<'_>, is_separator: fn(char) -> bool) -> Vec<Text> {
         let all = line.as_str();
-        let mut found = Vec::new();
+        let mut words = Vec::new();
         let mut word: Option<Text> = None;
         let mut at = 0;
         let mut in_double_quotes = false;
         while let Some(c) = all.get(at..).and_then(|r| r.chars().next()) {
             if !in_double_quotes && is_separator(c) {
-                found.extend(word.take());
+                words.extend(word.take());
                 at += c.len_utf8();
                 continue;
             }
@@ -183,7 +190,8 @@ impl DockerfileVariables {
                     let keeps_escape =
                         in_double_quotes && !matches!(next, Some('"' | '$')) && next != Some(c);
                     let length = next.map_or(0, char::len_utf8);
-                    into.push(line.range(at + usize::from(!keeps_escape)..at + 1 + length));
+                    let start = if keeps_escape { at } else { at + 1 };
+                    into.push(line.range(start..at + 1 + length));
                     at += 1 + length;
                 }
                 _ => {
@@ -196,7 +204,11 @@ impl DockerfileVariables {
                 }
             }
         }
-        found.extend(word);
-        found
+        words.extend(word);
+        words
     }
+}
+
+fn by_name(pairs: &[(Text, Text)]) -> impl Iterator<Item = (String, (Text, Text))> {
+    pairs.iter().map(|(name, value)| (name.as_str().to_owned(), (name.clone(), value.clone())))
 }

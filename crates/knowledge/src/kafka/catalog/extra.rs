@@ -4,6 +4,7 @@ use super::{EXTRA_KEYS, EXTRA_PREFIXES, EXTRA_SUFFIXES, EXTRA_WHYS};
 
 /// Returns `true` for a SASL setting with a mechanism in front, such as `plain.sasl.jaas.config`. A listener prefix must be
 /// removed first, with [`strip_listener_prefix`].
+// RENAME has_mechanism_prefix
 pub fn is_of_mechanism(key: &str) -> bool {
     EXTRA_SUFFIXES.iter().any(|suffix| {
         key.strip_suffix(suffix).is_some_and(|mechanism| !mechanism.is_empty() && !mechanism.contains('.'))
@@ -15,21 +16,31 @@ pub fn is_of_mechanism(key: &str) -> bool {
 ///
 /// All listener overrides are allowed here. To check what they override, remove the prefix with [`strip_listener_prefix`] first.
 pub fn is_extra(key: &str) -> bool {
-    EXTRA_KEYS.binary_search(&key).is_ok()
-        || EXTRA_PREFIXES.iter().any(|prefix| key.len() > prefix.len() && key.starts_with(prefix))
-        || is_of_mechanism(key)
+    EXTRA_KEYS.binary_search(&key).is_ok() || matching_prefix(key).is_some() || is_of_mechanism(key)
 }
 
 /// Returns the explanation in `catalog/extra.tsv` for a key that [`is_extra`] accepts.
 pub fn why_extra(key: &str) -> Option<&'static str> {
-    let pattern = EXTRA_KEYS
-        .iter()
-        .find(|pattern| **pattern == key)
-        .or_else(|| {
-            EXTRA_PREFIXES.iter().find(|pattern| key.len() > pattern.len() && key.starts_with(**pattern))
-        })
-        .or_else(|| EXTRA_SUFFIXES.iter().find(|pattern| is_of_mechanism(key) && key.ends_with(**pattern)))?;
-    EXTRA_WHYS.iter().find(|(known, _)| known == pattern).map(|(_, why)| *why)
+    let matched = matching_pattern(key)?;
+    EXTRA_WHYS.iter().find(|(pattern, _)| *pattern == matched).map(|(_, why)| *why)
+}
+
+/// Returns the key, prefix or suffix in `catalog/extra.tsv` that matches `key`, in that order of precedence.
+fn matching_pattern(key: &str) -> Option<&'static str> {
+    if let Some(exact) = EXTRA_KEYS.iter().find(|extra| **extra == key) {
+        return Some(exact);
+    }
+    if let Some(prefix) = matching_prefix(key) {
+        return Some(prefix);
+    }
+    if !is_of_mechanism(key) {
+        return None;
+    }
+    EXTRA_SUFFIXES.iter().copied().find(|suffix| key.ends_with(suffix))
+}
+
+fn matching_prefix(key: &str) -> Option<&'static str> {
+    EXTRA_PREFIXES.iter().copied().find(|prefix| key.len() > prefix.len() && key.starts_with(prefix))
 }
 
 /// Splits `listener.name.<listener>.<key>` into the listener and the key. The listener's name ends at the first dot.

@@ -3,9 +3,9 @@
 use std::sync::OnceLock;
 
 use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::words::starts_with_any;
 
 use super::{CHANGES_OF_PREFIXES, ConfigScope, KEY_CHANGES, defs};
-use kraftlint_reading::words::starts_with_any;
 
 /// Facts about a key that the jars do not contain: a row of `catalog/key-changes.tsv`, which explains the
 /// columns.
@@ -15,33 +15,48 @@ pub struct KeyChange {
     /// The key, or a prefix that ends in a dot.
     pub key: &'static str,
     pub kind: ChangeKind,
-    /// The releases that the change applies to: bit i is for release i of [`RELEASES`](super::RELEASES). 0 if the releases follow
-    /// from the key's definitions.
+    /// The releases that the table lists for a deprecation or a new default: bit i is for release i of
+    /// [`RELEASES`](super::RELEASES). The set is empty if the key's definitions already show when the change happened.
     pub releases: u64,
-    /// Keys separated by spaces. `=key` takes the same value, and `=` alone marks a new default that changes nothing.
-    pub(super) instead: &'static str,
+    pub(super) successor: KeySuccessor,
     /// The reason, as the second half of a sentence.
     pub why: &'static str,
 }
 
 impl KeyChange {
     /// Returns the keys that replace this key, or that Kafka falls back to.
-    // RENAME replacements
-    pub fn instead(&self) -> impl Iterator<Item = &'static str> {
-        self.instead.split_ascii_whitespace().map(|key| key.trim_start_matches('=')).filter(|k| !k.is_empty())
+    pub fn replacements(&self) -> impl Iterator<Item = &'static str> {
+        let keys = match &self.successor {
+            KeySuccessor::Keys(keys) => *keys,
+            KeySuccessor::NewName(key) => std::slice::from_ref(key),
+            KeySuccessor::EquivalentDefault => &[],
+        };
+        keys.iter().copied()
     }
 
     /// Returns the key's new name, if the replacement takes exactly the same value.
-    // RENAME new_name
-    pub fn renamed(&self) -> Option<&'static str> {
-        self.instead.strip_prefix('=').filter(|key| !key.is_empty())
+    pub fn new_name(&self) -> Option<&'static str> {
+        match self.successor {
+            KeySuccessor::NewName(key) => Some(key),
+            KeySuccessor::Keys(_) | KeySuccessor::EquivalentDefault => None,
+        }
     }
 
     /// Returns `true` for a new default that changes nothing.
-    // RENAME is_equivalent_default
-    pub fn is_same(&self) -> bool {
-        self.instead == "="
+    pub fn is_equivalent_default(&self) -> bool {
+        self.successor == KeySuccessor::EquivalentDefault
     }
+}
+
+/// What takes the place of a key or of its default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum KeySuccessor {
+    /// The keys, if any, that replace the key or that Kafka falls back to. They may take different values.
+    Keys(&'static [&'static str]),
+    /// A key that takes exactly the same value.
+    NewName(&'static str),
+    /// A new default that has the same effect as the old one.
+    EquivalentDefault,
 }
 
 /// What can happen to a key.
@@ -75,6 +90,8 @@ pub fn key_changes(scope: ConfigScope, key: &str) -> impl Iterator<Item = &'stat
 }
 
 /// Returns the bit mask of the releases in which a key is deprecated, according to the jars and [`key_changes`].
+///
+/// `in_kraft` says whether the node runs in KRaft mode, where more keys are deprecated.
 pub fn deprecated_in(scope: ConfigScope, key: &str, in_kraft: bool) -> u64 {
     let from_jars = defs(scope, key).iter().filter(|def| def.deprecated).map(|def| def.releases);
     let from_table = key_changes(scope, key).filter(|change| match change.kind {
@@ -90,7 +107,10 @@ pub fn deprecated_in(scope: ConfigScope, key: &str, in_kraft: bool) -> u64 {
 pub fn unchanged_in(key: &str) -> Option<u64> {
     let current = defs(ConfigScope::Server, key).iter().filter(|def| !def.deprecated);
     let releases = current.fold(0, |all, def| all | def.releases);
-    (releases != 0 && key_changes(ConfigScope::Server, key).next().is_none()).then_some(releases)
+    if releases == 0 || key_changes(ConfigScope::Server, key).next().is_some() {
+        return None;
+    }
+    Some(releases)
 }
 
 #[cfg(test)]
@@ -105,7 +125,7 @@ mod tests {
         assert_eq!(kinds("log.message.format.version"), [ChangeKind::Deprecated, ChangeKind::Gone]);
         assert_eq!(kinds("node.id"), []);
         assert_eq!(key_changes(ConfigScope::Topic, "zookeeper.connect").count(), 0);
-        let renamed = key_changes(ConfigScope::Server, "broker.id").find_map(KeyChange::renamed);
+        let renamed = key_changes(ConfigScope::Server, "broker.id").find_map(KeyChange::new_name);
         assert_eq!(renamed, Some("node.id"));
         let deprecated = |key, in_kraft| deprecated_in(ConfigScope::Server, key, in_kraft) != 0;
         assert!(deprecated("inter.broker.protocol.version", true));
@@ -118,7 +138,7 @@ mod tests {
         let newest = 1 << (RELEASES.len() - 1);
         for change in KEY_CHANGES {
             let known = known_in(change.scope, change.key);
-            for key in change.instead() {
+            for key in change.replacements() {
                 assert!(known_in(change.scope, key) != 0, "{}: {key}", change.key);
             }
             match change.kind {

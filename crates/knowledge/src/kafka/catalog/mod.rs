@@ -20,8 +20,9 @@ pub mod units;
 pub use descriptions::description;
 pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
 pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};
-pub use nearest::{NearestKey, nearest, nearest_of_mechanism, similar};
+pub use nearest::{NearestKey, nearest, nearest_of_mechanism, similar_keys};
 
+use key_changes::KeySuccessor;
 use nearest::PreparedKey;
 
 include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
@@ -225,12 +226,16 @@ pub fn keys(scope: ConfigScope) -> impl Iterator<Item = &'static str> {
     group_by_key(scope).filter_map(|group| group.first().map(|def| def.name.get()))
 }
 
+/// Returns the bit mask of the releases in which a server key can be changed without a restart.
+pub fn dynamic_in(key: &str) -> u64 {
+    DYNAMIC.iter().find(|(name, _)| name.get() == key).map_or(0, |(_, releases)| *releases)
+}
+
 /// Returns the server key that sets the default for a topic key, such as `log.retention.ms` for `retention.ms`.
 ///
 /// Sources: `TopicConfig`, `ServerTopicConfigSynonyms`.
-// RENAME server_key_for_topic_key
-pub fn broker_default(topic: &str) -> Option<&'static str> {
-    let server_key = match topic {
+pub fn server_key_for_topic_key(topic_key: &str) -> Option<&'static str> {
+    let server_key = match topic_key {
         "max.message.bytes" => "message.max.bytes",
         "segment.ms" => "log.roll.ms",
         "segment.jitter.ms" => "log.roll.jitter.ms",
@@ -247,8 +252,8 @@ pub fn broker_default(topic: &str) -> Option<&'static str> {
         | "compression.gzip.level"
         | "compression.lz4.level"
         | "compression.zstd.level"
-        | "unclean.leader.election.enable" => topic,
-        _ => &format!("log.{topic}"),
+        | "unclean.leader.election.enable" => topic_key,
+        _ => &format!("log.{topic_key}"),
     };
     defs(ConfigScope::Server, server_key).first().map(|def| def.name.get())
 }
@@ -264,21 +269,15 @@ pub struct KafkaClass {
 
 impl KafkaClass {
     /// Returns `true` if the class is of this kind, such as `principal-builder` or `assignor`. `oracle/kafka` defines the kinds.
-    // RENAME is_of_kind
-    pub fn is(&self, kind: &str) -> bool {
+    pub fn is_of_kind(&self, kind: &str) -> bool {
         self.kinds.get().split(',').any(|k| k == kind)
     }
 }
 
-/// Returns the bit mask of the releases in which a server key can be changed without a restart.
-pub fn dynamic_in(key: &str) -> u64 {
-    DYNAMIC.iter().find(|(name, _)| name.get() == key).map_or(0, |(_, releases)| *releases)
-}
-
 /// Returns Kafka's own class with this name. A name that is not found may still be a plugin's class.
 pub fn class(name: &str) -> Option<&'static KafkaClass> {
-    let at = CLASSES.binary_search_by(|class| class.name.get().cmp(name)).ok()?;
-    CLASSES.get(at)
+    let index = CLASSES.binary_search_by(|class| class.name.get().cmp(name)).ok()?;
+    CLASSES.get(index)
 }
 
 /// Returns the names of all classes in Kafka's own jars that a setting may name.
@@ -310,10 +309,10 @@ pub(crate) mod tests {
                 assert!(first != second || a.releases & b.releases == 0, "{first} twice in one release");
             }
             for name in keys(scope) {
-                let Some(at) = NAMES.iter().position(|entry| entry.name.get() == name) else {
+                let Some(index) = NAMES.iter().position(|entry| entry.name.get() == name) else {
                     panic!("no {name} in NAMES")
                 };
-                assert_eq!(NAMES[at].releases[scope as usize], known_in(scope, name), "{name}");
+                assert_eq!(NAMES[index].releases[scope as usize], known_in(scope, name), "{name}");
             }
         }
         assert!(NAMES.windows(2).all(|pair| pair[0].lower.get() < pair[1].lower.get()));

@@ -35,8 +35,7 @@ pub struct NearestKey {
     /// The first of the requested scopes that has the key.
     pub scope: ConfigScope,
     /// Whether the misspelt name only differs from the key in letter case.
-    // RENAME differs_only_in_case
-    pub only_case: bool,
+    pub differs_only_in_case: bool,
 }
 
 /// Longer names are not misspellings of a key and can be skipped.
@@ -58,10 +57,10 @@ pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<Near
         return None;
     }
     let lower = name.to_ascii_lowercase();
-    if let Ok(at) = NAMES.binary_search_by(|entry| entry.lower.get().cmp(&lower)) {
-        let entry = NAMES.get(at)?;
+    if let Ok(position) = NAMES.binary_search_by(|entry| entry.lower.get().cmp(&lower)) {
+        let entry = NAMES.get(position)?;
         if let Some(scope) = entry.scope_among(scopes, releases) {
-            return Some(NearestKey { key: entry.name.get(), scope, only_case: true });
+            return Some(NearestKey { key: entry.name.get(), scope, differs_only_in_case: true });
         }
     }
     // Images that do not use the prefix `KAFKA_CFG_` turn `KAFKA_CFG_NODE_ID` into `cfg.node.id`, which has its own finding.
@@ -70,15 +69,14 @@ pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<Near
     }
     let typed = units::with_canonical_unit(lower.replace(['_', '-'], "."));
     let bag = letter_bag(typed.as_bytes());
-    by_letters(scopes, &typed, bag, releases)
-        .or_else(|| by_words(scopes, &typed, bag, releases))
-        .filter(|near| !units::differ(&typed, near.key))
+    nearest_by_letters(scopes, &typed, bag, releases)
+        .or_else(|| nearest_by_words(scopes, &typed, bag, releases))
+        .filter(|near| !units::has_other_unit(&typed, near.key))
 }
 
-/// Returns up to `most` keys of any scope that look like `name`, most similar first: the key that [`nearest`] returns, then
+/// Returns up to `limit` keys of any scope that look like `name`, most similar first: the key that [`nearest`] returns, then
 /// keys that differ in a few letters, then keys that contain `name`.
-// RENAME similar_keys
-pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
+pub fn similar_keys(name: &str, limit: usize) -> Vec<&'static str> {
     if name.len() > LONGEST_NAME || !name.is_ascii() {
         return Vec::new();
     }
@@ -88,6 +86,7 @@ pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
     for entry in NAMES {
         let key = entry.name.get();
         let distance = spelling::distance(&lower, entry.lower.get());
+        // One edit is allowed, and one more for every five letters. Keys that only contain the name rank after all of those.
         let rank = if nearest_key == Some(key) {
             0
         } else if distance <= 1 + lower.len() / 5 {
@@ -100,7 +99,7 @@ pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
         ranked.push((rank, key));
     }
     ranked.order();
-    ranked.into_iter().map(|(_, key)| key).take(most).collect()
+    ranked.into_iter().map(|(_, key)| key).take(limit).collect()
 }
 
 /// Returns the key with a SASL mechanism in front, such as `plain.sasl.jaas.config`, that `key` is probably a misspelling of.
@@ -124,7 +123,7 @@ struct LetterDistance {
 
 /// Returns the key that is the fewest edits away from `typed`, such as `num.partitions` for `num.partition`. Of equally near
 /// keys, the first in alphabetical order wins.
-fn by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
+fn nearest_by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
     let max_edits = match typed.len() {
         0..8 => 1,
         8..=20 => 2,
@@ -155,7 +154,7 @@ fn by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> O
             continue;
         }
         if best.is_none_or(|(least, _)| distance < least) {
-            best = Some((distance, NearestKey { key: entry.name.get(), scope, only_case: false }));
+            best = Some((distance, NearestKey { key: entry.name.get(), scope, differs_only_in_case: false }));
         }
     }
     best.map(|(_, nearest)| nearest)
@@ -205,20 +204,23 @@ impl WordMistake {
         match self {
             WordMistake::Order => typed.len() >= 3 && is_permutation(typed, key),
             // If only two of three words are there, the missing one must be the first or the last, as in `quorum.voters`.
-            WordMistake::Missing => extra_word_position(typed, key)
-                .is_some_and(|at| typed.len() >= 3 || typed.len() == 2 && (at == 0 || at == 2)),
+            WordMistake::Missing => match extra_word_position(typed, key) {
+                Some(position) if typed.len() == 2 => position == 0 || position == 2,
+                Some(_) => typed.len() >= 3,
+                None => false,
+            },
             // An extra first word other than `kafka` marks another program's key, such as `producer.request.timeout.ms`.
             WordMistake::Additional => {
                 key.len() >= 3
                     && extra_word_position(key, typed)
-                        .is_some_and(|at| at > 0 || typed.first() == Some(&"kafka"))
+                        .is_some_and(|position| position > 0 || typed.first() == Some(&"kafka"))
             }
         }
     }
 }
 
 /// Returns the key that `typed` differs from by a [`WordMistake`], unless the same kind of mistake fits several keys.
-fn by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
+fn nearest_by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
     let mut buffer = [""; MAX_WORDS];
     let typed_words = split_words(typed, &mut buffer)?;
     let mut best: Option<(WordMistake, NearestKey)> = None;
@@ -234,7 +236,8 @@ fn by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Opt
 
         match best.map(|(least, _)| mistake.cmp(&least)) {
             None | Some(Ordering::Less) => {
-                best = Some((mistake, NearestKey { key: entry.name.get(), scope, only_case: false }));
+                best =
+                    Some((mistake, NearestKey { key: entry.name.get(), scope, differs_only_in_case: false }));
                 is_ambiguous = false;
             }
             Some(Ordering::Equal) => is_ambiguous = true,
@@ -268,8 +271,8 @@ fn extra_word_position(short: &[&str], long: &[&str]) -> Option<usize> {
     if long.len() != short.len() + 1 {
         return None;
     }
-    let at = short.iter().zip(long).take_while(|(a, b)| a == b).count();
-    (short.get(at..)? == long.get(at + 1..)?).then_some(at)
+    let position = short.iter().zip(long).take_while(|(a, b)| a == b).count();
+    (short.get(position..)? == long.get(position + 1..)?).then_some(position)
 }
 
 #[cfg(test)]
@@ -412,7 +415,11 @@ mod tests {
         let found = |scopes: &[ConfigScope], name: &str| nearest(scopes, name, all);
         assert_eq!(
             found(&[ConfigScope::Server], "Num.Partitions"),
-            Some(NearestKey { key: "num.partitions", scope: ConfigScope::Server, only_case: true })
+            Some(NearestKey {
+                key: "num.partitions",
+                scope: ConfigScope::Server,
+                differs_only_in_case: true
+            })
         );
         assert_eq!(
             found(&[ConfigScope::Server], "zookeeper.clientcnxnsocket").map(|n| n.key),
@@ -420,9 +427,16 @@ mod tests {
         );
         assert_eq!(
             found(&[ConfigScope::Producer, ConfigScope::Consumer], "bootstrap.server"),
-            Some(NearestKey { key: "bootstrap.servers", scope: ConfigScope::Producer, only_case: false })
+            Some(NearestKey {
+                key: "bootstrap.servers",
+                scope: ConfigScope::Producer,
+                differs_only_in_case: false
+            })
         );
-        assert_eq!(found(&[ConfigScope::Consumer], "Enable.Auto.Commit").map(|n| n.only_case), Some(true));
+        assert_eq!(
+            found(&[ConfigScope::Consumer], "Enable.Auto.Commit").map(|n| n.differs_only_in_case),
+            Some(true)
+        );
         for scope in ConfigScope::ALL {
             for name in keys(scope) {
                 assert_eq!(found(&[scope], name), None, "{name}");

@@ -46,8 +46,7 @@ pub(super) fn with_canonical_unit(key: String) -> String {
 }
 
 /// Returns `true` if `typed` ends in a unit that `key` does not have.
-// RENAME has_other_unit
-pub(super) fn differ(typed: &str, key: &str) -> bool {
+pub(super) fn has_other_unit(typed: &str, key: &str) -> bool {
     let Some((_, unit)) = split_unit(typed) else { return false };
     // A size without a unit, such as `batch.size`, is in bytes.
     if unit == "bytes" && split_unit(key).is_none() {
@@ -57,8 +56,7 @@ pub(super) fn differ(typed: &str, key: &str) -> bool {
 }
 
 /// Returns `true` if `typed` names the unit that `key` ends in and no conflicting unit, or if `key` does not end in a unit.
-// RENAME states_unit
-pub fn is_stated(typed: &str, key: &str) -> bool {
+pub fn states_unit(typed: &str, key: &str) -> bool {
     let Some((_, unit)) = split_unit(key) else { return true };
     let typed = typed.to_ascii_lowercase();
     let mut words = typed.split(['.', '_', '-']);
@@ -88,8 +86,7 @@ fn names_unit(word: &str, unit: &str) -> bool {
 
 /// Returns the server key of `releases` that only differs from `typed` in its unit, and that unit. If there are several, the
 /// largest unit wins: `log.retention.days` gives `log.retention.hours`.
-// RENAME key_with_other_unit
-pub fn convertible(typed: &str, releases: u64) -> Option<(String, &'static str)> {
+pub fn key_with_other_unit(typed: &str, releases: u64) -> Option<(String, &'static str)> {
     let (stem, typed_unit) = split_unit(typed)?;
     let units = [TIMES, SIZES]
         .into_iter()

@@ -19,13 +19,15 @@ pub struct JaasEntry {
 
 impl JaasEntry {
     /// Returns the missing option, `username` or `password`, that a PLAIN or SCRAM module needs to authenticate as a client.
-    // RENAME missing_option
-    pub fn lacks(&self) -> Option<&'static str> {
+    pub fn missing_option(&self) -> Option<&'static str> {
         let needs_credentials = matches!(
             self.module.strip_prefix("org.apache.kafka.common.security."),
             Some("plain.PlainLoginModule" | "scram.ScramLoginModule")
         );
-        ["username", "password"].into_iter().find(|option| needs_credentials && self.option(option).is_none())
+        if !needs_credentials {
+            return None;
+        }
+        ["username", "password"].into_iter().find(|option| self.option(option).is_none())
     }
 
     /// Returns the value of the option `key`. If the option is repeated, the last value applies.
@@ -117,8 +119,7 @@ pub fn place_of_option(text: &str, key: &str) -> Option<Range<usize>> {
 pub struct JaasSection {
     pub name: String,
     /// The byte offset of the name in the text.
-    // RENAME offset
-    pub at: usize,
+    pub offset: usize,
     /// The section's login modules.
     pub entries: Vec<JaasEntry>,
 }
@@ -126,8 +127,7 @@ pub struct JaasSection {
 /// Returns `true` if a hole or a placeholder may change the structure of `text`.
 ///
 /// Inside double quotes, a hole or a placeholder only changes a value. A `{{` template tag may change the structure anywhere.
-// RENAME has_unknown_structure
-pub fn is_open(text: &str) -> bool {
+pub fn has_unknown_structure(text: &str) -> bool {
     const PLACEHOLDER_STARTS: [char; 4] = [kraftlint_reading::text::HOLE, '$', '<', '%'];
     if text.contains("{{") {
         return true;
@@ -141,6 +141,7 @@ pub fn is_open(text: &str) -> bool {
 }
 
 /// Parses a JAAS file. Returns `None` if the JVM cannot read it.
+// RENAME parse_sections
 pub fn sections(text: &str) -> Option<Vec<JaasSection>> {
     let mut tokens = JaasTokenizer::new(text);
     let mut sections = Vec::new();
@@ -149,11 +150,11 @@ pub fn sections(text: &str) -> Option<Vec<JaasSection>> {
             JaasToken::End => return Some(sections),
             token => token.word()?,
         };
-        let at = tokens.last_range().end.checked_sub(name.len())?;
+        let offset = tokens.last_range().end.checked_sub(name.len())?;
         tokens.consume('{')?;
         let entries = parse_section_body(&mut tokens)?;
         tokens.consume(';')?;
-        sections.push(JaasSection { name, at, entries });
+        sections.push(JaasSection { name, offset, entries });
     }
 }
 
@@ -218,7 +219,7 @@ mod tests {
     fn reads_files() {
         let text = "// ours\nKafkaServer {\n  a.b.C required\n  username=\"u\"\n  user_u=\"p\";\n};\n\nKafkaClient { D optional; };\n";
         let sections = sections(text).unwrap();
-        let names: Vec<_> = sections.iter().map(|s| (s.name.as_str(), s.at)).collect();
+        let names: Vec<_> = sections.iter().map(|s| (s.name.as_str(), s.offset)).collect();
         assert_eq!(names, [("KafkaServer", 8), ("KafkaClient", 72)]);
         assert_eq!(sections[0].entries[0].option("user_u"), Some("p"));
         for fault in ["KafkaServer { C required; }", "KafkaServer { C required user=1; };", "a.b.C required;"]

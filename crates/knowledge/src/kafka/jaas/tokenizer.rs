@@ -32,28 +32,6 @@ pub(crate) struct JaasTokenizer<'t> {
     token_start: usize,
 }
 
-fn is_word_char(c: char) -> bool {
-    c.is_ascii_alphabetic() || matches!(c, '-' | '_' | '$') || c >= '\u{a0}'
-}
-
-fn is_number_char(c: char) -> bool {
-    c.is_ascii_digit() || matches!(c, '.' | '-')
-}
-
-/// Returns the character that `c` stands for after a backslash.
-fn unescape(c: char) -> char {
-    match c {
-        'a' => '\x07',
-        'b' => '\x08',
-        'f' => '\x0c',
-        'n' => '\n',
-        'r' => '\r',
-        't' => '\t',
-        'v' => '\x0b',
-        other => other,
-    }
-}
-
 impl JaasTokenizer<'_> {
     pub(crate) fn new(text: &str) -> JaasTokenizer<'_> {
         JaasTokenizer::starting_at(text, 0)
@@ -76,9 +54,9 @@ impl JaasTokenizer<'_> {
             let Some(c) = self.read() else { return JaasToken::End };
             match c {
                 '\0'..=' ' => {}
-                _ if is_number_char(c) => return self.number(c),
-                _ if is_word_char(c) => return JaasToken::Word(self.word(c)),
-                '"' | '\'' => return JaasToken::Word(self.quoted(c)),
+                _ if is_number_char(c) => return self.read_number(c),
+                _ if is_word_char(c) => return JaasToken::Word(self.read_word(c)),
+                '"' | '\'' => return JaasToken::Word(self.read_quoted(c)),
                 '/' => match self.read() {
                     Some('*') => {
                         if !self.skip_block_comment() {
@@ -130,7 +108,7 @@ impl JaasTokenizer<'_> {
     }
 
     /// Reads a number that starts with `first`. A minus without a digit or dot after it is a token of its own.
-    fn number(&mut self, first: char) -> JaasToken {
+    fn read_number(&mut self, first: char) -> JaasToken {
         let mut c = Some(first);
         if first == '-' {
             c = self.read();
@@ -152,7 +130,7 @@ impl JaasTokenizer<'_> {
         JaasToken::Number
     }
 
-    fn word(&mut self, first: char) -> String {
+    fn read_word(&mut self, first: char) -> String {
         let mut word = String::from(first);
         loop {
             match self.read() {
@@ -166,7 +144,7 @@ impl JaasTokenizer<'_> {
     }
 
     /// Reads and unescapes a string that ends at the next `quote`, or else at the end of the line.
-    fn quoted(&mut self, quote: char) -> String {
+    fn read_quoted(&mut self, quote: char) -> String {
         let mut text = String::new();
         while let Some(c) = self.read() {
             match c {
@@ -176,7 +154,7 @@ impl JaasTokenizer<'_> {
                     break;
                 }
                 '\\' => match self.read() {
-                    Some(first @ '0'..='7') => text.push(self.octal_escape(first)),
+                    Some(first @ '0'..='7') => text.push(self.read_octal_escape(first)),
                     Some(escaped) => text.push(unescape(escaped)),
                     None => break,
                 },
@@ -187,7 +165,7 @@ impl JaasTokenizer<'_> {
     }
 
     /// Reads the rest of an octal escape, such as `\7`, `\77` or `\377`, whose first digit is `first`.
-    fn octal_escape(&mut self, first: char) -> char {
+    fn read_octal_escape(&mut self, first: char) -> char {
         let mut value = first.to_digit(8).unwrap_or(0);
         let max_further_digits = if first <= '3' { 2 } else { 1 };
         for _ in 0..max_further_digits {
@@ -199,5 +177,27 @@ impl JaasTokenizer<'_> {
             value = value * 8 + digit;
         }
         char::from_u32(value).unwrap_or('?')
+    }
+}
+
+fn is_word_char(c: char) -> bool {
+    c.is_ascii_alphabetic() || matches!(c, '-' | '_' | '$') || c >= '\u{a0}'
+}
+
+fn is_number_char(c: char) -> bool {
+    c.is_ascii_digit() || matches!(c, '.' | '-')
+}
+
+/// Returns the character that `c` stands for after a backslash.
+fn unescape(c: char) -> char {
+    match c {
+        'a' => '\x07',
+        'b' => '\x08',
+        'f' => '\x0c',
+        'n' => '\n',
+        'r' => '\r',
+        't' => '\t',
+        'v' => '\x0b',
+        other => other,
     }
 }

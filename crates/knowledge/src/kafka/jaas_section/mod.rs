@@ -14,30 +14,31 @@ use std::ops::Range;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JaasMistake {
     /// The byte range in the text.
-    // RENAME range
-    pub at: Range<usize>,
+    pub range: Range<usize>,
     /// What is wrong, as a phrase that follows "in the section …,".
-    // RENAME problem
-    pub what: String,
+    pub problem: String,
     /// The name of the section.
     pub section: String,
 }
 
 /// Returns the first error of each section in `text`.
+// RENAME find_mistakes
 pub fn mistakes(text: &str) -> Vec<JaasMistake> {
-    let mut found = Vec::new();
+    let mut mistakes = Vec::new();
     for (brace, _) in text.match_indices('{') {
         let Some(section) = section_name(text, brace) else { continue };
-        let Err(JaasSyntaxError { at, what }) = parser::check_section(text, brace) else { continue };
-        if is_template_or_string(text, brace, &at)
-            || may_be_placeholder(text, &at)
+        let Err(JaasSyntaxError { range, problem }) = parser::check_section(text, brace) else {
+            continue;
+        };
+        if is_template_or_string(text, brace, &range)
+            || may_be_placeholder(text, &range)
             || is_in_block_comment(text, brace)
         {
             continue;
         }
-        found.push(JaasMistake { at, what, section: section.to_owned() });
+        mistakes.push(JaasMistake { range, problem, section: section.to_owned() });
     }
-    found
+    mistakes
 }
 
 /// Returns `true` if the section at `brace` is a template, or is inside a program's string literal, as in `u=\"x\"`.
@@ -52,28 +53,29 @@ fn is_template_or_string(text: &str, brace: usize, error: &Range<usize>) -> bool
 /// Returns `true` if a placeholder in the `error`, as in `a=$P`, or earlier on its line may be what causes the error.
 fn may_be_placeholder(text: &str, error: &Range<usize>) -> bool {
     let line_before_error = text.get(..error.start).unwrap_or("").rsplit('\n').next().unwrap_or("");
-    line_before_error.contains(['$', '<', '%']) || text.get(error.clone()).is_some_and(jaas::is_open)
+    line_before_error.contains(['$', '<', '%'])
+        || text.get(error.clone()).is_some_and(jaas::has_unknown_structure)
 }
 
-/// Returns `true` if the offset `at` is inside a `/* */` comment that starts a line. Elsewhere, `/*` may be in a path, as in `libs/*`.
-fn is_in_block_comment(text: &str, at: usize) -> bool {
-    let (before, after) = text.split_at_checked(at).unwrap_or_default();
+/// Returns `true` if `offset` is inside a `/* */` comment that starts a line. Elsewhere, `/*` may be in a path, as in `libs/*`.
+fn is_in_block_comment(text: &str, offset: usize) -> bool {
+    let (before, after) = text.split_at_checked(offset).unwrap_or_default();
     let since_last_comment = before.rsplit_once("*/").map_or(before, |(_, rest)| rest);
     since_last_comment.lines().any(|line| line.trim_start().starts_with("/*")) && after.contains("*/")
 }
 
 /// Returns the range of the login module, if `text` is a single section that lacks its opening line, such as `KafkaServer {`.
-// RENAME unnamed_section
-pub fn without_name(text: &str) -> Option<Range<usize>> {
+pub fn unnamed_section(text: &str) -> Option<Range<usize>> {
     let module = text
         .split_whitespace()
         .next()
-        .filter(|word| word.ends_with("LoginModule") && class::is_name(word))?;
+        .filter(|word| word.ends_with("LoginModule") && class::is_qualified_name(word))?;
     let start = text.len() - text.trim_start().len();
     (!text.contains('{') && text.trim_end().ends_with("};")).then_some(start..start + module.len())
 }
 
 /// Returns the range of the first `#` outside the sections of a JAAS file, where only Java-style comments are allowed.
+// RENAME find_hash_comment
 pub fn hash_comment(text: &str) -> Option<Range<usize>> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // A file that starts with `key=value` is not a JAAS file, although one of its values may contain a section.
@@ -121,7 +123,7 @@ fn starts_with_login_module(body: &str) -> bool {
     if !word.contains('.') || word.contains(['"', '\'', '$', '(', '\\']) {
         return false;
     }
-    word.contains("Login") || (word.contains(".security.") && class::meant(word).is_some())
+    word.contains("Login") || (word.contains(".security.") && class::intended_class(word).is_some())
 }
 
 /// Removes trailing white space and `/* */` comments. Returns `None` if a `*/` has no `/*` before it.
@@ -156,7 +158,7 @@ mod tests {
         let found = mistakes(text);
         found
             .first()
-            .map_or(String::new(), |m| format!("{}: {}", text.get(m.at.clone()).unwrap_or(""), m.what))
+            .map_or(String::new(), |m| format!("{}: {}", text.get(m.range.clone()).unwrap_or(""), m.problem))
     }
 
     #[test]

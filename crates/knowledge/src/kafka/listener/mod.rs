@@ -28,34 +28,25 @@ pub struct Listener<'t> {
 }
 
 impl<'t> Listener<'t> {
-    /// The port, if it is known and valid.
+    /// Returns the port, if it is known and valid.
     pub fn port(&self) -> Option<u16> {
         self.port
     }
 
-    /// The port as Kafka parses it, which may be out of range; `None` if it is unknown or does not fit a Java `int`.
-    // RENAME port_as_int
-    pub fn number(&self) -> Option<i32> {
+    /// Returns the port as Kafka parses it, which may be out of range; `None` if it is unknown or does not fit a Java `int`.
+    pub fn port_as_int(&self) -> Option<i32> {
         self.port_text.known()?.parse().ok()
     }
 
-    /// The host, if it is known.
+    /// Returns the host, if it is known.
     pub fn host(&self) -> Option<&'t str> {
         self.host.known()
     }
 }
 
-/// The parsed list of listeners, stored next to its text because many rules use it.
-#[derive(Debug)]
-pub struct ReadListeners {
-    listeners: Vec<ReadListener>,
-    faults: Vec<SliceBounds>,
-    incomplete: bool,
-}
-
 /// A [`Listener`] stored as offsets into the text.
 #[derive(Debug)]
-struct ReadListener {
+struct StoredListener {
     entry: SliceBounds,
     name: UpperCaseName,
     host: SliceBounds,
@@ -71,15 +62,15 @@ enum UpperCaseName {
 }
 
 impl UpperCaseName {
-    fn of(name: Slice<'_>) -> UpperCaseName {
-        match upper(name.as_str()) {
+    fn new(name: Slice<'_>) -> UpperCaseName {
+        match to_upper_case(name.as_str()) {
             Cow::Borrowed(_) => UpperCaseName::AsWritten(name.extent()),
             Cow::Owned(upper) => UpperCaseName::Converted(upper.into()),
         }
     }
 
     #[inline]
-    fn over<'t>(&'t self, text: &'t Text) -> &'t str {
+    fn view<'t>(&'t self, text: &'t Text) -> &'t str {
         match self {
             UpperCaseName::AsWritten(extent) => text.part(*extent).as_str(),
             UpperCaseName::Converted(name) => name,
@@ -87,27 +78,42 @@ impl UpperCaseName {
     }
 }
 
+/// The parsed list of listeners, stored next to its text because many rules use it.
+#[derive(Debug)]
+// RENAME ParsedListeners
+pub struct ReadListeners {
+    listeners: Vec<StoredListener>,
+    invalid_entries: Vec<SliceBounds>,
+    may_have_more: bool,
+}
+
 impl ReadListeners {
     /// Parses a list of listeners.
-    // RENAME parse
-    pub fn of(value: &Text) -> ReadListeners {
-        let mut out =
-            ReadListeners { listeners: Vec::with_capacity(2), faults: Vec::new(), incomplete: false };
-        for entry in list::filled(value.slice()) {
+    pub fn parse(value: &Text) -> ReadListeners {
+        let mut parsed = ReadListeners {
+            listeners: Vec::with_capacity(2),
+            invalid_entries: Vec::new(),
+            may_have_more: false,
+        };
+        for entry in list::non_empty_elements(value.slice()) {
             match parse_listener(entry) {
-                Some(listener) => out.listeners.push(listener),
-                None if entry.has_hole() => out.incomplete = true,
-                None => out.faults.push(entry.extent()),
+                Some(listener) => parsed.listeners.push(listener),
+                None if entry.has_hole() => parsed.may_have_more = true,
+                None => parsed.invalid_entries.push(entry.extent()),
             }
         }
-        out
+        parsed
     }
 
     /// Returns a view of the list. `text` must be the value that was parsed.
-    // RENAME view
-    pub fn over<'t>(&'t self, text: &'t Text) -> ListenerList<'t> {
-        let faults = Slices::new(text, &self.faults);
-        ListenerList { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
+    pub fn view<'t>(&'t self, text: &'t Text) -> ListenerList<'t> {
+        let invalid_entries = Slices::new(text, &self.invalid_entries);
+        ListenerList {
+            text: Some(text),
+            listeners: &self.listeners,
+            invalid_entries,
+            may_have_more: self.may_have_more,
+        }
     }
 }
 
@@ -115,24 +121,22 @@ impl ReadListeners {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ListenerList<'t> {
     text: Option<&'t Text>,
-    listeners: &'t [ReadListener],
+    listeners: &'t [StoredListener],
     /// Entries that no release can parse.
-    // RENAME invalid_entries
-    pub faults: Slices<'t>,
+    pub invalid_entries: Slices<'t>,
     /// True if an unknown part may contain more entries.
-    // RENAME may_have_more
-    pub incomplete: bool,
+    pub may_have_more: bool,
 }
 
 impl<'t> ListenerList<'t> {
-    /// The entries that can be parsed, in order.
+    /// Returns the entries that can be parsed, in order.
     pub fn iter(&self) -> impl Iterator<Item = Listener<'t>> + use<'t> {
         let text = self.text;
         self.listeners.iter().filter_map(move |l| {
             let text = text?;
             Some(Listener {
                 entry: text.part(l.entry),
-                name: l.name.over(text),
+                name: l.name.view(text),
                 host: text.part(l.host),
                 port_text: text.part(l.port_text),
                 port: l.port,
@@ -140,12 +144,12 @@ impl<'t> ListenerList<'t> {
         })
     }
 
-    /// True if no entry can be parsed.
+    /// Returns `true` if no entry can be parsed.
     pub fn is_empty(&self) -> bool {
         self.listeners.is_empty()
     }
 
-    /// The names, upper case, in order.
+    /// Returns the names, upper case, in order.
     pub fn names(&self) -> impl Iterator<Item = &'t str> + use<'t> {
         self.iter().map(|l| l.name)
     }
@@ -155,14 +159,14 @@ impl<'t> ListenerList<'t> {
         self.iter().find(|l| l.name == name)
     }
 
-    /// True if all names are known.
+    /// Returns `true` if all names are known.
     pub fn names_known(&self) -> bool {
-        !self.incomplete && self.names().all(|name| !name.has_hole())
+        !self.may_have_more && self.names().all(|name| !name.has_hole())
     }
 }
 
 /// Parses `NAME://host:port`. Returns `None` if the entry does not match Kafka's pattern.
-fn parse_listener(entry: Slice<'_>) -> Option<ReadListener> {
+fn parse_listener(entry: Slice<'_>) -> Option<StoredListener> {
     let text = entry.as_str();
     let name_end = text.as_bytes().windows(3).rposition(|bytes| bytes == b"://")?;
     let (host, port_text) = entry.range(name_end + 3..text.len()).rsplit_once(b':')?;
@@ -174,9 +178,9 @@ fn parse_listener(entry: Slice<'_>) -> Option<ReadListener> {
     if !host.as_str().chars().all(is_host_char) {
         return None;
     }
-    Some(ReadListener {
+    Some(StoredListener {
         entry: entry.extent(),
-        name: UpperCaseName::of(entry.range(0..name_end)),
+        name: UpperCaseName::new(entry.range(0..name_end)),
         host: host.extent(),
         port_text: port_text.extent(),
         port: port_text.known().and_then(|port| port.parse().ok()),
@@ -193,8 +197,7 @@ fn without_brackets(host: Slice<'_>) -> Slice<'_> {
 }
 
 /// Returns `name` in upper case, without allocating if it is already upper-case ASCII.
-// RENAME to_upper_case
-pub fn upper(name: &str) -> Cow<'_, str> {
+pub fn to_upper_case(name: &str) -> Cow<'_, str> {
     let is_upper = |b: u8| b.is_ascii() && !b.is_ascii_lowercase();
     if name.bytes().all(is_upper) { name.into() } else { name.to_uppercase().into() }
 }
@@ -215,10 +218,10 @@ mod tests {
     #[test]
     fn reads_listeners() {
         let t = text("plain://:9092, CONTROLLER://[::1]:9093,,X://a b:1,Y://h:1/,Z:9");
-        let read = ReadListeners::of(&t);
-        let l = read.over(&t);
+        let read = ReadListeners::parse(&t);
+        let l = read.view(&t);
         let got: Vec<_> = l.iter().map(|l| (l.name, l.host(), l.port())).collect();
         assert_eq!(got, [("PLAIN", Some(""), Some(9092)), ("CONTROLLER", Some("::1"), Some(9093))]);
-        assert_eq!(l.faults.len(), 3);
+        assert_eq!(l.invalid_entries.len(), 3);
     }
 }

@@ -15,61 +15,61 @@ pub struct ProtocolMapping<'t> {
     pub protocol: Slice<'t>,
 }
 
-/// A parsed protocol map, stored next to its text.
-#[derive(Debug)]
-pub struct ReadProtocolMap {
-    mappings: Vec<ReadMapping>,
-    faults: Vec<SliceBounds>,
-    incomplete: bool,
-}
-
 /// A [`ProtocolMapping`] stored as offsets into the text.
 #[derive(Debug)]
-struct ReadMapping {
+struct StoredMapping {
     entry: SliceBounds,
     name: UpperCaseName,
     protocol: SliceBounds,
 }
 
+/// A parsed protocol map, stored next to its text.
+#[derive(Debug)]
+// RENAME ParsedProtocolMap
+pub struct ReadProtocolMap {
+    mappings: Vec<StoredMapping>,
+    invalid_entries: Vec<SliceBounds>,
+    may_have_more: bool,
+}
+
 impl ReadProtocolMap {
     /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
     /// is not (`CoreUtils.parseCsvMap`).
-    // RENAME parse
-    pub fn of(value: &Text) -> ReadProtocolMap {
-        let mut out = ReadProtocolMap { mappings: Vec::new(), faults: Vec::new(), incomplete: false };
+    pub fn parse(value: &Text) -> ReadProtocolMap {
+        let mut parsed =
+            ReadProtocolMap { mappings: Vec::new(), invalid_entries: Vec::new(), may_have_more: false };
         let entries: Vec<_> = list::elements(value.slice()).collect();
         let last_non_empty = entries.iter().rposition(|entry| !entry.is_empty());
         for (index, entry) in entries.iter().enumerate() {
             if entry.is_empty() {
                 if last_non_empty.is_some_and(|last| index < last) {
-                    out.faults.push(entry.extent());
+                    parsed.invalid_entries.push(entry.extent());
                 }
                 continue;
             }
             // A hole after a complete protocol, as in `A:SSL${MORE}`, may add more entries.
             let (before_hole, _) = entry.as_str().split_once(HOLE).unwrap_or_default();
-            out.incomplete |= PROTOCOLS.iter().any(|protocol| before_hole.ends_with(protocol));
+            parsed.may_have_more |= PROTOCOLS.iter().any(|protocol| before_hole.ends_with(protocol));
             match entry.rsplit_once(b':') {
-                Some((name, protocol)) => out.mappings.push(ReadMapping {
+                Some((name, protocol)) => parsed.mappings.push(StoredMapping {
                     entry: entry.extent(),
-                    name: UpperCaseName::of(name.trim()),
+                    name: UpperCaseName::new(name.trim()),
                     protocol: protocol.trim().extent(),
                 }),
-                None if entry.has_hole() => out.incomplete = true,
-                None => out.faults.push(entry.extent()),
+                None if entry.has_hole() => parsed.may_have_more = true,
+                None => parsed.invalid_entries.push(entry.extent()),
             }
         }
-        out
+        parsed
     }
 
     /// Returns a view of the map. `text` must be the value that was parsed.
-    // RENAME view
-    pub fn over<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
+    pub fn view<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
         ProtocolMap {
             text,
             mappings: &self.mappings,
-            faults: Slices::new(text, &self.faults),
-            incomplete: self.incomplete,
+            invalid_entries: Slices::new(text, &self.invalid_entries),
+            may_have_more: self.may_have_more,
         }
     }
 }
@@ -78,22 +78,20 @@ impl ReadProtocolMap {
 #[derive(Debug, Clone, Copy)]
 pub struct ProtocolMap<'t> {
     text: &'t Text,
-    mappings: &'t [ReadMapping],
+    mappings: &'t [StoredMapping],
     /// The entries without a `:`, including empty ones that are not at the end.
-    // RENAME invalid_entries
-    pub faults: Slices<'t>,
+    pub invalid_entries: Slices<'t>,
     /// True if an unknown part may contain more entries.
-    // RENAME may_have_more
-    pub incomplete: bool,
+    pub may_have_more: bool,
 }
 
 impl<'t> ProtocolMap<'t> {
-    /// The entries that have a `:`, in order.
+    /// Returns the entries that have a `:`, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = ProtocolMapping<'t>> + use<'t> {
         let text = self.text;
         self.mappings.iter().map(move |m| ProtocolMapping {
             entry: text.part(m.entry),
-            name: m.name.over(text),
+            name: m.name.view(text),
             protocol: text.part(m.protocol),
         })
     }
@@ -117,10 +115,10 @@ mod tests {
     #[test]
     fn reads_the_protocol_map() {
         let t = text("A:PLAINTEXT, b : ssl ,C,");
-        let read = ReadProtocolMap::of(&t);
-        let m = read.over(&t);
+        let read = ReadProtocolMap::parse(&t);
+        let m = read.view(&t);
         assert_eq!(m.get("B").map(|m| m.protocol.as_str()), Some("ssl"));
-        assert_eq!(m.faults.len(), 1);
-        assert_eq!(ReadProtocolMap::of(&text(",A:SSL")).faults.len(), 1);
+        assert_eq!(m.invalid_entries.len(), 1);
+        assert_eq!(ReadProtocolMap::parse(&text(",A:SSL")).invalid_entries.len(), 1);
     }
 }

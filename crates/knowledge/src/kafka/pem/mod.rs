@@ -7,6 +7,7 @@ mod der;
 mod x509;
 
 use super::base64;
+use super::java::is_space;
 use crate::certificate::CertificateNames;
 use der::{BIT_STRING, INTEGER, OCTET_STRING, SEQUENCE, is_sequence_of};
 use kraftlint_reading::source::Span;
@@ -23,6 +24,7 @@ pub enum PemValidity {
 }
 
 /// Checks that `text` has one or more well-formed certificates.
+// RENAME check_certificates
 pub fn certificates(text: &str) -> PemValidity {
     let Some(entries) = entries(text, "CERTIFICATE") else {
         return PemValidity::Bad("has no base64 between BEGIN and END");
@@ -39,12 +41,14 @@ pub fn certificates(text: &str) -> PemValidity {
 }
 
 /// Returns the names in the first certificate of `text`. Each name gets `place` as its location.
+// RENAME certificate_names
 pub fn names(text: &str, place: Span) -> Option<CertificateNames> {
     let certificates = entries(text, "CERTIFICATE")?;
     x509::names(certificates.first()?, place)
 }
 
 /// Checks that `text` has exactly one PKCS #8 private key, which must be encrypted if and only if `has_password` is true.
+// RENAME check_private_key
 pub fn private_key(text: &str, has_password: bool) -> PemValidity {
     let Some(entries) = entries(text, "PRIVATE KEY") else {
         return PemValidity::Bad("has no base64 between BEGIN and END");
@@ -57,10 +61,10 @@ pub fn private_key(text: &str, has_password: bool) -> PemValidity {
         });
     };
     // PrivateKeyInfo ::= SEQUENCE { INTEGER, SEQUENCE, OCTET STRING }
-    let is_plain = is_sequence_of(der, &[INTEGER, SEQUENCE, OCTET_STRING]);
+    let is_unencrypted = is_sequence_of(der, &[INTEGER, SEQUENCE, OCTET_STRING]);
     // EncryptedPrivateKeyInfo ::= SEQUENCE { SEQUENCE, OCTET STRING }
     let is_encrypted = is_sequence_of(der, &[SEQUENCE, OCTET_STRING]);
-    match (is_plain, is_encrypted, has_password) {
+    match (is_unencrypted, is_encrypted, has_password) {
         (true, _, false) => PemValidity::Good,
         // The password may be wrong, or the JVM may not support the algorithm.
         (_, true, true) => PemValidity::Unknown,
@@ -77,7 +81,7 @@ pub fn private_key(text: &str, has_password: bool) -> PemValidity {
 fn entries(text: &str, name: &str) -> Option<Vec<Vec<u8>>> {
     let text = format!("{text}\n");
     let mut rest = text.as_str();
-    let mut found = Vec::new();
+    let mut decoded = Vec::new();
     while let Some((_, after_begin)) = rest.split_once("-BEGIN") {
         rest = after_begin;
         let Some(body) = after_label(rest, name) else { continue };
@@ -85,10 +89,10 @@ fn entries(text: &str, name: &str) -> Option<Vec<Vec<u8>>> {
         let (base64, after_base64) =
             body.split_at(body.find(|c| !is_base64_or_space(c)).unwrap_or(body.len()));
         let Some(after_entry) = after_end_marker(after_base64, name) else { continue };
-        found.push(decode(base64)?);
+        decoded.push(decode(base64)?);
         rest = after_entry;
     }
-    Some(found)
+    Some(decoded)
 }
 
 /// Skips the leading lines that have a colon, which are RFC 1421 headers such as `Proc-Type: 4,ENCRYPTED`.
@@ -124,11 +128,6 @@ fn after_label<'t>(text: &'t str, name: &str) -> Option<&'t str> {
 
 fn is_base64_or_space(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '/' | '+' | '=') || is_space(c)
-}
-
-/// Returns `true` for the characters that `\s` matches in Java.
-fn is_space(c: char) -> bool {
-    matches!(c, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r')
 }
 
 /// Decodes base64 that may contain spaces and line breaks.

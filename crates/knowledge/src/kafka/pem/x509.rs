@@ -41,7 +41,7 @@ pub(super) fn names(certificate: &[u8], place: Span) -> Option<CertificateNames>
         if let Some(attribute) = first_content(attribute_set.content)
             && let Some(common_name) = value_with_id(attribute, COMMON_NAME)
         {
-            names.common.extend(utf8_text(common_name, place));
+            names.common_name.extend(utf8_text(common_name, place));
         }
     }
     Some(names)

@@ -6,6 +6,11 @@ use crate::kafka::version::{KafkaRelease, VersionNumbers};
 use crate::script::{GivenOption, ToolOption};
 use kraftlint_reading::text::{Slice, Text};
 
+/// The first release whose tool can be configured to format unstable levels of `metadata.version`.
+const FIRST_WITH_UNSTABLE_METADATA: VersionNumbers = (3, 7, 0);
+/// The first release in which the setting for unstable levels is named after features in general.
+const FIRST_WITH_UNSTABLE_FEATURES: VersionNumbers = (3, 8, 0);
+
 /// A `kafka-storage format` command, as parsed by one release.
 pub(super) struct FormatCommand<'a> {
     given: &'a [GivenOption],
@@ -45,8 +50,8 @@ impl<'a> FormatCommand<'a> {
     /// Returns whether the configuration enables feature levels that are still in development, or `None` if that is unknown.
     pub(super) fn allows_unstable(&self, server: &StorageToolInput<'_>) -> Option<bool> {
         let key = match self.release.parts() {
-            v if v < (3, 7, 0) => return Some(false),
-            v if v < (3, 8, 0) => "unstable.metadata.versions.enable",
+            version if version < FIRST_WITH_UNSTABLE_METADATA => return Some(false),
+            version if version < FIRST_WITH_UNSTABLE_FEATURES => "unstable.metadata.versions.enable",
             _ => "unstable.feature.versions.enable",
         };
         match (server.setting)(key) {

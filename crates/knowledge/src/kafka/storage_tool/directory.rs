@@ -6,11 +6,21 @@
 use super::command::FormatCommand;
 use super::options::{CLUSTER_ID, FEATURE, IGNORE_FORMATTED, RELEASE_VERSION};
 use super::{FormatError, FormatErrorKind, StorageToolInput};
+use crate::kafka::version::VersionNumbers;
 use crate::kafka::{cluster_id, java};
 use kraftlint_reading::text::{Slice, Text};
 
 /// 3.7-IV2, the first level of `metadata.version` that supports several log directories (JBOD).
 const FIRST_JBOD_LEVEL: i16 = 17;
+
+/// The first release whose tool parses `meta.properties`. Earlier ones only check whether the file exists.
+const FIRST_PARSING_META: VersionNumbers = (3, 7, 0);
+/// The first release whose tool continues after an unreadable `meta.properties`, unless every directory has one.
+const FIRST_SKIPPING_UNREADABLE: VersionNumbers = (3, 8, 0);
+/// The first release that checks for JBOD support while formatting (KAFKA-16606).
+const FIRST_CHECKING_JBOD: VersionNumbers = (3, 7, 1);
+/// The first release that no longer checks for JBOD support while formatting.
+const END_OF_JBOD_CHECK: VersionNumbers = (3, 9, 0);
 
 const WRONG_OWNER_HELP: &str = "The directory was formatted for another node or cluster. Point the node at its own directory, or correct \
     the command. If the id on the disk is the wrong one, follow `kraftlint explain KL975`.";
@@ -22,18 +32,6 @@ pub struct LogDirectory<'n> {
     pub path: &'n str,
     /// The directory's `meta.properties`; `None` if kraftlint has not seen one.
     pub meta: Option<StoredMetaProperties<'n>>,
-}
-
-/// The properties in a `meta.properties` file, as written.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct StoredMetaProperties<'n> {
-    pub version: Option<&'n Text>,
-    pub cluster_id: Option<&'n Text>,
-    /// The id of the node in version 1 of the file.
-    pub node_id: Option<&'n Text>,
-    /// The id of the node in version 0 of the file.
-    pub broker_id: Option<&'n Text>,
-    pub directory_id: Option<&'n Text>,
 }
 
 impl LogDirectory<'_> {
@@ -71,7 +69,21 @@ struct StoredId<'n, N> {
     number: N,
 }
 
+/// The properties in a `meta.properties` file, as written.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct StoredMetaProperties<'n> {
+    pub version: Option<&'n Text>,
+    pub cluster_id: Option<&'n Text>,
+    /// The id of the node in version 1 of the file.
+    pub node_id: Option<&'n Text>,
+    /// The id of the node in version 0 of the file.
+    pub broker_id: Option<&'n Text>,
+    pub directory_id: Option<&'n Text>,
+}
+
 impl<'n> StoredMetaProperties<'n> {
+    /// Parses the file as 3.7 and later do.
+    ///
     /// # Errors
     /// The value that the tool cannot parse, or `None` if a required property is missing.
     fn parse(&self, directory: FormattedDirectory<'n>) -> Result<ParsedMetaProperties<'n>, Option<&'n Text>> {
@@ -94,9 +106,10 @@ impl<'n> StoredMetaProperties<'n> {
             return Err(None);
         }
         let directory_id = match self.directory_id {
-            Some(text) => {
-                Some(StoredId { text, number: cluster_id::uuid(text.as_str()).map_err(|_| Some(text))? })
-            }
+            Some(text) => Some(StoredId {
+                text,
+                number: cluster_id::parse_uuid(text.as_str()).map_err(|_| Some(text))?,
+            }),
             None => None,
         };
         Ok(ParsedMetaProperties { directory, cluster_id: self.cluster_id, node_id, directory_id })
@@ -108,30 +121,9 @@ impl<'n> StoredMetaProperties<'n> {
     }
 }
 
-/// Rejects a broker with several log directories if `metadata_level` does not support them.
-pub(super) fn check_jbod_support(
-    command: &FormatCommand<'_>,
-    server: &StorageToolInput<'_>,
-    metadata_level: Option<i16>,
-) -> Option<FormatError> {
-    // Only 3.7.1 to 3.8.1 check this while formatting (KAFKA-16606).
-    if !command.is_since((3, 7, 1)) || command.is_since((3, 9, 0)) {
-        return None;
-    }
-    if metadata_level? >= FIRST_JBOD_LEVEL || server.log_dirs <= 1 || !server.roles?.broker {
-        return None;
-    }
-    Some(FormatError::new(
-        FormatErrorKind::Value,
-        command.value(&RELEASE_VERSION).or_else(|| command.value(&FEATURE)),
-        "multiple log directories need release version 3.7 or above",
-        "Raise --release-version to 3.7, or give the broker one log directory.",
-    ))
-}
-
 /// Returns the errors about log directories that already have a `meta.properties`.
 pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) -> Vec<FormatError> {
-    if !command.is_since((3, 7, 0)) {
+    if !command.is_since(FIRST_PARSING_META) {
         let first = formatted_directories(&server.directories).next();
         return first.and_then(|(directory, _)| already_formatted(command, directory)).into_iter().collect();
     }
@@ -153,14 +145,34 @@ pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) 
         return errors;
     }
 
-    // 3.7 stops at a file that it cannot read; later releases only stop if every directory has such a file.
-    let stops_at_unreadable = !command.is_since((3, 8, 0)) || unreadable.len() == server.directories.len();
+    let stops_at_unreadable =
+        !command.is_since(FIRST_SKIPPING_UNREADABLE) || unreadable.len() == server.directories.len();
     if stops_at_unreadable && let Some(&(directory, property)) = unreadable.first() {
         let message = format!("the meta.properties of {} cannot be read", directory.path);
         let help = "Its version must be 0, or 1 with cluster.id and node.id. If it has a directory.id, that must be a base64 UUID.";
         return vec![directory.error(property, message, help)];
     }
     parsed.first().and_then(|meta| already_formatted(command, meta.directory)).into_iter().collect()
+}
+
+/// Rejects a broker with several log directories if `metadata_level` does not support them.
+pub(super) fn check_jbod_support(
+    command: &FormatCommand<'_>,
+    server: &StorageToolInput<'_>,
+    metadata_level: Option<i16>,
+) -> Option<FormatError> {
+    if !command.is_since(FIRST_CHECKING_JBOD) || command.is_since(END_OF_JBOD_CHECK) {
+        return None;
+    }
+    if metadata_level? >= FIRST_JBOD_LEVEL || server.log_dirs <= 1 || !server.roles?.broker {
+        return None;
+    }
+    Some(FormatError::new(
+        FormatErrorKind::Value,
+        command.value(&RELEASE_VERSION).or_else(|| command.value(&FEATURE)),
+        "multiple log directories need release version 3.7 or above",
+        "Raise --release-version to 3.7, or give the broker one log directory.",
+    ))
 }
 
 fn formatted_directories<'n>(
@@ -189,7 +201,7 @@ fn check_ids(
     node_id: Option<i32>,
 ) -> Vec<FormatError> {
     let mut errors = Vec::new();
-    let mut seen: Vec<(u128, &str)> = Vec::new();
+    let mut earlier_ids: Vec<(u128, &str)> = Vec::new();
     for meta in parsed {
         errors.extend(check_cluster_id(meta, cluster_id));
         errors.extend(check_node_id(meta, node_id));
@@ -201,13 +213,13 @@ fn check_ids(
             let help = "Remove directory.id; Kafka creates a new one when it next starts.";
             errors.push(meta.directory.error(Some(id.text), message, help));
         }
-        if let Some((_, other_path)) = seen.iter().find(|(number, _)| *number == id.number) {
+        if let Some((_, other_path)) = earlier_ids.iter().find(|(number, _)| *number == id.number) {
             let message = format!("the log directories {other_path} and {path} have the same directory.id");
             let help = "One directory is a copy of the other. Remove directory.id from the copy; Kafka creates a new one when it \
                         next starts.";
             errors.push(meta.directory.error(Some(id.text), message, help));
         }
-        seen.push((id.number, path));
+        earlier_ids.push((id.number, path));
     }
     errors
 }
@@ -237,16 +249,17 @@ fn check_node_id(meta: &ParsedMetaProperties<'_>, expected: Option<i32>) -> Opti
 
 /// Returns `true` for the first hundred directory ids, which `DirectoryId` reserves.
 fn is_reserved(id: u128) -> bool {
-    id < 100
+    const RESERVED_IDS: u128 = 100;
+    id < RESERVED_IDS
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::kafka::cluster_id::uuid;
+    use crate::kafka::cluster_id::parse_uuid;
 
     #[test]
     fn knows_reserved_ids() {
-        let is_reserved = |id| super::is_reserved(uuid(id).unwrap());
+        let is_reserved = |id| super::is_reserved(parse_uuid(id).unwrap());
         // 0, 99, 100 and an ordinary id.
         assert!(is_reserved("AAAAAAAAAAAAAAAAAAAAAA"));
         assert!(is_reserved("AAAAAAAAAAAAAAAAAAAAYw"));

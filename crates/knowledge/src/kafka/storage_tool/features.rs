@@ -6,8 +6,12 @@ use super::command::{FeatureArgument, FormatCommand};
 use super::levels::{self, UnavailableFeatureLevel};
 use super::options::{FEATURE, RELEASE_VERSION};
 use super::{FormatError, FormatErrorKind, StorageToolInput, quorum};
+use crate::kafka::version::VersionNumbers;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Slice;
+
+/// The first release that checks the names and levels of features. 3.8 only has `metadata.version`, but accepts any name.
+const FIRST_CHECKING_FEATURES: VersionNumbers = (3, 9, 0);
 
 const HELP: &str = "Write --feature NAME=LEVEL with a feature and a level that this release knows, or omit it: each \
                     feature then gets the level that matches the release version.";
@@ -19,6 +23,7 @@ struct RequestedFeatures<'a> {
     arguments: HashMap<&'a str, Slice<'a>>,
 }
 
+/// Returns the errors in the `--feature` arguments, or else the first error in the resulting levels.
 pub(super) fn check(
     command: &FormatCommand<'_>,
     server: &StorageToolInput<'_>,
@@ -43,7 +48,7 @@ pub(super) fn check(
             }
         }
     }
-    if command.is_since((3, 9, 0)) && errors.is_empty() && !has_unknown_argument {
+    if command.is_since(FIRST_CHECKING_FEATURES) && errors.is_empty() && !has_unknown_argument {
         errors.extend(check_levels(&requested, command, server, metadata_level));
     }
     errors
@@ -54,8 +59,9 @@ fn parse_argument<'a>(value: Slice<'a>, command: &FormatCommand<'_>) -> Result<(
     let FeatureArgument { name, level } =
         FeatureArgument::parse(value).ok_or("it must have the form name=level")?;
     let level = level.ok_or("its level is not a number")?;
-    // 3.8 only has the feature `metadata.version`, but accepts any name.
-    if command.is_since((3, 9, 0)) && name != levels::METADATA && !levels::has_feature(name, command.release)
+    if command.is_since(FIRST_CHECKING_FEATURES)
+        && name != levels::METADATA
+        && !levels::has_feature(name, command.release)
     {
         return Err("this release has no feature of that name");
     }

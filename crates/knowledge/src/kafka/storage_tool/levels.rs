@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::kafka::version::KafkaRelease;
+use crate::kafka::version::{KafkaRelease, VersionNumbers, VersionSet};
 use crate::spelling;
 
 include!(concat!(env!("OUT_DIR"), "/levels.rs"));
@@ -12,6 +12,9 @@ pub(super) const METADATA: &str = "metadata.version";
 
 /// The feature that distinguishes dynamic quorums from static ones.
 pub(super) const KRAFT: &str = "kraft.version";
+
+/// The first release in which allowing unstable levels changes the default `metadata.version`.
+const FIRST_WITH_UNSTABLE_DEFAULT: VersionNumbers = (3, 9, 0);
 
 /// One level of one feature.
 struct Level {
@@ -31,11 +34,11 @@ struct Level {
 
 impl Level {
     fn is_known(&self, release: KafkaRelease) -> bool {
-        (self.stable | self.unstable) >> release.index() & 1 == 1
+        VersionSet::from_bits(self.stable | self.unstable).intersects(release.into())
     }
 
     fn is_stable(&self, release: KafkaRelease) -> bool {
-        self.stable >> release.index() & 1 == 1
+        VersionSet::from_bits(self.stable).intersects(release.into())
     }
 }
 
@@ -98,8 +101,7 @@ pub(super) fn is_misspelt(name: &str) -> bool {
 
 /// Returns the default level of `metadata.version`, or `None` up to 3.2.
 pub(super) fn default_metadata_level(release: KafkaRelease, allows_unstable: bool) -> Option<i16> {
-    // Unstable levels only change the default since 3.9.
-    let includes_unstable = allows_unstable && release.parts() >= (3, 9, 0);
+    let includes_unstable = allows_unstable && release.parts() >= FIRST_WITH_UNSTABLE_DEFAULT;
     levels_of(METADATA, release).filter(|l| includes_unstable || l.is_stable(release)).map(|l| l.level).max()
 }
 
@@ -117,6 +119,8 @@ pub(super) struct UnavailableFeatureLevel {
 }
 
 /// Checks the requested levels together with the defaults of the other features, as the tool of `release` does.
+///
+/// `is_dynamic` says whether the quorum is dynamic, which determines the default of `kraft.version`.
 ///
 /// # Errors
 /// The first feature whose level is not available.

@@ -4,6 +4,7 @@ use super::command::{FeatureArgument, FormatCommand};
 use super::directory::LogDirectory;
 use super::options::{FEATURE, RELEASE_VERSION};
 use super::{FormatError, FormatErrorKind, StorageToolInput, StorageToolSetting, levels};
+use crate::kafka::version::VersionNumbers;
 use kraftlint_reading::text::Slice;
 
 const HELP: &str = "Write a release that this Kafka knows, such as 3.9 or 4.0, or omit the option: the newest level is \
@@ -11,6 +12,17 @@ const HELP: &str = "Write a release that this Kafka knows, such as 3.9 or 4.0, o
 
 /// 3.3-IV0, the first level that can be written to bootstrap records.
 const FIRST_BOOTSTRAP_LEVEL: i16 = 4;
+
+/// The first release that formats for a level of `metadata.version`.
+const FIRST_WITH_LEVELS: VersionNumbers = (3, 3, 0);
+/// The first release that rejects a level that is too low even if it has no directory to write.
+const FIRST_CHECKING_LEVEL_EARLY: VersionNumbers = (3, 5, 0);
+/// The first release whose tool reads `inter.broker.protocol.version` untrimmed, rather than through `KafkaConfig`.
+const FIRST_WITH_UNTRIMMED_PROTOCOL: VersionNumbers = (3, 7, 0);
+/// The first release that accepts `--release-version` together with `--feature`.
+const FIRST_COMBINING_OPTIONS: VersionNumbers = (3, 9, 0);
+/// The first release whose tool ignores `inter.broker.protocol.version`.
+const FIRST_IGNORING_PROTOCOL: VersionNumbers = (4, 0, 0);
 
 /// The three ways to choose the level, in order of precedence.
 struct LevelSources<'a, 'n> {
@@ -28,6 +40,17 @@ struct RequestedLevel<'a> {
     argument: Option<Slice<'a>>,
 }
 
+impl RequestedLevel<'_> {
+    /// Returns an error whose message names the source of the level, followed by `why`.
+    fn error(&self, why: &str) -> FormatError {
+        let (kind, source) = match self.argument {
+            Some(_) => (FormatErrorKind::Value, "the release version"),
+            None => (FormatErrorKind::Protocol, "inter.broker.protocol.version"),
+        };
+        FormatError::new(kind, self.argument, format!("{source} {why}"), HELP)
+    }
+}
+
 /// Returns the level of `metadata.version` that the command writes. Returns `None` if the level is unknown, and up to 3.2,
 /// which has no such levels.
 ///
@@ -37,7 +60,7 @@ pub(super) fn resolve(
     command: &FormatCommand<'_>,
     server: &StorageToolInput<'_>,
 ) -> Result<Option<i16>, Box<FormatError>> {
-    if !command.is_since((3, 3, 0)) {
+    if !command.is_since(FIRST_WITH_LEVELS) {
         return Ok(None);
     }
     let sources = LevelSources {
@@ -82,12 +105,11 @@ fn inter_broker_protocol<'n>(
     command: &FormatCommand<'_>,
     server: &StorageToolInput<'n>,
 ) -> StorageToolSetting<'n> {
-    if command.is_since((4, 0, 0)) {
+    if command.is_since(FIRST_IGNORING_PROTOCOL) {
         return StorageToolSetting::Unset;
     }
     match (server.setting)("inter.broker.protocol.version") {
-        // `KafkaConfig` trims the value; since 3.7, the tool uses the untrimmed value.
-        StorageToolSetting::Known(text) if !command.is_since((3, 7, 0)) => {
+        StorageToolSetting::Known(text) if !command.is_since(FIRST_WITH_UNTRIMMED_PROTOCOL) => {
             StorageToolSetting::Known(text.trim())
         }
         other => other,
@@ -96,7 +118,7 @@ fn inter_broker_protocol<'n>(
 
 /// Returns the error that the tool reports before it picks one of the sources, such as a conflict between them.
 fn check_sources(command: &FormatCommand<'_>, sources: &LevelSources<'_, '_>) -> Option<FormatError> {
-    if command.is_since((3, 9, 0)) {
+    if command.is_since(FIRST_COMBINING_OPTIONS) {
         let feature = sources.feature?;
         let is_also_set_by_name = sources.release_version.is_some()
             || matches!(sources.inter_broker_protocol, StorageToolSetting::Known(_));
@@ -140,8 +162,9 @@ fn validate(
 ) -> Result<Option<i16>, &'static str> {
     let exists = |level: &i16| levels::has_metadata_level(*level, command.release);
     let level = requested.level.filter(exists).ok_or("is not supported by kafka-storage of this release")?;
-    // 3.3 and 3.4 only notice that the level is too low when they write to a directory.
-    if level < FIRST_BOOTSTRAP_LEVEL && (command.is_since((3, 5, 0)) || writes_any_directory(server)) {
+    if level < FIRST_BOOTSTRAP_LEVEL
+        && (command.is_since(FIRST_CHECKING_LEVEL_EARLY) || writes_any_directory(server))
+    {
         return Err("is below 3.3, which kafka-storage of 3.3 and later cannot format");
     }
     if levels::is_stable_metadata_level(level, command.release) {
@@ -157,15 +180,4 @@ fn validate(
 /// Returns `true` if a log directory is not formatted yet, or if no directories are known.
 fn writes_any_directory(server: &StorageToolInput<'_>) -> bool {
     server.directories.is_empty() || server.directories.iter().any(LogDirectory::is_unformatted)
-}
-
-impl RequestedLevel<'_> {
-    /// Returns an error whose message names the source of the level, followed by `why`.
-    fn error(&self, why: &str) -> FormatError {
-        let (kind, what) = match self.argument {
-            Some(_) => (FormatErrorKind::Value, "the release version"),
-            None => (FormatErrorKind::Protocol, "inter.broker.protocol.version"),
-        };
-        FormatError::new(kind, self.argument, format!("{what} {why}"), HELP)
-    }
 }

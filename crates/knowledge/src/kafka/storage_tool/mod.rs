@@ -84,8 +84,7 @@ pub enum FormatErrorKind {
 pub struct FormatError {
     pub kind: FormatErrorKind,
     /// The rejected argument or `meta.properties` value; `None` if something is missing or the problem is elsewhere.
-    // RENAME rejected_text
-    pub at: Option<Text>,
+    pub rejected_text: Option<Text>,
     /// What is wrong, starting in lower case.
     pub message: String,
     /// What to do.
@@ -95,22 +94,21 @@ pub struct FormatError {
 impl FormatError {
     fn new(
         kind: FormatErrorKind,
-        at: Option<Slice<'_>>,
+        rejected_text: Option<Slice<'_>>,
         message: impl Into<String>,
         help: &'static str,
     ) -> FormatError {
-        FormatError { kind, at: at.map(Slice::to_text), message: message.into(), help }
+        FormatError { kind, rejected_text: rejected_text.map(Slice::to_text), message: message.into(), help }
     }
 
     fn is_same(&self, other: &FormatError) -> bool {
-        let span = |error: &FormatError| error.at.as_ref().map(Text::span);
+        let span = |error: &FormatError| error.rejected_text.as_ref().map(Text::span);
         self.kind == other.kind && self.message == other.message && span(self) == span(other)
     }
 }
 
 /// Returns the errors of `kafka-storage format` followed by `words`, each with the subset of `releases` that reports it.
-// RENAME format_errors
-pub fn faults(
+pub fn format_errors(
     words: &[ShellWord],
     server: &StorageToolInput<'_>,
     releases: VersionSet,

@@ -9,21 +9,22 @@ use crate::script::{ParsedArguments, ShellWord};
 use crate::version_number;
 use kraftlint_reading::text::Slice;
 
-/// Returns `true` if `fault` rejects a release version or a feature level that `release` may have introduced.
-pub fn may_be_new_value(fault: &FormatError, words: &[ShellWord], release: NewerRelease) -> bool {
+/// Returns `true` if `error` rejects a release version or a feature level that `release` may have introduced.
+pub fn may_be_new_value(error: &FormatError, words: &[ShellWord], release: NewerRelease) -> bool {
     let Ok(ParsedArguments::Given(given)) = newest_grammar().read(words) else { return false };
-    let Some(refused) = fault.at.as_ref().filter(|_| fault.kind == FormatErrorKind::Value) else {
+    if error.kind != FormatErrorKind::Value {
         return false;
-    };
-    let is_refused = |value: &Slice<'_>| value.as_str() == refused.as_str();
+    }
+    let Some(rejected) = &error.rejected_text else { return false };
+    let is_rejected = |value: &Slice<'_>| value.as_str() == rejected.as_str();
 
     let command = FormatCommand::new(&given, release.judged_as);
     let release_version = command.value(&RELEASE_VERSION);
-    if release_version.is_some_and(|value| is_refused(&value)) {
-        return is_new_series(refused.as_str(), release);
+    if release_version.is_some_and(|value| is_rejected(&value)) {
+        return is_new_series(rejected.as_str(), release);
     }
 
-    let feature = command.values(&FEATURE).find(is_refused).and_then(FeatureArgument::parse);
+    let feature = command.values(&FEATURE).find(is_rejected).and_then(FeatureArgument::parse);
     let Some(FeatureArgument { name, level: Some(level) }) = feature else {
         return false;
     };

@@ -4,9 +4,15 @@ use super::command::FormatCommand;
 use super::options::{INITIAL_CONTROLLERS, NO_INITIAL_CONTROLLERS, STANDALONE};
 use super::voters::initial_controllers;
 use super::{FormatError, FormatErrorKind, StorageToolInput};
-use crate::kafka::version::KafkaRelease;
+use crate::kafka::version::{KafkaRelease, VersionNumbers};
 use crate::script::GivenOption;
 
+/// The first release that supports dynamic quorums.
+const FIRST_WITH_DYNAMIC_QUORUM: VersionNumbers = (3, 9, 0);
+/// The first release in which `--no-initial-controllers` formats for a dynamic quorum.
+const FIRST_JOINING_AS_DYNAMIC: VersionNumbers = (3, 9, 1);
+
+/// Returns the errors in how the command sets up the quorum.
 pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) -> Vec<FormatError> {
     let mut errors = Vec::new();
     errors.extend(check_initial_controllers(command));
@@ -21,7 +27,7 @@ pub(super) fn is_dynamic(command: &FormatCommand<'_>, server: &StorageToolInput<
     if configuration_decides_quorum_kind(command.release) {
         return server.has_voters.map(|has_voters| !has_voters);
     }
-    let joins_later = command.has(&NO_INITIAL_CONTROLLERS) && command.is_since((3, 9, 1));
+    let joins_later = command.has(&NO_INITIAL_CONTROLLERS) && command.is_since(FIRST_JOINING_AS_DYNAMIC);
     Some(initial_voters_option(command).is_some() || joins_later)
 }
 
@@ -89,7 +95,10 @@ fn check_static_voters(command: &FormatCommand<'_>, server: &StorageToolInput<'_
 
 /// Rejects a controller that has neither static voters nor one of the options for a dynamic quorum.
 fn check_missing_voters(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) -> Option<FormatError> {
-    if !command.is_since((3, 9, 0)) || !server.roles?.controller || server.has_voters != Some(false) {
+    if !command.is_since(FIRST_WITH_DYNAMIC_QUORUM)
+        || !server.roles?.controller
+        || server.has_voters != Some(false)
+    {
         return None;
     }
     if initial_voters_option(command).is_some() || command.has(&NO_INITIAL_CONTROLLERS) {

@@ -7,7 +7,7 @@ use super::options::ADD_SCRAM;
 use super::{FormatError, FormatErrorKind};
 use crate::kafka::base64::{BASIC, decode};
 use crate::kafka::java;
-use crate::kafka::version::KafkaRelease;
+use crate::kafka::version::{KafkaRelease, VersionNumbers};
 use kraftlint_reading::hash::HashMap;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
@@ -15,6 +15,9 @@ const ITERATIONS: std::ops::RangeInclusive<i32> = 4096..=16384;
 
 /// 3.5-IV2, the first level of `metadata.version` that supports SCRAM users.
 const FIRST_SCRAM_LEVEL: i16 = 11;
+
+/// The first release that parses the arguments with `ScramParser`.
+const FIRST_WITH_SCRAM_PARSER: VersionNumbers = (3, 9, 0);
 
 const HELP: &str = "Write --add-scram 'SCRAM-SHA-256=[name=USER,password=…]', in quotes, without spaces.";
 
@@ -33,6 +36,7 @@ const EMPTY_PASSWORD: &str = "its password is empty";
 const UNKNOWN_KEY: &str =
     "it has an unknown key; allowed are name, password, salt, iterations and saltedpassword";
 
+/// Returns an error for each invalid `--add-scram`, or a single one if `metadata_level` does not support SCRAM.
 pub(super) fn check(command: &FormatCommand<'_>, metadata_level: Option<i16>) -> Vec<FormatError> {
     let mut errors = Vec::new();
     for value in command.values(&ADD_SCRAM) {
@@ -56,7 +60,11 @@ pub(super) fn check(command: &FormatCommand<'_>, metadata_level: Option<i16>) ->
 }
 
 fn check_argument(argument: &str, release: KafkaRelease) -> Result<(), &'static str> {
-    if release.parts() < (3, 9, 0) { check_before_3_9(argument) } else { check_since_3_9(argument) }
+    if release.parts() < FIRST_WITH_SCRAM_PARSER {
+        check_before_3_9(argument)
+    } else {
+        check_since_3_9(argument)
+    }
 }
 
 fn is_mechanism(name: &str) -> bool {
@@ -75,7 +83,7 @@ fn check_salted_password(text: &str) -> Result<(), &'static str> {
 /// Checks an argument as 3.5 to 3.8 do: whitespace ends the argument, any two characters can stand for the brackets, and
 /// `iterations` is only read together with a salt.
 fn check_before_3_9(argument: &str) -> Result<(), &'static str> {
-    let first_word = argument.split([' ', '\t', '\n', '\r', '\x0b', '\x0c']).next().unwrap_or("");
+    let first_word = argument.split(java::is_space).next().unwrap_or("");
     let (mechanism, rest) = first_word.split_once('=').unwrap_or((first_word, ""));
     if !is_mechanism(mechanism) {
         return Err(BAD_MECHANISM);

@@ -3,9 +3,17 @@
 use super::command::FormatCommand;
 use super::options::{CLUSTER_ID, CONFIG, newest_grammar};
 use super::{FormatError, FormatErrorKind};
-use crate::kafka::version::KafkaRelease;
+use crate::kafka::version::{KafkaRelease, VersionNumbers};
 use crate::script::{ShellWord, UsageError};
 use kraftlint_reading::text::Text;
+
+/// The first release that has `--release-version`.
+const FIRST_WITH_RELEASE_VERSION: VersionNumbers = (3, 3, 0);
+/// The first release whose tool exits successfully after printing its help.
+const FIRST_WITH_SUCCESSFUL_HELP: VersionNumbers = (3, 9, 0);
+
+/// The length of a UUID in base64, without padding.
+const UUID_LENGTH: usize = 22;
 
 const OPTIONS_HELP: &str = "Use only --cluster-id, --config, --ignore-formatted, --release-version (3.3 and \
     later), --add-scram (3.5 and later), --feature (3.8 and later), and one of --standalone, \
@@ -13,7 +21,7 @@ const OPTIONS_HELP: &str = "Use only --cluster-id, --config, --ignore-formatted,
 
 /// Returns the error for `--help`, if the tool of `release` fails after printing its help.
 pub(super) fn check_help(release: KafkaRelease) -> Option<FormatError> {
-    if release.parts() >= (3, 9, 0) {
+    if release.parts() >= FIRST_WITH_SUCCESSFUL_HELP {
         return None;
     }
     Some(FormatError::new(
@@ -62,7 +70,7 @@ pub(super) fn explain(
     let flag = text.split_once('=').map_or(text, |(flag, _)| flag);
     if error == UsageError::Unknown && is_known_to_newest_release(word) {
         let message = format!("kafka-storage of this release has no option `{flag}`");
-        let help = if release.parts() < (3, 3, 0) {
+        let help = if release.parts() < FIRST_WITH_RELEASE_VERSION {
             "Up to Kafka 3.2, the tool only takes --cluster-id, --config and --ignore-formatted."
         } else {
             OPTIONS_HELP
@@ -77,7 +85,7 @@ pub(super) fn explain(
 fn cluster_id_with_leading_dash(words: &[ShellWord], flag: &Text) -> Option<FormatError> {
     let mut following = words.iter().skip_while(|word| word.span != flag.span()).skip(1);
     let id = &following.next()?.text;
-    let is_cluster_id = id.as_str().len() == 22
+    let is_cluster_id = id.as_str().len() == UUID_LENGTH
         && id.as_str().bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'));
     if !is_cluster_id {
         return None;

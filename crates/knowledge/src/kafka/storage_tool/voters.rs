@@ -45,16 +45,11 @@ pub fn initial_controllers(
 
 fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
     let (id, rest) = entry.split_once(b'@').ok_or("it has no @ after the node id")?;
-    let id = match id.known() {
-        None => None,
-        Some(text) => {
-            let id: Option<i32> = text.parse().ok();
-            Some(id.filter(|id| *id >= 0).ok_or("there is no valid node id before the @")?)
-        }
-    };
+    let id = id.known().map(parse_node_id).transpose()?;
     if rest.is_empty() {
         return Err("it has no host");
     }
+
     let text = rest.as_str();
     // An IPv6 address, such as `[::1]`, contains colons.
     let host_end = if text.starts_with('[') {
@@ -70,13 +65,22 @@ fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> 
         .range(1..after_host.as_str().len())
         .split_once(b':')
         .ok_or("it has no directory id after the port")?;
-    if let Some(text) = port.known() {
-        let port: Option<i32> = text.parse().ok();
-        port.filter(|p| (0..=65535).contains(p)).ok_or("its port is not a number from 0 to 65535")?;
+
+    if let Some(text) = port.known()
+        && !text.parse::<i32>().is_ok_and(|port| u16::try_from(port).is_ok())
+    {
+        return Err("its port is not a number from 0 to 65535");
     }
     if let Some(text) = directory.known() {
         cluster_id::canonical(text).map_err(|_| "its directory id is not a base64 UUID of 16 bytes")?;
     }
     let address = rest.range(0..host_end).known().zip(port.known().and_then(|port| port.parse().ok()));
     Ok(InitialController { entry, id, address, directory })
+}
+
+fn parse_node_id(text: &str) -> Result<i32, &'static str> {
+    match text.parse() {
+        Ok(id) if id >= 0 => Ok(id),
+        _ => Err("there is no valid node id before the @"),
+    }
 }

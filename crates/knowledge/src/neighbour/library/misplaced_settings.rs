@@ -14,87 +14,9 @@ pub struct MisplacedClientSetting {
     excluding_markers: &'static [&'static str],
     key: &'static str,
     /// The help text, as a sentence.
-    // RENAME remedy
-    pub instead: &'static str,
+    pub remedy: &'static str,
     /// The client's error message.
-    // RENAME error_message
-    pub says: &'static str,
-}
-
-const LIBRDKAFKA_MARKERS: &[&str] =
-    &["confluent_kafka", "confluent-kafka", "node-rdkafka", "RdKafka", "Confluent.Kafka"];
-
-const fn unknown_to_librdkafka(key: &'static str, instead: &'static str) -> MisplacedClientSetting {
-    MisplacedClientSetting {
-        client: "librdkafka",
-        markers: LIBRDKAFKA_MARKERS,
-        excluding_markers: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient("],
-        key,
-        instead,
-        says: "No such configuration property",
-    }
-}
-
-/// kafka-python's name for `bootstrap.servers`.
-const KAFKA_PYTHON_SERVERS: &str = "bootstrap_servers";
-
-const NO_JAAS: &str = "Java JAAS configuration is not supported";
-
-/// Unless noted otherwise, the messages of librdkafka are from kcat 1.7.1 with librdkafka 2.0.2.
-static MISPLACED: [MisplacedClientSetting; 8] = [
-    unknown_to_librdkafka(
-        KAFKA_PYTHON_SERVERS,
-        "Write bootstrap.servers: in librdkafka, all names have dots.",
-    ),
-    MisplacedClientSetting {
-        says: NO_JAAS,
-        ..unknown_to_librdkafka("sasl.jaas.config", "Use sasl.username and sasl.password.")
-    },
-    MisplacedClientSetting {
-        says: "Java TrustStores are not supported",
-        ..unknown_to_librdkafka("ssl.truststore.location", "Use ssl.ca.location, with a file in PEM format.")
-    },
-    // Seen with librdkafka 2.16.0.
-    unknown_to_librdkafka("max.request.size", "Write message.max.bytes."),
-    // confluent-kafka 2.14.0 for Python rejects this key, and 2.15.0 accepts it.
-    MisplacedClientSetting {
-        client: "librdkafka before 2.15",
-        excluding_markers: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient(", "ShareConsumer"],
-        ..unknown_to_librdkafka(
-            "max.poll.records",
-            "Pass the number of messages to the call that reads them.",
-        )
-    },
-    MisplacedClientSetting {
-        client: "ClickHouse",
-        markers: &["<kafka>"],
-        excluding_markers: &[],
-        key: "sasl_jaas_config",
-        instead: "Remove it: sasl_username and sasl_password are enough.",
-        says: NO_JAAS,
-    },
-    MisplacedClientSetting {
-        client: "Spark",
-        markers: &["format(\"kafka\")", "format('kafka')"],
-        excluding_markers: &["kafka.bootstrap.servers", "confluent_kafka"],
-        key: "bootstrap.servers",
-        instead: "Write kafka.bootstrap.servers: Kafka client options need this prefix.",
-        says: "Option 'kafka.bootstrap.servers' must be specified",
-    },
-    MisplacedClientSetting {
-        client: "Flink SQL",
-        markers: &["'connector' = 'kafka'", "'connector'='kafka'"],
-        excluding_markers: &["properties.bootstrap.servers", "confluent_kafka"],
-        key: "bootstrap.servers",
-        instead: "Write properties.bootstrap.servers: Kafka client options need this prefix.",
-        says: "Unsupported options found for 'kafka'",
-    },
-];
-
-/// Returns the settings in `code` that its client does not know, each with the range of its key. `code` must have no comments.
-pub fn misplaced(code: &str) -> impl Iterator<Item = (&'static MisplacedClientSetting, Range<usize>)> + '_ {
-    let applicable = MISPLACED.iter().filter(move |setting| setting.applies_to(code));
-    applicable.filter_map(move |setting| Some((setting, setting.find_assignment(code)?)))
+    pub error_message: &'static str,
 }
 
 impl MisplacedClientSetting {
@@ -116,6 +38,83 @@ impl MisplacedClientSetting {
         }
         None
     }
+}
+
+const LIBRDKAFKA_MARKERS: &[&str] =
+    &["confluent_kafka", "confluent-kafka", "node-rdkafka", "RdKafka", "Confluent.Kafka"];
+
+const fn unknown_to_librdkafka(key: &'static str, remedy: &'static str) -> MisplacedClientSetting {
+    MisplacedClientSetting {
+        client: "librdkafka",
+        markers: LIBRDKAFKA_MARKERS,
+        excluding_markers: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient("],
+        key,
+        remedy,
+        error_message: "No such configuration property",
+    }
+}
+
+/// kafka-python's name for `bootstrap.servers`.
+const KAFKA_PYTHON_SERVERS: &str = "bootstrap_servers";
+
+const NO_JAAS: &str = "Java JAAS configuration is not supported";
+
+/// Unless noted otherwise, the messages of librdkafka are from kcat 1.7.1 with librdkafka 2.0.2.
+static MISPLACED: [MisplacedClientSetting; 8] = [
+    unknown_to_librdkafka(
+        KAFKA_PYTHON_SERVERS,
+        "Write bootstrap.servers: in librdkafka, all names have dots.",
+    ),
+    MisplacedClientSetting {
+        error_message: NO_JAAS,
+        ..unknown_to_librdkafka("sasl.jaas.config", "Use sasl.username and sasl.password.")
+    },
+    MisplacedClientSetting {
+        error_message: "Java TrustStores are not supported",
+        ..unknown_to_librdkafka("ssl.truststore.location", "Use ssl.ca.location, with a file in PEM format.")
+    },
+    // Seen with librdkafka 2.16.0.
+    unknown_to_librdkafka("max.request.size", "Write message.max.bytes."),
+    // confluent-kafka 2.14.0 for Python rejects this key, and 2.15.0 accepts it.
+    MisplacedClientSetting {
+        client: "librdkafka before 2.15",
+        excluding_markers: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient(", "ShareConsumer"],
+        ..unknown_to_librdkafka(
+            "max.poll.records",
+            "Pass the number of messages to the call that reads them.",
+        )
+    },
+    MisplacedClientSetting {
+        client: "ClickHouse",
+        markers: &["<kafka>"],
+        excluding_markers: &[],
+        key: "sasl_jaas_config",
+        remedy: "Remove it: sasl_username and sasl_password are enough.",
+        error_message: NO_JAAS,
+    },
+    MisplacedClientSetting {
+        client: "Spark",
+        markers: &["format(\"kafka\")", "format('kafka')"],
+        excluding_markers: &["kafka.bootstrap.servers", "confluent_kafka"],
+        key: "bootstrap.servers",
+        remedy: "Write kafka.bootstrap.servers: Kafka client options need this prefix.",
+        error_message: "Option 'kafka.bootstrap.servers' must be specified",
+    },
+    MisplacedClientSetting {
+        client: "Flink SQL",
+        markers: &["'connector' = 'kafka'", "'connector'='kafka'"],
+        excluding_markers: &["properties.bootstrap.servers", "confluent_kafka"],
+        key: "bootstrap.servers",
+        remedy: "Write properties.bootstrap.servers: Kafka client options need this prefix.",
+        error_message: "Unsupported options found for 'kafka'",
+    },
+];
+
+/// Returns the settings in `code` that its client does not know, each with the range of its key. `code` must have no comments.
+// RENAME find_misplaced_settings
+pub fn misplaced(code: &str) -> impl Iterator<Item = (&'static MisplacedClientSetting, Range<usize>)> + '_ {
+    let applicable = MISPLACED.iter().filter(move |setting| setting.applies_to(code));
+    applicable.filter_map(move |setting| Some((setting, setting.find_assignment(code)?)))
 }
 
 /// Returns `true` if the `key` at `start` is in quotes, or is an XML tag such as ClickHouse's `<sasl_jaas_config>`.

@@ -16,15 +16,16 @@ pub struct ClientLibrary {
     pub name: &'static str,
     declaration: Declaration,
     /// The first release that works with Kafka 4 (KIP-896); empty if that is unknown.
+    // RENAME first_release_for_kafka_4
     pub for_kafka_4: &'static [u32],
-    /// The first release whose consumer groups work with Kafka 4.0.0, if that is later than `for_kafka_4`. Kafka 4.0.1 supports
-    /// the old requests again (KAFKA-19444).
+    /// The first release whose consumer groups work with Kafka 4.0.0, if that is later than the one above; else empty.
+    /// Kafka 4.0.1 supports the old requests again (KAFKA-19444).
+    // RENAME first_release_for_groups_in_4_0_0
     pub for_groups_of_4_0_0: &'static [u32],
     /// Whether the library bundles the librdkafka release of the same number.
     pub is_librdkafka: bool,
     /// The error with which a client exits if Kafka is not up yet; empty if the library retries.
-    // RENAME startup_error
-    pub gives_up: &'static str,
+    pub startup_error: &'static str,
     pub scheme: SchemeHandling,
 }
 
@@ -37,112 +38,6 @@ struct Declaration {
     package: &'static str,
     /// The tokens between `package` and the release, apart from whitespace.
     separators: &'static [&'static str],
-}
-
-const fn declared(
-    file: &'static str,
-    package: &'static str,
-    separators: &'static [&'static str],
-) -> Declaration {
-    Declaration { file, package, separators }
-}
-
-const fn known(name: &'static str, declaration: Declaration, for_kafka_4: &'static [u32]) -> ClientLibrary {
-    ClientLibrary {
-        name,
-        declaration,
-        for_kafka_4,
-        for_groups_of_4_0_0: &[],
-        is_librdkafka: false,
-        gives_up: "",
-        scheme: SchemeHandling::Unknown,
-    }
-}
-
-const fn kafka_python(file: &'static str) -> ClientLibrary {
-    let defaults = known("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
-    ClientLibrary { gives_up: "NoBrokersAvailable", ..defaults }
-}
-
-const fn on_librdkafka(name: &'static str, declaration: Declaration) -> ClientLibrary {
-    ClientLibrary { is_librdkafka: true, ..known(name, declaration, &[1, 8, 2]) }
-}
-
-const fn aiokafka(file: &'static str) -> ClientLibrary {
-    let defaults = known("aiokafka", declared(file, "aiokafka", &["=="]), &[]);
-    ClientLibrary { gives_up: "KafkaConnectionError: Unable to bootstrap", ..defaults }
-}
-
-/// The name of Spring Boot in [`LIBRARIES`].
-pub const SPRING_BOOT: &str = "Spring Boot";
-
-const IN_POM: &[&str] = &["</artifactId>", "<version>"];
-
-/// The known libraries, with an entry for each way to declare one.
-pub static LIBRARIES: [ClientLibrary; 21] = [
-    known("kafka-python", declared("pyproject.toml", "kafka-python", &["=="]), &[2, 0, 2]),
-    // Spark 2.4 has the client of Kafka 2.0.
-    known("PySpark", declared("requirements.txt", "pyspark", &["=="]), &[3]),
-    kafka_python("requirements.txt"),
-    kafka_python(by_name::DOCKERFILE),
-    aiokafka("requirements.txt"),
-    aiokafka(by_name::DOCKERFILE),
-    on_librdkafka("confluent-kafka", declared("requirements.txt", "confluent-kafka", &["=="])),
-    // Up to 1.40, sarama commits offsets with a request that Kafka 4 no longer supports. The Shopify module has no later release.
-    ClientLibrary {
-        scheme: SchemeHandling::Invalid,
-        ..known("sarama", declared("go.mod", "github.com/Shopify/sarama", &["v"]), &[1, 41])
-    },
-    ClientLibrary {
-        scheme: SchemeHandling::Invalid,
-        ..known("sarama", declared("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
-    },
-    ClientLibrary {
-        for_groups_of_4_0_0: &[0, 4, 48],
-        scheme: SchemeHandling::Invalid,
-        ..known("kafka-go", declared("go.mod", "github.com/segmentio/kafka-go", &["v"]), &[])
-    },
-    on_librdkafka(
-        "confluent-kafka-go",
-        declared("go.mod", "github.com/confluentinc/confluent-kafka-go", &["v"]),
-    ),
-    on_librdkafka(
-        "confluent-kafka-go",
-        declared("go.mod", "github.com/confluentinc/confluent-kafka-go/v2", &["v"]),
-    ),
-    ClientLibrary {
-        scheme: SchemeHandling::Invalid,
-        ..known("kafkajs", declared("package.json", "\"kafkajs\"", &[":", "\""]), &[1, 15])
-    },
-    known("kafka-clients", declared("pom.xml", "<artifactId>kafka-clients", IN_POM), &[2, 1]),
-    known("kafka-clients", declared("build.gradle", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
-    known("kafka-clients", declared("build.gradle.kts", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
-    // Spring Boot 2.2 is the first with kafka-clients 2.3.
-    known(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-starter-parent", IN_POM), &[2, 2]),
-    known(SPRING_BOOT, declared("build.gradle", "'org.springframework.boot'", &["version", "'"]), &[2, 2]),
-    known(SPRING_BOOT, declared("build.gradle", "\"org.springframework.boot\"", &["version", "\""]), &[2, 2]),
-    known(
-        SPRING_BOOT,
-        declared("build.gradle.kts", "\"org.springframework.boot\"", &[")", "version", "\""]),
-        &[2, 2],
-    ),
-    known(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-dependencies", IN_POM), &[2, 2]),
-];
-
-/// Returns the libraries that a dependency file declares. `text` must have no comments.
-///
-/// Each library comes with the range of its release and `true` if the release is exact, or else with the range of its name and `false`.
-pub fn find<'t>(
-    file: &'t str,
-    text: &'t str,
-) -> impl Iterator<Item = (&'static ClientLibrary, Range<usize>, bool)> + 't {
-    LIBRARIES.iter().filter(move |library| library.declaration.file == file).filter_map(move |library| {
-        let package = library.declaration.find_package(text)?;
-        Some(match library.declaration.find_release(text, package.end) {
-            Some(release) => (library, release, true),
-            None => (library, package, false),
-        })
-    })
 }
 
 impl Declaration {
@@ -169,6 +64,121 @@ impl Declaration {
     }
 }
 
+const fn declared(
+    file: &'static str,
+    package: &'static str,
+    separators: &'static [&'static str],
+) -> Declaration {
+    Declaration { file, package, separators }
+}
+
+/// The first release for Kafka 4 of a library for which that is unknown.
+const UNKNOWN_RELEASE: &[u32] = &[];
+
+/// A library that works with Kafka 4 from the release `for_kafka_4` on.
+const fn library(name: &'static str, declaration: Declaration, for_kafka_4: &'static [u32]) -> ClientLibrary {
+    ClientLibrary {
+        name,
+        declaration,
+        for_kafka_4,
+        for_groups_of_4_0_0: &[],
+        is_librdkafka: false,
+        startup_error: "",
+        scheme: SchemeHandling::Unknown,
+    }
+}
+
+const fn kafka_python(file: &'static str) -> ClientLibrary {
+    let defaults = library("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
+    ClientLibrary { startup_error: "NoBrokersAvailable", ..defaults }
+}
+
+const fn on_librdkafka(name: &'static str, declaration: Declaration) -> ClientLibrary {
+    ClientLibrary { is_librdkafka: true, ..library(name, declaration, &[1, 8, 2]) }
+}
+
+const fn aiokafka(file: &'static str) -> ClientLibrary {
+    let defaults = library("aiokafka", declared(file, "aiokafka", &["=="]), UNKNOWN_RELEASE);
+    ClientLibrary { startup_error: "KafkaConnectionError: Unable to bootstrap", ..defaults }
+}
+
+/// The name of Spring Boot in [`LIBRARIES`].
+pub const SPRING_BOOT: &str = "Spring Boot";
+
+/// The tokens between an artifact and its release in `pom.xml`.
+const IN_POM: &[&str] = &["</artifactId>", "<version>"];
+
+/// The known libraries, with an entry for each way to declare one.
+pub static LIBRARIES: [ClientLibrary; 21] = [
+    library("kafka-python", declared("pyproject.toml", "kafka-python", &["=="]), &[2, 0, 2]),
+    // Spark 2.4 has the client of Kafka 2.0.
+    library("PySpark", declared("requirements.txt", "pyspark", &["=="]), &[3]),
+    kafka_python("requirements.txt"),
+    kafka_python(by_name::DOCKERFILE),
+    aiokafka("requirements.txt"),
+    aiokafka(by_name::DOCKERFILE),
+    on_librdkafka("confluent-kafka", declared("requirements.txt", "confluent-kafka", &["=="])),
+    // Up to 1.40, sarama commits offsets with a request that Kafka 4 no longer supports. The Shopify module has no later release.
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
+        ..library("sarama", declared("go.mod", "github.com/Shopify/sarama", &["v"]), &[1, 41])
+    },
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
+        ..library("sarama", declared("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
+    },
+    ClientLibrary {
+        for_groups_of_4_0_0: &[0, 4, 48],
+        scheme: SchemeHandling::Invalid,
+        ..library("kafka-go", declared("go.mod", "github.com/segmentio/kafka-go", &["v"]), UNKNOWN_RELEASE)
+    },
+    on_librdkafka(
+        "confluent-kafka-go",
+        declared("go.mod", "github.com/confluentinc/confluent-kafka-go", &["v"]),
+    ),
+    on_librdkafka(
+        "confluent-kafka-go",
+        declared("go.mod", "github.com/confluentinc/confluent-kafka-go/v2", &["v"]),
+    ),
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
+        ..library("kafkajs", declared("package.json", "\"kafkajs\"", &[":", "\""]), &[1, 15])
+    },
+    library("kafka-clients", declared("pom.xml", "<artifactId>kafka-clients", IN_POM), &[2, 1]),
+    library("kafka-clients", declared("build.gradle", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
+    library("kafka-clients", declared("build.gradle.kts", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
+    // Spring Boot 2.2 is the first with kafka-clients 2.3.
+    library(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-starter-parent", IN_POM), &[2, 2]),
+    library(SPRING_BOOT, declared("build.gradle", "'org.springframework.boot'", &["version", "'"]), &[2, 2]),
+    library(
+        SPRING_BOOT,
+        declared("build.gradle", "\"org.springframework.boot\"", &["version", "\""]),
+        &[2, 2],
+    ),
+    library(
+        SPRING_BOOT,
+        declared("build.gradle.kts", "\"org.springframework.boot\"", &[")", "version", "\""]),
+        &[2, 2],
+    ),
+    library(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-dependencies", IN_POM), &[2, 2]),
+];
+
+/// Returns the libraries that a dependency file declares. `text` must have no comments.
+///
+/// Each library comes with the range of its release and `true` if the release is exact, or else with the range of its name and `false`.
+pub fn find<'t>(
+    file: &'t str,
+    text: &'t str,
+) -> impl Iterator<Item = (&'static ClientLibrary, Range<usize>, bool)> + 't {
+    LIBRARIES.iter().filter(move |library| library.declaration.file == file).filter_map(move |library| {
+        let package = library.declaration.find_package(text)?;
+        Some(match library.declaration.find_release(text, package.end) {
+            Some(release) => (library, release, true),
+            None => (library, package, false),
+        })
+    })
+}
+
 /// Skips the extras that follow the name of a Python package, such as `[avro]` in `confluent-kafka[avro]`.
 fn skip_extras(text: &str) -> &str {
     if text.starts_with('[')
@@ -181,8 +191,7 @@ fn skip_extras(text: &str) -> &str {
 }
 
 /// Returns `true` unless the offset `start` is on a line that begins with a comment marker.
-// RENAME is_outside_comment
-pub fn is_line(text: &str, start: usize) -> bool {
+pub fn is_outside_comment(text: &str, start: usize) -> bool {
     let before = text.get(..start).unwrap_or("").rsplit('\n').next().unwrap_or("").trim_start();
     !starts_with_any(before, &["#", "//", "/*", "*"])
 }

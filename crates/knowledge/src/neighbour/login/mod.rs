@@ -3,6 +3,7 @@
 mod own_keys;
 
 pub use own_keys::OwnLoginKeys;
+pub(super) use own_keys::{NO_DEFAULT, NO_SWITCH};
 
 use crate::kafka::jaas;
 use crate::kafka::setting::{KafkaSettings, Setting};
@@ -10,7 +11,7 @@ use std::borrow::Cow;
 
 /// The keys that configure authentication and TLS for a connection.
 ///
-/// All keys are relative to the [`base`](super::base) of [`ProgramConnection::servers`](super::ProgramConnection::servers).
+/// All keys are relative to the [`matched_prefix`](super::matched_prefix) of the key with the bootstrap servers.
 #[derive(Debug)]
 pub enum LoginKeys {
     /// Kafka's standard keys, below each of these prefixes. A later prefix overrides an earlier one. See also [`TOP`].
@@ -18,10 +19,12 @@ pub enum LoginKeys {
     /// The program's own keys.
     Own(OwnLoginKeys),
     /// Keys that kraftlint does not interpret. The credentials are unknown if a key with one of these prefixes is set, or else absent.
+    // RENAME Opaque
     Elsewhere(&'static [&'static str]),
 }
 
 /// A prefix in [`LoginKeys::Kafka`] that stands for the top-level keys, which apply to all connections.
+// RENAME TOP_LEVEL
 pub const TOP: &str = "(top)";
 
 /// The protocol, mechanism, user or password of a connection.
@@ -32,6 +35,7 @@ pub enum LoginPart<V> {
     /// Nothing is set, so the program's default applies.
     Default(&'static str),
     /// The part does not apply. For example, there is no user without SASL.
+    // RENAME NotApplicable
     Nothing,
     Unknown,
 }
@@ -79,7 +83,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
     /// Returns the configured or default value, if it is known.
     pub fn known(&self) -> Option<&str> {
         match self {
-            LoginPart::Set(by) => Some(&by.value),
+            LoginPart::Set(decided) => Some(&decided.value),
             LoginPart::Default(value) => Some(value),
             LoginPart::Nothing | LoginPart::Unknown => None,
         }
@@ -87,7 +91,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
 
     /// Returns the setting that decides the value.
     pub fn setting(&self) -> Option<&'s Setting> {
-        if let LoginPart::Set(by) = self { Some(by.setting) } else { None }
+        if let LoginPart::Set(decided) = self { Some(decided.setting) } else { None }
     }
 
     fn decided(value: impl Into<Cow<'s, str>>, setting: &'s Setting) -> Self {
@@ -119,7 +123,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
         LoginPart::Unknown
     }
 
-    /// Discards what only follows from the absence of a setting.
+    /// Turns anything but a configured value into `Unknown`.
     fn set_or_unknown(self) -> Self {
         if matches!(self, LoginPart::Set(_)) { self } else { LoginPart::Unknown }
     }
@@ -201,8 +205,7 @@ fn kafka_client_credentials<'s>(
 }
 
 /// Returns the setting of `key`, unless its value is blank.
-// RENAME non_blank_setting
-pub fn filled<'s>(settings: &'s KafkaSettings, key: &str) -> Option<&'s Setting> {
+pub fn non_blank_setting<'s>(settings: &'s KafkaSettings, key: &str) -> Option<&'s Setting> {
     settings.get(key).filter(|setting| !is_blank(setting))
 }
 
@@ -211,8 +214,7 @@ fn is_blank(setting: &Setting) -> bool {
 }
 
 /// Returns `true` if `value` turns a boolean setting on.
-// RENAME is_true
-pub fn is_on(value: &str) -> bool {
+pub fn is_true(value: &str) -> bool {
     matches!(value.trim().to_ascii_lowercase().as_str(), "true" | "1" | "t" | "yes" | "on")
 }
 
@@ -232,10 +234,10 @@ mod tests {
             let (name, value) = (text(key), text(value));
             settings.set(Setting {
                 name,
-                mapped: None,
+                mapped_key: None,
                 value,
                 origin: SettingOrigin::File,
-                overrides: Vec::new(),
+                overridden: Vec::new(),
             });
         }
         let found = login.credentials(base, &settings, true);

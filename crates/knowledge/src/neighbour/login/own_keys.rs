@@ -1,8 +1,8 @@
 //! The credentials of a program that has its own keys for SASL and TLS, such as `kafka.sasl.enabled` in Redpanda Console.
 
-use super::{ConnectionCredentials, DecidedBy, LoginPart, filled, is_blank, is_on};
+use super::{ConnectionCredentials, DecidedBy, LoginPart, is_blank, is_true, non_blank_setting};
 use crate::kafka::setting::{KafkaSettings, Setting};
-use crate::neighbour::key_pattern::fits;
+use crate::neighbour::key_pattern::matches;
 use std::borrow::Cow;
 
 /// The end of a key that turns TLS off if it is true.
@@ -11,55 +11,40 @@ const INSECURE: &str = ".insecure";
 /// The prefix of the settings that Vector passes to librdkafka unchanged.
 const LIBRDKAFKA_OPTIONS: &str = "librdkafka_options.";
 
+/// The switch of a program that has no key to enable SASL or TLS.
+pub(crate) const NO_SWITCH: &str = "";
+
+/// The default mechanism of a program that has none.
+pub(crate) const NO_DEFAULT: &str = "";
+
 /// A program's own keys for SASL and TLS.
 #[derive(Debug)]
 pub struct OwnLoginKeys {
-    /// The boolean key that enables SASL; empty if a user or a mechanism is enough.
-    // RENAME sasl_switch
-    pub switch: &'static str,
+    /// The boolean key that enables SASL, or `NO_SWITCH` if a user or a mechanism is enough.
+    pub sasl_switch: &'static str,
     pub user: &'static str,
     pub password: &'static str,
-    /// The key of the SASL mechanism, and its default, which is empty if there is none.
+    /// The key of the SASL mechanism, and its default or `NO_DEFAULT`.
     pub mechanism: (&'static str, &'static str),
-    /// The boolean key that enables TLS; empty if one of `tls` is enough.
+    /// The boolean key that enables TLS, or `NO_SWITCH` if one of `tls` is enough.
     pub tls_switch: &'static str,
     /// The keys for TLS. One that ends with a dot is a prefix. `….enabled: false` and `….insecure: true` turn TLS off.
     pub tls: &'static [&'static str],
 }
 
-/// Whether a connection uses a feature, which is SASL or TLS.
-enum FeatureState<'s> {
-    /// The feature is on because of this setting.
-    On(&'s Setting),
-    Off,
-    Unknown,
-}
-
-impl<'s> FeatureState<'s> {
-    /// Reads the boolean setting `switch`. If the program has none (`switch` is empty), the setting `implied_by` turns the feature on.
-    fn of(switch: &str, implied_by: Option<&'s Setting>, base: &str, settings: &'s KafkaSettings) -> Self {
-        if switch.is_empty() {
-            return implied_by.map_or(Self::Off, Self::On);
-        }
-        let Some(setting) = filled_below(base, switch, settings) else { return Self::Off };
-        match setting.value.known() {
-            Some(value) if is_on(value) => Self::On(setting),
-            Some(_) => Self::Off,
-            None => Self::Unknown,
-        }
-    }
-}
-
 impl OwnLoginKeys {
-    /// Returns the settings for the user, password and mechanism that are not blank. They have no effect while `switch` is off.
+    /// Returns the settings for the user, password and mechanism that are not blank. They have no effect while `sasl_switch` is off.
+    // RENAME login_settings
     pub fn set_for_login<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
-        let keys = [self.user, self.password, self.mechanism.0];
-        keys.iter().filter_map(|key| filled_below(base, key, settings)).collect()
+        let (mechanism_key, _) = self.mechanism;
+        let keys = [self.user, self.password, mechanism_key];
+        keys.iter().filter_map(|key| non_blank_below(base, key, settings)).collect()
     }
 
     /// Returns the settings that ask for TLS, or none if another setting turns TLS off.
+    // RENAME settings_that_request_tls
     pub fn set_for_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
-        if self.without_tls(base, settings).is_some() {
+        if self.setting_that_disables_tls(base, settings).is_some() {
             return Vec::new();
         }
         let is_off = |setting: &Setting| is_false(setting) && !setting.key().ends_with(INSECURE);
@@ -67,12 +52,15 @@ impl OwnLoginKeys {
     }
 
     /// Returns the setting that turns TLS off, whatever the other TLS settings are.
-    // RENAME setting_that_disables_tls
-    pub fn without_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+    pub fn setting_that_disables_tls<'s>(
+        &self,
+        base: &str,
+        settings: &'s KafkaSettings,
+    ) -> Option<&'s Setting> {
         let has_ca = || self.tls_settings(base, settings).any(|setting| setting.key().contains(".ca_"));
         self.tls_settings(base, settings).find(|setting| {
             let is_disabled = setting.key().ends_with(".enabled") && is_false(setting);
-            let is_insecure = setting.key().ends_with(INSECURE) && setting.value.known().is_some_and(is_on);
+            let is_insecure = setting.key().ends_with(INSECURE) && setting.value.known().is_some_and(is_true);
             // With a CA certificate, OpenTelemetry's `configtls` uses TLS despite `insecure: true`.
             is_disabled || (is_insecure && !has_ca())
         })
@@ -82,16 +70,17 @@ impl OwnLoginKeys {
     fn tls_settings<'s>(&self, base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s Setting> {
         settings.iter().filter(move |setting| {
             let key = setting.key().strip_prefix(base);
-            key.is_some_and(|key| self.tls.iter().any(|pattern| fits(key, pattern))) && !is_blank(setting)
+            key.is_some_and(|key| self.tls.iter().any(|pattern| matches(key, pattern))) && !is_blank(setting)
         })
     }
 
     /// Returns the setting that enables SASL in a program without a switch: the user, or a mechanism that needs no user.
     fn setting_that_implies_sasl<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
-        if let Some(user) = filled_below(base, self.user, settings) {
+        if let Some(user) = non_blank_below(base, self.user, settings) {
             return Some(user);
         }
-        let mechanism = filled_below(base, self.mechanism.0, settings)?;
+        let (mechanism_key, _) = self.mechanism;
+        let mechanism = non_blank_below(base, mechanism_key, settings)?;
         let name = mechanism.value.as_str().to_ascii_uppercase();
         let needs_user = name.starts_with("PLAIN") || name.starts_with("SCRAM");
         (!needs_user).then_some(mechanism)
@@ -102,13 +91,13 @@ impl OwnLoginKeys {
         base: &str,
         settings: &'s KafkaSettings,
     ) -> ConnectionCredentials<'s> {
-        if keys_below(base, settings).any(bypasses_usual_keys) {
+        if keys_below(base, settings).any(is_unsupported_auth_key) {
             return ConnectionCredentials::UNKNOWN;
         }
 
         let implies_sasl = self.setting_that_implies_sasl(base, settings);
         let implies_tls = self.set_for_tls(base, settings).first().copied();
-        let sasl = FeatureState::of(self.switch, implies_sasl, base, settings);
+        let sasl = FeatureState::of(self.sasl_switch, implies_sasl, base, settings);
         let tls = FeatureState::of(self.tls_switch, implies_tls, base, settings);
         let protocol = match (sasl, tls) {
             (FeatureState::Unknown, _) | (_, FeatureState::Unknown) => return ConnectionCredentials::UNKNOWN,
@@ -118,12 +107,13 @@ impl OwnLoginKeys {
                 return ConnectionCredentials { protocol, ..ConnectionCredentials::NONE };
             }
             (FeatureState::On(_), FeatureState::On(tls)) => LoginPart::decided("SASL_SSL", tls),
-            (FeatureState::On(sasl), FeatureState::Off) => {
-                LoginPart::decided("SASL_PLAINTEXT", self.without_tls(base, settings).unwrap_or(sasl))
-            }
+            (FeatureState::On(sasl), FeatureState::Off) => LoginPart::decided(
+                "SASL_PLAINTEXT",
+                self.setting_that_disables_tls(base, settings).unwrap_or(sasl),
+            ),
         };
 
-        let get = |key: &str| filled_below(base, key, settings);
+        let get = |key: &str| non_blank_below(base, key, settings);
         ConnectionCredentials {
             protocol,
             mechanism: self.sasl_mechanism(base, settings),
@@ -142,19 +132,42 @@ impl OwnLoginKeys {
         }
 
         let (key, default) = self.mechanism;
-        match filled_below(base, key, settings).map(LoginPart::of) {
+        match non_blank_below(base, key, settings).map(LoginPart::of) {
             Some(LoginPart::Set(DecidedBy { value, setting })) => {
                 LoginPart::decided(canonical_mechanism(value), setting)
             }
             Some(other) => other,
-            None if default.is_empty() => LoginPart::Unknown,
+            None if default == NO_DEFAULT => LoginPart::Unknown,
             None => LoginPart::Default(default),
         }
     }
 }
 
+/// Whether a connection uses a feature, which is SASL or TLS.
+enum FeatureState<'s> {
+    /// The feature is on because of this setting.
+    On(&'s Setting),
+    Off,
+    Unknown,
+}
+
+impl<'s> FeatureState<'s> {
+    /// Reads the boolean setting `switch`. With `NO_SWITCH`, the setting `implied_by` turns the feature on.
+    fn of(switch: &str, implied_by: Option<&'s Setting>, base: &str, settings: &'s KafkaSettings) -> Self {
+        if switch == NO_SWITCH {
+            return implied_by.map_or(Self::Off, Self::On);
+        }
+        let Some(setting) = non_blank_below(base, switch, settings) else { return Self::Off };
+        match setting.value.known() {
+            Some(value) if is_true(value) => Self::On(setting),
+            Some(_) => Self::Off,
+            None => Self::Unknown,
+        }
+    }
+}
+
 /// Returns `true` if `key` configures authentication in a way that [`OwnLoginKeys`] does not describe.
-fn bypasses_usual_keys(key: &str) -> bool {
+fn is_unsupported_auth_key(key: &str) -> bool {
     let is_passed_to_librdkafka = key.starts_with(LIBRDKAFKA_OPTIONS) && key.contains("security.protocol");
     // The OpenTelemetry Collector has the older `auth.plain_text.…` besides `auth.sasl.…`.
     let is_older_key = key.starts_with("auth.") && key.contains("plain_text.");
@@ -167,8 +180,8 @@ fn keys_below<'s>(base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item
 }
 
 /// Returns the setting whose key is `base` followed by `key`, unless it is blank.
-fn filled_below<'s>(base: &str, key: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
-    filled(settings, &format!("{base}{key}"))
+fn non_blank_below<'s>(base: &str, key: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+    non_blank_setting(settings, &format!("{base}{key}"))
 }
 
 fn is_false(setting: &Setting) -> bool {

@@ -3,7 +3,7 @@
 mod command_line;
 
 use super::{Command, Script};
-use command_line::parse_call;
+use command_line::{KCAT_FILE_OPTION, parse_call};
 
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
@@ -18,9 +18,8 @@ pub struct BrokerToolCall {
     pub option: &'static str,
     /// The bootstrap addresses.
     pub servers: Text,
-    /// The other arguments, concatenated. Calls with the same task may be alternative attempts, of which only one has to succeed.
-    // RENAME other_arguments
-    pub task: String,
+    /// The other arguments, concatenated. Calls with the same arguments may be alternative attempts, of which only one has to succeed.
+    pub other_arguments: String,
     /// The option that takes a file with client settings, such as `--command-config`.
     pub file_option: &'static str,
     /// The file with client settings, if it is their only source and the script at most writes it once.
@@ -28,18 +27,15 @@ pub struct BrokerToolCall {
     /// The settings on the command line, if the call has no file: `-X key=value`, `--producer-property key=value`.
     pub properties: Vec<(Text, Text)>,
     /// Whether the script itself writes `file`.
-    // RENAME is_file_written_by_script
-    pub is_written: bool,
+    pub is_file_written_by_script: bool,
     /// The topic that a console producer or consumer uses.
     pub topic: Option<Text>,
     /// The URL of the Schema Registry, if it is known. The default URL has the span of the tool's name.
     pub registry: Option<Text>,
     /// Whether the call certainly has no client settings, and so uses PLAINTEXT.
-    // RENAME has_no_settings
-    pub is_plain: bool,
+    pub has_no_settings: bool,
     /// Whether the tool connects to the advertised addresses after bootstrapping. `kcat -L` only prints them.
-    // RENAME follows_advertised_addresses
-    pub goes_on: bool,
+    pub follows_advertised_addresses: bool,
     /// Whether the call is in a branch, a loop or a function.
     pub is_conditional: bool,
     /// The whole command.
@@ -49,7 +45,7 @@ pub struct BrokerToolCall {
 impl BrokerToolCall {
     /// Returns `true` if the call creates, alters or deletes something in the cluster.
     fn changes_cluster(&self) -> bool {
-        ["--create", "--alter", "--add", "--delete"].iter().any(|verb| self.task.contains(verb))
+        ["--create", "--alter", "--add", "--delete"].iter().any(|verb| self.other_arguments.contains(verb))
     }
 }
 
@@ -72,9 +68,9 @@ impl Script {
         let mut outer: Option<&Command> = None;
         self.commands.iter().filter_map(move |command| {
             if outer.is_none_or(|outer| !outer.span.contains(command.span)) {
-                outer = if command.delegates { Some(command) } else { None };
+                outer = if command.only_starts_commands { Some(command) } else { None };
             }
-            if command.delegates {
+            if command.only_starts_commands {
                 return None;
             }
 
@@ -85,18 +81,18 @@ impl Script {
 
     /// Returns the calls of broker tools in the containers of services, each with the name of its container. Their `file` is `None`.
     pub fn calls_in_containers(&self) -> Vec<(Text, BrokerToolCall)> {
-        let mut found = Vec::new();
+        let mut calls = Vec::new();
         for (command, container, docker) in self.docker_calls() {
             let Some(call) = parse_call(command) else { continue };
             if docker.docker_verb().is_none() {
                 continue;
             }
-            // kcat, the tool with `-F`, also reads a default configuration file.
-            let is_plain = call.is_plain && call.file_option != "-F";
-            found.push((container.clone(), BrokerToolCall { file: None, is_plain, ..call }));
+            // kcat also reads a default configuration file.
+            let has_no_settings = call.has_no_settings && call.file_option != KCAT_FILE_OPTION;
+            calls.push((container.clone(), BrokerToolCall { file: None, has_no_settings, ..call }));
         }
-        self.doubt_plaintext(found.iter_mut().map(|(_, call)| call));
-        found
+        self.doubt_plaintext(calls.iter_mut().map(|(_, call)| call));
+        calls
     }
 
     /// Returns the calls of broker tools on the machine where the script itself runs.
@@ -106,7 +102,7 @@ impl Script {
         let is_wrapped = |command: &Command| {
             command.words.first().is_some_and(|word| {
                 word.text.slice().is_all_hole()
-                    || has_remote_commands && self.functions.contains(word.text.as_str())
+                    || (has_remote_commands && self.functions.contains(word.text.as_str()))
             })
         };
         let local = self.commands.iter().filter(|command| command.hosts.is_empty() && !is_wrapped(command));
@@ -120,7 +116,7 @@ impl Script {
         calls
     }
 
-    /// Sets `is_written` if the script writes a call's `file` once, and clears `file` if the script does anything else with it.
+    /// Sets `is_file_written_by_script` if the script writes a call's `file` once, and clears `file` if it uses the file in any other way.
     fn check_settings_files(&self, calls: &mut [BrokerToolCall]) {
         let mut commands_by_file: HashMap<String, Vec<&Command>> = HashMap::default();
         for call in calls {
@@ -131,23 +127,26 @@ impl Script {
             match commands.as_slice() {
                 [] => {}
                 // `cat > client.properties <<EOF`
-                [only] if only.words.len() == 1 && !only.is_conditional => call.is_written = true,
+                [only] if only.words.len() == 1 && !only.is_conditional => {
+                    call.is_file_written_by_script = true
+                }
                 _ => call.file = None,
             }
         }
     }
 
-    /// Clears `is_plain` for most `calls` if the script uses client settings anywhere.
+    /// Clears `has_no_settings` if the script uses client settings anywhere.
     ///
-    /// Such a script may add the settings in a function, or test that a client without them is rejected.
+    /// Such a script may add the settings in a function, or test that a client without them is rejected. The only exception
+    /// is a call that changes the cluster, in a script without functions, if it is unconditional or has `--create`.
     fn doubt_plaintext<'c>(&self, calls: impl Iterator<Item = &'c mut BrokerToolCall>) {
         if !self.commands.iter().any(mentions_client_settings) {
             return;
         }
         for call in calls {
-            call.is_plain &= self.functions.is_empty()
+            call.has_no_settings &= self.functions.is_empty()
                 && call.changes_cluster()
-                && (!call.is_conditional || call.task.contains("--create"));
+                && (!call.is_conditional || call.other_arguments.contains("--create"));
         }
     }
 
@@ -158,7 +157,9 @@ impl Script {
         self.commands
             .iter()
             .filter(|command| {
-                !command.delegates && !is_tool(command) && words_and_targets(command).any(may_name_file)
+                !command.only_starts_commands
+                    && !is_tool(command)
+                    && words_and_targets(command).any(may_name_file)
             })
             .collect()
     }

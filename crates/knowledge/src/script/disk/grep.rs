@@ -2,7 +2,7 @@
 
 use super::{OriginalFiles, SimulatedDisk};
 use crate::script::Command;
-use crate::script::sed::{PER_PATTERN, is_in_no_file, plain_regex};
+use crate::script::sed::{COST_PER_PATTERN, is_in_no_file, plain_regex};
 use kraftlint_reading::text::{Holes as _, Slice};
 
 impl SimulatedDisk {
@@ -16,7 +16,7 @@ impl SimulatedDisk {
         if flags.contains(|flag| !"Eqs".contains(flag)) || !self.is_relevant(name.as_str()) {
             return None;
         }
-        self.budget = self.budget.saturating_sub(PER_PATTERN);
+        self.budget = self.budget.saturating_sub(COST_PER_PATTERN);
         let regex = plain_regex(pattern.slice(), flags.contains('E'))?;
         let text = self.read(name.as_str(), original)?.text;
         if text.as_str().lines().any(|line| regex.is_match(line)) {
@@ -38,6 +38,7 @@ fn has_known_key(line: Slice<'_>) -> bool {
     !line.as_str().split('=').next().is_some_and(str::has_hole)
 }
 
+/// Returns `true` if the line has no hole and is from the user's files. The origin of a single character cannot be told.
 fn is_wholly_known(line: Slice<'_>) -> bool {
     !line.has_hole() && (line.as_str().len() < 2 || !is_in_no_file(line))
 }

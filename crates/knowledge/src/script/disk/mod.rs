@@ -10,8 +10,8 @@ mod uncertainty;
 mod write;
 
 use super::Command;
-use super::lines::{WORK, changed};
-use super::paths::{is_pattern, is_same};
+use super::lines::{EDIT_BUDGET, gap_for_change};
+use super::paths::{is_pattern, is_same_file};
 use super::sed::SedCall;
 use kraftlint_reading::budget::{BudgetLimit, beyond};
 use kraftlint_reading::gap::InputGap;
@@ -53,13 +53,13 @@ pub struct SimulatedDisk {
     /// Whether the last `grep` found a line. `None` if that is unknown.
     last_grep_matched: Option<bool>,
     /// The original files no longer apply, because anything may have happened to them.
-    is_lost: bool,
+    are_originals_unknown: bool,
     /// The work that is left, roughly in bytes. All files are unknown once it is used up.
     budget: usize,
     /// The work that is left for finding the lines that uncertain changes affect.
     uncertainty_budget: usize,
     /// The first command that made a property file too large.
-    overgrown: Option<Span>,
+    oversized_write: Option<Span>,
 }
 
 /// A file whose content is known.
@@ -85,18 +85,17 @@ struct DiskEntry {
     uncertainty: FileUncertainty,
 }
 
-/// A file or folder that was copied or mounted onto the disk. See [`place`].
+/// A file or folder that was copied or mounted onto the disk. See [`record_mount`].
 #[derive(Debug)]
 struct PlacedPath {
     path: String,
-    /// The index of the first of [`SimulatedDisk::suspects`] that can have changed the file or folder.
-    first_suspect: usize,
+    /// The index of the first of [`SimulatedDisk::suspects`] that can have changed the file or folder. `None` if it is read-only.
+    first_suspect: Option<usize>,
 }
 
 /// Returns a gap that names the size limit, if a property file on the `disk` has outgrown it.
-// RENAME size_limit_gap
-pub fn overgrown(disk: &SimulatedDisk) -> Option<InputGap> {
-    Some(beyond(TOO_LARGE, disk.overgrown?, "the file that this command writes was not checked"))
+pub fn size_limit_gap(disk: &SimulatedDisk) -> Option<InputGap> {
+    Some(beyond(TOO_LARGE, disk.oversized_write?, "the file that this command writes was not checked"))
 }
 
 /// Returns the last known content of a file, and how the file may differ from it now.
@@ -109,7 +108,7 @@ pub fn last_known(
     let (content, uncertainty) = match disk.find(&path).and_then(|index| disk.files.get(index)) {
         _ if is_pattern(&path) => Default::default(),
         Some(written) => (written.content.clone(), written.uncertainty.clone()),
-        None if disk.is_lost => Default::default(),
+        None if disk.are_originals_unknown => Default::default(),
         None => {
             let text = original(&path);
             let uncertainty = disk.uncertainty_of_original(&path, text.as_ref().map_or("", Text::as_str));
@@ -123,9 +122,8 @@ pub fn last_known(
 /// Records that a file or folder is copied or mounted to `path` now, so no earlier command has changed it.
 ///
 /// If it is read-only, later commands that do not name it cannot change it either.
-// RENAME record_mount
-pub fn place(disk: &mut SimulatedDisk, path: &str, is_read_only: bool) {
-    let first_suspect = if is_read_only { usize::MAX } else { disk.suspects.len() };
+pub fn record_mount(disk: &mut SimulatedDisk, path: &str, is_read_only: bool) {
+    let first_suspect = if is_read_only { None } else { Some(disk.suspects.len()) };
     disk.placed.push(PlacedPath { path: path.to_owned(), first_suspect });
 }
 
@@ -157,14 +155,15 @@ impl SimulatedDisk {
             truncated: Vec::new(),
             links: Vec::new(),
             last_grep_matched: None,
-            is_lost: false,
-            budget: WORK,
-            uncertainty_budget: WORK,
-            overgrown: None,
+            are_originals_unknown: false,
+            budget: EDIT_BUDGET,
+            uncertainty_budget: EDIT_BUDGET,
+            oversized_write: None,
         }
     }
 
     /// Changes the working directory.
+    // RENAME change_folder
     pub fn enter(&mut self, folder: &str) {
         self.folder = self.path(folder);
     }
@@ -175,15 +174,15 @@ impl SimulatedDisk {
     }
 
     /// Makes all files unknown.
-    // RENAME forget_all
-    pub fn lose(&mut self) {
+    pub fn forget_all(&mut self) {
         for file in &mut self.files {
             file.content = None;
         }
-        self.is_lost = true;
+        self.are_originals_unknown = true;
     }
 
     /// Resolves a name against the working directory.
+    // RENAME resolve_path
     pub fn path(&self, name: &str) -> String {
         if name.starts_with(['/', '~', HOLE]) {
             path::normalise(name)
@@ -193,14 +192,12 @@ impl SimulatedDisk {
     }
 
     /// Returns `true` if a command has written to the file.
-    // RENAME was_written
-    pub fn has(&self, name: &str) -> bool {
+    pub fn was_written(&self, name: &str) -> bool {
         self.find(&self.path(name)).is_some()
     }
 
     /// Returns the paths of the files that were written.
-    // RENAME written_paths
-    pub fn written(&self) -> Vec<String> {
+    pub fn written_paths(&self) -> Vec<String> {
         self.files.iter().map(|file| file.path.clone()).collect()
     }
 
@@ -214,9 +211,9 @@ impl SimulatedDisk {
     fn open(&mut self, name: &str, original: &mut OriginalFiles<'_>) -> Option<SimulatedFile> {
         let (content, mut uncertainty) = last_known(self, name, original);
         // In `sed s/a/b/ FILE > FILE`, the shell empties the file before `sed` reads it.
-        let is_this_file = |other: &&Text| is_same(&self.path(other.as_str()), &self.path(name));
+        let is_this_file = |other: &&Text| is_same_file(&self.path(other.as_str()), &self.path(name));
         if let Some(truncated) = self.truncated.iter().find(is_this_file) {
-            uncertainty.add(&FileChange::Any, &changed(truncated, true), "", &mut 0);
+            uncertainty.add_without_text(&FileChange::Any, &gap_for_change(truncated, true));
         }
         self.input_uncertainty.merge(uncertainty);
         content
@@ -224,12 +221,12 @@ impl SimulatedDisk {
 
     /// Returns the index of `path` among the written files.
     fn find(&self, path: &str) -> Option<usize> {
-        self.files.iter().position(|file| is_same(&file.path, path))
+        self.files.iter().position(|file| is_same_file(&file.path, path))
     }
 
     /// Returns `true` if the file may be a property file, or become a part of one.
     fn is_relevant(&self, name: &str) -> bool {
-        name.contains(".prop") || is_template(name) || self.has(name)
+        name.contains(".prop") || is_template(name) || self.was_written(name)
     }
 
     /// Returns how the suspects may have changed a file that no command has written by name. `text` is its original content.
@@ -237,8 +234,13 @@ impl SimulatedDisk {
         let placed = self
             .placed
             .iter()
-            .rfind(|placed| path::is_below(path, &placed.path) || is_same(&placed.path, path));
-        let first_suspect = placed.map_or(self.first_suspect_after_unpacking, |placed| placed.first_suspect);
+            .rfind(|placed| path::is_below(path, &placed.path) || is_same_file(&placed.path, path));
+        let first_suspect = match placed {
+            Some(PlacedPath { first_suspect: Some(index), .. }) => *index,
+            Some(PlacedPath { first_suspect: None, .. }) => return FileUncertainty::default(),
+            None => self.first_suspect_after_unpacking,
+        };
+
         let mut uncertainty = FileUncertainty::default();
         for suspect in self.suspects.iter().skip(first_suspect) {
             suspect.apply(path, text, &mut uncertainty, &mut self.uncertainty_budget);

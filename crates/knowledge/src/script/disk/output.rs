@@ -3,7 +3,7 @@
 use super::uncertainty::FileChange;
 use super::{OriginalFiles, SimulatedDisk, SimulatedFile};
 use crate::script::heredoc::expand;
-use crate::script::lines::changed;
+use crate::script::lines::gap_for_change;
 use crate::script::sed::SedCall;
 use crate::script::{Command, CommandInput, before_pipe, print, programs};
 use kraftlint_reading::text::Text;
@@ -15,7 +15,7 @@ impl SimulatedDisk {
         commands: &[Command],
         original: &mut OriginalFiles<'_>,
     ) -> Option<SimulatedFile> {
-        let command = commands.last().filter(|command| !command.delegates)?;
+        let command = commands.last().filter(|command| !command.only_starts_commands)?;
         let arguments = command.arguments();
         match (command.program(), arguments.as_slice()) {
             _ if programs::is_silent(command) => Some(SimulatedFile::edited(Text::at(command.span))),
@@ -81,7 +81,7 @@ impl SimulatedDisk {
             return Some(output);
         }
 
-        let gap = changed(self.truncated.first()?, true);
+        let gap = gap_for_change(self.truncated.first()?, true);
         self.input_uncertainty.add(&change, &gap, input.text.as_str(), &mut self.uncertainty_budget);
         Some(input)
     }

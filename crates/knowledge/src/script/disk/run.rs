@@ -4,8 +4,8 @@ use super::uncertainty::{AffectedFiles, FileChange, FileUncertainty, SuspectComm
 use super::write::FileWrite;
 use super::{OriginalFiles, SimulatedDisk};
 use crate::script::Command;
-use crate::script::effect::{FileEffect, effects, packs};
-use crate::script::lines::changed;
+use crate::script::effect::{FileEffect, creates_archive, effects};
+use crate::script::lines::gap_for_change;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Text};
@@ -13,20 +13,29 @@ use kraftlint_reading::text::{HOLE, Text};
 /// Stands for an unknown working directory. The `*` makes each path in it a pattern, so its files are unknown, too.
 const UNKNOWN_FOLDER: &str = "\u{fdd0}*";
 
+/// What each written file adds to the cost of a command.
+const COST_PER_FILE: usize = 10;
+/// How many suspect commands cost as much as one written file.
+const SUSPECTS_PER_FILE: usize = 10;
+
 impl SimulatedDisk {
     /// Runs the last of `commands`. The commands before it may be part of its pipeline.
     pub fn run(&mut self, commands: &[Command], original: &mut OriginalFiles<'_>) {
         let Some(command) = commands.last() else { return };
-        self.budget = self.budget.saturating_sub(10 * (self.files.len() + self.suspects.len() / 10));
+        // Each command may search the written files and the suspects.
+        self.budget = self
+            .budget
+            .saturating_sub(COST_PER_FILE * (self.files.len() + self.suspects.len() / SUSPECTS_PER_FILE));
         if self.budget == 0 {
-            return self.lose();
+            return self.forget_all();
         }
 
         // No earlier program can have changed the files that are only unpacked now.
         if unpacks_kafka(command) {
-            self.is_lost = false;
+            self.are_originals_unknown = false;
             self.first_suspect_after_unpacking = self.suspects.len();
         }
+        // In `grep -q … || echo …`, the `echo` does not run after a match.
         if command.guard.zip(self.last_grep_matched).is_some_and(|(wanted, matched)| wanted != matched) {
             return;
         }
@@ -71,7 +80,7 @@ impl SimulatedDisk {
                 FileEffect::Copy { source, file } => self.copy(command, source, &file, original),
                 FileEffect::Spoil(name) => {
                     if self.is_relevant(name.as_str()) || downloads_script(command, &name) {
-                        self.write(command, &name, FileWrite::Spoil, original);
+                        self.write(command, &name, FileWrite::Unknown, original);
                     }
                 }
                 FileEffect::Unseen => self.add_unread_program(command),
@@ -80,6 +89,7 @@ impl SimulatedDisk {
         self.truncated.clear();
     }
 
+    /// Applies a command such as `cp`, `mv` or `ln`. With any other program, such as `scp`, the target becomes unknown.
     fn copy(&mut self, command: &Command, source: &Text, target: &Text, original: &mut OriginalFiles<'_>) {
         if !self.is_relevant(source.as_str()) && !self.is_relevant(target.as_str()) {
             return;
@@ -103,10 +113,10 @@ impl SimulatedDisk {
     fn add_unread_program(&mut self, command: &Command) {
         let program_span = command.words.first().map_or(command.span, |word| word.span);
         self.add_suspect(SuspectCommand {
-            reach: AffectedFiles::All,
-            written: String::new(),
+            affected: AffectedFiles::All,
+            written: None,
             change: FileChange::Unread,
-            gap: changed(&Text::hole(program_span), false),
+            gap: gap_for_change(&Text::hole(program_span), false),
         });
     }
 
@@ -126,7 +136,7 @@ impl SimulatedDisk {
                 }
             }
             "eval" => self.variables.clear(),
-            "." | "source" | "let" if !command.delegates => self.variables.clear(),
+            "." | "source" | "let" if !command.only_starts_commands => self.variables.clear(),
             _ => {}
         }
     }
@@ -157,7 +167,7 @@ impl SimulatedDisk {
 /// Returns `true` for a command such as `tar xzf kafka_2.13-3.9.0.tgz`.
 fn unpacks_kafka(command: &Command) -> bool {
     let is_kafka_archive = |word: &str| path::file_name(word).starts_with("kafka") && word.ends_with(".tgz");
-    command.program() == "tar" && !packs(command) && command.texts().skip(1).any(is_kafka_archive)
+    command.program() == "tar" && !creates_archive(command) && command.texts().skip(1).any(is_kafka_archive)
 }
 
 /// Returns `true` if `command` is a download, and `file` is a local shell script.

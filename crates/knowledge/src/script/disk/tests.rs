@@ -9,7 +9,7 @@ const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listene
 fn after(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
-    let shell = ShellOptions { variables: &variables, has_no_others: true, repeats: true };
+    let shell = ShellOptions { variables: &variables, has_no_others: true, unrolls: true };
     let commands = shell.words(text(script).slice()).commands;
     let mut original = |path: &str| (path == NAME).then(|| text(ORIGINAL));
     let mut disk = SimulatedDisk::new(&variables);

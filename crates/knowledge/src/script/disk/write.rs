@@ -3,8 +3,8 @@
 use super::uncertainty::{AffectedFiles, FileChange, FileUncertainty, SuspectCommand};
 use super::{DiskEntry, MAX_FILE_SIZE, OriginalFiles, SimulatedDisk, SimulatedFile, last_known};
 use crate::script::Command;
-use crate::script::lines::changed;
-use crate::script::paths::{is_backup, is_pattern, is_vague};
+use crate::script::lines::gap_for_change;
+use crate::script::paths::{has_unknown_ending, is_backup, is_pattern};
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{Holes as _, Text};
 
@@ -15,7 +15,7 @@ pub(super) enum FileWrite {
     /// `sed -i`
     Sed,
     /// The command names the file, and may do anything to it.
-    Spoil,
+    Unknown,
 }
 
 impl FileWrite {
@@ -23,11 +23,13 @@ impl FileWrite {
     fn assumed_change(&self, command: &Command, name: &str) -> FileChange {
         match self {
             FileWrite::Sed => FileChange::sed(command),
-            FileWrite::Append(Some(new)) | FileWrite::Replace(Some(new)) if is_vague(name) => {
+            FileWrite::Append(Some(new)) | FileWrite::Replace(Some(new)) if has_unknown_ending(name) => {
+                // The added line break keeps an unterminated line from counting as a change to any line.
                 FileChange::between("", &format!("{}\n", new.text.as_str()))
             }
             FileWrite::Append(Some(new)) => FileChange::between("", new.text.as_str()),
-            _ if is_vague(name) && command.program() == "{" => FileChange::Unread,
+            // `{` stands for the unknown output of a block, as in `{ …; } > "$FILE"`.
+            _ if has_unknown_ending(name) && command.program() == "{" => FileChange::Unread,
             _ => FileChange::Any,
         }
     }
@@ -43,26 +45,33 @@ impl SimulatedDisk {
         original: &mut OriginalFiles<'_>,
     ) {
         let (name, path) = (target.as_str(), self.path(target.as_str()));
-        let gap = changed(target, !matches!(write, FileWrite::Spoil));
+        let gap = gap_for_change(target, !matches!(write, FileWrite::Unknown));
         let change = write.assumed_change(command, name);
-        let suspect =
-            |reach, change| SuspectCommand { reach, written: path.clone(), change, gap: gap.clone() };
-        if let Some(reach) = reach_of_ambiguous_target(name, &path) {
-            return self.add_suspect(suspect(reach, change));
+        let suspect = |affected, change| SuspectCommand {
+            affected,
+            written: Some(path.clone()),
+            change,
+            gap: gap.clone(),
+        };
+        if let Some(affected) = files_of_ambiguous_target(name, &path) {
+            return self.add_suspect(suspect(affected, change));
         }
 
         // A file that the script edits without having created it may also be known by another path.
-        let edits_existing_file = !self.has(name) && !matches!(write, FileWrite::Replace(_));
+        let edits_existing_file = !self.was_written(name) && !matches!(write, FileWrite::Replace(_));
         let fallback = suspect(AffectedFiles::All, change.clone());
         let (content, uncertainty) = self.state_after_write(command, name, write, &fallback, original);
         if edits_existing_file {
             self.add_suspect(suspect(AffectedFiles::SameName, FileChange::Any));
         }
         for written in self.links.clone().into_iter().filter(|pair| pair.contains(&path)).flatten() {
-            self.add_suspect(SuspectCommand { written, ..suspect(AffectedFiles::SameName, FileChange::Any) });
+            self.add_suspect(SuspectCommand {
+                written: Some(written),
+                ..suspect(AffectedFiles::SameName, FileChange::Any)
+            });
         }
         if path.has_hole() || self.files.iter().any(|other| other.path.has_hole()) {
-            self.add_suspect(suspect(AffectedFiles::FittingPath, change));
+            self.add_suspect(suspect(AffectedFiles::MatchingPath, change));
         }
         self.store(DiskEntry { path, content, uncertainty });
     }
@@ -103,12 +112,12 @@ impl SimulatedDisk {
                 uncertainty.pass_through(&fallback.change, &mut self.uncertainty_budget);
                 old.as_ref().and_then(|old| self.apply_sed(command, old))
             }
-            FileWrite::Spoil => None,
+            FileWrite::Unknown => None,
         };
         let is_too_large =
             new.take_if(|new| new.is_edited && new.text.as_str().len() > MAX_FILE_SIZE).is_some();
         if is_too_large && name.contains(".prop") {
-            self.overgrown.get_or_insert(command.span);
+            self.oversized_write.get_or_insert(command.span);
         }
 
         uncertainty.merge(self.input_uncertainty.clone());
@@ -127,15 +136,18 @@ impl SimulatedDisk {
 }
 
 /// Returns the files that a write to `name` may affect, or `None` if the name identifies one file. `path` is the resolved name.
-fn reach_of_ambiguous_target(name: &str, path: &str) -> Option<AffectedFiles> {
+fn files_of_ambiguous_target(name: &str, path: &str) -> Option<AffectedFiles> {
     let is_properties = name.ends_with(".properties");
     // `> "$FILE"`, `*.properties`, or `server.properties` in an unknown working directory.
-    if (is_vague(name) && !is_backup(name)) || is_pattern(name) || (is_properties && is_pattern(path)) {
+    if (has_unknown_ending(name) && !is_backup(name))
+        || is_pattern(name)
+        || (is_properties && is_pattern(path))
+    {
         return Some(AffectedFiles::All);
     }
     // `server.properties.$(date +%s)` or `server-$ID.properties`.
-    if is_vague(name) || (is_properties && path::file_name(name).has_hole()) {
-        return Some(AffectedFiles::FittingName);
+    if has_unknown_ending(name) || (is_properties && path::file_name(name).has_hole()) {
+        return Some(AffectedFiles::MatchingName);
     }
     None
 }

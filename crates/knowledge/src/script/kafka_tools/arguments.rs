@@ -32,7 +32,7 @@ pub(super) struct ToolArgument {
     pub(super) name: Option<&'static str>,
     pub(super) value: Option<Text>,
     /// Whether the value contains the output of `kafka-storage random-uuid`.
-    pub(super) is_random: bool,
+    pub(super) is_random_uuid: bool,
     pub(super) span: Span,
 }
 
@@ -45,7 +45,7 @@ pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<
         let mut argument = ToolArgument {
             name: option.map(|option| option.long),
             value,
-            is_random: word.random_uuid,
+            is_random_uuid: word.random_uuid,
             span: word.span,
         };
         if option.is_some_and(|option| option.takes_value)
@@ -53,7 +53,7 @@ pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<
             && let Some(next) = rest.next()
         {
             argument.value = Some(next.text.clone());
-            argument.is_random = next.random_uuid;
+            argument.is_random_uuid = next.random_uuid;
             argument.span = word.span.cover(next.span);
         }
         arguments.push(argument);
@@ -74,6 +74,7 @@ fn split_option<'s>(word: &Text, specs: &'s [OptionSpec]) -> (Option<&'s OptionS
     if let Some(short) = text.strip_prefix('-').filter(|short| !short.is_empty()) {
         let letter = short.chars().next();
         let option = specs.iter().find(|spec| spec.short.is_some() && spec.short == letter);
+        // The value follows `-c=` or `-c`.
         let value_start = if short.get(1..).is_some_and(|rest| rest.starts_with('=')) { 3 } else { 2 };
         let value = word.slice().range(value_start..text.len());
         let has_value = !value.is_empty() && option.is_some_and(|option| option.takes_value);

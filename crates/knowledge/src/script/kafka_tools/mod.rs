@@ -6,7 +6,7 @@ mod storage;
 mod topics;
 
 pub use server::{ServerStart, server_start};
-pub(super) use storage::format;
+pub(super) use storage::parse_format_call;
 pub use storage::{FormatCall, FormatClusterId};
 pub use topics::{CreateTopic, DeleteTopic, create_topic, delete_topic, produced_topic};
 
@@ -14,45 +14,43 @@ use super::wrapper::program;
 use super::{Command, ShellWord};
 
 /// Programs that may have the name of a tool as an argument, but are assumed not to run the tool.
-const ONLY_MENTIONING: &[&str] = &[
+const PROGRAMS_THAT_ONLY_MENTION: &[&str] = &[
     "echo", "printf", "cat", "ls", "grep", "egrep", "sed", "awk", "which", "type", "find", "test", "[", "rm",
     "cp", "mv", "ln", "chmod", "chown", "wget", "curl", "man", "alias", "export", "pgrep", "pkill", "kill",
     "command",
 ];
 
 /// Finds the first word of `command` that names `tool`, and returns that word and the words after it.
-// RENAME find_tool
-pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c ShellWord, &'c [ShellWord])> {
+pub(super) fn find_tool<'c>(command: &'c Command, tool: &str) -> Option<(&'c ShellWord, &'c [ShellWord])> {
     // This is a shortcut: most commands have no word that is long enough.
     if command.words.iter().all(|word| word.text.as_str().len() < tool.len()) {
         return None;
     }
 
-    let ((), word, rest) = behind_any(command, |name| if name == tool { Some(()) } else { None })?;
+    let ((), word, rest) = find_any_tool(command, |name| if name == tool { Some(()) } else { None })?;
     Some((word, rest))
 }
 
 /// Finds the first word that names a tool known to `lookup`, and returns the result of `lookup`, that word and the words after it.
 ///
 /// Returns `None` if the command only mentions the tool, as `echo` or `chmod` would.
-// RENAME find_any_tool
-pub(super) fn behind_any<T>(
+pub(super) fn find_any_tool<T>(
     command: &Command,
     lookup: impl Fn(&str) -> Option<T>,
 ) -> Option<(T, &ShellWord, &[ShellWord])> {
     let first = command.words.first()?;
-    let (at, found) = command.words.iter().enumerate().find_map(|(at, word)| {
+    let (at, lookup_result) = command.words.iter().enumerate().find_map(|(at, word)| {
         let name = program(&word.text);
         let name = name.strip_suffix(".sh").or_else(|| name.strip_suffix(".bat")).unwrap_or(name);
         Some((at, lookup(name)?))
     })?;
-    if command.delegates || ONLY_MENTIONING.contains(&program(&first.text)) {
+    if command.only_starts_commands || PROGRAMS_THAT_ONLY_MENTION.contains(&program(&first.text)) {
         return None;
     }
     if command.texts().take(at + 1).any(starts_comment) {
         return None;
     }
-    command.words.get(at..)?.split_first().map(|(word, rest)| (found, word, rest))
+    command.words.get(at..)?.split_first().map(|(word, rest)| (lookup_result, word, rest))
 }
 
 /// Returns `true` if `word` starts a comment that no shell has removed, as in a batch file or a Compose `command`.

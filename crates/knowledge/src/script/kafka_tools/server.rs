@@ -1,7 +1,7 @@
 //! Calls that start a Kafka server.
 
 use super::arguments::{OptionSpec, has_unknown_option, parse_arguments, split_key_value};
-use super::behind;
+use super::find_tool;
 use crate::script::{Command, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -20,8 +20,7 @@ pub struct ServerStart {
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
-    // RENAME has_unknown_argument
-    pub open: bool,
+    pub has_unknown_argument: bool,
     /// Whether the call may be skipped, as in a branch or a function.
     pub is_conditional: bool,
     /// The whole command.
@@ -30,15 +29,13 @@ pub struct ServerStart {
 
 impl ServerStart {
     /// Returns the value that `--override` gives to `key`.
-    // RENAME override_value
-    pub fn value(&self, key: &str) -> Option<&Text> {
+    pub fn override_value(&self, key: &str) -> Option<&Text> {
         self.overrides.iter().rfind(|(name, _)| name.as_str() == key).map(|(_, value)| value)
     }
 
     /// Returns the node id that `--override` sets, or `None` if the id in the properties file applies.
-    // RENAME overridden_id
-    pub fn id(&self) -> Option<&Text> {
-        self.value("node.id").or_else(|| self.value("broker.id"))
+    pub fn overridden_id(&self) -> Option<&Text> {
+        self.override_value("node.id").or_else(|| self.override_value("broker.id"))
     }
 }
 
@@ -47,14 +44,14 @@ const SERVER_OPTIONS: &[OptionSpec] =
 
 /// Finds `kafka-run-class kafka.Kafka`, which `kafka-server-start` calls itself. Returns the tool's word and the server's arguments.
 fn run_class_start(command: &Command) -> Option<(&ShellWord, &[ShellWord])> {
-    let (tool, rest) = behind(command, "kafka-run-class")?;
+    let (tool, rest) = find_tool(command, "kafka-run-class")?;
     let class = rest.iter().position(|word| word.text.as_str() == "kafka.Kafka")?;
     Some((tool, rest.get(class + 1..)?))
 }
 
 /// Parses `command` if it is a call of `kafka-server-start` or `kafka-run-class kafka.Kafka`.
 pub fn server_start(command: &Command) -> Option<ServerStart> {
-    let (tool, mut rest) = behind(command, "kafka-server-start").or_else(|| run_class_start(command))?;
+    let (tool, mut rest) = find_tool(command, "kafka-server-start").or_else(|| run_class_start(command))?;
     // The start script only accepts `-daemon` as its first argument.
     if let Some((first, others)) = rest.split_first()
         && first.text.as_str() == "-daemon"
@@ -77,7 +74,7 @@ pub fn server_start(command: &Command) -> Option<ServerStart> {
         overrides,
         words,
         host: command.hosts.first().cloned(),
-        open: has_unknown_option(rest),
+        has_unknown_argument: has_unknown_option(rest),
         is_conditional: command.is_conditional,
         span: command.span,
     })

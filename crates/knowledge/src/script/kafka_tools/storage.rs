@@ -1,7 +1,7 @@
 //! Calls of `kafka-storage format`.
 
 use super::arguments::{OptionSpec, ToolArgument, has_unknown_option, parse_arguments};
-use super::behind;
+use super::find_tool;
 use crate::script::{Command, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -41,32 +41,30 @@ pub struct FormatCall {
     /// The value of each `-f` or `--feature`.
     pub features: Vec<Text>,
     /// The script mentions `meta.properties`, so it may only format directories that are not formatted yet.
+    // RENAME mentions_meta_properties
     pub looks_for_meta: bool,
     /// The folders that the script removes before the call. A long list is replaced with a hole.
-    // RENAME removed_folders
-    pub removed: Vec<Text>,
+    pub removed_folders: Vec<Text>,
     /// The call always runs, no folder is removed before it, and the commands after it do not run if it fails.
+    // RENAME must_succeed
     pub is_final: bool,
     /// The call may not run, or the script continues if it fails.
     pub is_optional: bool,
     /// The call runs several times, each time with a new random cluster id.
-    // RENAME repeats_with_random_id
-    pub draws_again: bool,
+    pub repeats_with_random_id: bool,
     /// Every word after `format`.
     pub words: Vec<ShellWord>,
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
-    // RENAME has_unknown_argument
-    pub open: bool,
+    pub has_unknown_argument: bool,
     /// The whole command.
     pub span: Span,
 }
 
 impl FormatCall {
     /// Returns `true` if the call names the initial voters of a dynamic quorum.
-    // RENAME names_initial_voters
-    pub fn makes_voters(&self) -> bool {
+    pub fn names_initial_voters(&self) -> bool {
         self.standalone.is_some() || self.initial_controllers.is_some()
     }
 }
@@ -86,15 +84,14 @@ const FORMAT_OPTIONS: &[OptionSpec] = &[
 
 /// Parses `command` if it is a call of `kafka-storage format`.
 ///
-/// The fields that depend on the rest of the script are left for [`Script::formats`](crate::script::Script::formats) to fill in.
-// RENAME parse_format_call
-pub(in crate::script) fn format(command: &Command) -> Option<FormatCall> {
-    let (tool, rest) = behind(command, "kafka-storage")?;
+/// The fields that depend on the rest of the script are left for [`Script::format_calls`](crate::script::Script::format_calls) to fill in.
+pub(in crate::script) fn parse_format_call(command: &Command) -> Option<FormatCall> {
+    let (tool, rest) = find_tool(command, "kafka-storage")?;
     let (verb, rest) = rest.split_first()?;
     if verb.text.as_str() != "format" {
         return None;
     }
-    let mut found = FormatCall {
+    let mut call = FormatCall {
         tool: tool.span,
         cluster_id: None,
         config: None,
@@ -106,34 +103,34 @@ pub(in crate::script) fn format(command: &Command) -> Option<FormatCall> {
         add_scram: Vec::new(),
         features: Vec::new(),
         looks_for_meta: false,
-        removed: Vec::new(),
+        removed_folders: Vec::new(),
         is_final: false,
         is_optional: false,
-        draws_again: false,
+        repeats_with_random_id: false,
         words: rest.to_vec(),
         host: command.hosts.first().cloned(),
-        open: has_unknown_option(rest),
+        has_unknown_argument: has_unknown_option(rest),
         span: command.span,
     };
-    for ToolArgument { name, value, is_random, span } in parse_arguments(rest, FORMAT_OPTIONS) {
+    for ToolArgument { name, value, is_random_uuid, span } in parse_arguments(rest, FORMAT_OPTIONS) {
         match (name, value) {
             (Some("cluster-id"), Some(value)) => {
-                found.cluster_id = Some(match (is_random, value.known()) {
+                call.cluster_id = Some(match (is_random_uuid, value.known()) {
                     (true, _) => FormatClusterId::Random(value.span()),
                     (false, None) => FormatClusterId::Unknown(value.span()),
                     (false, Some(_)) => FormatClusterId::Known(value),
                 });
             }
-            (Some("config"), value) => found.config = value,
-            (Some("standalone"), _) => found.standalone = Some(span),
-            (Some("initial-controllers"), value) => found.initial_controllers = value,
-            (Some("no-initial-controllers"), _) => found.no_initial_controllers = Some(span),
-            (Some("ignore-formatted"), _) => found.ignore_formatted = Some(span),
-            (Some("release-version"), value) => found.release_version = value,
-            (Some("add-scram"), Some(value)) => found.add_scram.push(value),
-            (Some("feature"), Some(value)) => found.features.push(value),
+            (Some("config"), value) => call.config = value,
+            (Some("standalone"), _) => call.standalone = Some(span),
+            (Some("initial-controllers"), value) => call.initial_controllers = value,
+            (Some("no-initial-controllers"), _) => call.no_initial_controllers = Some(span),
+            (Some("ignore-formatted"), _) => call.ignore_formatted = Some(span),
+            (Some("release-version"), value) => call.release_version = value,
+            (Some("add-scram"), Some(value)) => call.add_scram.push(value),
+            (Some("feature"), Some(value)) => call.features.push(value),
             _ => {}
         }
     }
-    Some(found)
+    Some(call)
 }

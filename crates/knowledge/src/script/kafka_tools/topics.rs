@@ -1,7 +1,7 @@
 //! Calls that create or delete a topic, or produce to one.
 
 use super::arguments::{OptionSpec, ToolArgument, has_unknown_option, parse_arguments, split_key_value};
-use super::{behind, behind_any};
+use super::{find_any_tool, find_tool};
 use crate::script::{Command, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
@@ -22,8 +22,7 @@ pub struct CreateTopic {
     /// The outermost host or container in which the call runs, or `None` for the script's own host.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
-    // RENAME has_unknown_argument
-    pub open: bool,
+    pub has_unknown_argument: bool,
     /// Whether the call runs through `ssh`, `kubectl` or `oc`.
     pub is_remote: bool,
     /// The whole command.
@@ -69,12 +68,12 @@ const TOPICS_OPTIONS: &[OptionSpec] = &[
 
 /// Parses `command` if it is a call of `kafka-topics --create`.
 pub fn create_topic(command: &Command) -> Option<CreateTopic> {
-    let (_, rest) = behind(command, "kafka-topics")?;
+    let (_, rest) = find_tool(command, "kafka-topics")?;
     let arguments = parse_arguments(rest, TOPICS_OPTIONS);
     if !arguments.iter().any(|argument| argument.name == Some("create")) {
         return None;
     }
-    let mut found = CreateTopic {
+    let mut topic = CreateTopic {
         name: None,
         partitions: None,
         replication_factor: None,
@@ -82,25 +81,25 @@ pub fn create_topic(command: &Command) -> Option<CreateTopic> {
         bootstrap: None,
         is_remote: false,
         host: command.hosts.first().cloned(),
-        open: has_unknown_option(rest),
+        has_unknown_argument: has_unknown_option(rest),
         span: command.span,
     };
     for ToolArgument { name, value, .. } in arguments {
         match (name, value) {
-            (Some("topic"), value) => found.name = value,
-            (Some("partitions"), value) => found.partitions = value,
-            (Some("replication-factor"), value) => found.replication_factor = value,
-            (Some("bootstrap-server"), value) => found.bootstrap = value,
-            (Some("config"), Some(value)) => found.configs.push(split_key_value(&value)),
+            (Some("topic"), value) => topic.name = value,
+            (Some("partitions"), value) => topic.partitions = value,
+            (Some("replication-factor"), value) => topic.replication_factor = value,
+            (Some("bootstrap-server"), value) => topic.bootstrap = value,
+            (Some("config"), Some(value)) => topic.configs.push(split_key_value(&value)),
             _ => {}
         }
     }
-    Some(found)
+    Some(topic)
 }
 
 /// Parses `command` if it is a call of `kafka-topics --delete`.
 pub fn delete_topic(command: &Command) -> Option<DeleteTopic> {
-    let (_, rest) = behind(command, "kafka-topics")?;
+    let (_, rest) = find_tool(command, "kafka-topics")?;
     let option = rest.iter().find(|word| word.text.as_str() == "--delete")?.clone();
     let arguments = parse_arguments(rest, TOPICS_OPTIONS);
     let value = |name| arguments.iter().find(|argument| argument.name == Some(name))?.value.clone();
@@ -113,6 +112,6 @@ pub fn produced_topic(command: &Command) -> Option<Slice<'_>> {
         "kcat" | "kafkacat" => command.has_word("-P").then_some("-t"),
         _ => (tool.starts_with("kafka-") && tool.contains("-producer")).then_some("--topic"),
     };
-    let (option, ..) = behind_any(command, option_for_topic)?;
+    let (option, ..) = find_any_tool(command, option_for_topic)?;
     command.value(option)
 }

@@ -12,16 +12,16 @@ use kraftlint_reading::text::Text;
 
 /// Marks the commands that make may skip as conditional, and removes those that format storage or create topics for another branch.
 pub(super) fn apply(script: &mut Script, parts: &[MakefilePart<'_>]) {
-    let branches = ConditionalParts(parts.iter().filter(|part| part.branch.number > 0).collect());
+    let branches = ConditionalParts(parts.iter().filter(|part| part.branch.is_conditional()).collect());
     if branches.0.is_empty() {
         return;
     }
     for command in &mut script.commands {
-        command.is_conditional |= branches.of_line(command).taken >= BranchLikelihood::Unknown;
+        command.is_conditional |= branches.recipe_branch(command).likelihood >= BranchLikelihood::Unknown;
     }
 
-    let mut removed = foreign_formats(&script.commands, &branches);
-    removed.extend(foreign_topics(&script.commands, &branches));
+    let mut removed = formats_for_other_setups(&script.commands, &branches);
+    removed.extend(topics_for_other_setups(&script.commands, &branches));
     let commands = std::mem::take(&mut script.commands).into_iter().enumerate();
     script.commands =
         commands.filter(|(index, _)| !removed.contains(index)).map(|(_, command)| command).collect();
@@ -44,18 +44,18 @@ impl ConditionalParts<'_, '_> {
     }
 
     /// Returns the branch that contains the recipe line of a command.
-    fn of_line(&self, command: &Command) -> MakeBranch {
+    fn recipe_branch(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command).filter(|part| part.recipe.is_some()))
     }
 
     /// Returns the least likely branch that contains a command's recipe line or sets one of its variables.
-    fn of_words(&self, command: &Command) -> MakeBranch {
+    fn least_likely_origin(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command))
     }
 }
 
 fn least_likely<'p>(parts: impl Iterator<Item = &'p MakefilePart<'p>>) -> MakeBranch {
-    parts.map(|part| part.branch).max_by_key(|branch| branch.taken).unwrap_or_default()
+    parts.map(|part| part.branch).max_by_key(|branch| branch.likelihood).unwrap_or_default()
 }
 
 /// A call of `kafka-storage format`.
@@ -67,7 +67,7 @@ struct FormatInBranch {
     /// The branch with the recipe line or the branch with the id, whichever is less likely.
     branch: MakeBranch,
     /// The id is from an assignment that a plain `make` skips.
-    lacks_id: bool,
+    has_id_only_on_request: bool,
 }
 
 /// Identifies the node that a command formats.
@@ -86,12 +86,12 @@ enum FormattedId {
 
 impl FormatInBranch {
     fn new(index: usize, command: &Command, branches: &ConditionalParts<'_, '_>) -> Option<FormatInBranch> {
-        let format = kafka_tools::format(command)?;
+        let format = kafka_tools::parse_format_call(command)?;
         let (id, id_span) = match format.cluster_id? {
             FormatClusterId::Known(text) => (FormattedId::Literal(text.to_string()), text.span()),
             FormatClusterId::Random(span) | FormatClusterId::Unknown(span) => (FormattedId::At(span), span),
         };
-        let line_branch = branches.of_line(command);
+        let line_branch = branches.recipe_branch(command);
         let id_branch = least_likely(branches.part_at(id_span).into_iter());
         Some(FormatInBranch {
             index,
@@ -100,43 +100,44 @@ impl FormatInBranch {
                 properties_file: format.config.as_ref().map(Text::to_string),
             },
             id,
-            branch: if id_branch.taken > line_branch.taken { id_branch } else { line_branch },
-            lacks_id: id_branch.taken == BranchLikelihood::OnRequest
-                && line_branch.taken < BranchLikelihood::OnRequest,
+            branch: if id_branch.likelihood > line_branch.likelihood { id_branch } else { line_branch },
+            has_id_only_on_request: id_branch.likelihood == BranchLikelihood::OnRequest
+                && line_branch.likelihood < BranchLikelihood::OnRequest,
         })
     }
 }
 
 /// Returns the positions of the format commands whose cluster ids must not be compared with those of the other commands.
-fn foreign_formats(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> HashSet<usize> {
+fn formats_for_other_setups(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> HashSet<usize> {
     let mut formats = Vec::new();
     for (index, command) in commands.iter().enumerate() {
         formats.extend(FormatInBranch::new(index, command, branches));
     }
-    let mut foreign: HashSet<usize> =
-        formats.iter().filter(|format| format.lacks_id).map(|format| format.index).collect();
+    let mut removed: HashSet<usize> =
+        formats.iter().filter(|format| format.has_id_only_on_request).map(|format| format.index).collect();
 
     // `ifdef PROD` may have one id for all nodes, and its `else` another one.
-    let by_default = formats.iter().filter(|format| format.branch.taken < BranchLikelihood::Unknown);
+    let by_default = formats.iter().filter(|format| format.branch.likelihood < BranchLikelihood::Unknown);
     if have_one_id(formats.iter()) && have_one_id(formats.iter().rev()) && have_one_id(by_default) {
-        return foreign;
+        return removed;
     }
 
-    let contradictory = branches_with_several_ids(&formats);
+    // A branch that contradicts itself keeps its commands, so that the mismatch is reported.
+    let inconsistent_branches = branches_with_several_ids(&formats);
     let formats_per_node = counts(formats.iter().map(|format| &format.node));
-    let has_unconditional = formats.iter().any(|format| format.branch.taken == BranchLikelihood::Always);
+    let has_unconditional = formats.iter().any(|format| format.branch.likelihood == BranchLikelihood::Always);
     for format in &formats {
         let has_alternative = formats_per_node.get(&format.node).is_some_and(|count| *count > 1);
-        let is_foreign = match format.branch.taken {
+        let is_for_other_setup = match format.branch.likelihood {
             BranchLikelihood::OnRequest => has_alternative || has_unconditional,
             BranchLikelihood::Unknown => has_alternative,
             _ => false,
         };
-        if is_foreign && !contradictory.contains(&format.branch.number) {
-            foreign.insert(format.index);
+        if is_for_other_setup && !inconsistent_branches.contains(&format.branch.number) {
+            removed.insert(format.index);
         }
     }
-    foreign
+    removed
 }
 
 /// Returns `true` if the first command for each node has the same cluster id.
@@ -146,8 +147,8 @@ fn have_one_id<'f>(formats: impl Iterator<Item = &'f FormatInBranch>) -> bool {
     ids.next().is_none_or(|first| ids.all(|id| id == first))
 }
 
-/// Returns the numbers of the branches that format with several literal cluster ids.
-fn branches_with_several_ids(formats: &[FormatInBranch]) -> HashSet<usize> {
+/// Returns the numbers of the branches that format with several literal cluster ids. `None` stands for the unconditional lines.
+fn branches_with_several_ids(formats: &[FormatInBranch]) -> HashSet<Option<usize>> {
     let (mut first_ids, mut found) = (HashMap::default(), HashSet::default());
     for format in formats.iter().filter(|format| matches!(format.id, FormattedId::Literal(_))) {
         let first_id = *first_ids.entry(format.branch.number).or_insert(&format.id);
@@ -164,11 +165,11 @@ struct TopicInBranch {
     index: usize,
     name: Text,
     replication_factor: Option<Text>,
-    taken: BranchLikelihood,
+    likelihood: BranchLikelihood,
 }
 
 /// Returns the positions of the commands that create a topic for another setup, as `ifeq ($(STAGE),prod)` does with three replicas.
-fn foreign_topics(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> Vec<usize> {
+fn topics_for_other_setups(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> Vec<usize> {
     let mut topics = Vec::new();
     for (index, command) in commands.iter().enumerate() {
         if let Some(CreateTopic { name: Some(name), replication_factor, .. }) =
@@ -178,7 +179,7 @@ fn foreign_topics(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> 
                 index,
                 name,
                 replication_factor,
-                taken: branches.of_words(command).taken,
+                likelihood: branches.least_likely_origin(command).likelihood,
             });
         }
     }
@@ -187,16 +188,17 @@ fn foreign_topics(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> 
     let variants =
         topics.iter().map(|topic| (topic.name.as_str(), topic.replication_factor.as_ref().map(Text::as_str)));
     let factors_per_topic = counts(HashSet::from_iter(variants).into_iter().map(|(name, _)| name));
-    let mut foreign = Vec::new();
+    let mut removed = Vec::new();
     for topic in &topics {
         let has_alternative = factors_per_topic.get(topic.name.as_str()).is_some_and(|count| *count > 1);
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
-        let is_for_other_setup = topic.taken == BranchLikelihood::OnRequest && topic.name.known().is_some();
-        if is_for_other_setup || (has_alternative && topic.taken >= BranchLikelihood::Unknown) {
-            foreign.push(topic.index);
+        let is_for_other_setup =
+            topic.likelihood == BranchLikelihood::OnRequest && topic.name.known().is_some();
+        if is_for_other_setup || (has_alternative && topic.likelihood >= BranchLikelihood::Unknown) {
+            removed.push(topic.index);
         }
     }
-    foreign
+    removed
 }
 
 fn counts<K: Eq + std::hash::Hash>(keys: impl Iterator<Item = K>) -> HashMap<K, usize> {

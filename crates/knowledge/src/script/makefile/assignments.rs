@@ -15,6 +15,7 @@ pub struct MakeAssignment<'c> {
 }
 
 /// Parses the assignment in a line, or in the part of a line that follows its targets.
+// RENAME parse_make_assignment
 pub fn assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
     let (left_side, value) = line.split_once(b'=')?;
     let start = left_side.as_str().len() - without_modifiers(left_side.as_str()).len();

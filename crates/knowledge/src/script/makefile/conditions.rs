@@ -3,7 +3,7 @@
 //! From "Conditional Parts of Makefiles" in the manual of GNU make: a condition has the values that its variables have at that line.
 
 use super::assignments::{assignment, changed_indirectly, is_name_char};
-use super::lines::included;
+use super::lines::included_files;
 use super::references;
 use crate::script::environment::may_be_given;
 use kraftlint_reading::hash::HashMap;
@@ -43,16 +43,22 @@ impl BranchLikelihood {
 /// The lines between two directives of a conditional.
 #[derive(Clone, Copy, Default)]
 pub(super) struct MakeBranch {
-    /// Identifies the branch within its makefile. 0 for the lines outside of all conditionals.
-    pub(super) number: usize,
-    pub(super) taken: BranchLikelihood,
+    /// Identifies the branch within its makefile. `None` for the lines outside of all conditionals.
+    pub(super) number: Option<usize>,
+    pub(super) likelihood: BranchLikelihood,
+}
+
+impl MakeBranch {
+    pub(super) fn is_conditional(self) -> bool {
+        self.number.is_some()
+    }
 }
 
 /// A conditional whose `endif` is not reached yet.
 struct Conditional {
     current: MakeBranch,
     /// How likely make is to get past the current branch, to the next `else`.
-    rest: BranchLikelihood,
+    falls_through: BranchLikelihood,
 }
 
 /// Follows the conditionals of a makefile, line by line.
@@ -63,7 +69,7 @@ pub(super) struct MakeConditionals<'c> {
     /// The values that the variables have if the caller sets none. `None` for an unknown value.
     values: HashMap<&'c str, Option<String>>,
     /// A variable that is not among the `values` may be set, too.
-    may_have_others: bool,
+    has_unfollowed_lines: bool,
 }
 
 impl<'c> MakeConditionals<'c> {
@@ -83,27 +89,27 @@ impl<'c> MakeConditionals<'c> {
             "else" => {
                 let Some(earlier) = self.open.pop() else { return true };
                 let (word, rest) = first_word(rest);
-                (earlier.rest, self.evaluate(word, rest).unwrap_or(BranchLikelihood::Always))
+                (earlier.falls_through, self.evaluate(word, rest).unwrap_or(BranchLikelihood::Always))
             }
             _ => {
                 let Some(holds) = self.evaluate(word, rest) else { return false };
-                (self.branch().taken, holds)
+                (self.branch().likelihood, holds)
             }
         };
         self.branch_count += 1;
-        let current = MakeBranch { number: self.branch_count, taken: reached.max(holds) };
-        self.open.push(Conditional { current, rest: reached.max(holds.opposite()) });
+        let current = MakeBranch { number: Some(self.branch_count), likelihood: reached.max(holds) };
+        self.open.push(Conditional { current, falls_through: reached.max(holds.opposite()) });
         true
     }
 
     /// Applies what a line outside of the recipes does to the variables.
     pub(super) fn follow_statement(&mut self, line: Slice<'c>) {
-        let (text, taken) = (line.as_str(), self.branch().taken);
+        let (text, taken) = (line.as_str(), self.branch().likelihood);
         if taken > BranchLikelihood::Unknown {
             return;
         }
         // If a plain `make` stops at `$(error …)`, the caller has to set variables.
-        if included(text).next().is_some() || contains_any(text, &["$(eval", "${eval", "$(error"]) {
+        if included_files(text).next().is_some() || contains_any(text, &["$(eval", "${eval", "$(error"]) {
             return self.forget_values();
         }
         self.values.extend(changed_indirectly(text).map(|name| (name, None)));
@@ -119,7 +125,8 @@ impl<'c> MakeConditionals<'c> {
 
     /// Makes all variables unknown.
     pub(super) fn forget_values(&mut self) {
-        (self.values, self.may_have_others) = (HashMap::default(), true);
+        self.values = HashMap::default();
+        self.has_unfollowed_lines = true;
     }
 
     /// Returns how likely a condition is to hold, or `None` if `word` is not a directive such as `ifeq`.
@@ -189,7 +196,7 @@ impl<'c> MakeConditionals<'c> {
     /// Returns `true` if a variable may come from make itself (`MAKECMDGOALS`), the environment (`USER`) or lines that were not followed.
     fn may_be_set_elsewhere(&self, name: &str) -> bool {
         let is_built_in = name.starts_with("MAKE") || name.starts_with('.') || name == "CURDIR";
-        self.may_have_others || is_built_in || may_be_given(name)
+        self.has_unfollowed_lines || is_built_in || may_be_given(name)
     }
 }
 

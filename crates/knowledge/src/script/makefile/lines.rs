@@ -14,25 +14,27 @@ pub struct MakeLine<'c> {
 
 impl<'c> MakeLine<'c> {
     /// Returns the files after `include`, `-include` or `sinclude`, as they are written.
+    // RENAME included_files
     pub fn included(self) -> impl Iterator<Item = &'c str> {
-        included(self.text.as_str())
+        included_files(self.text.as_str())
     }
 
     /// Splits a line into its targets and the rest: `prod` and `export DIR = prod` for `prod: export DIR = prod`.
+    // RENAME split_targets
     pub fn for_targets(self) -> Option<(&'c str, Slice<'c>)> {
-        for_targets(self.text)
+        split_targets(self.text)
     }
 }
 
-/// See [`MakeLine::included`].
-pub(super) fn included(line: &str) -> impl Iterator<Item = &str> {
+/// See [`MakeLine::included_files`].
+pub(super) fn included_files(line: &str) -> impl Iterator<Item = &str> {
     let mut words = line.split_whitespace();
     let is_include = matches!(words.next(), Some("include" | "-include" | "sinclude"));
     words.filter(move |word| is_include && *word != "\\")
 }
 
-/// See [`MakeLine::for_targets`].
-pub(super) fn for_targets(line: Slice<'_>) -> Option<(&str, Slice<'_>)> {
+/// See [`MakeLine::split_targets`].
+pub(super) fn split_targets(line: Slice<'_>) -> Option<(&str, Slice<'_>)> {
     let text = line.as_str();
     let (targets, rest) = text.split_at_checked(position_outside(text, &[':', '=', '#'])?)?;
     let rest = rest.strip_prefix(':')?.trim_start_matches(':');

@@ -2,7 +2,7 @@
 
 use super::assignments::{assignment, defined_name};
 use super::conditions::{BranchLikelihood, MakeBranch, MakeConditionals};
-use super::lines::{MakeLine, for_targets, included};
+use super::lines::{MakeLine, included_files, split_targets};
 use super::references::position_outside;
 use kraftlint_reading::text::Slice;
 
@@ -20,8 +20,8 @@ pub(super) struct MakefilePart<'c> {
 pub(super) struct MakeRecipe<'c> {
     /// Identifies the recipe within its makefile.
     pub(super) number: usize,
-    /// The targets of the rule. Empty for a `define`, because any rule may use it.
-    pub(super) targets: &'c str,
+    /// The targets of the rule. `None` for a `define`, because any rule may use it.
+    pub(super) targets: Option<&'c str>,
     /// The name of the `define`, or of the variable whose continued lines are read as commands.
     pub(super) variable: Option<&'c str>,
 }
@@ -31,11 +31,11 @@ pub(super) struct MakeRecipe<'c> {
 pub fn lines(makefile: Slice<'_>) -> Vec<MakeLine<'_>> {
     // `DC = docker compose` stays known if an indented `DC += --verbose` follows in `ifdef VERBOSE`, so `$(DC) down -v` is seen.
     let is_skipped = |part: &MakefilePart<'_>| {
-        part.branch.taken == BranchLikelihood::OnRequest && part.text.as_str().starts_with('\t')
+        part.branch.likelihood == BranchLikelihood::OnRequest && part.text.as_str().starts_with('\t')
     };
     let statements = split(makefile).into_iter().filter(|part| part.recipe.is_none() && !is_skipped(part));
     statements
-        .map(|part| MakeLine { text: part.text.trim(), is_conditional: part.branch.number > 0 })
+        .map(|part| MakeLine { text: part.text.trim(), is_conditional: part.branch.is_conditional() })
         .collect()
 }
 
@@ -60,6 +60,7 @@ fn is_continued(line: &str) -> bool {
     !backslashes.is_multiple_of(2)
 }
 
+/// The state of [`split`] between two lines.
 #[derive(Default)]
 struct Splitter<'c> {
     parts: Vec<MakefilePart<'c>>,
@@ -81,6 +82,7 @@ impl<'c> Splitter<'c> {
         }
         if self.is_in_define {
             self.is_in_define = text.trim_start().split([' ', '\t', '\r', '#']).next() != Some("endef");
+            // Drop the `endef`, and also the text before it unless `$(eval …)` may make statements of it.
             if !self.is_in_define || !self.has_eval {
                 return;
             }
@@ -97,8 +99,9 @@ impl<'c> Splitter<'c> {
         let text = line.as_str();
         self.conditions.follow_statement(line);
         if let Some(name) = defined_name(text) {
-            self.recipe = MakeRecipe { number: self.recipe.number + 1, targets: "", variable: Some(name) };
-            (self.is_in_rule, self.is_in_define) = (false, true);
+            self.recipe = MakeRecipe { number: self.recipe.number + 1, targets: None, variable: Some(name) };
+            self.is_in_rule = false;
+            self.is_in_define = true;
             if self.has_eval {
                 // The conditions in the text are only evaluated later.
                 self.conditions.forget_values();
@@ -107,16 +110,16 @@ impl<'c> Splitter<'c> {
         }
 
         let is_export = matches!(text.split_whitespace().next(), Some("export" | "unexport"));
-        if is_export || assignment(line).is_some() || included(text).next().is_some() {
+        if is_export || assignment(line).is_some() || included_files(text).next().is_some() {
             // A line that make skips does not end the rule.
-            self.is_in_rule &= self.conditions.branch().taken >= BranchLikelihood::Unknown;
+            self.is_in_rule &= self.conditions.branch().likelihood >= BranchLikelihood::Unknown;
             return self.add_assignment(line);
         }
         // A macro such as `$(call RULE,up)` may have started a rule.
         if text.starts_with('\t') {
             return self.push(line, Some(self.recipe));
         }
-        match for_targets(line.trim()) {
+        match split_targets(line.trim()) {
             Some((targets, rest)) if assignment(rest).is_none() => self.add_rule(line, targets),
             _ => self.push(line, None),
         }
@@ -133,7 +136,7 @@ impl<'c> Splitter<'c> {
         };
         if let Some(first_break) = text.find("\n\t") {
             let variable = Some(assigned.name.as_str());
-            let recipe = MakeRecipe { targets: "", variable, ..self.recipe };
+            let recipe = MakeRecipe { targets: None, variable, ..self.recipe };
             self.push(line.range(first_break + 1..text.len()), Some(recipe));
         }
     }
@@ -142,7 +145,8 @@ impl<'c> Splitter<'c> {
     fn add_rule(&mut self, line: Slice<'c>, targets: &'c str) {
         let text = line.as_str();
         if !self.is_in_define {
-            self.recipe = MakeRecipe { number: self.recipe.number + 1, targets, variable: None };
+            self.recipe =
+                MakeRecipe { number: self.recipe.number + 1, targets: Some(targets), variable: None };
             self.is_in_rule = true;
         }
         match position_outside(text, &[';', '#']).filter(|at| text.as_bytes().get(*at) == Some(&b';')) {
@@ -156,7 +160,7 @@ impl<'c> Splitter<'c> {
 
     fn push(&mut self, text: Slice<'c>, recipe: Option<MakeRecipe<'c>>) {
         let branch = self.conditions.branch();
-        if branch.taken != BranchLikelihood::Never {
+        if branch.likelihood != BranchLikelihood::Never {
             self.parts.push(MakefilePart { text, recipe, branch });
         }
     }

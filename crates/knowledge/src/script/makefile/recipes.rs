@@ -19,7 +19,7 @@ pub fn has_one_shell(makefile: Slice<'_>) -> bool {
 
 fn asks_for_one_shell(part: &MakefilePart<'_>) -> bool {
     part.recipe.is_none()
-        && part.branch.taken <= BranchLikelihood::Unknown
+        && part.branch.likelihood <= BranchLikelihood::Unknown
         && part.text.trim().as_str().starts_with(".ONESHELL")
 }
 
@@ -34,7 +34,8 @@ pub(super) fn shells(parts: &[MakefilePart<'_>], variables: &MakeVariables) -> V
         let Some(recipe) = part.recipe else { continue };
         // An exported `define` is a whole script, as in `bash -c "$$SCRIPT"`.
         let shares_shell = has_one_shell || recipe.variable.is_some_and(|name| exported.contains(name));
-        if previous_recipe.replace(recipe.number) != Some(recipe.number) || !shares_shell {
+        let starts_recipe = previous_recipe.replace(recipe.number) != Some(recipe.number);
+        if starts_recipe || !shares_shell {
             shells.push(Text::at(part.text.span()));
         }
         if let Some(script) = shells.last_mut() {
@@ -62,7 +63,8 @@ fn without_prefixes(line: Slice<'_>) -> Slice<'_> {
 #[derive(Clone, Copy)]
 struct Expansion<'e> {
     variables: &'e MakeVariables,
-    targets: &'e str,
+    /// The targets of the rule, or `None` if any rule may use the line.
+    targets: Option<&'e str>,
     /// The number of function calls around the text.
     depth: usize,
 }
@@ -99,13 +101,14 @@ impl Expansion<'_> {
         let inner = Expansion { depth: self.depth + 1, ..self };
         let text = commands.as_str();
         // The two branches of `$(if …)` are separate commands.
-        match references::position_outside(text, &[',']).filter(|_| reference.range(2..5).as_str() == "if ") {
-            Some(comma) => {
+        let is_if = reference.range("$(".len().."$(if ".len()).as_str() == "if ";
+        match references::position_outside(text, &[',']) {
+            Some(comma) if is_if => {
                 inner.push(script, commands.range(0..comma));
                 script.push_decoded("\n", commands.range(comma..comma + 1).span());
                 inner.push(script, commands.range(comma + 1..text.len()));
             }
-            None => inner.push(script, commands),
+            _ => inner.push(script, commands),
         }
     }
 }

@@ -17,18 +17,18 @@ type TargetGraph<'m> = HashMap<&'m str, Vec<&'m str>>;
 pub(super) struct MakeVariables {
     global: HashMap<String, Option<Text>>,
     /// For each variable that a target sets: its value, by target.
-    of_targets: HashMap<String, HashMap<String, Option<Text>>>,
+    target_specific: HashMap<String, HashMap<String, Option<Text>>>,
     /// For each variable that a target sets: the targets that may inherit the value. `None` if that may be any target.
-    heirs: HashMap<String, Option<HashSet<String>>>,
+    inheriting_targets: HashMap<String, Option<HashSet<String>>>,
 }
 
 impl MakeVariables {
-    /// Collects the variables of a makefile and of the files that it includes. `read` returns the text of an included file.
-    pub(super) fn read(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> MakeVariables {
+    /// Collects the variables of a makefile and of the files that it includes. `read_file` returns the text of an included file.
+    pub(super) fn read(makefile: Slice<'_>, read_file: &dyn Fn(&str) -> Option<String>) -> MakeVariables {
         let mut all_lines = lines(makefile);
         let mut included = Vec::new();
         for line in &all_lines {
-            for text in line.included().filter_map(read) {
+            for text in line.included().filter_map(read_file) {
                 included.push(Text::decoded(text, line.text.span()));
             }
         }
@@ -40,7 +40,7 @@ impl MakeVariables {
         for line in all_lines {
             let Some((targets, rest)) = line.for_targets() else {
                 if let Some(MakeAssignment { name, value, .. }) = assignment(line.text) {
-                    set(&mut variables.global, name.as_str(), Some(value));
+                    record_assignment(&mut variables.global, name.as_str(), Some(value));
                 }
                 continue;
             };
@@ -53,14 +53,17 @@ impl MakeVariables {
             variables.set_for_targets(targets, &assigned, line);
             // A recipe that runs make again passes an exported value on to any target.
             if runs_make && rest.as_str().starts_with("export ") {
-                variables.heirs.insert(assigned.name.as_str().to_owned(), None);
+                variables.inheriting_targets.insert(assigned.name.as_str().to_owned(), None);
             }
         }
 
         variables.forget_indirect_changes(makefile, &prerequisites);
-        for (name, values) in &variables.of_targets {
+        for (name, values) in &variables.target_specific {
             let setters = values.keys().map(String::as_str);
-            variables.heirs.entry(name.clone()).or_insert_with(|| reachable_targets(setters, &prerequisites));
+            variables
+                .inheriting_targets
+                .entry(name.clone())
+                .or_insert_with(|| reachable_targets(setters, &prerequisites));
         }
         variables
     }
@@ -90,11 +93,11 @@ impl MakeVariables {
             match affected {
                 Some(affected) => {
                     let unknown = affected.into_iter().map(|target| (target, None));
-                    self.of_targets.entry(name.to_owned()).or_default().extend(unknown);
+                    self.target_specific.entry(name.to_owned()).or_default().extend(unknown);
                 }
                 None => {
                     self.global.remove(name);
-                    self.of_targets.remove(name);
+                    self.target_specific.remove(name);
                 }
             }
         }
@@ -104,28 +107,28 @@ impl MakeVariables {
         let name = assigned.name.as_str();
         let is_certain = !assigned.is_default && !line.is_conditional;
         for target in targets.split_whitespace() {
-            let values = self.of_targets.entry(name.to_owned()).or_default();
-            set(values, target, is_certain.then(|| assigned.value.clone()));
+            let values = self.target_specific.entry(name.to_owned()).or_default();
+            record_assignment(values, target, is_certain.then(|| assigned.value.clone()));
         }
     }
 
-    /// Returns the value of a variable in the recipe of `targets`, if it is known. Empty `targets` stand for any target.
-    pub(super) fn value(&self, name: &str, targets: &str) -> Option<&Text> {
+    /// Returns the value of a variable in the recipe of `targets`, if it is known. `None` stands for any target.
+    pub(super) fn value(&self, name: &str, targets: Option<&str>) -> Option<&Text> {
         let global = self.global.get(name).and_then(Option::as_ref);
-        let Some(of_targets) = self.of_targets.get(name) else { return global };
+        let Some(target_specific) = self.target_specific.get(name) else { return global };
 
-        let target = targets.trim();
-        if let Some(own) = of_targets.get(target) {
-            return own.as_ref();
+        let target = targets?.trim();
+        if let Some(value) = target_specific.get(target) {
+            return value.as_ref();
         }
-        let heirs = self.heirs.get(name)?.as_ref()?;
-        let is_affected = |target: &str| !is_literal(target) || heirs.contains(target);
+        let inheriting_targets = self.inheriting_targets.get(name)?.as_ref()?;
+        let is_affected = |target: &str| !is_literal(target) || inheriting_targets.contains(target);
         global.filter(|_| !target.is_empty() && !target.split_whitespace().any(is_affected))
     }
 }
 
 /// Records an assignment. The value becomes unknown if it has a hole, or if `key` was set before.
-fn set(values: &mut HashMap<String, Option<Text>>, key: &str, value: Option<Text>) {
+fn record_assignment(values: &mut HashMap<String, Option<Text>>, key: &str, value: Option<Text>) {
     let is_first = !values.contains_key(key);
     values.insert(key.to_owned(), value.filter(|value| is_first && value.known().is_some()));
 }
@@ -134,9 +137,12 @@ fn set(values: &mut HashMap<String, Option<Text>>, key: &str, value: Option<Text
 fn rules_that_change_variables(makefile: Slice<'_>) -> HashMap<&str, Vec<&str>> {
     let mut rules: HashMap<&str, Vec<&str>> = HashMap::default();
     for part in split(makefile) {
-        let Some(recipe) = part.recipe.filter(|recipe| !recipe.targets.is_empty()) else { continue };
+        let Some(targets) = part.recipe.and_then(|recipe| recipe.targets) else { continue };
+        if targets.is_empty() {
+            continue;
+        }
         for name in changed_indirectly(part.text.as_str()) {
-            rules.entry(name).or_default().push(recipe.targets);
+            rules.entry(name).or_default().push(targets);
         }
     }
     rules

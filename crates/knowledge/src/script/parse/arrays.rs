@@ -21,17 +21,18 @@ impl Parser<'_, '_, '_> {
 
         // The value of `$NAME` becomes unknown. The items are stored separately.
         let extends = std::mem::replace(appends, true);
-        (value.text, value.random_uuid) = (Text::hole(value.span), false);
+        value.text = Text::hole(value.span);
+        value.random_uuid = false;
         self.state.set_unknown(name.as_str());
 
-        let start = self.at + 1;
+        let start = self.offset + 1;
         let end = start + array_length(after_parenthesis);
-        if self.state.repeats() && !self.state.is_dead() {
+        if self.state.is_unrolling() && !self.state.is_unreachable() {
             let name = name.as_str().to_owned();
             self.store_array(name, self.source.range(start..end), extends);
         }
-        self.state.script.items.push(self.source.range(self.at..end).to_text());
-        self.at = end;
+        self.state.script.items.push(self.source.range(self.offset..end).to_text());
+        self.offset = end;
         true
     }
 
@@ -53,27 +54,28 @@ impl Parser<'_, '_, '_> {
 
     /// Sets or extends the array `name` with the items in `written`. An unknown array has a single hole as its items.
     fn store_array(&mut self, name: String, written: Slice<'_>, extends: bool) {
-        let items = Parser::new(written, self.state, self.depth + 1).items();
+        let items = Parser::new(written, self.state, self.depth + 1).read_items();
         let unknown = vec![Text::hole(written.span())];
-        let list = match self.state.lists.remove(&name) {
+        let list = match self.state.arrays.remove(&name) {
+            // The assignment may not apply, so the array may have the old items or the new ones.
             Some(_) if self.state.is_conditional() || self.state.is_in_subshell() => unknown,
             _ if items.len() > MAX_ARRAY_ITEMS => unknown,
             Some(old) if extends => [old, items].concat(),
             None if extends => unknown,
             _ => items,
         };
-        self.state.spend(list.len());
-        self.state.lists.insert(name, list);
+        self.state.charge_budget(list.len());
+        self.state.arrays.insert(name, list);
     }
 
     /// Reads the whole text as the items of an array.
-    fn items(mut self) -> Vec<Text> {
+    fn read_items(mut self) -> Vec<Text> {
         while let Some(c) = self.peek() {
             match c {
-                '#' => self.at += self.rest().find('\n').unwrap_or(self.rest().len()),
-                c if c.is_whitespace() || "();&|<>".contains(c) => self.at += c.len_utf8(),
+                '#' => self.offset += self.rest().find('\n').unwrap_or(self.rest().len()),
+                c if c.is_whitespace() || "();&|<>".contains(c) => self.offset += c.len_utf8(),
                 _ => {
-                    let builder = self.read_word(true);
+                    let builder = self.read_argument();
                     self.end_word(builder);
                 }
             }

@@ -12,22 +12,22 @@ pub(super) struct OpenConditional {
     /// The word of a `case`, if it is known.
     subject: Option<String>,
     /// Whether an earlier branch has run, if that is known.
-    is_done: Option<bool>,
+    earlier_branch_ran: Option<bool>,
     /// Whether the current branch runs, if that is known.
     runs: Option<bool>,
-    /// The `guard` of the previous branch's scope. `else` gets the opposite.
+    /// If a `grep` decides the previous branch: whether it must find a line. `else` needs the opposite.
     guard: Option<bool>,
 }
 
 impl Parser<'_, '_, '_> {
     /// Starts to track an `if` or a `case`, whose first scope has just been opened.
     pub(super) fn begin_conditional(&mut self) {
-        if self.state.repeats() {
+        if self.state.is_unrolling() {
             let depth = self.state.scopes.len();
-            self.repeats.conditionals.push(OpenConditional {
+            self.repetition.conditionals.push(OpenConditional {
                 depth,
                 subject: None,
-                is_done: Some(false),
+                earlier_branch_ran: Some(false),
                 runs: None,
                 guard: None,
             });
@@ -37,31 +37,39 @@ impl Parser<'_, '_, '_> {
     /// Returns the `if` or `case` that the innermost scope belongs to, and drops any whose scopes are already closed.
     fn current_conditional(&mut self) -> Option<&mut OpenConditional> {
         let depth = self.state.scopes.len();
-        while self.repeats.conditionals.pop_if(|conditional| conditional.depth > depth).is_some() {}
-        let is_branch = matches!(self.state.top(), Some(ShellScopeKind::Branch | ShellScopeKind::Case));
-        self.repeats.conditionals.last_mut().filter(|conditional| conditional.depth == depth && is_branch)
+        while self.repetition.conditionals.pop_if(|conditional| conditional.depth > depth).is_some() {}
+        let is_branch =
+            matches!(self.state.innermost_scope(), Some(ShellScopeKind::Branch | ShellScopeKind::Case));
+        self.repetition.conditionals.last_mut().filter(|conditional| conditional.depth == depth && is_branch)
     }
 
     /// Decides at `then` whether the branch runs.
     pub(super) fn end_test(&mut self) {
         self.begin_branch(self.state.status);
-        if self.current_conditional().is_some_and(|conditional| conditional.is_done == Some(false)) {
+        if self.current_conditional().is_some_and(|conditional| conditional.earlier_branch_ran == Some(false))
+        {
             let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
-            self.state.depend_on_grep(first, !self.repeats.was_negated);
+            self.state.depend_on_grep(first, !self.repetition.was_negated);
         }
     }
 
-    /// Begins an `elif` (with `has_test`) or an `else`, after the previous branch has ended.
-    pub(super) fn begin_else(&mut self, has_test: bool) {
-        if !has_test
-            || self.current_conditional().is_some_and(|conditional| conditional.is_done == Some(true))
+    /// Begins an `elif`, after the previous branch has ended. Its test does not run if an earlier branch has.
+    pub(super) fn begin_elif(&mut self) {
+        if self.current_conditional().is_some_and(|conditional| conditional.earlier_branch_ran == Some(true))
         {
             self.begin_branch(Some(true));
         }
-        let guard =
-            self.current_conditional().and_then(|conditional| conditional.guard).filter(|_| !has_test);
         if let Some(scope) = self.state.scopes.last_mut() {
-            scope.guard = guard.map(|wanted| !wanted);
+            scope.guard = None;
+        }
+    }
+
+    /// Begins an `else`, after the previous branch has ended.
+    pub(super) fn begin_else(&mut self) {
+        self.begin_branch(Some(true));
+        let previous_guard = self.current_conditional().and_then(|conditional| conditional.guard);
+        if let Some(scope) = self.state.scopes.last_mut() {
+            scope.guard = previous_guard.map(|must_find| !must_find);
         }
     }
 
@@ -76,42 +84,58 @@ impl Parser<'_, '_, '_> {
     pub(super) fn end_pattern(&mut self, written: &str) {
         self.state.name_branch(written);
         let subject = self.current_conditional().and_then(|conditional| conditional.subject.clone());
-        let subject = subject.filter(|subject| self.state.spend(subject.len() * written.len()));
-        self.begin_branch(subject.and_then(|subject| matches_any(written, &subject)));
+        let matches = match subject {
+            Some(subject) if self.state.charge_budget(subject.len() * written.len()) => {
+                matches_any(written, &subject)
+            }
+            _ => None,
+        };
+        self.begin_branch(matches);
     }
 
     /// Ends a branch of `case` and opens the scope of the next. `;&` and `;;&` fall through, which makes the later branches unknown.
     pub(super) fn end_case_branch(&mut self, falls_through: bool) {
-        if let Some(conditional) = self.current_conditional().filter(|_| falls_through) {
-            (conditional.subject, conditional.runs) = (None, None);
+        if let Some(conditional) = self.current_conditional()
+            && falls_through
+        {
+            conditional.subject = None;
+            conditional.runs = None;
         }
-        self.end_branch(false);
-        self.state.open(ShellScopeKind::Case);
+        self.end_branch();
+        self.state.open_scope(ShellScopeKind::Case);
     }
 
     /// Decides whether the current branch runs, given whether its own test `holds`.
     fn begin_branch(&mut self, holds: Option<bool>) {
         let Some(conditional) = self.current_conditional() else { return };
-        let runs = match (conditional.is_done, holds) {
+        let runs = match (conditional.earlier_branch_ran, holds) {
             (Some(true), _) | (_, Some(false)) => Some(false),
             (Some(false), holds) => holds,
             (None, _) => None,
         };
         conditional.runs = runs;
-        self.state.decide(runs);
+        self.state.set_scope_runs(runs);
     }
 
-    /// Closes the scope of a branch.
-    pub(super) fn end_branch(&mut self, is_last: bool) {
+    /// Closes the scope of a branch that another one follows.
+    pub(super) fn end_branch(&mut self) {
         let guard = self.state.scopes.last().and_then(|scope| scope.guard);
         if let Some(conditional) = self.current_conditional() {
             conditional.guard = guard;
-            conditional.is_done =
-                if conditional.runs == Some(false) { conditional.is_done } else { conditional.runs };
+            if conditional.runs != Some(false) {
+                conditional.earlier_branch_ran = conditional.runs;
+            }
             conditional.runs = None;
-            self.repeats.conditionals.pop_if(|_| is_last);
         }
-        self.state.close();
+        self.state.close_scope();
+    }
+
+    /// Closes the scope of the last branch at `fi` or `esac`, and stops tracking the conditional.
+    pub(super) fn end_conditional(&mut self) {
+        if self.current_conditional().is_some() {
+            self.repetition.conditionals.pop();
+        }
+        self.state.close_scope();
     }
 }
 
@@ -122,11 +146,11 @@ fn matches_any(patterns: &str, subject: &str) -> Option<bool> {
     if patterns.contains(['$', '`', '~']) || quoted.any(|part| part.contains(['*', '?', '[', '|'])) {
         return None;
     }
-    let mut found = false;
+    let mut has_match = false;
     for pattern in patterns.split('|') {
-        found |= ShellPattern::parse(&pattern.trim().replace(['"', '\''], ""))?.matches(subject);
+        has_match |= ShellPattern::parse(&pattern.trim().replace(['"', '\''], ""))?.matches(subject);
     }
-    Some(found)
+    Some(has_match)
 }
 
 #[cfg(test)]

@@ -1,8 +1,9 @@
 //! The builtins that change variables or options of the shell, such as `export`, `unset`, `read` and `set`.
 
 use super::state::ShellState;
-use crate::script::wrapper::is_name;
-use crate::script::{ShellWord, fits};
+use super::variables::NewValue;
+use crate::script::wrapper::is_variable_name;
+use crate::script::{ShellWord, may_expand_to};
 use kraftlint_reading::text::{Holes as _, Text};
 use kraftlint_reading::words::contains_any;
 
@@ -19,14 +20,15 @@ impl ShellState<'_> {
         match first.text.as_str() {
             program if is_declaration(program) => self.declare(words, is_uncertain, assignments),
             "set" | "shift" => self.change_arguments(words),
+            // A certain `unset` leaves a variable unset, whereas the next arm only makes it unknown.
             "unset"
-                if self.repeats()
+                if self.is_unrolling()
                     && !is_uncertain
                     && !arguments.iter().any(|word| word.text.as_str() == "-f") =>
             {
                 for name in arguments.iter().filter_map(first_name_in) {
                     self.forget(name);
-                    self.touched.remove(name);
+                    self.names_ever_set.remove(name);
                 }
             }
             program @ ("read" | "unset" | "getopts" | "mapfile" | "readarray" | "let") => {
@@ -85,21 +87,22 @@ impl ShellState<'_> {
     /// Forgets each variable that a computed name may refer to, as in `export "$name=$value"`, `export $(cat .env)` or `read "$name"`.
     fn forget_computed_names(&mut self, words: &[ShellWord]) {
         // A function is read again when it is called, and then its arguments are known.
-        let is_definition = self.repeats() && self.functions > 0;
-        let Some((first, rest)) = words.split_first().filter(|_| self.files.is_some() && !is_definition)
-        else {
+        let is_definition = self.is_unrolling() && self.function_depth > 0;
+        if self.files.is_none() || is_definition {
             return;
-        };
+        }
+        let Some((first, rest)) = words.split_first() else { return };
         let operands = match (first.text.as_str(), rest) {
-            ("declare" | "export" | "local" | "readonly" | "typeset" | "unset", _) => rest,
+            (program, _) if is_declaration(program) || program == "unset" => rest,
             ("printf", [option, name, ..]) if option.text.as_str() == "-v" => std::slice::from_ref(name),
             ("read", [.., name]) => std::slice::from_ref(name),
             _ => return,
         };
         let names = operands.iter().filter_map(|word| word.text.as_str().split(['=', '[']).next());
         for computed in names.filter(|name| name.has_hole()) {
-            self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD") || !fits(computed, name));
-            self.has_no_others = false;
+            self.variables
+                .retain(|name, _| matches!(name.as_str(), "0" | "PWD") || !may_expand_to(computed, name));
+            self.knows_all_names = false;
         }
     }
 
@@ -110,9 +113,9 @@ impl ShellState<'_> {
             rest.iter().partition(|word| word.text.as_str().starts_with(['-', '+']));
         let options: String = options.iter().map(|word| word.text.as_str()).collect();
         let exports = first.text.as_str() == "export" || options.contains('x');
-        // A sourced file is not a function, so what it declares stays.
+        // What a sourced file declares stays. Such a file differs from a function by its local `BASH_SOURCE`.
         let is_in_function =
-            self.locals.as_ref().is_some_and(|all| all.iter().all(|own| own.name != "BASH_SOURCE"));
+            self.locals.as_ref().is_some_and(|locals| locals.iter().all(|local| local.name != "BASH_SOURCE"));
         let is_local = match first.text.as_str() {
             "declare" | "typeset" => is_in_function && !options.contains('g'),
             other => other == "local",
@@ -122,13 +125,14 @@ impl ShellState<'_> {
             // Other options, such as `-i` and `-u`, may change what is assigned.
             if options.contains(|c| !"-agprx".contains(c)) {
                 // With -n, the value names another variable.
-                for name in names_in(text).take(1 + usize::from(options.contains('n'))) {
-                    self.opaque.insert(name.to_owned());
+                let name_count = if options.contains('n') { 2 } else { 1 };
+                for name in names_in(text).take(name_count) {
+                    self.opaque_variables.insert(name.to_owned());
                     self.forget(name);
                 }
             }
-            if let Some(name) = names_in(text).next().filter(|_| is_local) {
-                self.calls.declare(name);
+            if is_local && let Some(name) = first_name_in(word) {
+                self.calls.record_local(name);
                 self.make_local(name);
                 // `local NAME` without a value hides the outer variable.
                 if name == text {
@@ -149,14 +153,21 @@ impl ShellState<'_> {
     ) {
         if let Some((written, value)) = word.text.slice().split_once(b'=') {
             let name = written.range(0..written.as_str().trim_end_matches('+').len());
-            let whole =
-                self.assigned_value(name.as_str(), value.to_text(), name.as_str() != written.as_str());
+            let appends = name.as_str() != written.as_str();
+            let whole = self.assigned_value(name.as_str(), value.to_text(), appends);
             let value = whole.unwrap_or_else(|| Text::hole(value.span()));
-            self.set(name.as_str(), (!is_uncertain).then_some((&value, word.random_uuid)), exports);
+            if is_uncertain {
+                self.set_unknown(name.as_str());
+            } else {
+                self.assign(
+                    name.as_str(),
+                    NewValue { text: &value, is_random: word.random_uuid, exported: exports },
+                );
+            }
             assignments.push((name.to_text(), value));
             return;
         }
-        let value = self.variable(word.text.as_str()).map(|v| v.text.clone());
+        let value = self.variable(word.text.as_str()).map(|variable| variable.text.clone());
         if let Some(variable) = self.variables.get_mut(word.text.as_str()) {
             variable.exported |= exports;
         }
@@ -176,5 +187,5 @@ fn first_name_in(word: &ShellWord) -> Option<&str> {
 
 /// Returns the parts of a text that may name variables.
 fn names_in(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').filter(|name| is_name(name))
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').filter(|name| is_variable_name(name))
 }

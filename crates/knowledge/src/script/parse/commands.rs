@@ -1,11 +1,12 @@
 //! Reads lists of simple commands: their words, their assignments and the separators between them.
 
+use super::functions::Jump;
 use super::list::{AndOr, FinishedCommand};
 use super::redirection::Redirections;
 use super::state::{ShellAssignment, ShellScopeKind, SimpleCommand};
 use super::word::shell_encoding;
 use super::{Head, Parser, TestOperator};
-use crate::script::wrapper::is_name;
+use crate::script::wrapper::is_variable_name;
 use crate::script::{CommandInput, LoopTest, ShellWord};
 use kraftlint_reading::text::Text;
 use std::mem::take;
@@ -18,7 +19,7 @@ impl Parser<'_, '_, '_> {
     /// Reads commands in a new scope, up to an unmatched `end` or to the end of the text. Does not consume `end`.
     pub(super) fn read_list(&mut self, kind: ShellScopeKind, end: Option<char>) {
         let base = self.state.scopes.len();
-        self.state.open(kind);
+        self.state.open_scope(kind);
         if self.depth == 0 && base == 0 {
             // This is the script's own shell.
             self.state.subshells.clear();
@@ -27,7 +28,7 @@ impl Parser<'_, '_, '_> {
         self.end_command();
         self.end_list();
         while self.state.scopes.len() > base {
-            self.state.close();
+            self.state.close_scope();
         }
     }
 
@@ -42,14 +43,14 @@ impl Parser<'_, '_, '_> {
                 if c != '\n' {
                     self.operators.push(TestOperator { sign: c, next_word: self.words.len() });
                 }
-                self.at += 1;
+                self.offset += 1;
                 continue;
             }
             match c {
-                ' ' | '\t' | '\r' => self.at += 1,
+                ' ' | '\t' | '\r' => self.offset += 1,
                 '\\' if self.eat("\\\n") || self.eat("\\\r\n") => {}
                 '&' if self.rest().starts_with("&>") => {
-                    self.at += 1;
+                    self.offset += 1;
                     self.redirections.hides_errors = true;
                     self.read_redirection(None);
                 }
@@ -59,7 +60,7 @@ impl Parser<'_, '_, '_> {
                 }
                 // The command runs first, since it may call a function. The next iteration consumes the separator.
                 '\n' | ';' | '&' | '|' | ')'
-                    if !self.at_command() || !self.redirections.writes.is_empty() =>
+                    if !self.is_at_command_start() || !self.redirections.writes.is_empty() =>
                 {
                     self.end_command()
                 }
@@ -69,7 +70,7 @@ impl Parser<'_, '_, '_> {
                 '&' if self.eat("&&") => self.continue_list(AndOr::And),
                 '|' if self.eat("||") => self.continue_list(AndOr::Or),
                 '&' => self.read_ampersand(),
-                '<' | '>' if self.placeholder().is_none() => self.read_redirection(None),
+                '<' | '>' if self.placeholder_length().is_none() => self.read_redirection(None),
                 '(' => self.open_parenthesis(),
                 ')' => {
                     if self.close_parenthesis(base, end).is_break() {
@@ -82,7 +83,7 @@ impl Parser<'_, '_, '_> {
     }
 
     fn read_newline(&mut self) {
-        self.at += 1;
+        self.offset += 1;
         self.read_here_documents();
         if !self.is_continued {
             self.redirections = Redirections::default();
@@ -93,8 +94,8 @@ impl Parser<'_, '_, '_> {
     fn read_comment(&mut self) {
         let line = self.rest().split('\n').next().unwrap_or("");
         let length = line.trim_end().len();
-        self.state.script.comments.push(self.span(self.at, self.at + length));
-        self.at += line.len();
+        self.state.script.comments.push(self.span(self.offset, self.offset + length));
+        self.offset += line.len();
     }
 
     /// Reads `;`, or one of `;;`, `;&` and `;;&`, which end a branch of `case`.
@@ -102,11 +103,11 @@ impl Parser<'_, '_, '_> {
         let falls_through = self.eat(";;&") || self.eat(";&");
         let ends_branch = falls_through || self.eat(";;");
         if !ends_branch {
-            self.at += 1;
+            self.offset += 1;
         }
         self.redirections = Redirections::default();
         self.end_list();
-        if ends_branch && self.state.top() == Some(ShellScopeKind::Case) {
+        if ends_branch && self.state.innermost_scope() == Some(ShellScopeKind::Case) {
             self.end_case_branch(falls_through);
             self.expects_pattern = true;
         }
@@ -114,11 +115,12 @@ impl Parser<'_, '_, '_> {
 
     /// Reads the `&` that runs the last command in the background.
     fn read_ampersand(&mut self) {
-        self.at += 1;
+        self.offset += 1;
         self.state.forks += 1;
-        let first = self.last.map_or(usize::MAX, |last| last.index);
-        for command in self.state.script.commands.iter_mut().skip(first) {
-            command.is_in_background = true;
+        if let Some(first) = self.last_command.and_then(|last| last.index) {
+            for command in self.state.script.commands.iter_mut().skip(first) {
+                command.is_in_background = true;
+            }
         }
         self.end_list();
     }
@@ -132,12 +134,12 @@ impl Parser<'_, '_, '_> {
         if subshell.is_none() && end == Some(')') {
             return ControlFlow::Break(());
         }
-        self.at += 1;
+        self.offset += 1;
         if let Some(subshell) = subshell {
             self.end_block();
             // `)` also closes anything that is still open inside the subshell.
             while self.state.scopes.len() > base + 1 + subshell {
-                self.state.close();
+                self.state.close_scope();
             }
         }
         ControlFlow::Continue(())
@@ -146,17 +148,17 @@ impl Parser<'_, '_, '_> {
     /// Reads a reserved word, an assignment, or a word of the current command.
     fn read_command_word(&mut self) {
         self.is_continued = false;
-        let (start, rest) = (self.at, self.rest());
+        let (start, rest) = (self.offset, self.rest());
         let name_length = rest.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count();
         let (name, after_name) =
             (rest.get(..name_length).unwrap_or(""), rest.get(name_length..).unwrap_or(""));
-        if self.at_command() && self.read_reserved_word(name, after_name) {
+        if self.is_at_command_start() && self.read_reserved_word(name, after_name) {
             return;
         }
         let appends = after_name.starts_with("+=");
         if self.words.is_empty()
             && self.head.is_none()
-            && is_name(name)
+            && is_variable_name(name)
             && (appends || after_name.starts_with('='))
         {
             return self.read_assignment(name_length, appends);
@@ -167,8 +169,9 @@ impl Parser<'_, '_, '_> {
             .words
             .first()
             .is_some_and(|word| matches!(word.text.as_str(), "export" | "local" | "readonly"));
-        let builder = self.read_word(!(declares && is_name(name) && after_name.starts_with('=')));
-        let written = rest.get(..self.at - start).unwrap_or("");
+        let is_declared_assignment = declares && is_variable_name(name) && after_name.starts_with('=');
+        let builder = if is_declared_assignment { self.read_unsplit_word() } else { self.read_argument() };
+        let written = rest.get(..self.offset - start).unwrap_or("");
         // In `2>`, the number belongs to the redirection.
         if let (Ok(stream), Some('<' | '>')) = (written.parse(), self.peek()) {
             return self.read_redirection(Some(stream));
@@ -189,14 +192,15 @@ impl Parser<'_, '_, '_> {
 
     /// Reads `NAME=value` or `NAME+=value` at the start of a command.
     fn read_assignment(&mut self, name_length: usize, appends: bool) {
-        let start = self.at;
-        self.at += name_length + usize::from(appends) + 1;
+        let start = self.offset;
+        self.offset += name_length + usize::from(appends) + 1;
         let mut name = Text::at(self.span(start, start + name_length));
         name.push_slice(self.source.range(start..start + name_length), shell_encoding);
 
-        let mut builder = self.read_word(false);
-        let span = self.span(builder.start, self.at);
-        if self.may_use_pending_assignment(self.source.as_str().get(builder.start..self.at).unwrap_or("")) {
+        let mut builder = self.read_unsplit_word();
+        let span = self.span(builder.start, self.offset);
+        if self.may_use_pending_assignment(self.source.as_str().get(builder.start..self.offset).unwrap_or(""))
+        {
             builder.text = Text::hole(span);
         }
         let value = ShellWord { text: builder.text.placed(span), span, random_uuid: builder.is_random };
@@ -214,13 +218,13 @@ impl Parser<'_, '_, '_> {
 
     /// Ends the current simple command and runs it, or ends the head of a `for` or `case`.
     pub(super) fn end_command(&mut self) {
-        if self.at_command() {
+        if self.is_at_command_start() {
             return self.redirect_compound();
         }
         let loop_test = self.effective_loop_test();
         let reads = take(&mut self.reads);
-        self.last = Some(FinishedCommand {
-            index: self.state.script.commands.len(),
+        self.last_command = Some(FinishedCommand {
+            index: Some(self.state.script.commands.len()),
             expected: self.expected_status(),
         });
         let is_forked = self.is_forked() || matches!(self.redirections.input, Some(CommandInput::Pipe));
@@ -232,7 +236,7 @@ impl Parser<'_, '_, '_> {
                 if let Some(name) = words.first() {
                     self.state.set_unknown(name.text.as_str());
                 }
-                if !self.state.is_dead() {
+                if !self.state.is_unreachable() {
                     self.begin_for(&words);
                 }
                 self.state.script.items.extend(words.into_iter().map(|word| word.text).chain(reads));
@@ -253,12 +257,12 @@ impl Parser<'_, '_, '_> {
     /// Adds a simple command, or the body of the function that it calls. A forked command is in a pipeline or in the background.
     fn run_command(&mut self, command: SimpleCommand, is_forked: bool) {
         let (first, input) = (self.state.script.commands.len(), command.input.clone());
-        if self.state.is_dead() {
-            self.repeats.here_string = None;
-            self.state.add_command(command, false, self.depth);
+        if self.state.is_unreachable() {
+            self.repetition.here_string = None;
+            self.state.add_certain_command(command, self.depth);
             return self.connect_input(first, None);
         }
-        self.repeats.was_negated = self.is_negated;
+        self.repetition.was_negated = self.is_negated;
         if self.call_function(&command, is_forked) {
             self.state.status = self.state.status.map(|succeeds| succeeds != self.is_negated);
             return;
@@ -269,18 +273,17 @@ impl Parser<'_, '_, '_> {
         let word = |at: usize| command.words.get(at).map(|word| word.text.as_str());
         // In `cd /tmp &`, the change is lost with the forked shell.
         let is_lost = is_forked && matches!(word(0), None | Some("export" | "cd" | "." | "source"));
-        let jump =
-            ["break", "continue", "exec", "exit", "return"].into_iter().find(|name| word(0) == Some(name));
+        let jump = word(0).and_then(Jump::parse);
         let jump_argument = jump.and_then(|_| word(1)).map(str::to_owned);
 
         self.state.add_command(command, is_lost, self.depth);
         self.state.status = status.map(|succeeds| succeeds != self.is_negated);
         self.connect_input(first, input);
         for (name, value) in read_values {
-            self.state.set(&name, Some((&value, false)), false);
+            self.state.set_text(&name, &value);
         }
         if let Some(jump) = jump
-            && self.state.repeats()
+            && self.state.is_unrolling()
             && !is_forked
         {
             self.leave_scopes(jump, jump_argument.as_deref());

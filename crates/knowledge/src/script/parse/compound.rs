@@ -17,7 +17,7 @@ impl Parser<'_, '_, '_> {
             if !self.rest().strip_prefix(symbol).is_some_and(is_word_boundary) {
                 continue;
             }
-            self.at += symbol.len();
+            self.offset += symbol.len();
             match symbol {
                 "{" => self.open_brace(),
                 "}" => self.close_brace(),
@@ -41,7 +41,7 @@ impl Parser<'_, '_, '_> {
             "do" => self.read_do(),
             "done" => self.read_done(),
             "function" => self.read_function_name(after_name),
-            "time" => self.at += name.len(),
+            "time" => self.offset += name.len(),
             _ => return false,
         }
         true
@@ -49,9 +49,9 @@ impl Parser<'_, '_, '_> {
 
     fn open_brace(&mut self) {
         self.begin_block();
-        match self.function.take() {
+        match self.pending_function.take() {
             Some(name) => self.begin_function(name),
-            None => self.state.open(ShellScopeKind::Group),
+            None => self.state.open_scope(ShellScopeKind::Group),
         }
         // `… | { …; }` runs in a subshell.
         if self.redirections.input.is_some() {
@@ -62,36 +62,36 @@ impl Parser<'_, '_, '_> {
     fn close_brace(&mut self) {
         self.end_list();
         self.end_block();
-        match self.state.top() {
+        match self.state.innermost_scope() {
             Some(ShellScopeKind::Function) => self.end_function(),
             Some(ShellScopeKind::Group) => {
                 if self.is_forked() {
                     self.state.mark_uncertain();
                 }
-                self.state.close();
+                self.state.close_scope();
             }
             _ => {}
         }
     }
 
     fn open_double_bracket(&mut self) {
-        let span = self.span(self.at - 2, self.at);
+        let span = self.span(self.offset - "[[".len(), self.offset);
         self.words.push(ShellWord { text: Text::decoded("[[", span), span, random_uuid: false });
         self.head = Some(Head::Test);
-        self.repeats.has_matched = None;
+        self.repetition.has_matched = None;
     }
 
     fn read_if(&mut self) {
-        self.at += "if".len();
+        self.offset += "if".len();
         self.begin_block();
-        self.state.open(ShellScopeKind::Branch);
+        self.state.open_scope(ShellScopeKind::Branch);
         self.set_in_test(true);
         self.begin_conditional();
     }
 
     fn read_then(&mut self) {
         self.end_list();
-        self.at += "then".len();
+        self.offset += "then".len();
         self.set_in_test(false);
         self.end_test();
     }
@@ -105,18 +105,22 @@ impl Parser<'_, '_, '_> {
     /// Reads `elif` or `else`.
     fn read_else(&mut self, keyword: &str) {
         self.end_list();
-        if self.state.top() == Some(ShellScopeKind::Branch) {
-            self.end_branch(false);
-            self.state.open(ShellScopeKind::Branch);
+        if self.state.innermost_scope() == Some(ShellScopeKind::Branch) {
+            self.end_branch();
+            self.state.open_scope(ShellScopeKind::Branch);
         }
-        self.at += keyword.len();
-        self.begin_else(keyword == "elif");
+        self.offset += keyword.len();
+        if keyword == "elif" {
+            self.begin_elif();
+        } else {
+            self.begin_else();
+        }
     }
 
     fn read_case(&mut self) {
-        self.at += "case".len();
+        self.offset += "case".len();
         self.begin_block();
-        self.state.open(ShellScopeKind::Case);
+        self.state.open_scope(ShellScopeKind::Case);
         self.begin_conditional();
         self.head = Some(Head::Case);
     }
@@ -124,70 +128,70 @@ impl Parser<'_, '_, '_> {
     /// Reads a pattern of `case` with its `)`, or a comment before it. Stops before `esac`.
     pub(super) fn read_case_pattern(&mut self) {
         let trimmed = self.rest().trim_start();
-        self.at += self.rest().len() - trimmed.len();
+        self.offset += self.rest().len() - trimmed.len();
         if trimmed.starts_with('#') {
-            self.at += trimmed.find('\n').unwrap_or(trimmed.len());
+            self.offset += trimmed.find('\n').unwrap_or(trimmed.len());
             return;
         }
         self.expects_pattern = false;
         let word = trimmed.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or("");
         if word == "esac" {
-            return self.state.decide(Some(true));
+            return self.state.set_scope_runs(Some(true));
         }
         self.eat("(");
-        let start = self.at;
+        let start = self.offset;
         let mut quote = None;
         while let Some(c) = self.peek() {
-            self.at += c.len_utf8();
+            self.offset += c.len_utf8();
             match (quote, c) {
                 (None, ')') => break,
                 (None, '"' | '\'') => quote = Some(c),
-                (None, '\\') => self.at += self.peek().map_or(0, char::len_utf8),
-                (Some(q), c) if q == c => quote = None,
+                (None, '\\') => self.offset += self.peek().map_or(0, char::len_utf8),
+                (Some(open), _) if open == c => quote = None,
                 _ => {}
             }
         }
-        self.end_pattern(self.source.as_str().get(start..self.at).unwrap_or_default());
+        self.end_pattern(self.source.as_str().get(start..self.offset).unwrap_or_default());
     }
 
     /// Reads `fi` or `esac`, and closes the innermost scope if it is of the matching `kind`.
     fn read_conditional_end(&mut self, keyword: &str, kind: ShellScopeKind) {
         self.end_list();
-        if self.state.top() == Some(kind) {
+        if self.state.innermost_scope() == Some(kind) {
             if self.is_compound_forked() {
                 self.state.mark_uncertain();
             }
-            self.end_branch(true);
+            self.end_conditional();
         }
-        self.at += keyword.len();
+        self.offset += keyword.len();
         self.end_block();
     }
 
     /// Reads `while` or `until`.
     fn read_while(&mut self, keyword: &str) {
         let is_while = keyword == "while";
-        self.repeats.in_condition = true;
+        self.repetition.in_condition = true;
         self.loop_test = Some(if is_while { LoopTest::Success } else { LoopTest::Failure });
-        self.at += keyword.len();
+        self.offset += keyword.len();
         if is_while {
-            self.repeats.listing = self.listing_for_while();
+            self.repetition.listing = self.listing_for_while();
         }
         self.begin_block();
-        self.state.open(ShellScopeKind::Loop);
+        self.state.open_scope(ShellScopeKind::Loop);
     }
 
     /// Reads `for` or `select`.
     fn read_for(&mut self, keyword: &str) {
-        self.repeats.is_piped = matches!(self.redirections.input, Some(CommandInput::Pipe));
-        self.at += keyword.len();
+        self.repetition.is_piped = matches!(self.redirections.input, Some(CommandInput::Pipe));
+        self.offset += keyword.len();
         self.begin_block();
-        self.state.open(ShellScopeKind::Loop);
+        self.state.open_scope(ShellScopeKind::Loop);
         self.head = Some(Head::For);
     }
 
     fn read_do(&mut self) {
         self.end_list();
-        self.at += "do".len();
+        self.offset += "do".len();
         self.loop_test = None;
         self.begin_loop_body();
     }
@@ -197,11 +201,11 @@ impl Parser<'_, '_, '_> {
         if self.repeat_loop() {
             return;
         }
-        if matches!(self.state.top(), Some(ShellScopeKind::Loop | ShellScopeKind::Round)) {
-            self.state.close();
+        if matches!(self.state.innermost_scope(), Some(ShellScopeKind::Loop | ShellScopeKind::Round)) {
+            self.state.close_scope();
         }
-        self.at += "done".len();
-        self.after_done();
+        self.offset += "done".len();
+        self.handle_input_after_done();
         self.end_block();
     }
 
@@ -209,32 +213,32 @@ impl Parser<'_, '_, '_> {
     fn read_function_name(&mut self, after_keyword: &str) {
         let text = after_keyword.trim_start_matches([' ', '\t']);
         let length = text.find(|c: char| c.is_whitespace() || matches!(c, '(' | '{')).unwrap_or(text.len());
-        self.function = text.get(..length).map(str::to_owned);
-        self.state.script.functions.extend(self.function.clone());
-        self.at += self.rest().len() - text.len() + length;
+        self.pending_function = text.get(..length).map(str::to_owned);
+        self.state.script.functions.extend(self.pending_function.clone());
+        self.offset += self.rest().len() - text.len() + length;
 
         let rest = self.rest();
         if let Some(body) = rest.trim_start_matches([' ', '\t']).strip_prefix("()") {
-            self.at += rest.len() - body.len();
+            self.offset += rest.len() - body.len();
         }
     }
 
     /// Reads what a `(` begins: `((…))`, the `()` of a function, an array or a subshell.
     pub(super) fn open_parenthesis(&mut self) {
         self.is_continued = false;
-        if self.rest().starts_with("((") && (self.at_command() || self.head == Some(Head::For)) {
+        if self.rest().starts_with("((") && (self.is_at_command_start() || self.head == Some(Head::For)) {
             return self.read_arithmetic_command();
         }
         if self.read_function_parentheses() || self.read_array() {
             return;
         }
 
-        self.at += 1;
+        self.offset += 1;
         self.end_command();
-        self.state.open(ShellScopeKind::Subshell);
+        self.state.open_scope(ShellScopeKind::Subshell);
         self.begin_block();
         // `f() ( … )` only runs when it is called.
-        if self.function.take().is_some() {
+        if self.pending_function.take().is_some() {
             self.state.mark_uncertain();
         }
     }
@@ -242,10 +246,10 @@ impl Parser<'_, '_, '_> {
     /// Reads `((…))` as a command or after `for`. No command is added for it, and its status is unknown.
     fn read_arithmetic_command(&mut self) {
         let length = arithmetic_length(self.rest());
-        self.forget_assigned_in(self.source.range(self.at..self.at + length));
-        self.at += length;
+        self.forget_assigned_in(self.source.range(self.offset..self.offset + length));
+        self.offset += length;
         self.head = None;
-        self.last = Some(FinishedCommand { index: usize::MAX, expected: ExpectedStatus::Decides });
+        self.last_command = Some(FinishedCommand { index: None, expected: ExpectedStatus::Decides });
         self.state.status = None;
     }
 
@@ -257,16 +261,16 @@ impl Parser<'_, '_, '_> {
         let rest = self.rest();
         let inside = rest.strip_prefix('(').unwrap_or("");
         let Some(body) = inside.trim_start_matches([' ', '\t']).strip_prefix(')') else { return false };
-        self.function = self.words.pop().map(|name| name.text.as_str().to_owned());
-        self.state.script.functions.extend(self.function.clone());
-        self.at += rest.len() - body.len();
+        self.pending_function = self.words.pop().map(|name| name.text.as_str().to_owned());
+        self.state.script.functions.extend(self.pending_function.clone());
+        self.offset += rest.len() - body.len();
         true
     }
 
     /// Records the start of a compound command, whose opening token has just been read.
     fn begin_block(&mut self) {
-        let span = self.span(self.at.saturating_sub(1), self.at);
-        let command = CompoundCommand { span, function: self.function.clone() };
+        let span = self.span(self.offset.saturating_sub(1), self.offset);
+        let command = CompoundCommand { span, function: self.pending_function.clone() };
         self.blocks.push(OpenBlock { command, first_command: self.state.script.commands.len() });
         self.is_negated = false;
     }
@@ -275,13 +279,13 @@ impl Parser<'_, '_, '_> {
     pub(super) fn end_block(&mut self) {
         let Some(OpenBlock { command: mut block, first_command }) = self.blocks.pop() else { return };
         self.redirections.group = block.function.is_none().then_some(first_command);
-        if !self.state.is_dead() {
+        if !self.state.is_unreachable() {
             self.state.status = None;
         }
         if !self.state.is_first_pass {
             return;
         }
-        block.span = block.span.cover(self.span(self.at.saturating_sub(1), self.at));
+        block.span = block.span.cover(self.span(self.offset.saturating_sub(1), self.offset));
         self.last_block = Some(block.span);
         if block.function.is_some() {
             self.state.blocks.functions.add(block);

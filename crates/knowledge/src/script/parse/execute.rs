@@ -3,35 +3,45 @@
 use super::MAX_DEPTH;
 use super::builtins::is_declaration;
 use super::state::{ShellAssignment, ShellState, SimpleCommand};
+use super::variables::NewValue;
 use crate::script::effect::{FileEffect, effects};
 use crate::script::environment::InheritedVariables;
-use crate::script::wrapper::{WrappedCommand, inner};
-use crate::script::{Command, folder_copies};
+use crate::script::wrapper::{WrappedCommand, wrapped_command};
+use crate::script::{Command, ShellWord, folder_copies};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::Text;
 
 impl ShellState<'_> {
+    /// Like [`Self::add_command`], for a command whose effects on the shell apply whenever it runs.
+    pub(super) fn add_certain_command(&mut self, simple: SimpleCommand, depth: u32) {
+        self.add_command(simple, false, depth);
+    }
+
     /// Adds a simple command, followed by the commands that it starts. With `is_uncertain`, its effects on the shell may not apply.
     pub(super) fn add_command(&mut self, simple: SimpleCommand, is_uncertain: bool, depth: u32) {
-        let Some(mut command) = self.evaluate(simple, is_uncertain).filter(|_| !self.is_dead()) else {
+        let Some(mut command) = self.evaluate(simple, is_uncertain) else { return };
+        if self.is_unreachable() {
             return;
-        };
-        let at = self.script.commands.len();
+        }
+
+        let index = self.script.commands.len();
         // Most containers have one command, which is kept for the whole run.
-        self.script.commands.reserve_exact(usize::from(at == 0));
+        if index == 0 {
+            self.script.commands.reserve_exact(1);
+        }
         if depth >= MAX_DEPTH {
             return self.script.commands.push(command);
         }
         match self.find_script(&command) {
-            Some(Ok(called)) => return self.follow(command, called, is_uncertain, depth),
+            Some(Ok(called)) => return self.follow_script(command, called, is_uncertain, depth),
             Some(Err(why)) => command.unread = Some(why),
             None => {}
         }
         self.forget_after_unread_code(&command);
 
-        let inner = inner(&command.words);
-        command.delegates = !matches!(inner, WrappedCommand::Nothing);
-        command.passed_on = inner.among(&command.words);
+        let inner = wrapped_command(&command.words);
+        command.only_starts_commands = !matches!(inner, WrappedCommand::Nothing);
+        command.passed_on = inner.range_in(&command.words);
         match inner {
             WrappedCommand::Nothing => command.printed = self.output_of(&command).map(Box::new),
             WrappedCommand::Script { text, host } => self.read_inline_script(&command, &text, host, depth),
@@ -50,34 +60,26 @@ impl ShellState<'_> {
             }
         }
         if self.files.is_some() {
-            self.note_files(&mut command);
+            self.record_file_effects(&mut command);
         }
         self.read_appended_commands(&command, depth);
-        self.script.commands.insert(at.min(self.script.commands.len()), command);
+        self.script.commands.insert(index.min(self.script.commands.len()), command);
     }
 
     /// Applies what a command does to its own shell, and returns it with its context. Returns `None` if it is empty or does not run.
     fn evaluate(&mut self, simple: SimpleCommand, is_uncertain: bool) -> Option<Command> {
         let SimpleCommand { words, assignments, writes, appends, output, input, reads, loop_test } = simple;
         let mut assignments = self.evaluate_assignments(assignments, words.is_empty(), is_uncertain);
-        if self.is_dead() {
+        if self.is_unreachable() {
             self.skip_builtin(&words);
             return None;
         }
 
         let program = words.first().map_or("", |word| word.text.as_str());
-        self.calls.run(program, self.functions > 0);
+        self.calls.record_command(program, self.function_depth > 0);
         self.run_builtin(&words, is_uncertain, &mut assignments);
 
-        let declares = is_declaration(program);
-        let is_export = if self.files.is_some() && (declares || words.is_empty()) {
-            // `NAME=value` also changes the environment if `NAME` is already exported, whereas `local NAME=value` may not.
-            let is_exported =
-                |name: &Text| self.variables.get(name.as_str()).map_or(declares, |found| found.exported);
-            assignments.iter().all(|(name, _)| is_exported(name))
-        } else {
-            declares
-        };
+        let is_export = self.changes_environment(&words, &assignments);
         let assignment_spans = assignments.iter().map(|(name, value)| name.place().cover(value.place()));
         let span = words.iter().map(|word| word.span).chain(assignment_spans).reduce(Span::cover)?;
         match program {
@@ -103,12 +105,12 @@ impl ShellState<'_> {
             input,
             is_repeated: self.is_repeated(),
             output,
-            substitutions: self.substitutions,
+            substitutions: self.substitution_depth,
             subshells: self.subshells.iter().take(MAX_DEPTH as usize).copied().collect(),
             branches: self.branches(),
-            shell_sign: None,
-            delegates: false,
-            is_needed: self.ends_on_failure,
+            shell_syntax: None,
+            only_starts_commands: false,
+            stops_on_failure: self.ends_on_failure,
             is_conditional: is_uncertain || self.is_conditional(),
             is_skipped: false,
             is_message: false,
@@ -126,6 +128,19 @@ impl ShellState<'_> {
         })
     }
 
+    /// Returns `true` if a command with these `words` is treated as exporting its `assignments`.
+    fn changes_environment(&self, words: &[ShellWord], assignments: &[(Text, Text)]) -> bool {
+        let declares = words.first().is_some_and(|word| is_declaration(word.text.as_str()));
+        let only_assigns = declares || words.is_empty();
+        if self.files.is_none() || !only_assigns {
+            return declares;
+        }
+        // `NAME=value` also changes the environment if `NAME` is already exported, whereas `local NAME=value` may not.
+        assignments
+            .iter()
+            .all(|(name, _)| self.variables.get(name.as_str()).map_or(declares, |variable| variable.exported))
+    }
+
     /// Returns the name and value of each assignment. Assignments only set the shell's variables if they stand alone, without a command.
     fn evaluate_assignments(
         &mut self,
@@ -137,8 +152,13 @@ impl ShellState<'_> {
         for ShellAssignment { name, value: word, appends } in assignments {
             let value = self.assigned_value(name.as_str(), word.text, appends);
             if stand_alone {
-                let certain = value.as_ref().filter(|_| !is_uncertain);
-                self.set(name.as_str(), certain.map(|value| (value, word.random_uuid)), false);
+                match &value {
+                    Some(text) if !is_uncertain => self.assign(
+                        name.as_str(),
+                        NewValue { text, is_random: word.random_uuid, exported: false },
+                    ),
+                    _ => self.set_unknown(name.as_str()),
+                }
             }
             evaluated.push((name, value.unwrap_or_else(|| Text::hole(word.span))));
         }
@@ -146,20 +166,27 @@ impl ShellState<'_> {
     }
 
     /// Records which files a command changes, and the variables that `envsubst` fills into them.
-    fn note_files(&mut self, command: &mut Command) {
+    fn record_file_effects(&mut self, command: &mut Command) {
         let copies = folder_copies(command, &|name| self.path_of(name));
         self.folder_copies.extend(copies);
-        let all = effects(command);
-        self.written.extend(
-            all.iter().filter_map(FileEffect::file).map(|file| path::file_name(file.as_str()).to_owned()),
+        let file_effects = effects(command);
+        self.changed_files.extend(
+            file_effects
+                .iter()
+                .filter_map(FileEffect::file)
+                .map(|file| path::file_name(file.as_str()).to_owned()),
         );
-        if command.program() == "envsubst" && self.spend(0) {
+        if command.program() == "envsubst" && self.charge_budget(0) {
             let value = |name: &str| Some(self.variable(name).filter(|found| found.exported)?.text.clone());
-            let values =
-                self.variables.keys().chain(&self.touched).map(|name| (name.clone(), value(name))).collect();
-            let is_whole =
-                self.has_no_others && self.files.as_ref().is_some_and(|files| files.shows_all_variables());
-            command.environment = Some(Box::new(InheritedVariables { values, is_whole }));
+            let values = self
+                .variables
+                .keys()
+                .chain(&self.names_ever_set)
+                .map(|name| (name.clone(), value(name)))
+                .collect();
+            let is_complete =
+                self.knows_all_names && self.files.as_ref().is_some_and(|files| files.shows_all_variables());
+            command.environment = Some(Box::new(InheritedVariables { values, is_complete }));
         }
     }
 
@@ -168,11 +195,11 @@ impl ShellState<'_> {
         if !matches!(command.texts().next(), Some("." | "source" | "eval")) {
             return;
         }
-        self.has_no_others = false;
+        self.knows_all_names = false;
         // A profile such as `~/.bashrc` may add variables, but is assumed to leave those of the script alone.
         if !command.texts().nth(1).is_some_and(|file| file.ends_with("profile") || file.ends_with("bashrc")) {
             self.variables.retain(|name, _| matches!(name.as_str(), "0" | "PWD"));
-            self.lists.clear();
+            self.arrays.clear();
         }
     }
 }

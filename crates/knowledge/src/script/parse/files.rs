@@ -3,7 +3,7 @@
 use super::Parser;
 use super::shells::{NewShell, is_for_sh};
 use super::state::{ShellScopeKind, ShellState, has_strict_shebang};
-use crate::script::wrapper::{bare, is_shell, program};
+use crate::script::wrapper::{is_shell, program, without_wrappers};
 use crate::script::{
     Command, OwnProgram, ScriptLaunch, ShellWord, Unread, called_script, programs, starts_server,
 };
@@ -22,7 +22,7 @@ const MAX_COMMANDS: usize = 10_000;
 const TOO_MANY_COMMANDS: BudgetLimit = "it comes after the limit of 10,000 commands";
 
 /// The `PATH` that Docker gives a container.
-const USUAL_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+const DOCKER_DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /// A script that a command runs.
 pub(super) struct CalledScript {
@@ -48,14 +48,16 @@ impl ShellState<'_> {
             _ => None,
         };
         let is_known = |path: &str| path.starts_with('/') && !path.has_hole() && !path.contains('*');
-        let folder = folder.filter(|folder| is_known(folder.as_str()));
-        self.set("PWD", folder.as_ref().map(|folder| (folder, false)), true);
+        match folder {
+            Some(folder) if is_known(folder.as_str()) => self.export_text("PWD", &folder),
+            _ => self.set_unknown("PWD"),
+        }
     }
 
     /// Returns `true` if the container certainly has this file, and no command has changed a file with its name.
     pub(super) fn has_file(&self, name: &str) -> bool {
-        let is_there = self.files.as_ref().is_some_and(|files| files.has_file(&self.path_of(name)));
-        is_there && !self.written.contains(path::file_name(name))
+        let exists = self.files.as_ref().is_some_and(|files| files.has_file(&self.path_of(name)));
+        exists && !self.changed_files.contains(path::file_name(name))
     }
 
     /// Returns `true` if a copied folder may have replaced the file at `path`.
@@ -79,9 +81,10 @@ impl ShellState<'_> {
         if self.files.is_none() || !self.hosts.is_empty() {
             return None;
         }
-        let (word, words) = (called_script(command)?, bare(&command.words));
-        let written = word.known().filter(|name| !self.written.contains(path::file_name(name)))?;
+        let (word, words) = (called_script(command)?, without_wrappers(&command.words));
+        let written = word.known().filter(|name| !self.changed_files.contains(path::file_name(name)))?;
         let launch = match program(&words.first()?.text) {
+            // dash only has `.`.
             "source" if self.may_be_dash => return None,
             "." | "source" => ScriptLaunch::Sourced,
             name if is_shell(name) => ScriptLaunch::ByShell,
@@ -111,9 +114,10 @@ impl ShellState<'_> {
         if name.contains('/') {
             return vec![self.path_of(name)];
         }
-        let search = self.variable("PATH").map_or(USUAL_PATH, |path| path.text.as_str());
-        let folders =
-            search.split(':').flat_map(|part| if part.has_hole() { USUAL_PATH } else { part }.split(':'));
+        let search = self.variable("PATH").map_or(DOCKER_DEFAULT_PATH, |path| path.text.as_str());
+        let folders = search
+            .split(':')
+            .flat_map(|part| if part.has_hole() { DOCKER_DEFAULT_PATH } else { part }.split(':'));
         let mut paths = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
         match launch {
             ScriptLaunch::ByShell => paths.insert(0, self.path_of(name)),
@@ -124,7 +128,7 @@ impl ShellState<'_> {
     }
 
     /// Adds `command`, and the commands of the script that it runs.
-    pub(super) fn follow(
+    pub(super) fn follow_script(
         &mut self,
         mut command: Command,
         called: CalledScript,
@@ -133,20 +137,21 @@ impl ShellState<'_> {
     ) {
         let CalledScript { text, launch, name, arguments } = called;
         let first = self.script.commands.len();
-        self.learn(&text);
-        self.spend(text.as_str().len());
+        self.run_first_pass(&text);
+        self.charge_budget(text.as_str().len());
 
         self.open_files += 1;
-        let mut shell = NewShell::of(&command);
+        let mut shell = NewShell::started_by(&command);
         shell.variables.push(("BASH_SOURCE".to_owned(), name.clone()));
         if launch == ScriptLaunch::Sourced {
             let arguments = if arguments.is_empty() { self.arguments.clone() } else { Some(arguments) };
-            self.call(&text, None, arguments, &shell.variables, is_uncertain, depth);
+            self.read_called_body(&text, None, arguments, &shell.variables, is_uncertain, depth);
         } else {
             shell.variables.push(("0".to_owned(), name));
             shell.ends_on_failure |= has_strict_shebang(text.as_str());
             shell.is_sh |= launch == ScriptLaunch::Direct && is_for_sh(text.as_str());
-            (shell.arguments, shell.is_file) = (Some(arguments), true);
+            shell.arguments = Some(arguments);
+            shell.is_file = true;
             self.in_new_shell(text.slice(), shell, depth);
         }
         self.open_files -= 1;
@@ -163,12 +168,12 @@ impl ShellState<'_> {
         if self.starts_kafka(&command) && !self.has_started_kafka(first) {
             return self.script.commands.push(command);
         }
-        self.script.commands.insert(first, Command { delegates: true, ..command });
+        self.script.commands.insert(first, Command { only_starts_commands: true, ..command });
     }
 
     /// Runs the first pass over a called script, unless that has been done.
-    fn learn(&mut self, text: &Text) {
-        if !self.learned.insert(text.span()) {
+    fn run_first_pass(&mut self, text: &Text) {
+        if !self.files_after_first_pass.insert(text.span()) {
             return;
         }
         let mut first_pass = ShellState::first_pass();
@@ -182,11 +187,12 @@ impl ShellState<'_> {
         if self.has_started_kafka(first) {
             return;
         }
-        let exit = self.first_exit.unwrap_or(usize::MAX);
-        for (at, command) in self.script.commands.iter_mut().enumerate().skip(first) {
-            command.is_conditional |= at >= exit;
-            command.printed.take_if(|_| at >= exit);
-            command.has_own_shell = !self.for_entrypoint.contains(&command.span);
+        for (index, command) in self.script.commands.iter_mut().enumerate().skip(first) {
+            if self.first_exit.is_some_and(|exit| index >= exit) {
+                command.is_conditional = true;
+                command.printed = None;
+            }
+            command.has_own_shell = !self.appended_to_entrypoint.contains(&command.span);
         }
     }
 
@@ -197,7 +203,7 @@ impl ShellState<'_> {
 
     fn starts_kafka(&self, command: &Command) -> bool {
         let is_entrypoint = |word| self.files.as_ref().is_some_and(|files| files.is_entrypoint(word));
-        let may_run_it = !command.delegates && !programs::is_common(command.program());
-        starts_server(command) || may_run_it && command.texts().any(is_entrypoint)
+        let may_run_entrypoint = !command.only_starts_commands && !programs::is_common(command.program());
+        starts_server(command) || (may_run_entrypoint && command.texts().any(is_entrypoint))
     }
 }

@@ -9,6 +9,32 @@ use kraftlint_reading::text::Text;
 use std::mem::replace;
 use std::rc::Rc;
 
+/// What a call costs in the work budget, besides the length of the function's body.
+const COST_PER_CALL: usize = 100;
+
+/// A builtin after which the shell does not continue with the next command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Jump {
+    Break,
+    Continue,
+    Exec,
+    Exit,
+    Return,
+}
+
+impl Jump {
+    pub(super) fn parse(program: &str) -> Option<Jump> {
+        match program {
+            "break" => Some(Jump::Break),
+            "continue" => Some(Jump::Continue),
+            "exec" => Some(Jump::Exec),
+            "exit" => Some(Jump::Exit),
+            "return" => Some(Jump::Return),
+            _ => None,
+        }
+    }
+}
+
 /// A function whose `}` has not been reached.
 pub(super) struct OpenFunction {
     name: String,
@@ -21,7 +47,7 @@ impl ShellState<'_> {
     /// Reads the body of a function or a sourced file, with `variables` as exported local variables.
     ///
     /// `origin` is where the body begins in the outermost script. A forked call runs in a subshell.
-    pub(super) fn call(
+    pub(super) fn read_called_body(
         &mut self,
         body: &Text,
         origin: Option<usize>,
@@ -32,13 +58,13 @@ impl ShellState<'_> {
     ) {
         let outside = (replace(&mut self.arguments, arguments), self.locals.replace(Vec::new()));
         let first_assigned = self.assigned.len();
-        self.open(if is_forked { ShellScopeKind::Subshell } else { ShellScopeKind::Group });
+        self.open_scope(if is_forked { ShellScopeKind::Subshell } else { ShellScopeKind::Group });
         for (name, value) in variables {
             self.make_local(name);
-            self.set(name, Some((value, false)), true);
+            self.export_text(name, value);
         }
         Parser { origin, ..Parser::new(body.slice(), self, depth + 1) }.read_list(ShellScopeKind::Call, None);
-        self.close();
+        self.close_scope();
 
         self.restore_locals(first_assigned);
         (self.arguments, self.locals) = outside;
@@ -47,13 +73,13 @@ impl ShellState<'_> {
     /// Restores the variables that the call's local variables have hidden. The call's entries in `assigned` begin at `first_assigned`.
     fn restore_locals(&mut self, first_assigned: usize) {
         let mut assigned = self.assigned.split_off(first_assigned.min(self.assigned.len()));
-        for LocalVariable { name, hidden, was_touched } in self.locals.take().into_iter().flatten().rev() {
+        for LocalVariable { name, shadowed, was_ever_set } in self.locals.take().into_iter().flatten().rev() {
             assigned.retain(|other| *other != name);
-            if !was_touched {
-                self.touched.remove(&name);
+            if !was_ever_set {
+                self.names_ever_set.remove(&name);
             }
             self.variables.remove(&name);
-            self.variables.extend(hidden.map(|hidden| (name, hidden)));
+            self.variables.extend(shadowed.map(|shadowed| (name, shadowed)));
         }
         self.assigned.append(&mut assigned);
     }
@@ -61,58 +87,61 @@ impl ShellState<'_> {
     /// Saves a variable, so that it is restored at the end of the current call.
     pub(super) fn make_local(&mut self, name: &str) {
         let Some(locals) = &mut self.locals else { return };
-        let (hidden, was_touched) = (self.variables.get(name).cloned(), self.touched.contains(name));
-        locals.push(LocalVariable { name: name.to_owned(), hidden, was_touched });
+        let (shadowed, was_ever_set) =
+            (self.variables.get(name).cloned(), self.names_ever_set.contains(name));
+        locals.push(LocalVariable { name: name.to_owned(), shadowed, was_ever_set });
     }
 
     /// Applies `shift 2` or `set -- a b` to the positional parameters.
     pub(super) fn change_arguments(&mut self, words: &[ShellWord]) {
         let texts = Vec::from_iter(words.iter().map(|word| word.text.as_str()));
-        let from = |count: usize| Some(self.arguments.as_ref()?.get(count..)?.to_vec());
+        let shifted_by = |count: usize| Some(self.arguments.as_ref()?.get(count..)?.to_vec());
         let new = match *texts {
-            ["shift"] => from(1),
-            ["shift", count] => count.parse().ok().and_then(from),
+            ["shift"] => shifted_by(1),
+            ["shift", count] => count.parse().ok().and_then(shifted_by),
             ["set", "--", ..] => Some(words.iter().skip(2).map(|word| word.text.clone()).collect()),
             ["set", first, ..] if texts.contains(&"--") || !first.starts_with(['-', '+']) => None,
             _ => return,
         };
         let call = self.scopes.iter().rposition(|scope| scope.kind == ShellScopeKind::Call);
-        self.arguments = new.filter(|_| self.repeats() && self.is_certain_in(call.unwrap_or(0)));
-        self.set("@", None, false);
+        self.arguments = new.filter(|_| self.is_unrolling() && self.is_certain_in(call.unwrap_or(0)));
+        self.set_unknown("@");
     }
 }
 
 impl Parser<'_, '_, '_> {
     /// Begins the body of a function at its `{`. If called scripts are followed, all calls are seen, so the definition adds no commands.
     pub(super) fn begin_function(&mut self, name: String) {
-        self.state.calls.define(&name);
-        self.state.open(ShellScopeKind::Function);
+        self.state.calls.begin_definition(&name);
+        self.state.open_scope(ShellScopeKind::Function);
         self.state.name_branch(&name);
-        self.repeats.functions.push(OpenFunction {
+        self.repetition.functions.push(OpenFunction {
             name,
-            start: self.at,
+            start: self.offset,
             first_command: self.state.script.commands.len(),
         });
-        if self.state.repeats() && self.state.files.is_some() {
-            self.state.decide(Some(false));
+        if self.state.is_unrolling() && self.state.files.is_some() {
+            self.state.set_scope_runs(Some(false));
         }
     }
 
     /// Ends the body of a function at its `}`, and stores it for calls if commands are repeated.
     pub(super) fn end_function(&mut self) {
-        self.state.close();
-        let Some(OpenFunction { name, start, first_command }) = self.repeats.functions.pop() else { return };
-        if self.state.is_dead() || !self.state.spend(self.at - start) {
+        self.state.close_scope();
+        let Some(OpenFunction { name, start, first_command }) = self.repetition.functions.pop() else {
+            return;
+        };
+        if self.state.is_unreachable() || !self.state.charge_budget(self.offset - start) {
             return;
         }
         let function = ShellFunction {
-            body: self.source.range(start..self.at - 1).to_text(),
+            body: self.source.range(start..self.offset - 1).to_text(),
             origin: self.origin.map(|origin| origin + start),
             commands: (first_command..self.state.script.commands.len()).into(),
         };
         // After a conditional redefinition, it is unknown which body applies.
         let is_certain = !self.state.is_conditional();
-        let defined = Rc::make_mut(&mut self.state.defined);
+        let defined = Rc::make_mut(&mut self.state.defined_functions);
         if defined.remove(&name).is_none() || is_certain {
             defined.insert(name, Rc::new(function));
         }
@@ -121,20 +150,22 @@ impl Parser<'_, '_, '_> {
     /// Reads the body of the function that `command` calls. Returns `false` if it calls none, or if the call cannot be followed.
     pub(super) fn call_function(&mut self, command: &SimpleCommand, is_forked: bool) -> bool {
         let Some((name, arguments)) = command.words.split_first() else { return false };
-        let Some(function) = self.state.defined.get(name.text.as_str()).cloned() else { return false };
-        let work = 100 + function.body.as_str().len();
-        if self.depth >= MAX_DEPTH - 2 || !self.here_documents.is_empty() || !self.state.spend(work) {
+        let Some(function) = self.state.defined_functions.get(name.text.as_str()).cloned() else {
+            return false;
+        };
+        let work = COST_PER_CALL + function.body.as_str().len();
+        if self.depth >= MAX_DEPTH - 2 || !self.here_documents.is_empty() || !self.state.charge_budget(work) {
             return false;
         }
 
-        self.state.skip(function.commands.take());
+        self.state.skip_definition(function.commands.take());
         let variables = command.assignments.iter().map(|ShellAssignment { name, value, appends }| {
             (name.to_string(), if *appends { Text::hole(value.span) } else { value.text.clone() })
         });
         let arguments = arguments.iter().map(|word| word.text.clone()).collect();
         let first = self.state.script.commands.len();
         let origin = function.origin.filter(|_| self.origin.is_some());
-        self.state.call(
+        self.state.read_called_body(
             &function.body,
             origin,
             Some(arguments),
@@ -143,50 +174,51 @@ impl Parser<'_, '_, '_> {
             self.depth,
         );
         self.state.redirect(Some(first), command.writes.clone(), command.appends, command.output, name.span);
-        self.last = None;
+        self.last_command = None;
         true
     }
 
     /// Applies `return`, `continue`, `break`, `exit` or `exec`, after which the rest of some scopes does not run, or may not.
-    pub(super) fn leave_scopes(&mut self, command: &str, argument: Option<&str>) {
+    pub(super) fn leave_scopes(&mut self, jump: Jump, argument: Option<&str>) {
         // An `exit` with another status reports a failure, which is assumed not to happen.
-        let ends_script = matches!((command, argument), ("exit", None | Some("0")) | ("exec", Some(_)));
+        let ends_script = matches!((jump, argument), (Jump::Exit, None | Some("0")) | (Jump::Exec, Some(_)));
         if ends_script && self.state.open_files > 0 && !self.state.is_in_subshell() {
             return self.state.exit();
         }
-        let Some(at) = self.outermost_left_scope(command, argument) else { return };
+        let Some(outermost) = self.outermost_left_scope(jump, argument) else { return };
 
         // The number in `break 2` is not evaluated.
-        let ends_round = matches!(command, "continue" | "break");
-        let is_certain = self.state.is_certain_in(at) && !(ends_round && argument.is_some());
-        for scope in self.state.scopes.iter_mut().skip(at) {
-            (scope.is_dead, scope.may_be_skipped) = (is_certain, !is_certain);
+        let ends_round = matches!(jump, Jump::Continue | Jump::Break);
+        let is_certain = self.state.is_certain_in(outermost) && !(ends_round && argument.is_some());
+        for scope in self.state.scopes.iter_mut().skip(outermost) {
+            scope.is_unreachable = is_certain;
+            scope.may_be_skipped = !is_certain;
         }
         if !is_certain {
             if ends_round {
-                self.may_end_rounds(at);
+                self.may_end_rounds(outermost);
             }
             return;
         }
-        if command == "return" {
+        if jump == Jump::Return {
             self.state.status = argument.and_then(|status| Some(status.parse::<u8>().ok()? == 0));
         }
-        if command != "continue" {
-            self.end_rounds(at);
+        if jump != Jump::Continue {
+            self.end_rounds(outermost);
         }
     }
 
     /// Returns the index of the outermost scope that `return`, `continue`, `break` or `exit` may leave.
-    fn outermost_left_scope(&self, command: &str, argument: Option<&str>) -> Option<usize> {
+    fn outermost_left_scope(&self, jump: Jump, argument: Option<&str>) -> Option<usize> {
         let mut kinds = self.state.scopes.iter().map(|scope| scope.kind);
         let is_loop = |kind| matches!(kind, ShellScopeKind::Round | ShellScopeKind::Loop);
-        match (command, argument) {
-            ("return", _) => {
+        match (jump, argument) {
+            (Jump::Return, _) => {
                 kinds.rposition(|kind| matches!(kind, ShellScopeKind::Call | ShellScopeKind::Function))
             }
-            ("continue" | "break", Some(_)) => kinds.position(is_loop),
-            ("continue" | "break", None) => kinds.rposition(is_loop),
-            ("exit", _) if self.state.is_in_subshell() => {
+            (Jump::Continue | Jump::Break, Some(_)) => kinds.position(is_loop),
+            (Jump::Continue | Jump::Break, None) => kinds.rposition(is_loop),
+            (Jump::Exit, _) if self.state.is_in_subshell() => {
                 kinds.rposition(|kind| kind == ShellScopeKind::Subshell)
             }
             _ => None,

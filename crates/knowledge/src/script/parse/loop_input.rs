@@ -5,8 +5,8 @@
 use super::state::ShellState;
 use super::{MAX_DEPTH, Parser};
 use crate::script::line_filter::LineFilter;
-use crate::script::sed::PER_PATTERN;
-use crate::script::wrapper::is_name;
+use crate::script::sed::COST_PER_PATTERN;
+use crate::script::wrapper::is_variable_name;
 use crate::script::{Command, CommandInput, Output};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
@@ -16,6 +16,9 @@ use kraftlint_reading::words::starts_with_any;
 
 /// Variables that are never listed, because they are not settings and their values are seldom known.
 const SYSTEM_VARIABLES: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
+
+/// How many bytes after `done` are kept as the input of a loop. Longer pipelines are not followed.
+const MAX_INPUT_LENGTH: usize = 500;
 
 /// The lines that a `while` reads.
 pub(super) struct LoopInput {
@@ -34,13 +37,15 @@ pub(super) struct ReadAheadInput {
 
 /// A command that lists variables.
 struct Lister<'c> {
+    /// What the listed names begin with. Empty to list all.
     prefix: &'c str,
+    /// Whether each line is `NAME=value` rather than `NAME`.
     has_values: bool,
     only_exported: bool,
 }
 
 impl Lister<'_> {
-    fn of(command: &Command) -> Option<Lister<'_>> {
+    fn parse(command: &Command) -> Option<Lister<'_>> {
         let words: Vec<&str> = command.words.iter().map(|word| word.text.known()).collect::<Option<_>>()?;
         let (rest, has_values, only_exported) = match words.as_slice() {
             ["env" | "printenv" | "/usr/bin/env"] => (&[][..], true, true),
@@ -50,7 +55,7 @@ impl Lister<'_> {
         };
         let prefix = match *rest {
             [] => "",
-            [prefix] if is_name(prefix) => prefix,
+            [prefix] if is_variable_name(prefix) => prefix,
             _ => return None,
         };
         command.assignments.is_empty().then_some(Lister { prefix, has_values, only_exported })
@@ -59,10 +64,10 @@ impl Lister<'_> {
 
 impl Parser<'_, '_, '_> {
     /// Handles `< <(env)` after a `done`. The first pass records it, and the second skips it if it was read ahead of the loop.
-    pub(super) fn after_done(&mut self) {
+    pub(super) fn handle_input_after_done(&mut self) {
         let depth = self.blocks.len();
-        if let Some(input) = self.repeats.read_ahead.pop_if(|input| input.depth == depth) {
-            self.at += input.length;
+        if let Some(input) = self.repetition.read_ahead.pop_if(|input| input.depth == depth) {
+            self.offset += input.length;
             return;
         }
         let Some(block) = self.blocks.last().filter(|_| self.state.is_first_pass) else { return };
@@ -71,17 +76,16 @@ impl Parser<'_, '_, '_> {
         let inside = ["< <(", "<<< \"$(", "<<<\"$("].iter().find_map(|start| rest.strip_prefix(start));
         if inside.is_some_and(|inside| starts_with_any(inside.trim_start(), &["env", "printenv", "compgen"]))
         {
-            // Longer pipelines are not followed.
-            let length = self.rest().bytes().take(500).take_while(|byte| *byte != b'\n').count();
+            let length = self.rest().bytes().take(MAX_INPUT_LENGTH).take_while(|byte| *byte != b'\n').count();
             self.state
                 .loop_inputs
-                .insert(block.command.span, self.source.range(self.at..self.at + length).to_text());
+                .insert(block.command.span, self.source.range(self.offset..self.offset + length).to_text());
         }
     }
 
     /// Returns the input of the loop whose `while` has just been read, if that input is a known list of variables.
     pub(super) fn listing_for_while(&mut self) -> Option<LoopInput> {
-        if !self.state.can_list() {
+        if !self.state.can_list_variables() {
             return None;
         }
         if matches!(self.redirections.input, Some(CommandInput::Pipe)) {
@@ -94,7 +98,7 @@ impl Parser<'_, '_, '_> {
             });
         }
 
-        let start = self.span(self.at.saturating_sub(1), self.at);
+        let start = self.span(self.offset.saturating_sub(1), self.offset);
         let input = self.state.loop_inputs.get(&start).filter(|_| self.depth < MAX_DEPTH)?.clone();
         let first = self.state.script.commands.len();
         let end = self.read_substituted_commands(input.slice(), input.as_str().find('(')? + 1, Some(')'));
@@ -104,14 +108,15 @@ impl Parser<'_, '_, '_> {
             return None;
         };
         let length = input.as_str().len() - rest.trim_start_matches('"').len();
-        self.repeats.read_ahead.push(ReadAheadInput { depth: self.blocks.len() + 1, length });
+        self.repetition.read_ahead.push(ReadAheadInput { depth: self.blocks.len() + 1, length });
         Some(LoopInput { lines, is_piped: false })
     }
 }
 
 impl ShellState<'_> {
-    fn can_list(&self) -> bool {
-        self.repeats() && self.has_no_others && self.functions == 0 && !self.is_dead()
+    /// Returns `true` if the names of all variables at this point are known, so that a loop over them can be repeated.
+    fn can_list_variables(&self) -> bool {
+        self.is_unrolling() && self.knows_all_names && self.function_depth == 0 && !self.is_unreachable()
     }
 
     /// Returns the lines that the commands from the index `first` on print to `output`, if they are one pipeline that lists variables.
@@ -124,25 +129,31 @@ impl ShellState<'_> {
         };
         let ((source, filters), (last, before)) = pipeline.split_first().zip(pipeline.split_last())?;
         let is_joined = last.output == output && before.iter().all(|command| command.output == Output::Pipe);
-        let lister = Lister::of(source).filter(|_| is_joined && self.can_list())?;
+        let lister = Lister::parse(source)?;
+        if !is_joined || !self.can_list_variables() {
+            return None;
+        }
 
         let (certain, possible) = self.lines_of(&lister, source.span);
         let size: usize = certain.iter().map(|line| line.as_str().len()).sum();
-        let work = first + pipeline.len() * (PER_PATTERN + size);
+        let work = first + pipeline.len() * (COST_PER_PATTERN + size);
         let lines = apply_filters(certain, filters).zip(apply_filters(possible, filters));
-        self.spend(work);
-        lines.and_then(|(certain, possible)| possible.is_empty().then_some(certain))
+        self.charge_budget(work);
+        let (certain, possible) = lines?;
+        possible.is_empty().then_some(certain)
     }
 
     /// Returns the lines that `lister` certainly prints, and the lines of variables that it may or may not print.
     fn lines_of(&self, lister: &Lister<'_>, place: Span) -> (Vec<Text>, Vec<Text>) {
         let is_listed = |name: &&String| {
-            is_name(name) && name.starts_with(lister.prefix) && !SYSTEM_VARIABLES.contains(&name.as_str())
+            is_variable_name(name)
+                && name.starts_with(lister.prefix)
+                && !SYSTEM_VARIABLES.contains(&name.as_str())
         };
         let ever_exported = self.ever_exported();
 
         let (mut certain, mut possible) = (Vec::new(), Vec::new());
-        for name in distinct(self.touched.iter().filter(is_listed)) {
+        for name in distinct(self.names_ever_set.iter().filter(is_listed)) {
             let variable = self.variable(name);
             let is_shown = !lister.only_exported || variable.is_some_and(|variable| variable.exported);
             if !is_shown && !self.exports_all && !ever_exported.contains(name.as_str()) {
@@ -165,8 +176,10 @@ impl ShellState<'_> {
 
     /// Returns the names that were exported at any time. A variable whose value became unknown no longer records that itself.
     fn ever_exported(&self) -> HashSet<&str> {
-        let mut names = HashSet::from_iter(self.names.iter().map(Text::as_str));
-        for command in self.script.commands.iter().filter(|one| one.is_export || one.program() == "export") {
+        let mut names = HashSet::from_iter(self.initial_names.iter().map(Text::as_str));
+        for command in
+            self.script.commands.iter().filter(|command| command.is_export || command.program() == "export")
+        {
             names.extend(command.assignments.iter().map(|(name, _)| name.as_str()));
             names.extend(command.texts().filter(|_| command.program() == "export"));
         }
@@ -175,7 +188,7 @@ impl ShellState<'_> {
 
     /// Returns the name of a variable with the span where the user defines it, or else with the span `otherwise`.
     pub(super) fn placed_name(&self, name: &str, otherwise: Span) -> Text {
-        let given = self.names.iter().rfind(|given| given.as_str() == name);
+        let given = self.initial_names.iter().rfind(|given| given.as_str() == name);
         Text::decoded(name, given.map_or(otherwise, Text::span))
     }
 }
@@ -184,7 +197,7 @@ impl ShellState<'_> {
 fn apply_filters(mut lines: Vec<Text>, filters: &[Command]) -> Option<Vec<Text>> {
     for command in filters {
         let words = Vec::from_iter(command.words.iter().map(|word| &word.text));
-        lines = LineFilter::of(&words)?.apply(&lines)?;
+        lines = LineFilter::parse(&words)?.apply(&lines)?;
     }
     Some(lines)
 }

@@ -8,7 +8,7 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// What a function such as `log` or `die` may run besides printing.
-const AROUND_MESSAGES: [&str; 6] = ["date", "exit", "local", "return", "shift", "tput"];
+const LOGGER_HELPERS: [&str; 6] = ["date", "exit", "local", "return", "shift", "tput"];
 
 /// A compound command: `{ … }`, `( … )`, a loop or a branch.
 pub(super) struct CompoundCommand {
@@ -28,7 +28,7 @@ impl OutermostBlocks {
         self.0.push(block);
     }
 
-    fn around(&self, command: &Command) -> Option<&CompoundCommand> {
+    fn enclosing(&self, command: &Command) -> Option<&CompoundCommand> {
         let place = (command.span.file, command.span.start);
         let after = self.0.partition_point(|block| (block.span.file, block.span.start) <= place);
         self.0.get(after.checked_sub(1)?).filter(|block| block.span.contains(command.span))
@@ -46,15 +46,16 @@ pub(super) struct OutputBlocks {
 impl OutputBlocks {
     /// Adds the blocks of another script.
     pub(super) fn add(&mut self, other: OutputBlocks) {
-        for (own, new) in [(&mut self.redirected, other.redirected), (&mut self.functions, other.functions)] {
-            own.0.extend(new.0);
-            own.0.order_by_key(|block| block.span);
+        for (blocks, added) in
+            [(&mut self.redirected, other.redirected), (&mut self.functions, other.functions)]
+        {
+            blocks.0.extend(added.0);
+            blocks.0.order_by_key(|block| block.span);
         }
     }
 
     /// Records in each command which function it is in, and whether it only shows a message.
-    // RENAME mark_commands
-    pub(super) fn mark(&self, script: &mut Script) {
+    pub(super) fn mark_commands(&self, script: &mut Script) {
         for command in &mut script.commands {
             command.function = self.function_of(command).map(Into::into);
         }
@@ -63,14 +64,15 @@ impl OutputBlocks {
 
     /// Marks the commands that only show a message, and lists their places.
     fn mark_messages(&self, script: &mut Script) {
-        if !script.commands.iter().any(prints) {
+        if !script.commands.iter().any(prints_script_text) {
             return;
         }
         let shown = self.shown_outputs(&script.commands);
         let loggers = self.loggers(&script.commands, &shown);
 
         for (command, is_shown) in script.commands.iter_mut().zip(shown) {
-            command.is_message = is_shown && (prints(command) || loggers.contains(command.program()));
+            command.is_message =
+                is_shown && (prints_script_text(command) || loggers.contains(command.program()));
             if command.is_message {
                 script.messages.push(command.span);
                 script.messages.extend(command.reads.iter().map(Text::span));
@@ -79,7 +81,7 @@ impl OutputBlocks {
     }
 
     fn function_of(&self, command: &Command) -> Option<&str> {
-        self.functions.around(command)?.function.as_deref()
+        self.functions.enclosing(command)?.function.as_deref()
     }
 
     /// Returns for each command whether its output only goes to the terminal or a log.
@@ -88,11 +90,13 @@ impl OutputBlocks {
         let mut bodies: HashMap<&str, Vec<usize>> = HashMap::default();
         let mut captured = Vec::new();
         let mut is_all_redirected = false;
-        for (at, command) in commands.iter().enumerate() {
-            let is_logged = command.output == Output::Pipe && commands.get(at + 1).is_some_and(copies_to_log);
-            let is_shown = (is_logged || is_for_people(command.output, &command.writes))
+        for (index, command) in commands.iter().enumerate() {
+            let is_logged =
+                command.output == Output::Pipe && commands.get(index + 1).is_some_and(copies_to_log);
+            let is_shown = (is_logged || goes_to_terminal_or_log(command.output, &command.writes))
                 && command.substitutions == 0
-                && self.redirected.around(command).is_none();
+                && self.redirected.enclosing(command).is_none();
+            // `exec > FILE` redirects all later commands.
             is_all_redirected |= !is_shown && command.texts().eq(["exec"]);
             shown.push(is_shown && !is_all_redirected);
 
@@ -100,14 +104,14 @@ impl OutputBlocks {
                 captured.push(command.program());
             }
             if let Some(function) = self.function_of(command) {
-                bodies.entry(function).or_default().push(at);
+                bodies.entry(function).or_default().push(index);
             }
         }
 
         // What a function prints is data if any caller takes it.
         while let Some(function) = captured.pop() {
-            for at in bodies.remove(function).unwrap_or_default() {
-                if let Some((command, is_shown)) = commands.get(at).zip(shown.get_mut(at)) {
+            for index in bodies.remove(function).unwrap_or_default() {
+                if let Some((command, is_shown)) = commands.get(index).zip(shown.get_mut(index)) {
                     *is_shown = false;
                     captured.push(command.program());
                 }
@@ -118,17 +122,17 @@ impl OutputBlocks {
 
     /// Returns the functions that do nothing with their arguments but show them.
     fn loggers(&self, commands: &[Command], shown: &[bool]) -> HashSet<&str> {
-        let (mut loggers, mut others) = (HashSet::default(), HashSet::default());
+        let (mut loggers, mut non_loggers) = (HashSet::default(), HashSet::default());
         for (command, is_shown) in commands.iter().zip(shown) {
             let Some(function) = self.function_of(command) else { continue };
-            if others.contains(function) {
+            if non_loggers.contains(function) {
                 continue;
             }
-            if *is_shown && (prints(command) || loggers.contains(command.program())) {
+            if *is_shown && (prints_script_text(command) || loggers.contains(command.program())) {
                 loggers.insert(function);
-            } else if !AROUND_MESSAGES.contains(&command.program()) && !copies_to_log(command) {
+            } else if !LOGGER_HELPERS.contains(&command.program()) && !copies_to_log(command) {
                 loggers.remove(function);
-                others.insert(function);
+                non_loggers.insert(function);
             }
         }
         loggers
@@ -136,7 +140,7 @@ impl OutputBlocks {
 }
 
 /// Returns `true` if the command only prints text from the script.
-fn prints(command: &Command) -> bool {
+fn prints_script_text(command: &Command) -> bool {
     match command.program() {
         "echo" => true,
         "printf" => command.texts().nth(1) != Some("-v"),
@@ -149,11 +153,11 @@ fn prints(command: &Command) -> bool {
 fn copies_to_log(command: &Command) -> bool {
     command.program() == "tee"
         && command.texts().skip(1).all(|word| word.starts_with('-') || is_log(word))
-        && is_for_people(command.output, &command.writes)
+        && goes_to_terminal_or_log(command.output, &command.writes)
 }
 
 /// Returns `true` if the output goes to the terminal, to a log or to `/dev/null`.
-pub(super) fn is_for_people(output: Output, writes: &[Text]) -> bool {
+pub(super) fn goes_to_terminal_or_log(output: Output, writes: &[Text]) -> bool {
     output == Output::Inherited || output.file(writes).is_some_and(|file| is_log(file.as_str()))
 }
 

@@ -3,7 +3,7 @@
 //! There is no syntax tree. [`Parser`] walks through the text, and [`ShellState`] keeps a stack of the enclosing compound commands.
 //! The text is read twice. The first pass finds the variables that are set more than once or inside loops, whose values are uncertain.
 //!
-//! With [`ShellOptions::repeats`], the second pass *repeats* commands: it reads a loop once for each item and a function once for each
+//! With [`ShellOptions::unrolls`], the second pass *repeats* commands: it reads a loop once for each item and a function once for each
 //! call, evaluates tests, and leaves out the branches that do not run.
 
 mod arrays;
@@ -67,12 +67,12 @@ pub(super) fn run_with_defaults(text: Slice<'_>, shell: ShellOptions<'_>) -> Scr
 
 /// Returns the here-documents with their variables expanded, by the offset in `text` at which they begin.
 pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
-    let read = |repeats: bool| {
-        let state = run_passes(ShellOptions { repeats, ..ShellOptions::default() }, None, |state| {
+    let read = |unrolls: bool| {
+        let state = run_passes(ShellOptions { unrolls, ..ShellOptions::default() }, None, |state| {
             state.documents = Some(HashMap::default());
             Parser::new(text, state, 0).read_list(ShellScopeKind::Subshell, None);
         });
-        let is_within_budget = state.repeats() == repeats;
+        let is_within_budget = state.is_unrolling() == unrolls;
         if is_within_budget { state.documents.unwrap_or_default() } else { HashMap::default() }
     };
 
@@ -88,18 +88,18 @@ pub(super) fn run_argv(words: &[Text], shell: ShellOptions<'_>) -> Script {
 /// Parses several commands that are already split into words.
 pub(super) fn run_each(commands: &[&[Text]], shell: ShellOptions<'_>) -> Script {
     run_passes(shell, None, |state| {
-        commands.iter().for_each(|words| state.add_command(simple_command(words), false, 0))
+        commands.iter().for_each(|words| state.add_certain_command(simple_command(words), 0))
     })
     .script
 }
 
 /// Like [`run_argv`], but also follows the scripts in `files` that the command calls.
 pub(super) fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn ScriptFiles) -> Script {
-    run_passes(shell, Some(files), |state| state.add_command(simple_command(words), false, 0)).script
+    run_passes(shell, Some(files), |state| state.add_certain_command(simple_command(words), 0)).script
 }
 
 fn simple_command(words: &[Text]) -> SimpleCommand {
-    let word = |t: &Text| ShellWord { text: t.clone(), span: t.place(), random_uuid: false };
+    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
     SimpleCommand { words: words.iter().map(word).collect(), ..SimpleCommand::default() }
 }
 
@@ -109,7 +109,7 @@ struct Parser<'a, 's, 'f> {
     /// Where `source` begins in the outermost script, if it is that script or one of its functions.
     origin: Option<usize>,
     /// The offset of the next character in `source`.
-    at: usize,
+    offset: usize,
     state: &'s mut ShellState<'f>,
     /// How deeply `source` is nested in other scripts, substitutions and calls.
     depth: u32,
@@ -119,7 +119,7 @@ struct Parser<'a, 's, 'f> {
     /// Here-documents whose text starts on the next line.
     here_documents: Vec<PendingHereDocument>,
     /// The simple command that has just ended.
-    last: Option<FinishedCommand>,
+    last_command: Option<FinishedCommand>,
     /// Whether the current command follows a `!`.
     is_negated: bool,
     /// The operators of the current `[[ … ]]` that are not among its words.
@@ -131,10 +131,10 @@ struct Parser<'a, 's, 'f> {
     /// The construct that `words` belong to, unless they are an ordinary command.
     head: Option<Head>,
     /// The name of a function whose body follows.
-    function: Option<String>,
+    pending_function: Option<String>,
     /// Whether a pattern of `case` comes next.
     expects_pattern: bool,
-    repeats: PendingRepeats,
+    repetition: PendingRepeats,
     /// What the current command reads besides its words, such as variables as written and the file after `<`.
     reads: Vec<Text>,
     /// The open compound commands, the innermost last.
@@ -175,22 +175,22 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
         Parser {
             source,
             origin: (depth == 0).then_some(0),
-            at: 0,
+            offset: 0,
             state,
             depth,
             words: Vec::new(),
             assignments: Vec::new(),
             redirections: Redirections::default(),
             here_documents: Vec::new(),
-            last: None,
+            last_command: None,
             is_negated: false,
             operators: Vec::new(),
             is_continued: false,
             quoting: Quoting::default(),
             head: None,
-            function: None,
+            pending_function: None,
             expects_pattern: false,
-            repeats: PendingRepeats::default(),
+            repetition: PendingRepeats::default(),
             reads: Vec::new(),
             blocks: Vec::new(),
             last_block: None,
@@ -199,7 +199,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
     }
 
     fn rest(&self) -> &'a str {
-        self.source.as_str().get(self.at..).unwrap_or("")
+        self.source.as_str().get(self.offset..).unwrap_or("")
     }
 
     fn span(&self, from: usize, to: usize) -> Span {
@@ -214,13 +214,13 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
     fn eat(&mut self, token: &str) -> bool {
         let found = self.rest().starts_with(token);
         if found {
-            self.at += token.len();
+            self.offset += token.len();
         }
         found
     }
 
     /// Returns `true` at the start of a command, where reserved words are recognized.
-    fn at_command(&self) -> bool {
+    fn is_at_command_start(&self) -> bool {
         self.words.is_empty() && self.assignments.is_empty() && self.head.is_none()
     }
 }

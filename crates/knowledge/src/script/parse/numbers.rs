@@ -3,7 +3,7 @@
 use super::Parser;
 use super::state::{ShellAssignment, SimpleCommand};
 use super::word::WordBuilder;
-use crate::script::wrapper::is_name;
+use crate::script::wrapper::is_variable_name;
 use crate::script::{ShellWord, arithmetic};
 use kraftlint_reading::text::{Slice, Text};
 use std::ops::RangeInclusive;
@@ -13,11 +13,11 @@ const MAX_ROUNDS: i64 = 64;
 
 impl Parser<'_, '_, '_> {
     /// Inserts the result of the `$((…))` that begins at `start` and has just been read.
-    pub(super) fn arithmetic(&mut self, start: usize, builder: &mut WordBuilder) {
-        let inside = self.source.range(start + "$((".len()..self.at.saturating_sub("))".len()));
+    pub(super) fn insert_arithmetic_result(&mut self, start: usize, builder: &mut WordBuilder) {
+        let inside = self.source.range(start + "$((".len()..self.offset.saturating_sub("))".len()));
         self.forget_assigned_in(inside);
 
-        let place = self.span(start, self.at);
+        let place = self.span(start, self.offset);
         match self.compute(inside) {
             Some(result) => builder.text.push_decoded(&result.to_string(), place),
             None => builder.text.push_hole(place),
@@ -26,7 +26,7 @@ impl Parser<'_, '_, '_> {
 
     /// Returns the value of an arithmetic expression. A variable that is empty or not set is treated as 0.
     pub(super) fn compute(&mut self, expression: Slice<'_>) -> Option<i64> {
-        if !self.state.repeats() || self.depth >= super::MAX_DEPTH {
+        if !self.state.is_unrolling() || self.depth >= super::MAX_DEPTH {
             return None;
         }
         let outside = std::mem::replace(&mut self.state.is_computing, true);
@@ -48,9 +48,10 @@ impl Parser<'_, '_, '_> {
             return;
         }
         let (span, names) = (expression.span(), text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
-        for name in names.filter(|name| is_name(name)) {
+        for name in names.filter(|name| is_variable_name(name)) {
             self.state.set_unknown(name);
-            if self.state.repeats() {
+            if self.state.is_unrolling() {
+                // An uncertain assignment among the commands tells their consumers, too, that the variable has changed.
                 let value = ShellWord { text: Text::hole(span), span, random_uuid: false };
                 let assignments =
                     vec![ShellAssignment { name: Text::decoded(name, span), value, appends: true }];
@@ -65,16 +66,16 @@ impl Parser<'_, '_, '_> {
 }
 
 /// Expands a word such as `{1..3}` in the list of a `for`. Any other word is a single item.
-pub(super) fn items(word: &Text) -> Vec<Text> {
+pub(super) fn expand_brace_range(word: &Text) -> Vec<Text> {
     let ends = word.as_str().strip_prefix('{').and_then(|rest| rest.strip_suffix('}')?.split_once(".."));
-    match ends.and_then(|(first, last)| range(first, last)) {
+    match ends.and_then(|(first, last)| number_range(first, last)) {
         Some(numbers) => numbers.map(|number| Text::decoded(number.to_string(), word.span())).collect(),
         None => vec![word.clone()],
     }
 }
 
 /// Returns the numbers from `first` to `last`, unless they descend, are too many, or have leading zeros.
-pub(super) fn range(first: &str, last: &str) -> Option<RangeInclusive<i64>> {
+pub(super) fn number_range(first: &str, last: &str) -> Option<RangeInclusive<i64>> {
     let number =
         |text: &str| text.parse::<u16>().ok().filter(|number| number.to_string() == text).map(i64::from);
     let (first, last) = (number(first)?, number(last)?);

@@ -3,41 +3,46 @@
 use super::state::{ShellScopeKind, ShellState};
 use super::word::WordBuilder;
 use super::{Head, Parser, numbers};
-use crate::script::sed::PER_PATTERN;
+use crate::script::sed::COST_PER_PATTERN;
 use crate::script::{Command, CommandInput, Output, arithmetic, filter, print, programs};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{Slice, Text, VariableReference};
 use std::ops::Range;
 
+/// A substitution with more bytes than this is not treated as a simple `echo … | cut …`.
+const MAX_CUT_LENGTH: usize = 200;
+
 impl Parser<'_, '_, '_> {
-    /// Reads the commands of a substitution, which begin at `at` in `source`. Returns where they end.
+    /// Reads the commands of a substitution, which begin at `offset` in `source`. Returns where they end.
     pub(super) fn read_substituted_commands(
         &mut self,
         source: Slice<'_>,
-        at: usize,
+        offset: usize,
         end: Option<char>,
     ) -> usize {
         let state = &mut *self.state;
         let outer_scope = std::mem::replace(&mut state.substitution_scope, state.scopes.len());
         let outer_hosts = std::mem::replace(&mut state.substitution_hosts, state.hosts.len());
-        state.substitutions += 1;
-        let mut inner = Parser { at, ..Parser::new(source, state, self.depth + 1) };
+        state.substitution_depth += 1;
+        let mut inner = Parser { offset, ..Parser::new(source, state, self.depth + 1) };
         inner.read_list(ShellScopeKind::Subshell, end);
-        let end = inner.at;
-        state.substitutions -= 1;
-        (state.substitution_scope, state.substitution_hosts) = (outer_scope, outer_hosts);
+        let end = inner.offset;
+        state.substitution_depth -= 1;
+        state.substitution_scope = outer_scope;
+        state.substitution_hosts = outer_hosts;
         end
     }
 
     /// Inserts the output of the substitution that begins at `start` and has just been read. Its first command has the index `first`.
     pub(super) fn insert_output(&mut self, start: usize, first: usize, builder: &mut WordBuilder) {
-        let span = self.span(start, self.at);
+        let span = self.span(start, self.offset);
         let Some(text) = self.state.output_since(first, span).or_else(|| self.listed_items(first, span))
         else {
             builder.is_random |= self.state.generates_cluster_id(first);
             return builder.text.push_hole(span);
         };
 
+        // The text replaces the commands, unless they also do something else.
         let commands = &mut self.state.script.commands;
         let only_prints = |command: &Command| {
             command.printed.is_some() && command.writes.is_empty() && command.program() != "mktemp"
@@ -45,20 +50,19 @@ impl Parser<'_, '_, '_> {
         if commands.iter().skip(first).all(only_prints) {
             commands.truncate(first);
         }
-        let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
+        let written = self.source.as_str().get(start..self.offset - 1).unwrap_or_default();
         let name = written.trim_start_matches(['$', '(', '`']).split('|').next().unwrap_or_default().trim();
-        self.insert(start, &text, false, VariableReference { span, name: name.into() }, builder);
+        self.insert_text(start, &text, VariableReference { span, name: name.into() }, builder);
     }
 
     /// Reads and evaluates `$(echo "$t" | cut -d: -f1)`, if commands are repeated. Returns `false` for any other substitution.
-    pub(super) fn cut_field(&mut self, start: usize, builder: &mut WordBuilder) -> bool {
-        if !self.state.repeats() {
+    pub(super) fn read_cut_substitution(&mut self, start: usize, builder: &mut WordBuilder) -> bool {
+        if !self.state.is_unrolling() {
             return false;
         }
 
         let text = self.rest();
-        // A longer substitution is not a simple `cut`.
-        let end = text.bytes().take(200).position(|b| b == b')');
+        let end = text.bytes().take(MAX_CUT_LENGTH).position(|b| b == b')');
         let inside = end.and_then(|end| text.get(..end)?.strip_prefix("$(echo ")?.split_once('|'));
         let Some((variable, command)) = inside else { return false };
         if !command.trim_start().starts_with("cut ") {
@@ -74,7 +78,7 @@ impl Parser<'_, '_, '_> {
             return false;
         }
 
-        self.at += "$(echo ".len() + variable.len() + 1 + command.len() + 1;
+        self.offset += "$(echo ".len() + variable.len() + "|".len() + command.len() + ")".len();
         self.insert_words(start, name, &[value.slice().range(part).to_text()], builder);
         true
     }
@@ -103,7 +107,7 @@ impl ShellState<'_> {
     /// that name, where the user can change it.
     pub(super) fn place_of_result(&self, value: &Text, computed_at: Span) -> Span {
         let start = value.slice().range(0..1).span();
-        self.names
+        self.initial_names
             .iter()
             .filter(|name| name.as_str() != "HOSTNAME")
             .map(Text::span)
@@ -114,12 +118,15 @@ impl ShellState<'_> {
     /// Returns what the substitution with the commands from the index `first` on prints, without trailing newlines.
     fn output_since(&self, first: usize, place: Span) -> Option<Text> {
         // `$(< FILE)` has no command.
-        let commands = self.script.commands.get(first..).filter(|all| self.repeats() && !all.is_empty())?;
+        let commands =
+            self.script.commands.get(first..).filter(|all| self.is_unrolling() && !all.is_empty())?;
         let mut text = Text::at(place);
-        for command in commands.iter().filter(|command| command.substitutions == self.substitutions + 1) {
-            let is_taken =
+        for command in commands.iter().filter(|command| command.substitutions == self.substitution_depth + 1)
+        {
+            // `>&1` writes to the substitution, too.
+            let is_captured =
                 command.output == Output::Inherited || command.writes.iter().any(|file| file.as_str() == "1");
-            if !is_taken || command.delegates || programs::is_silent(command) {
+            if !is_captured || command.only_starts_commands || programs::is_silent(command) {
                 continue;
             }
             let printed = command.printed.as_ref()?;
@@ -133,7 +140,7 @@ impl ShellState<'_> {
 
     /// Returns what a command in a substitution prints, if that is known and the command certainly runs.
     pub(super) fn output_of(&mut self, command: &Command) -> Option<Text> {
-        if self.substitutions == 0 || !self.repeats() {
+        if self.substitution_depth == 0 || !self.is_unrolling() {
             return None;
         }
         if self.substitution_hosts != self.hosts.len() || !self.is_certain_in(self.substitution_scope) {
@@ -157,7 +164,7 @@ impl ShellState<'_> {
             _ => Text::decoded(result, self.place_of_result(input, command.span)),
         };
         if matches!(command.program(), "sed" | "grep") {
-            self.spend(PER_PATTERN);
+            self.charge_budget(COST_PER_PATTERN);
         }
         Some(output)
     }
@@ -193,16 +200,17 @@ fn computed_output(command: &[Text], place: Span) -> Option<Text> {
         return None;
     }
     let arguments = Vec::from_iter(command.iter().skip(1));
-    let sequence =
-        |first, last| Some(Vec::from_iter(numbers::range(first, last)?.map(|n| n.to_string())).join("\n"));
+    let sequence = |first, last| {
+        Some(Vec::from_iter(numbers::number_range(first, last)?.map(|n| n.to_string())).join("\n"))
+    };
     let line = match *words {
         ["echo", ..] => return print::echo(&arguments, place),
         ["printf", ..] => return print::printf(&arguments, place),
         ["seq", last] => sequence("1", last)?,
         ["seq", first, last] => sequence(first, last)?,
-        ["expr", one, sign @ ("+" | "-"), other] => {
-            let (one, other) = (one.parse::<u32>().ok()?, other.parse::<u32>().ok()?);
-            arithmetic::evaluate(&format!("{one}{sign}{other}"), &|_| None)?.to_string()
+        ["expr", left, sign @ ("+" | "-"), right] => {
+            let (left, right) = (left.parse::<u32>().ok()?, right.parse::<u32>().ok()?);
+            arithmetic::evaluate(&format!("{left}{sign}{right}"), &|_| None)?.to_string()
         }
         ["dirname", file] | ["dirname", "--", file] if !file.ends_with('/') => match file.rsplit_once('/') {
             Some(("", _)) => "/".to_owned(),
@@ -218,22 +226,22 @@ fn computed_output(command: &[Text], place: Span) -> Option<Text> {
 /// Returns the range of `text` that a command such as `cut -d: -f1` prints.
 fn cut_range(command: &str, text: &str) -> Option<Range<usize>> {
     let option = |name: &str| Some(command.split_once(name)?.1.trim_start_matches([' ', '"', '\'']));
-    let sign = option("-d")?.chars().next()?;
+    let separator = option("-d")?.chars().next()?;
     let digits = option("-f")?;
     let number: usize = digits.split([' ', '"', '\'']).next()?.parse().ok()?;
 
     // Another command or option would change the result.
-    let rest = command.replacen(sign, "", 1);
+    let rest = command.replacen(separator, "", 1);
     if rest.contains(['|', ';', '&', '\\', '$']) || rest.matches('-').count() != 2 {
         return None;
     }
 
     let mut start = 0;
-    for (i, part) in text.split(sign).enumerate() {
+    for (i, part) in text.split(separator).enumerate() {
         if i + 1 == number {
             return Some(start..start + part.len());
         }
-        start += part.len() + sign.len_utf8();
+        start += part.len() + separator.len_utf8();
     }
     None
 }

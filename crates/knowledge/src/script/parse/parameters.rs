@@ -1,58 +1,64 @@
 //! The values of variables and arguments: `$NAME`, `"$@"`, `${NAME:-default}`, `${!name}` and `${!PREFIX@}`.
 
+use super::variables::NewValue;
 use super::word::WordBuilder;
 use super::{Head, MAX_DEPTH, Parser};
-use crate::script::wrapper::is_name;
+use crate::script::wrapper::is_variable_name;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text, VariableReference};
 
-enum Value {
+/// What is known about the value of a parameter.
+enum ParameterValue {
     Unknown,
     Unset,
     Set { text: Text, is_random: bool },
 }
 
 impl Parser<'_, '_, '_> {
-    fn value_of(&self, name: &str, place: Span) -> Value {
-        let set = |text| Value::Set { text, is_random: false };
+    fn value_of(&self, name: &str, place: Span) -> ParameterValue {
+        let set = |text| ParameterValue::Set { text, is_random: false };
         match (self.state.variable(name), name.parse::<usize>(), self.state.arguments()) {
-            (Some(variable), ..) => Value::Set { text: variable.text.clone(), is_random: variable.is_random },
-            (_, Ok(number @ 1..), Some(all)) => all.get(number - 1).cloned().map_or(Value::Unset, set),
-            (_, _, Some(all)) if name == "#" => set(Text::decoded(all.len().to_string(), place)),
-            _ if self.state.is_unset(name) => Value::Unset,
-            _ => Value::Unknown,
+            (Some(variable), ..) => {
+                ParameterValue::Set { text: variable.text.clone(), is_random: variable.is_random }
+            }
+            (_, Ok(number @ 1..), Some(arguments)) => {
+                arguments.get(number - 1).cloned().map_or(ParameterValue::Unset, set)
+            }
+            (_, _, Some(arguments)) if name == "#" => set(Text::decoded(arguments.len().to_string(), place)),
+            _ if self.state.is_unset(name) => ParameterValue::Unset,
+            _ => ParameterValue::Unknown,
         }
     }
 
     /// Inserts the value of the parameter `name`, whose expansion begins at `start` and has just been read.
-    pub(super) fn expand(&mut self, start: usize, name: &str, builder: &mut WordBuilder) {
-        if let ("@" | "*", Some(all)) = (name, self.state.arguments().map(<[_]>::to_vec)) {
-            return self.insert_list(start, &format!("${name}"), name == "*", &all, builder);
+    pub(super) fn expand_parameter(&mut self, start: usize, name: &str, builder: &mut WordBuilder) {
+        if let ("@" | "*", Some(arguments)) = (name, self.state.arguments().map(<[_]>::to_vec)) {
+            return self.insert_list(start, &format!("${name}"), name == "*", &arguments, builder);
         }
-        let span = self.span(start, self.at);
+        let span = self.span(start, self.offset);
         // In `[[ … ]]` and after `case`, an empty value is a word, too.
         builder.is_quoted |= matches!(self.head, Some(Head::Test | Head::Case));
         match self.value_of(name, span) {
-            Value::Set { text, is_random } => {
+            ParameterValue::Set { text, is_random } => {
                 let is_argument = name.starts_with(|c: char| c.is_ascii_digit());
                 let name = if is_argument { format!("${name}").into() } else { name.into() };
-                self.insert(start, &text, is_random, VariableReference { span, name }, builder);
+                self.insert_value(start, &text, is_random, VariableReference { span, name }, builder);
             }
-            Value::Unset if !is_name(name) || self.is_really_unset(name) => {}
+            ParameterValue::Unset if !is_variable_name(name) || self.can_treat_as_empty(name) => {}
             _ => builder.text.push_hole(span),
         }
     }
 
     /// Returns `true` if a variable that is not set in the files can be treated as empty. The image may set it, unless all its
     /// variables are known or the script allows for the variable being unset, as in a test.
-    fn is_really_unset(&self, name: &str) -> bool {
+    fn can_treat_as_empty(&self, name: &str) -> bool {
         let is_test =
             self.words.first().is_some_and(|word| matches!(word.text.as_str(), "[" | "[[" | "test"));
         let is_expected =
             is_test || self.head == Some(Head::Case) || self.state.is_computing || self.state.assigns(name);
         let is_certain = self.state.files.as_ref().is_some_and(|files| files.shows_all_variables());
-        (is_expected || is_certain) && self.state.repeats()
+        (is_expected || is_certain) && self.state.is_unrolling()
     }
 
     /// Inserts the items of a list. `is_joined` stands for `*` in place of `@`, which gives a single word in quotes.
@@ -71,15 +77,15 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Inserts the expansion of `${…}`, given the text `inside` the braces. Returns `None` if the result is unknown.
-    pub(super) fn parameter(
+    pub(super) fn expand_braced(
         &mut self,
         start: usize,
         inside: Slice<'_>,
         builder: &mut WordBuilder,
     ) -> Option<()> {
-        let (text, place) = (inside.as_str(), self.span(start, self.at));
+        let (text, place) = (inside.as_str(), self.span(start, self.offset));
         if matches!(text, "@" | "*" | "#") || text.starts_with("BASH_REMATCH") || text == "BASH_SOURCE[0]" {
-            self.expand(start, &text.replace("SOURCE[0]", "SOURCE"), builder);
+            self.expand_parameter(start, &text.replace("SOURCE[0]", "SOURCE"), builder);
             return Some(());
         }
         let rest = text.strip_prefix('!').unwrap_or(text);
@@ -88,8 +94,8 @@ impl Parser<'_, '_, '_> {
 
         let is_indirect = rest != text;
         let list = match operation.as_str() {
-            "@" | "*" if is_indirect => Some(self.names_with(written, place)?),
-            "[@]" | "[*]" if !is_indirect => Some(self.state.lists.get(written)?.clone()),
+            "@" | "*" if is_indirect => Some(self.names_with_prefix(written, place)?),
+            "[@]" | "[*]" if !is_indirect => Some(self.state.arrays.get(written)?.clone()),
             _ => None,
         };
         if let Some(list) = list {
@@ -100,16 +106,16 @@ impl Parser<'_, '_, '_> {
         if !is_indirect {
             return self.apply_operator(start, written, operation, builder);
         }
-        let Value::Set { text: name, .. } = self.value_of(written, place) else { return None };
-        self.apply_operator(start, name.known().filter(|name| is_name(name))?, operation, builder)
+        let ParameterValue::Set { text: name, .. } = self.value_of(written, place) else { return None };
+        self.apply_operator(start, name.known().filter(|name| is_variable_name(name))?, operation, builder)
     }
 
     /// Returns the names of the variables that begin with `prefix`, if all their values are known.
-    fn names_with(&self, prefix: &str, place: Span) -> Option<Vec<Text>> {
-        if !self.state.has_no_others || !self.state.repeats() || prefix.is_empty() {
+    fn names_with_prefix(&self, prefix: &str, place: Span) -> Option<Vec<Text>> {
+        if !self.state.knows_all_names || !self.state.is_unrolling() || prefix.is_empty() {
             return None;
         }
-        let names = distinct(self.state.touched.iter().filter(|name| name.starts_with(prefix)));
+        let names = distinct(self.state.names_ever_set.iter().filter(|name| name.starts_with(prefix)));
         let placed = |name: &String| {
             self.state.variable(name)?;
             Some(self.state.placed_name(name, place))
@@ -125,21 +131,23 @@ impl Parser<'_, '_, '_> {
         operation: Slice<'_>,
         builder: &mut WordBuilder,
     ) -> Option<()> {
-        let (written, span) = (operation.as_str(), self.span(start, self.at));
+        let (written, span) = (operation.as_str(), self.span(start, self.offset));
         let has_colon = written.starts_with(':');
         let operand = operation.range(usize::from(has_colon) + 1..written.len());
         let value = self.value_of(name, span);
         let has_value = match &value {
-            Value::Set { text, .. } => Some(!has_colon || !text.as_str().is_empty()),
-            Value::Unset => Some(false),
-            Value::Unknown => self.state.takes_defaults.then_some(false),
+            ParameterValue::Set { text, .. } => Some(!has_colon || !text.as_str().is_empty()),
+            ParameterValue::Unset => Some(false),
+            ParameterValue::Unknown => self.state.takes_defaults.then_some(false),
         };
         builder.is_quoted |= matches!(self.head, Some(Head::Test | Head::Case));
 
         match (written.chars().nth(usize::from(has_colon)), has_value, value) {
-            (None, ..) | (Some('-' | '=' | '?'), Some(true), _) => self.expand(start, name, builder),
+            (None, ..) | (Some('-' | '=' | '?'), Some(true), _) => {
+                self.expand_parameter(start, name, builder)
+            }
             // An unknown value may be empty.
-            (Some('+'), _, Value::Set { text, .. })
+            (Some('+'), _, ParameterValue::Set { text, .. })
                 if text.slice().is_all_hole() && text.slice().has_hole() =>
             {
                 return None;
@@ -148,12 +156,14 @@ impl Parser<'_, '_, '_> {
             (Some(sign @ ('-' | '=')), Some(false), _) | (Some(sign @ '+'), Some(true), _) => {
                 self.insert_operand(start, name, sign, operand, builder)?;
             }
+            // `${NAME:=default}` may or may not assign the default.
             (Some('='), None, _) => {
                 self.state.set_unknown(name);
                 return None;
             }
-            (Some('%' | '#' | ',' | '^'), _, Value::Unset) if self.state.repeats() => {}
-            (_, _, Value::Set { text, .. }) if self.state.repeats() => {
+            // Trimming an unset variable, or changing its case, gives nothing.
+            (Some('%' | '#' | ',' | '^'), _, ParameterValue::Unset) if self.state.is_unrolling() => {}
+            (_, _, ParameterValue::Set { text, .. }) if self.state.is_unrolling() => {
                 let part = self.part_of(&text, operation)?;
                 self.insert_words(start, name, &[part], builder);
             }
@@ -171,18 +181,18 @@ impl Parser<'_, '_, '_> {
         operand: Slice<'_>,
         builder: &mut WordBuilder,
     ) -> Option<()> {
-        let (first, span) = (self.state.script.commands.len(), self.span(start, self.at));
-        let text = self.operand(operand).unwrap_or_else(|| Text::hole(span));
+        let (first, span) = (self.state.script.commands.len(), self.span(start, self.offset));
+        let text = self.expand_default(operand).unwrap_or_else(|| Text::hole(span));
         let is_random = self.state.generates_cluster_id(first) && !operand.as_str().contains('|');
         if sign == '=' {
-            self.state.set(name, Some((&text, is_random)), false);
+            self.state.assign(name, NewValue { text: &text, is_random, exported: false });
         }
         if is_random {
             builder.is_random = true;
             return None;
         }
         if text.as_str().contains([' ', '\t', '\n']) {
-            self.insert(start, &text, false, VariableReference { span, name: name.into() }, builder);
+            self.insert_text(start, &text, VariableReference { span, name: name.into() }, builder);
         } else {
             builder.text.push(text.slice());
         }
@@ -190,12 +200,13 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Expands the `text` in `${NAME:-text}`.
-    fn operand(&mut self, written: Slice<'_>) -> Option<Text> {
+    fn expand_default(&mut self, written: Slice<'_>) -> Option<Text> {
         let text = written.as_str();
         let is_quoted = text.len() > 1 && text.starts_with('"') && text.ends_with('"');
         let inside = if is_quoted { written.range(1..text.len() - 1) } else { written };
         let is_command = inside.as_str().starts_with("$(") && inside.as_str().ends_with(')');
-        if self.depth >= MAX_DEPTH || !is_command && inside.as_str().contains(['"', '\'', '\\', '~']) {
+        let has_unsupported_syntax = !is_command && inside.as_str().contains(['"', '\'', '\\', '~']);
+        if self.depth >= MAX_DEPTH || has_unsupported_syntax {
             return None;
         }
         self.quoting.is_quoted |= is_quoted;

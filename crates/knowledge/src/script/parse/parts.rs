@@ -3,11 +3,11 @@
 
 use super::{MAX_DEPTH, Parser};
 use crate::script::pattern::ShellPattern;
-use crate::script::sed::{self, PER_PATTERN};
+use crate::script::sed::{self, COST_PER_PATTERN};
 use kraftlint_reading::text::{Slice, Text};
 
 /// Longer patterns are unknown, and so are replacements in longer values.
-const MAX_PATTERN_LENGTH: usize = 128;
+pub(super) const MAX_PATTERN_LENGTH: usize = 128;
 
 /// The groups of a match that are kept, as variables with these names.
 const GROUPS: [&str; 4] = ["BASH_REMATCH[0]", "BASH_REMATCH[1]", "BASH_REMATCH[2]", "BASH_REMATCH[3]"];
@@ -38,11 +38,13 @@ impl Parser<'_, '_, '_> {
 
         // `##` and `%%` remove the longest match, and `//` replaces every match.
         let is_doubled = sign.len() == 2;
-        let chosen =
+        let match_length =
             |lengths: Vec<usize>| *if is_doubled { lengths.last() } else { lengths.first() }.unwrap_or(&0);
         let kept = match sign {
-            "#" | "##" => chosen(self.pattern(operand, text.len())?.prefixes(text))..text.len(),
-            "%" | "%%" => 0..text.len() - chosen(self.pattern(operand, text.len())?.suffixes(text)),
+            "#" | "##" => match_length(self.parse_pattern(operand, text.len())?.prefixes(text))..text.len(),
+            "%" | "%%" => {
+                0..text.len() - match_length(self.parse_pattern(operand, text.len())?.suffixes(text))
+            }
             ":" => self.substring(operand, text.len())?,
             _ => return Some(Text::decoded(self.replace_pattern(text, operand, is_doubled)?, place)),
         };
@@ -76,7 +78,7 @@ impl Parser<'_, '_, '_> {
             return None;
         }
         let (pattern, replacement) = operand.split_once(b'/').unwrap_or((operand, operand.range(0..0)));
-        let pattern = self.pattern(pattern, text.len() * text.len())?;
+        let pattern = self.parse_pattern(pattern, text.len() * text.len())?;
         let replacement = self.expand_operand(replacement)?;
 
         let (mut result, mut rest) = (String::new(), text);
@@ -92,15 +94,16 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Parses a pattern, and charges the budget for matching it against this many `bytes`.
-    fn pattern(&mut self, written: Slice<'_>, bytes: usize) -> Option<ShellPattern> {
+    fn parse_pattern(&mut self, written: Slice<'_>, bytes: usize) -> Option<ShellPattern> {
         let pattern = self.expand_operand(written)?;
-        self.state.spend(bytes * pattern.len());
+        self.state.charge_budget(bytes * pattern.len());
         ShellPattern::parse(&pattern)
     }
 
     /// Expands the variables in an operand. Returns `None` if quotes or escapes could affect its meaning.
     fn expand_operand(&mut self, written: Slice<'_>) -> Option<String> {
         let mut result = String::new();
+        // The parts alternate, and the first is outside of quotes.
         let mut is_quoted = true;
         for part in written.split(b'"') {
             is_quoted = !is_quoted;
@@ -110,18 +113,23 @@ impl Parser<'_, '_, '_> {
             }
             result += expanded.known()?;
         }
-        (!is_quoted && result.len() <= MAX_PATTERN_LENGTH && !result.contains(['\'', '\\', '&', '~']))
-            .then_some(result)
+        if is_quoted || result.len() > MAX_PATTERN_LENGTH || result.contains(['\'', '\\', '&', '~']) {
+            return None;
+        }
+        Some(result)
     }
 
     /// Evaluates the `=~` that has just been read in a test, and sets the groups in `BASH_REMATCH`.
     pub(super) fn match_regex(&mut self) {
         let groups = self.regex_groups();
-        self.repeats.has_matched = groups.as_ref().map(|groups| !groups.is_empty());
+        self.repetition.has_matched = groups.as_ref().map(|groups| !groups.is_empty());
 
         let mut groups = groups.into_iter().flatten();
         for name in GROUPS {
-            self.state.set(name, groups.next().as_ref().map(|text| (text, false)), false);
+            match groups.next() {
+                Some(text) => self.state.set_text(name, &text),
+                None => self.state.set_unknown(name),
+            }
         }
     }
 
@@ -135,13 +143,13 @@ impl Parser<'_, '_, '_> {
         if !self.operators.is_empty()
             || !is_literal
             || !after.starts_with(" ]]")
-            || !self.state.spend(PER_PATTERN)
+            || !self.state.charge_budget(COST_PER_PATTERN)
         {
             return None;
         }
 
         let text = subject.text.known()?;
-        let regex = sed::plain_regex(self.source.range(self.at + 1..self.at + 1 + length), true)?;
+        let regex = sed::plain_regex(self.source.range(self.offset + 1..self.offset + 1 + length), true)?;
         let Some(groups) = regex.captures(text) else { return Some(Vec::new()) };
         groups.iter().map(|group| Some(subject.text.slice().range(group?.range()).to_text())).collect()
     }

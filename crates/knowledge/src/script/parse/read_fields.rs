@@ -13,8 +13,7 @@ pub(super) struct ReadFields {
 
 impl ReadFields {
     /// Returns `None` unless the command is a `read` with variables and no option other than `-r`.
-    // RENAME parse
-    pub(super) fn of(words: &[ShellWord], assignments: &[ShellAssignment]) -> Option<ReadFields> {
+    pub(super) fn parse(words: &[ShellWord], assignments: &[ShellAssignment]) -> Option<ReadFields> {
         let (program, arguments) = words.split_first()?;
         if program.text.as_str() != "read" {
             return None;

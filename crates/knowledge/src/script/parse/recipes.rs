@@ -23,7 +23,8 @@ fn run_each(scripts: &[Text], state: &mut ShellState<'_>) {
     for script in scripts {
         // The variables end with the subshell, but its options and functions would stay.
         Parser::new(script.slice(), state, 0).read_list(ShellScopeKind::Subshell, None);
-        (state.ends_on_failure, state.exports_all) = (false, false);
-        (state.defined, state.lists, state.separators) = Default::default();
+        state.ends_on_failure = false;
+        state.exports_all = false;
+        (state.defined_functions, state.arrays, state.separators) = Default::default();
     }
 }

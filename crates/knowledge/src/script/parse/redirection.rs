@@ -1,13 +1,16 @@
 //! Where commands read from and write to: `>`, `<`, pipes and here-documents.
 
 use super::Parser;
-use super::messages::{CompoundCommand, is_for_people};
+use super::messages::{CompoundCommand, goes_to_terminal_or_log};
 use super::state::{ShellState, SimpleCommand};
 use super::word::{Quoting, WordBuilder};
 use crate::script::{CommandInput, Output, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
+
+/// The context of an expansion in a here-document, where it never gives several words.
+const IN_DOCUMENT: Quoting = Quoting { is_argument: false, is_quoted: true };
 
 /// The redirections of the command that is being read.
 #[derive(Default)]
@@ -41,26 +44,29 @@ impl Parser<'_, '_, '_> {
         if rest.starts_with("<(") || rest.starts_with(">(") {
             return self.read_process_substitution();
         }
-        let before = self.source.as_str().get(..self.at).unwrap_or("");
-        if self.state.repeats() && self.at_command() && before.trim_end_matches([' ', '\t']).ends_with('\n') {
+        let before = self.source.as_str().get(..self.offset).unwrap_or("");
+        if self.state.is_unrolling()
+            && self.is_at_command_start()
+            && before.trim_end_matches([' ', '\t']).ends_with('\n')
+        {
             // `> FILE` on its own empties the file.
             self.push_stand_in(":");
         }
         // In `>&-` and `2>&1`, the target follows as an ordinary word.
         let after = rest.strip_prefix("<<-").unwrap_or(rest.trim_start_matches(['<', '>', '&', '|']));
         let operator = rest.strip_suffix(after).unwrap_or("");
-        self.at += rest.len() - after.trim_start_matches([' ', '\t']).len();
+        self.offset += rest.len() - after.trim_start_matches([' ', '\t']).len();
         if self.peek().is_none_or(|c| matches!(c, '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' | '\r')) {
             return;
         }
-        let target = self.read_word(false);
+        let target = self.read_unsplit_word();
         self.add_redirection(stream, operator, target);
     }
 
     /// Reads `<(…)` or `>(…)`, which is a word with an unknown value.
     fn read_process_substitution(&mut self) {
-        let start = self.at;
-        self.at += 1;
+        let start = self.offset;
+        self.offset += 1;
         let mut builder =
             WordBuilder { text: Text::at(self.span(start, start)), start, is_random: false, is_quoted: true };
         self.read_substitution(start, &mut builder);
@@ -69,18 +75,19 @@ impl Parser<'_, '_, '_> {
 
     /// Records a redirection whose `target` has just been read.
     fn add_redirection(&mut self, stream: Option<u32>, operator: &str, target: WordBuilder) {
-        let place = self.span(target.start, self.at);
+        let place = self.span(target.start, self.offset);
         if matches!(operator, "<" | "<<<") {
             // `done < FILE` belongs to no command.
-            let read = if self.at_command() { &mut self.state.script.items } else { &mut self.reads };
+            let read =
+                if self.is_at_command_start() { &mut self.state.script.items } else { &mut self.reads };
             read.push(target.text.clone().placed(place));
         }
         match operator {
             "<<<" => {
                 let mut line = target.text.clone();
                 line.push_decoded("\n", place);
-                self.redirections.input = self.state.repeats().then_some(CommandInput::Text(line));
-                self.repeats.here_string = Some(target.text);
+                self.redirections.input = self.state.is_unrolling().then_some(CommandInput::Text(line));
+                self.repetition.here_string = Some(target.text);
             }
             "<<" | "<<-" => {
                 self.redirections.input = None;
@@ -121,13 +128,14 @@ impl Parser<'_, '_, '_> {
     /// Like [`Self::is_forked`], but called before a `done`, `fi` or `esac`, which redirections may follow.
     pub(super) fn is_compound_forked(&self) -> bool {
         let line = self.rest().split(['\n', ';', '#']).next().unwrap_or("");
-        let own = line.split("&&").next().and_then(|own| own.split("||").next()).unwrap_or("");
-        own.replace(">&", "").replace("&>", "").contains(['|', '&'])
+        let pipeline = line.split("&&").next().and_then(|pipeline| pipeline.split("||").next()).unwrap_or("");
+        pipeline.replace(">&", "").replace("&>", "").contains(['|', '&'])
     }
 
     /// Ends the current command at `|` or `|&`, and connects it to the next.
     pub(super) fn read_pipe(&mut self) {
-        if self.state.repeats() && self.at_command() {
+        if self.state.is_unrolling() && self.is_at_command_start() {
+            // In `done | sort`, the input of the pipe comes from a compound command.
             self.push_stand_in("{");
         }
         if self.redirections.output == Output::Inherited {
@@ -135,12 +143,13 @@ impl Parser<'_, '_, '_> {
         }
         self.end_command();
         _ = self.eat("|&") || self.eat("|");
-        (self.redirections.input, self.is_continued) = (Some(CommandInput::Pipe), true);
+        self.redirections.input = Some(CommandInput::Pipe);
+        self.is_continued = true;
     }
 
     /// Adds a word for a command that has none: `:` if it prints nothing, or `{` if its output is unknown.
     fn push_stand_in(&mut self, name: &str) {
-        let span = self.span(self.at, self.at);
+        let span = self.span(self.offset, self.offset);
         self.words.push(ShellWord { text: Text::decoded(name, span), span, random_uuid: false });
     }
 
@@ -148,12 +157,12 @@ impl Parser<'_, '_, '_> {
     pub(super) fn redirect_compound(&mut self) {
         let Redirections { writes, appends, output, group, .. } = std::mem::take(&mut self.redirections);
         if let Some(span) = self.last_block.take()
-            && !is_for_people(output, &writes)
+            && !goes_to_terminal_or_log(output, &writes)
         {
             self.state.blocks.redirected.add(CompoundCommand { span, function: None });
         }
         if !writes.is_empty() {
-            self.state.redirect(group, writes, appends, output, self.span(self.at, self.at));
+            self.state.redirect(group, writes, appends, output, self.span(self.offset, self.offset));
         }
     }
 
@@ -185,11 +194,11 @@ impl Parser<'_, '_, '_> {
 
     /// Moves past a here-document and its delimiter, and returns the range of its text. Returns `None` if the delimiter is missing.
     fn skip_document(&mut self, document: &PendingHereDocument) -> Option<Range<usize>> {
-        let start = self.at;
+        let start = self.offset;
         while !self.rest().is_empty() {
-            let line_start = self.at;
+            let line_start = self.offset;
             let line = self.rest().split('\n').next().unwrap_or("");
-            self.at = (self.at + line.len() + 1).min(self.source.as_str().len());
+            self.offset = (self.offset + line.len() + 1).min(self.source.as_str().len());
             let line = line.strip_suffix('\r').unwrap_or(line);
             let line = if document.strips_tabs { line.trim_start_matches('\t') } else { line };
             if line == document.delimiter {
@@ -202,16 +211,16 @@ impl Parser<'_, '_, '_> {
     /// Passes a here-document to the commands that read it, and parses it if they run it as a script.
     fn add_document(&mut self, document: PendingHereDocument, body: Range<usize>) {
         let readers = document.readers.unwrap_or_default();
-        if self.state.is_dead() && readers.is_empty() {
+        if self.state.is_unreachable() && readers.is_empty() {
             return;
         }
         let written = self.source.range(body.clone());
         let count = self.state.script.commands.len();
         self.state.read_here_script(written, document.is_quoted, self.depth);
         let is_script = self.state.script.commands.len() > count;
-        self.note_document(readers.clone(), written, is_script);
+        self.record_document_reader(readers.clone(), written, is_script);
 
-        if self.state.repeats() || self.state.documents.is_some() {
+        if self.state.is_unrolling() || self.state.documents.is_some() {
             let text = self.expand_document(written, document.strips_tabs, document.is_quoted);
             if let Some(origin) = self.origin {
                 self.state.keep_document(origin + body.start, &text);
@@ -221,12 +230,12 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Records which command reads a here-document. If it is a script, its commands print to where their shell does.
-    fn note_document(&mut self, readers: Range<usize>, written: Slice<'_>, is_script: bool) {
+    fn record_document_reader(&mut self, readers: Range<usize>, written: Slice<'_>, is_script: bool) {
         let state = &mut *self.state;
         match state.script.commands.get_mut(readers).and_then(<[_]>::last_mut) {
             None => state.script.items.push(written.to_text()),
             Some(reader) if !is_script => reader.reads.push(written.to_text()),
-            Some(shell) if state.is_first_pass && !is_for_people(shell.output, &shell.writes) => {
+            Some(shell) if state.is_first_pass && !goes_to_terminal_or_log(shell.output, &shell.writes) => {
                 state.blocks.redirected.add(CompoundCommand { span: written.span(), function: None });
             }
             Some(_) => {}
@@ -245,26 +254,23 @@ impl Parser<'_, '_, '_> {
         let mut inside = Parser::new(written, self.state, self.depth + 1);
         let mut starts_line = true;
         while let Some(c) = inside.peek() {
-            let (at, rest) = (inside.at, inside.rest());
+            let (at, rest) = (inside.offset, inside.rest());
             match c {
                 '\t' if strips_tabs && starts_line => {
-                    inside.at += 1;
+                    inside.offset += 1;
                     continue;
                 }
-                '$' if !is_quoted => {
-                    inside.read_dollar(&mut builder, Quoting { is_argument: false, is_quoted: true })
-                }
-                '`' if !is_quoted => {
-                    inside.read_backquote(&mut builder, Quoting { is_argument: false, is_quoted: true })
-                }
+                '$' if !is_quoted => inside.read_dollar(&mut builder, IN_DOCUMENT),
+                '`' if !is_quoted => inside.read_backquote(&mut builder, IN_DOCUMENT),
                 '\\' if !is_quoted
                     && rest.get(1..).is_some_and(|s| s.starts_with(['$', '`', '\\', '\n'])) =>
                 {
                     inside.read_backslash(&mut builder);
                 }
                 _ => {
-                    inside.at += rest.find(['$', '`', '\\', '\n']).unwrap_or(rest.len()).max(c.len_utf8());
-                    inside.push_source(at, inside.at, &mut builder);
+                    inside.offset +=
+                        rest.find(['$', '`', '\\', '\n']).unwrap_or(rest.len()).max(c.len_utf8());
+                    inside.push_source(at, inside.offset, &mut builder);
                 }
             }
             starts_line = c == '\n';
@@ -283,17 +289,21 @@ impl ShellState<'_> {
         output: Output,
         span: Span,
     ) {
-        let matters = writes.iter().any(|file| self.repeats() || file.as_str().ends_with(".properties"));
-        if !matters && output != Output::Pipe || self.is_dead() {
+        let writes_tracked_file =
+            writes.iter().any(|file| self.is_unrolling() || file.as_str().ends_with(".properties"));
+        if (!writes_tracked_file && output != Output::Pipe) || self.is_unreachable() {
             return;
         }
 
-        let (level, first) = (self.substitutions, first.filter(|_| self.repeats()));
-        for command in self.script.commands.iter_mut().skip(first.unwrap_or(usize::MAX)) {
-            let prints =
-                command.output == Output::Inherited && command.substitutions == level && !command.delegates;
-            if let Some(file) = output.file(&writes).filter(|_| prints) {
-                (command.output, command.appends) = (Output::File(command.writes.len()), true);
+        let (level, first) = (self.substitution_depth, first.filter(|_| self.is_unrolling()));
+        let redirected = first.and_then(|first| self.script.commands.get_mut(first..)).unwrap_or_default();
+        for command in redirected {
+            let prints = command.output == Output::Inherited
+                && command.substitutions == level
+                && !command.only_starts_commands;
+            if prints && let Some(file) = output.file(&writes) {
+                command.output = Output::File(command.writes.len());
+                command.appends = true;
                 command.writes.push(file.clone());
             }
             command.substitutions += u32::from(output == Output::Pipe);
@@ -304,9 +314,8 @@ impl ShellState<'_> {
         let first = first.filter(|_| output != Output::Pipe);
         let text = Text::decoded(if first.is_some() { ":" } else { "{" }, span);
         let words = vec![ShellWord { text, span, random_uuid: false }];
-        self.add_command(
+        self.add_certain_command(
             SimpleCommand { words, writes, appends, output, ..SimpleCommand::default() },
-            false,
             0,
         );
         if let Some(inside) = first.and_then(|first| self.script.commands.get_mut(first..)) {

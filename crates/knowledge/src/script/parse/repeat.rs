@@ -17,7 +17,9 @@ use kraftlint_reading::text::{Holes as _, Text};
 #[derive(Default)]
 pub(super) struct PendingRepeats {
     pub(super) conditionals: Vec<OpenConditional>,
+    /// The open loops with known items, the innermost last.
     rounds: Vec<UnrolledLoop>,
+    /// The open `while read` loops whose lines are not known yet.
     reads: Vec<ReadLoop>,
     /// The open function definitions, the innermost last.
     pub(super) functions: Vec<OpenFunction>,
@@ -54,40 +56,47 @@ struct UnrolledLoop {
 
 /// A loop such as `while IFS=: read -r a b; do … done <<EOF`, whose lines are only found after its body has been read.
 struct ReadLoop {
+    /// How many scopes are open in the loop, including its own.
     depth: usize,
-    /// The offset of the body, or 0 before `do`.
+    /// `None` before `do`.
+    body: Option<LoopBody>,
+    fields: ReadFields,
+}
+
+/// Where the body of a loop begins, in the text and among the commands.
+struct LoopBody {
     start: usize,
     first_command: usize,
-    fields: ReadFields,
 }
 
 impl Parser<'_, '_, '_> {
     /// Begins the rounds of a `for` with these `words` after the keyword. With unknown items, the body is read once.
     pub(super) fn begin_for(&mut self, words: &[ShellWord]) {
-        let [name, is_in, items @ ..] = words else { return };
-        if !self.state.repeats() || is_in.text.as_str() != "in" {
+        let [name, keyword, items @ ..] = words else { return };
+        if !self.state.is_unrolling() || keyword.text.as_str() != "in" {
             return;
         }
         if items.is_empty() {
-            return self.state.decide(Some(false));
+            return self.state.set_scope_runs(Some(false));
         }
-        let items: Vec<Text> = items.iter().flat_map(|word| numbers::items(&word.text)).collect();
+        let items: Vec<Text> =
+            items.iter().flat_map(|word| numbers::expand_brace_range(&word.text)).collect();
         if !items.iter().all(|item| item.known().is_some_and(|text| !text.contains(['*', '?', '[', '{']))) {
             return;
         }
         let remaining = items.into_iter().rev().map(|item| vec![item]).collect();
         self.begin_rounds(UnrolledLoop {
             depth: self.state.scopes.len(),
-            start: self.at,
+            start: self.offset,
             names: vec![name.text.as_str().to_owned()],
             remaining,
-            is_forked: self.repeats.is_piped,
+            is_forked: self.repetition.is_piped,
         });
     }
 
     fn begin_rounds(&mut self, round: UnrolledLoop) {
         if !round.remaining.is_empty() {
-            self.repeats.rounds.push(round);
+            self.repetition.rounds.push(round);
             self.next_round();
         }
     }
@@ -95,42 +104,42 @@ impl Parser<'_, '_, '_> {
     /// Starts the next round of the innermost loop. Returns `false` if there is none.
     fn next_round(&mut self) -> bool {
         let depth = self.state.scopes.len();
-        let Some(round) = self.repeats.rounds.last_mut().filter(|round| round.depth == depth) else {
+        let Some(round) = self.repetition.rounds.last_mut().filter(|round| round.depth == depth) else {
             return false;
         };
         let Some(values) = round.remaining.pop() else {
-            self.repeats.rounds.pop();
+            self.repetition.rounds.pop();
             return false;
         };
-        if !self.state.spend(self.at.abs_diff(round.start)) {
-            self.repeats.rounds.pop();
+        if !self.state.charge_budget(self.offset.abs_diff(round.start)) {
+            self.repetition.rounds.pop();
             self.state.mark_uncertain();
             return false;
         }
 
-        self.state.close();
-        self.state.open(if values.is_empty() { ShellScopeKind::Loop } else { ShellScopeKind::Round });
+        self.state.close_scope();
+        self.state.open_scope(if values.is_empty() { ShellScopeKind::Loop } else { ShellScopeKind::Round });
         if let Some(scope) = self.state.scopes.last_mut() {
-            scope.runs = !values.is_empty() && !round.is_forked || scope.is_dead;
+            scope.runs = (!values.is_empty() && !round.is_forked) || scope.is_unreachable;
         }
         for (name, value) in round.names.iter().zip(&values) {
-            self.state.set(name, Some((value, false)), false);
+            self.state.set_text(name, value);
         }
-        self.at = round.start;
+        self.offset = round.start;
         true
     }
 
     /// Begins the body of a loop, after its `do`.
     pub(super) fn begin_loop_body(&mut self) {
-        self.repeats.in_condition = false;
-        if let Some(listing) = self.repeats.listing.take() {
+        self.repetition.in_condition = false;
+        if let Some(listing) = self.repetition.listing.take() {
             self.begin_listing(&listing);
         }
         let (depth, commands) = (self.state.scopes.len(), self.state.script.commands.len());
         if let Some(read) =
-            self.repeats.reads.last_mut().filter(|read| read.depth == depth && read.start == 0)
+            self.repetition.reads.last_mut().filter(|read| read.depth == depth && read.body.is_none())
         {
-            (read.start, read.first_command) = (self.at, commands);
+            read.body = Some(LoopBody { start: self.offset, first_command: commands });
         }
     }
 
@@ -141,7 +150,7 @@ impl Parser<'_, '_, '_> {
             return;
         }
         let depth = self.state.scopes.len();
-        let Some(ReadLoop { fields, .. }) = self.repeats.reads.pop_if(|read| read.depth == depth) else {
+        let Some(ReadLoop { fields, .. }) = self.repetition.reads.pop_if(|read| read.depth == depth) else {
             return;
         };
         // The rounds stand for the `read`, which would seem to be a command that may not run.
@@ -149,12 +158,12 @@ impl Parser<'_, '_, '_> {
             self.state.script.commands.truncate(scope.first_command);
         }
         if listing.lines.is_empty() {
-            return self.state.decide(Some(false));
+            return self.state.set_scope_runs(Some(false));
         }
         let remaining = listing.lines.iter().rev().map(|line| fields.split(line)).collect();
         self.begin_rounds(UnrolledLoop {
             depth,
-            start: self.at,
+            start: self.offset,
             names: fields.names,
             remaining,
             is_forked: listing.is_piped,
@@ -166,38 +175,39 @@ impl Parser<'_, '_, '_> {
         let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
         let read = match self.state.script.commands.get(first..) {
             Some([read]) => read,
-            Some([read, test]) if !self.repeats.was_and && test.has_word("-n") => read,
+            Some([read, test]) if !self.repetition.was_and && test.has_word("-n") => read,
             _ => return false,
         };
-        !self.repeats.was_negated && matches!(read.input, None | Some(CommandInput::Pipe))
+        !self.repetition.was_negated && matches!(read.input, None | Some(CommandInput::Pipe))
     }
 
     /// At `done`, goes back to the start of the loop if it has another round. Returns `false` if the parser continues after the loop.
     pub(super) fn repeat_loop(&mut self) -> bool {
-        if self.state.top() == Some(ShellScopeKind::Round) && self.is_compound_forked() {
+        if self.state.innermost_scope() == Some(ShellScopeKind::Round) && self.is_compound_forked() {
             self.state.mark_uncertain();
         }
         let depth = self.state.scopes.len();
-        let Some(read) = self.repeats.reads.pop_if(|read| read.depth == depth) else {
+        let Some(read) = self.repetition.reads.pop_if(|read| read.depth == depth) else {
             return self.next_round();
         };
         // With several `read` commands in one condition, or without `do`, it is unclear which line goes to which variables.
-        let count = self.repeats.reads.len();
-        self.repeats.reads.retain(|other| other.depth < depth);
-        if read.start == 0 || self.repeats.reads.len() < count {
+        let count = self.repetition.reads.len();
+        self.repetition.reads.retain(|other| other.depth < depth);
+        let Some(body) = read.body else { return false };
+        if self.repetition.reads.len() < count {
             return false;
         }
-        let after_done = self.at + "done".len();
+        let after_done = self.offset + "done".len();
         let values: Vec<Vec<Text>> =
             self.here_document_lines(after_done).iter().rev().map(|line| read.fields.split(line)).collect();
         if values.is_empty() {
             return false;
         }
         // Drop the commands from the first reading of the body, in which the variables had no values.
-        self.state.script.commands.truncate(read.first_command);
+        self.state.script.commands.truncate(body.first_command);
         self.begin_rounds(UnrolledLoop {
             depth,
-            start: read.start,
+            start: body.start,
             names: read.fields.names,
             remaining: values,
             is_forked: true,
@@ -235,13 +245,13 @@ impl Parser<'_, '_, '_> {
         words: &[ShellWord],
         assignments: &[ShellAssignment],
     ) -> Vec<(String, Text)> {
-        let here_string = self.repeats.here_string.take();
-        let Some(fields) = ReadFields::of(words, assignments) else { return Vec::new() };
+        let here_string = self.repetition.here_string.take();
+        let Some(fields) = ReadFields::parse(words, assignments) else { return Vec::new() };
         let has_known_separators = match &fields.separators {
             Some(separators) => !separators.has_hole(),
             None => self.state.separators.is_empty(),
         };
-        if !self.state.repeats() || !has_known_separators {
+        if !self.state.is_unrolling() || !has_known_separators {
             return Vec::new();
         }
         if let Some(line) = here_string
@@ -250,27 +260,30 @@ impl Parser<'_, '_, '_> {
             let values = fields.split(&line);
             return fields.names.into_iter().zip(values).collect();
         }
-        if self.repeats.in_condition && self.state.top() == Some(ShellScopeKind::Loop) {
+        if self.repetition.in_condition && self.state.innermost_scope() == Some(ShellScopeKind::Loop) {
             let depth = self.state.scopes.len();
-            self.repeats.reads.push(ReadLoop { depth, start: 0, first_command: 0, fields });
+            self.repetition.reads.push(ReadLoop { depth, body: None, fields });
         }
         Vec::new()
     }
 
-    /// Cancels the remaining rounds of the loops from the scope with the index `at` inwards.
-    pub(super) fn end_rounds(&mut self, at: usize) {
-        for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
+    /// Cancels the remaining rounds of the loops from the scope with the index `outermost` inwards.
+    pub(super) fn end_rounds(&mut self, outermost: usize) {
+        for round in self.repetition.rounds.iter_mut().filter(|round| round.depth > outermost) {
             round.remaining.clear();
         }
     }
 
-    /// Handles a `break` or `continue` that may run. The variables of the loops from the scope with the index `at` inwards become unknown.
-    pub(super) fn may_end_rounds(&mut self, at: usize) {
-        let first = self.state.scopes.get(at).map_or(0, |scope| scope.first_command);
+    /// Handles a `break` or `continue` that may run.
+    ///
+    /// The variables of the loops from the scope with the index `outermost` inwards become unknown.
+    pub(super) fn may_end_rounds(&mut self, outermost: usize) {
+        let first = self.state.scopes.get(outermost).map_or(0, |scope| scope.first_command);
         let so_far = self.state.script.commands.get(first..).unwrap_or_default();
-        let has_written = so_far.iter().any(|command| effects(command).iter().any(FileEffect::is_evident));
-        self.state.spend(so_far.len());
-        for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
+        let has_written =
+            so_far.iter().any(|command| effects(command).iter().any(FileEffect::certainly_writes));
+        self.state.charge_budget(so_far.len());
+        for round in self.repetition.rounds.iter_mut().filter(|round| round.depth > outermost) {
             // If the other rounds may write files, one more round without values stands for all of them.
             round.remaining.truncate(usize::from(has_written || self.state.files.is_some()));
             round.remaining.iter_mut().for_each(Vec::clear);

@@ -10,15 +10,15 @@ use kraftlint_reading::text::Text;
 const MAX_BRANCH_SCOPES: usize = 32;
 
 impl ShellState<'_> {
-    pub(super) fn open(&mut self, kind: ShellScopeKind) {
-        self.loops += u32::from(kind == ShellScopeKind::Loop);
-        self.functions += u32::from(kind == ShellScopeKind::Function);
-        self.shells += u32::from(kind == ShellScopeKind::Subshell);
+    pub(super) fn open_scope(&mut self, kind: ShellScopeKind) {
+        self.loop_depth += u32::from(kind == ShellScopeKind::Loop);
+        self.function_depth += u32::from(kind == ShellScopeKind::Function);
+        self.shell_depth += u32::from(kind == ShellScopeKind::Subshell);
         if kind == ShellScopeKind::Subshell {
             self.subshell_count += 1;
             self.subshells.push(self.subshell_count);
         }
-        self.work = self.work.saturating_sub(self.scopes.len());
+        self.remaining_budget = self.remaining_budget.saturating_sub(self.scopes.len());
         self.scope_count += 1;
         self.scopes.push(ShellScope {
             kind,
@@ -28,51 +28,54 @@ impl ShellState<'_> {
             first_assigned: self.assigned.len(),
             is_in_conditional: self.is_conditional(),
             is_repeated: self.is_repeated() || matches!(kind, ShellScopeKind::Loop | ShellScopeKind::Round),
-            has_moved: false,
+            has_changed_folder: false,
             first_command: self.script.commands.len(),
             may_be_skipped: false,
             folder: None,
             guard: None,
-            runs: matches!(kind, ShellScopeKind::Group | ShellScopeKind::Call) || self.is_dead(),
-            is_dead: self.is_dead(),
+            runs: matches!(kind, ShellScopeKind::Group | ShellScopeKind::Call) || self.is_unreachable(),
+            is_unreachable: self.is_unreachable(),
         });
     }
 
     /// Closes the innermost scope, and forgets the variables that it set if it may not have run.
-    pub(super) fn close(&mut self) {
+    pub(super) fn close_scope(&mut self) {
         let Some(scope) = self.scopes.pop() else { return };
-        self.loops -= u32::from(scope.kind == ShellScopeKind::Loop);
-        self.functions -= u32::from(scope.kind == ShellScopeKind::Function);
-        self.shells -= u32::from(scope.kind == ShellScopeKind::Subshell);
-        self.subshells.pop_if(|_| scope.kind == ShellScopeKind::Subshell);
+        self.loop_depth -= u32::from(scope.kind == ShellScopeKind::Loop);
+        self.function_depth -= u32::from(scope.kind == ShellScopeKind::Function);
+        self.shell_depth -= u32::from(scope.kind == ShellScopeKind::Subshell);
+        if scope.kind == ShellScopeKind::Subshell {
+            self.subshells.pop();
+        }
 
-        if scope.has_moved
+        if scope.has_changed_folder
             && let Some(last) = self.script.commands.last()
         {
             self.add_marker(")", last.span);
         }
-        if scope.runs && (!scope.may_be_skipped || self.is_dead()) {
+        if scope.runs && (!scope.may_be_skipped || self.is_unreachable()) {
             return;
         }
         self.status = None;
         if scope.may_be_skipped || scope.kind != ShellScopeKind::Chain {
             for name in self.assigned.drain(scope.first_assigned.min(self.assigned.len())..) {
                 self.variables.remove(&name);
-                self.touched.extend(self.has_no_others.then_some(name));
+                if self.knows_all_names {
+                    self.names_ever_set.insert(name);
+                }
             }
         }
         self.variables.extend(scope.folder.map(|folder| ("PWD".to_owned(), folder)));
     }
 
-    // RENAME innermost_scope
-    pub(super) fn top(&self) -> Option<ShellScopeKind> {
-        self.scopes.last().map(|s| s.kind)
+    pub(super) fn innermost_scope(&self) -> Option<ShellScopeKind> {
+        self.scopes.last().map(|scope| scope.kind)
     }
 
     /// Returns `true` if a command at this point may not run.
     pub(super) fn is_conditional(&self) -> bool {
         self.scopes.last().is_some_and(|scope| {
-            let runs = matches!(
+            let runs_unconditionally = matches!(
                 scope.kind,
                 ShellScopeKind::Subshell
                     | ShellScopeKind::Group
@@ -80,28 +83,28 @@ impl ShellState<'_> {
                     | ShellScopeKind::Call
                     | ShellScopeKind::Chain
             );
-            scope.is_in_conditional || scope.may_be_skipped || !runs && !scope.runs
+            scope.is_in_conditional || scope.may_be_skipped || !(runs_unconditionally || scope.runs)
         })
     }
 
     /// Returns `true` if a command at this point certainly does not run.
-    // RENAME is_unreachable
-    pub(super) fn is_dead(&self) -> bool {
-        self.scopes.last().is_some_and(|scope| scope.is_dead)
+    pub(super) fn is_unreachable(&self) -> bool {
+        self.scopes.last().is_some_and(|scope| scope.is_unreachable)
     }
 
+    /// Returns `true` inside a loop.
     pub(super) fn is_repeated(&self) -> bool {
         self.scopes.last().is_some_and(|scope| scope.is_repeated)
     }
 
     /// Returns `true` if an enclosing shell continues after the current one ends.
     pub(super) fn is_in_subshell(&self) -> bool {
-        self.shells > 1
+        self.shell_depth > 1
     }
 
-    /// Returns `true` if a command at this point runs whenever the scope with the index `at` does, and in the same shell.
-    pub(super) fn is_certain_in(&self, at: usize) -> bool {
-        let scopes = || self.scopes.iter().skip(at);
+    /// Returns `true` if a command at this point runs whenever the scope with this `index` does, and in the same shell.
+    pub(super) fn is_certain_in(&self, index: usize) -> bool {
+        let scopes = || self.scopes.iter().skip(index);
         scopes().all(|scope| !scope.may_be_skipped) && scopes().skip(1).all(|scope| scope.runs)
     }
 
@@ -115,12 +118,13 @@ impl ShellState<'_> {
                     | ShellScopeKind::Tail
                     | ShellScopeKind::Function
             );
-            scope.may_be_skipped || scope.is_choice || is_branch && !scope.runs && !scope.is_in_test
+            scope.may_be_skipped || scope.is_choice || (is_branch && !scope.runs && !scope.is_in_test)
         };
         let own = self.scopes.iter().take(MAX_BRANCH_SCOPES).filter(is_undecided).map(|scope| &scope.branch);
         self.outer_branches.iter().chain(own).cloned().collect()
     }
 
+    /// Names the innermost scope after its function or its `case` pattern.
     pub(super) fn name_branch(&mut self, name: &str) {
         if let Some(scope) = self.scopes.last_mut() {
             scope.branch.name = Some(name.into());
@@ -128,9 +132,10 @@ impl ShellState<'_> {
     }
 
     /// Records whether the rest of the innermost scope runs. `None` means that this is unknown.
-    pub(super) fn decide(&mut self, runs: Option<bool>) {
-        if let Some(scope) = self.scopes.last_mut().filter(|scope| !scope.is_dead) {
-            (scope.runs, scope.is_dead) = (runs.is_some(), runs == Some(false));
+    pub(super) fn set_scope_runs(&mut self, runs: Option<bool>) {
+        if let Some(scope) = self.scopes.last_mut().filter(|scope| !scope.is_unreachable) {
+            scope.runs = runs.is_some();
+            scope.is_unreachable = runs == Some(false);
         }
     }
 
@@ -141,30 +146,31 @@ impl ShellState<'_> {
         }
     }
 
-    /// Makes the innermost scope depend on the command with the index `at`, if that is a `grep`, is the last one, and certainly runs.
-    pub(super) fn depend_on_grep(&mut self, at: usize, must_find: bool) {
+    /// Makes the innermost scope depend on the command with this `index`, if that is a `grep`, is the last one, and certainly runs.
+    pub(super) fn depend_on_grep(&mut self, index: usize, must_find: bool) {
         let Some(scope) = self.scopes.last_mut().filter(|scope| !scope.is_in_conditional) else { return };
-        if let Some([test]) = self.script.commands.get_mut(at..)
+        if let Some([test]) = self.script.commands.get_mut(index..)
             && test.program() == "grep"
         {
-            (scope.guard, test.is_conditional) = (Some(must_find), false);
+            scope.guard = Some(must_find);
+            test.is_conditional = false;
         }
     }
 
     /// Handles `exit` or `exec` in a called script.
     pub(super) fn exit(&mut self) {
         if self.is_certain_in(0) {
-            return self.scopes.iter_mut().for_each(|scope| scope.is_dead = true);
+            return self.scopes.iter_mut().for_each(|scope| scope.is_unreachable = true);
         }
         self.first_exit.get_or_insert(self.script.commands.len());
     }
 
-    /// Adds a `(` command before the first `cd` in a subshell. [`Self::close`] adds the `)` at which the old directory applies again.
+    /// Adds a `(` command before the first `cd` in a subshell. [`Self::close_scope`] adds the `)` at which the old directory applies again.
     pub(super) fn begin_directory_change(&mut self, span: Span) {
-        if self.repeats()
+        if self.is_unrolling()
             && (self.is_in_subshell() || self.open_files > 0)
             && let Some(shell) = self.scopes.iter_mut().rfind(|scope| scope.kind == ShellScopeKind::Subshell)
-            && !std::mem::replace(&mut shell.has_moved, true)
+            && !std::mem::replace(&mut shell.has_changed_folder, true)
         {
             shell.folder = self.variables.get("PWD").cloned();
             self.add_marker("(", span);
@@ -175,6 +181,6 @@ impl ShellState<'_> {
     fn add_marker(&mut self, name: &str, span: Span) {
         let span = Span { end: span.start, ..span };
         let words = vec![ShellWord { text: Text::decoded(name, span), span, random_uuid: false }];
-        self.add_command(SimpleCommand { words, ..SimpleCommand::default() }, false, MAX_DEPTH);
+        self.add_certain_command(SimpleCommand { words, ..SimpleCommand::default() }, MAX_DEPTH);
     }
 }

@@ -2,12 +2,15 @@
 
 use super::state::{LocalVariable, ShellFunction, ShellScope, ShellScopeKind, ShellState, ShellVariable};
 use super::{MAX_DEPTH, Parser};
-use crate::script::wrapper::{bare, is_name, program, reads_script};
+use crate::script::wrapper::{is_variable_name, program, reads_script, without_wrappers};
 use crate::script::{Command, Output, ScriptBranch};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::text::{Slice, Text};
 use std::mem::{replace, take};
 use std::rc::Rc;
+
+/// From this many variables and names on, a new shell inherits none, since copying them would take too long.
+const MAX_INHERITED_VARIABLES: usize = 1000;
 
 /// Which of the calling shell's variables a new shell sees.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -35,20 +38,26 @@ pub(super) struct NewShell {
 
 impl NewShell {
     /// Returns the shell that `command` starts on the same host.
-    pub(super) fn of(command: &Command) -> NewShell {
-        let wrappers = command.words.iter().take(command.words.len() - bare(&command.words).len());
-        let clears = wrappers.clone().any(|word| matches!(word.text.as_str(), "-i" | "-u" | "--unset"))
-            && wrappers.clone().any(|word| program(&word.text) == "env");
-        let own = command.assignments.iter().map(|(name, value)| (name.slice(), value.slice()));
-        let given = own.chain(wrappers.filter_map(|word| word.text.slice().split_once(b'=')));
+    pub(super) fn started_by(command: &Command) -> NewShell {
+        let wrappers =
+            command.words.iter().take(command.words.len() - without_wrappers(&command.words).len());
+        let clears_environment =
+            wrappers.clone().any(|word| matches!(word.text.as_str(), "-i" | "-u" | "--unset"))
+                && wrappers.clone().any(|word| program(&word.text) == "env");
+        let assigned = command.assignments.iter().map(|(name, value)| (name.slice(), value.slice()));
+        let given = assigned.chain(wrappers.filter_map(|word| word.text.slice().split_once(b'=')));
         NewShell {
-            visible: if clears { VariableVisibility::Nothing } else { VariableVisibility::Exported },
+            visible: if clears_environment {
+                VariableVisibility::Nothing
+            } else {
+                VariableVisibility::Exported
+            },
             variables: given
-                .filter(|(name, _)| is_name(name.as_str()))
+                .filter(|(name, _)| is_variable_name(name.as_str()))
                 .map(|(name, value)| (name.as_str().to_owned(), value.to_text()))
                 .collect(),
             ends_on_failure: command.texts().any(is_errexit),
-            is_sh: bare(&command.words).first().is_some_and(|word| program(&word.text) == "sh"),
+            is_sh: without_wrappers(&command.words).first().is_some_and(|word| program(&word.text) == "sh"),
             ..NewShell::default()
         }
     }
@@ -58,8 +67,8 @@ impl NewShell {
 struct SavedVariables {
     variables: HashMap<String, ShellVariable>,
     /// `None` if the new shell sees no variables, in which case the names are not restored.
-    touched: Option<HashSet<String>>,
-    has_no_others: bool,
+    names_ever_set: Option<HashSet<String>>,
+    knows_all_names: bool,
     arguments: Option<Vec<Text>>,
     locals: Option<Vec<LocalVariable>>,
     assigned_count: usize,
@@ -69,11 +78,11 @@ struct SavedVariables {
 struct SavedShellContext {
     outer_branches: Vec<ScriptBranch>,
     scopes: Vec<ShellScope>,
-    loops: u32,
-    functions: u32,
-    shells: u32,
+    loop_depth: u32,
+    function_depth: u32,
+    shell_depth: u32,
     substitution_scope: usize,
-    defined: Rc<HashMap<String, Rc<ShellFunction>>>,
+    defined_functions: Rc<HashMap<String, Rc<ShellFunction>>>,
     first_exit: Option<usize>,
     ends_on_failure: bool,
     exports_all: bool,
@@ -101,8 +110,11 @@ impl ShellState<'_> {
         host: Option<Text>,
         depth: u32,
     ) {
-        let mut shell =
-            if host.is_some() { NewShell { host, ..NewShell::default() } } else { NewShell::of(command) };
+        let mut shell = if host.is_some() {
+            NewShell { host, ..NewShell::default() }
+        } else {
+            NewShell::started_by(command)
+        };
         if self.files.is_some() && command.program() != "eval" {
             // The first word after the script is `$0`.
             let rest = command.words.iter().skip(command.passed_on.end + 1);
@@ -128,10 +140,11 @@ impl ShellState<'_> {
         // Which variables are certain depends on the context, so they are saved first.
         let variables = self.save_variables(shell.visible, shell.arguments.take());
         let context = self.save_context(&shell);
-        let lists = shell.is_file.then(|| (take(&mut self.lists), take(&mut self.separators)));
+        let arrays_and_separators =
+            shell.is_file.then(|| (take(&mut self.arrays), take(&mut self.separators)));
         self.hosts.extend(shell.host);
         for (name, value) in &shell.variables {
-            self.set(name, Some((value, false)), true);
+            self.export_text(name, value);
         }
 
         Parser::new(text, self, depth + 1).read_list(ShellScopeKind::Subshell, None);
@@ -141,12 +154,14 @@ impl ShellState<'_> {
         for inside in self.script.commands.iter_mut().skip(first) {
             inside.is_conditional |= is_conditional && inside.hosts.is_empty();
             inside.is_repeated |= is_repeated;
-            inside.printed.take_if(|_| is_conditional);
+            if is_conditional {
+                inside.printed = None;
+            }
         }
 
         self.hosts.truncate(host_count);
-        if let Some(lists) = lists {
-            (self.lists, self.separators) = lists;
+        if let Some(arrays_and_separators) = arrays_and_separators {
+            (self.arrays, self.separators) = arrays_and_separators;
         }
         self.restore_context(context);
         self.restore_variables(variables);
@@ -158,35 +173,34 @@ impl ShellState<'_> {
         mut visible: VariableVisibility,
         arguments: Option<Vec<Text>>,
     ) -> SavedVariables {
-        // With very many variables, copying them would take too long.
-        if self.variables.len() + self.touched.len() >= 1000 {
+        if self.variables.len() + self.names_ever_set.len() >= MAX_INHERITED_VARIABLES {
             visible = VariableVisibility::Nothing;
         }
         let (sees_any, sees_all) =
             (visible != VariableVisibility::Nothing, visible == VariableVisibility::All);
         let names = self.variables.keys().take_while(|_| sees_any);
-        let known = names.filter_map(|name| Some((name.clone(), self.variable(name)?.clone())));
-        let inherited = known.filter(|(_, variable)| variable.exported || sees_all).collect();
+        let certain = names.filter_map(|name| Some((name.clone(), self.variable(name)?.clone())));
+        let inherited = certain.filter(|(_, variable)| variable.exported || sees_all).collect();
         let arguments = if sees_all { self.arguments.clone() } else { arguments };
 
         let saved = SavedVariables {
             variables: replace(&mut self.variables, inherited),
-            touched: sees_any.then(|| self.touched.clone()),
-            has_no_others: self.has_no_others,
+            names_ever_set: sees_any.then(|| self.names_ever_set.clone()),
+            knows_all_names: self.knows_all_names,
             arguments: replace(&mut self.arguments, arguments),
             locals: self.locals.take(),
             assigned_count: self.assigned.len(),
         };
-        self.has_no_others &= sees_any;
+        self.knows_all_names &= sees_any;
         saved
     }
 
     fn restore_variables(&mut self, saved: SavedVariables) {
         self.variables = saved.variables;
-        if let Some(touched) = saved.touched {
-            self.touched = touched;
+        if let Some(names_ever_set) = saved.names_ever_set {
+            self.names_ever_set = names_ever_set;
         }
-        self.has_no_others = saved.has_no_others;
+        self.knows_all_names = saved.knows_all_names;
         self.arguments = saved.arguments;
         self.locals = saved.locals;
         self.assigned.truncate(saved.assigned_count);
@@ -199,11 +213,11 @@ impl ShellState<'_> {
         SavedShellContext {
             outer_branches: replace(&mut self.outer_branches, branches),
             scopes: take(&mut self.scopes),
-            loops: take(&mut self.loops),
-            functions: take(&mut self.functions),
-            shells: if shell.is_file { take(&mut self.shells) } else { self.shells },
+            loop_depth: take(&mut self.loop_depth),
+            function_depth: take(&mut self.function_depth),
+            shell_depth: if shell.is_file { take(&mut self.shell_depth) } else { self.shell_depth },
             substitution_scope: take(&mut self.substitution_scope),
-            defined: self.defined.clone(),
+            defined_functions: self.defined_functions.clone(),
             first_exit: self.first_exit.take(),
             ends_on_failure: replace(&mut self.ends_on_failure, shell.ends_on_failure),
             exports_all: take(&mut self.exports_all),
@@ -214,11 +228,11 @@ impl ShellState<'_> {
     fn restore_context(&mut self, saved: SavedShellContext) {
         self.outer_branches = saved.outer_branches;
         self.scopes = saved.scopes;
-        self.loops = saved.loops;
-        self.functions = saved.functions;
-        self.shells = saved.shells;
+        self.loop_depth = saved.loop_depth;
+        self.function_depth = saved.function_depth;
+        self.shell_depth = saved.shell_depth;
         self.substitution_scope = saved.substitution_scope;
-        self.defined = saved.defined;
+        self.defined_functions = saved.defined_functions;
         self.first_exit = saved.first_exit;
         self.ends_on_failure = saved.ends_on_failure;
         self.exports_all = saved.exports_all;
@@ -246,7 +260,8 @@ impl ShellState<'_> {
     /// later, under `set -o errexit`.
     pub(super) fn read_appended_commands(&mut self, command: &Command, depth: u32) {
         let is_start_script = |file: &Text| file.as_str().starts_with("/etc/confluent/docker/");
-        let is_echo = command.words.first().is_some_and(|w| matches!(w.text.as_str(), "echo" | "printf"));
+        let is_echo =
+            command.words.first().is_some_and(|word| matches!(word.text.as_str(), "echo" | "printf"));
         if !is_echo || !command.writes.iter().any(is_start_script) {
             return;
         }
@@ -255,11 +270,13 @@ impl ShellState<'_> {
         for word in command.words.iter().skip(1) {
             let first = self.script.commands.len();
             Parser::new(word.text.slice(), self, depth + 1).read_list(ShellScopeKind::Subshell, None);
-            self.for_entrypoint.extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
+            self.appended_to_entrypoint
+                .extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
             for inside in self.script.commands.iter_mut().skip(first).flat_map(|command| &mut command.words) {
                 inside.random_uuid |= word.random_uuid && inside.text.slice().has_hole();
             }
         }
-        (self.scopes, self.ends_on_failure) = (scopes, outside);
+        self.scopes = scopes;
+        self.ends_on_failure = outside;
     }
 }

@@ -15,6 +15,9 @@ use std::rc::Rc;
 /// Roughly how many bytes may be read again, and variables copied, before the parser gives up repeating commands.
 const WORK_BUDGET: usize = 2_000_000;
 
+/// What copying one variable costs in the work budget.
+const COST_PER_VARIABLE: usize = 10;
+
 /// Runs `pass` twice and returns the final state. The first run only finds out which values are uncertain.
 ///
 /// The second run is skipped if there are no variables, no repetition and no `files`. If repeating exceeds the budget,
@@ -25,26 +28,29 @@ pub(super) fn run_passes<'f>(
     pass: impl Fn(&mut ShellState<'_>),
 ) -> ShellState<'f> {
     let run = |state: &mut ShellState<'_>| {
-        state.has_no_others = shell.has_no_others;
-        state.names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
+        state.knows_all_names = shell.has_no_others;
+        state.initial_names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
         for (name, value) in shell.variables {
-            state.set(name.as_str(), Some((value, false)), true);
+            state.export_text(name.as_str(), value);
         }
         pass(state);
     };
     let mut state = ShellState::first_pass();
     run(&mut state);
-    if shell.repeats || files.is_some() || !state.counts.is_empty() {
-        let second =
-            ShellState { files, work: if shell.repeats { WORK_BUDGET } else { 0 }, ..ShellState::default() };
+    if shell.unrolls || files.is_some() || !state.assignment_counts.is_empty() {
+        let second = ShellState {
+            files,
+            remaining_budget: if shell.unrolls { WORK_BUDGET } else { 0 },
+            ..ShellState::default()
+        };
         let first = std::mem::replace(&mut state, second);
         state.learn_from(first);
         run(&mut state);
     }
-    if shell.repeats {
-        state.script.commands.retain(|command| state.work > 0 && !command.is_skipped);
+    if shell.unrolls {
+        state.script.commands.retain(|command| state.remaining_budget > 0 && !command.is_skipped);
     }
-    state.blocks.mark(&mut state.script);
+    state.blocks.mark_commands(&mut state.script);
     state
 }
 
@@ -65,10 +71,9 @@ pub(super) struct ShellFunction {
 pub(super) struct LocalVariable {
     pub(super) name: String,
     /// The outer variable with the same name.
-    // RENAME shadowed
-    pub(super) hidden: Option<ShellVariable>,
-    /// Whether the name was in [`ShellState::touched`] before.
-    pub(super) was_touched: bool,
+    pub(super) shadowed: Option<ShellVariable>,
+    /// Whether the name was in [`ShellState::names_ever_set`] before.
+    pub(super) was_ever_set: bool,
 }
 
 #[derive(Clone)]
@@ -78,11 +83,11 @@ pub(super) struct ShellVariable {
     pub(super) is_random: bool,
     pub(super) exported: bool,
     /// How many loops were open when the variable was set.
-    pub(super) loops: u32,
+    pub(super) loop_depth: u32,
     /// How many function definitions were open when the variable was set.
-    pub(super) functions: u32,
-    /// The value of [`FunctionEffects::count`] when the variable was set.
-    pub(super) calls: u32,
+    pub(super) function_depth: u32,
+    /// The value of [`FunctionEffects::call_count`] when the variable was set.
+    pub(super) call_count: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -125,20 +130,18 @@ pub(super) struct ShellScope {
     /// Whether the scope is a loop or inside one.
     pub(super) is_repeated: bool,
     /// Whether the scope is a subshell that has changed its working directory.
-    // RENAME has_changed_folder
-    pub(super) has_moved: bool,
+    pub(super) has_changed_folder: bool,
     /// `PWD` before the subshell changed its working directory.
     pub(super) folder: Option<ShellVariable>,
     pub(super) first_command: usize,
     /// Whether the scope's effects may not apply, as after a conditional `return` or `break`, or in a pipeline.
     pub(super) may_be_skipped: bool,
-    /// Whether the scope certainly runs, unless `is_dead` is set.
+    /// Whether the scope certainly runs, unless `is_unreachable` is set.
     pub(super) runs: bool,
     /// If the last `grep` alone decides whether the scope runs: whether it must find a line.
     pub(super) guard: Option<bool>,
     /// Whether the commands at this point certainly do not run.
-    // RENAME is_unreachable
-    pub(super) is_dead: bool,
+    pub(super) is_unreachable: bool,
 }
 
 /// The state while reading a script and those inside it.
@@ -157,24 +160,20 @@ pub(super) struct ShellState<'f> {
     /// How many called or sourced script files are being read.
     pub(super) open_files: u32,
     /// The script files that have had their first pass.
-    // RENAME files_after_first_pass
-    pub(super) learned: HashSet<Span>,
+    pub(super) files_after_first_pass: HashSet<Span>,
     /// The names of the files that commands have changed, without folders.
-    // RENAME changed_files
-    pub(super) written: HashSet<String>,
+    pub(super) changed_files: HashSet<String>,
     /// The folders that commands have copied.
     pub(super) folder_copies: Vec<FolderCopy>,
     /// Whether the current shell may lack the features of bash.
     pub(super) may_be_dash: bool,
     /// The commands that were added to the start scripts of the image.
-    pub(super) for_entrypoint: HashSet<Span>,
+    pub(super) appended_to_entrypoint: HashSet<Span>,
     /// The index of the first command before which the current script may have exited.
     pub(super) first_exit: Option<usize>,
     /// The names of the variables with which the first shell began.
-    // RENAME initial_names
-    pub(super) names: Vec<Text>,
-    // RENAME defined_functions
-    pub(super) defined: Rc<HashMap<String, Rc<ShellFunction>>>,
+    pub(super) initial_names: Vec<Text>,
+    pub(super) defined_functions: Rc<HashMap<String, Rc<ShellFunction>>>,
     /// Whether the last command succeeded, if that is known.
     pub(super) status: Option<bool>,
     /// Whether `set -a` applies.
@@ -183,15 +182,15 @@ pub(super) struct ShellState<'f> {
     pub(super) variables: HashMap<String, ShellVariable>,
     pub(super) scopes: Vec<ShellScope>,
     /// How many `Loop` scopes are open.
-    pub(super) loops: u32,
+    pub(super) loop_depth: u32,
     /// How many function definitions are open.
-    pub(super) functions: u32,
+    pub(super) function_depth: u32,
     /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
     pub(super) assigned: Vec<String>,
     /// How many shells are open.
-    pub(super) shells: u32,
+    pub(super) shell_depth: u32,
     /// How many `$(…)` are open.
-    pub(super) substitutions: u32,
+    pub(super) substitution_depth: u32,
     /// The index of the scope of the innermost `$(…)`.
     pub(super) substitution_scope: usize,
     /// The length of `hosts` where the innermost `$(…)` began.
@@ -203,46 +202,40 @@ pub(super) struct ShellState<'f> {
     /// How many `&` and `|` there were so far.
     pub(super) forks: u32,
     /// Variables that may not keep the text assigned to them, as after `declare -i`.
-    // RENAME opaque_variables
-    pub(super) opaque: HashSet<String>,
+    pub(super) opaque_variables: HashSet<String>,
     /// Once `IFS` is set: the characters that may or may not end a word.
     pub(super) separators: Vec<char>,
     /// The here-documents by offset, if [`super::documents`] asks for them. `None` marks one whose text varies.
     pub(super) documents: Option<HashMap<usize, Option<Text>>>,
     /// How many bytes expansions have inserted so far.
-    // RENAME expanded_bytes
-    pub(super) expanded: usize,
+    pub(super) expanded_bytes: usize,
     /// The hosts and containers that the current command runs in, from the outside in.
     pub(super) hosts: Vec<Text>,
     /// Whether `set -e` applies.
     pub(super) ends_on_failure: bool,
     /// What is left of [`WORK_BUDGET`], or 0 if commands are not repeated.
-    // RENAME remaining_budget
-    pub(super) work: usize,
+    pub(super) remaining_budget: usize,
     /// The items of arrays.
-    // RENAME arrays
-    pub(super) lists: HashMap<String, Vec<Text>>,
+    pub(super) arrays: HashMap<String, Vec<Text>>,
     /// The positional parameters of the current function or script, if they are known.
     pub(super) arguments: Option<Vec<Text>>,
     /// In a call: the variables that it has declared.
     pub(super) locals: Option<Vec<LocalVariable>>,
-    /// Whether the environment is known to have no variables besides the initial ones and those in `touched`.
-    pub(super) has_no_others: bool,
+    /// Whether the environment is known to have no variables besides the initial ones and those in `names_ever_set`.
+    pub(super) knows_all_names: bool,
     /// Whether an unknown variable is treated as not set in `${NAME:-default}`.
     pub(super) takes_defaults: bool,
-    /// The names of the variables that were set while `has_no_others` held, even if their values are unknown.
-    pub(super) touched: HashSet<String>,
+    /// The names of the variables that were set while `knows_all_names` held, even if their values are unknown.
+    pub(super) names_ever_set: HashSet<String>,
     /// Whether this is the first pass, which fills the fields below.
     pub(super) is_first_pass: bool,
     pub(super) blocks: OutputBlocks,
     /// `< <(env)` with the rest of its line, by the place where its loop begins.
     pub(super) loop_inputs: HashMap<Span, Text>,
     /// How often each variable is set in the whole script.
-    // RENAME assignment_counts
-    pub(super) counts: HashMap<String, u32>,
+    pub(super) assignment_counts: HashMap<String, u32>,
     /// Variables that are set inside a loop.
-    // RENAME set_in_loops
-    pub(super) looped: HashSet<String>,
+    pub(super) set_in_loops: HashSet<String>,
 }
 
 /// `NAME=value` or `NAME+=value` at the start of a command.
@@ -273,28 +266,30 @@ impl ShellState<'_> {
 
     /// Takes over what the first pass found out about a script.
     pub(super) fn learn_from(&mut self, first_pass: ShellState<'_>) {
-        for (name, count) in first_pass.counts {
-            *self.counts.entry(name).or_default() += count;
+        for (name, count) in first_pass.assignment_counts {
+            *self.assignment_counts.entry(name).or_default() += count;
         }
-        self.looped.extend(first_pass.looped);
+        self.set_in_loops.extend(first_pass.set_in_loops);
         self.loop_inputs.extend(first_pass.loop_inputs);
-        self.calls.add(first_pass.calls);
+        self.calls.merge(first_pass.calls);
         self.blocks.add(first_pass.blocks);
     }
 
     /// Returns `true` if loops and functions are being repeated, and the budget for that is not used up.
-    pub(super) fn repeats(&self) -> bool {
-        self.work > 0
+    pub(super) fn is_unrolling(&self) -> bool {
+        self.remaining_budget > 0
     }
 
     /// Charges `amount` and the cost of copying the variables to the budget. Returns `false` if the budget is used up.
-    pub(super) fn spend(&mut self, amount: usize) -> bool {
-        self.work = self.work.saturating_sub(amount + 10 * (self.variables.len() + self.touched.len() + 1));
-        self.work > 0
+    pub(super) fn charge_budget(&mut self, amount: usize) -> bool {
+        self.remaining_budget = self.remaining_budget.saturating_sub(
+            amount + COST_PER_VARIABLE * (self.variables.len() + self.names_ever_set.len() + 1),
+        );
+        self.remaining_budget > 0
     }
 
-    /// Removes the commands that were added for the definition of a function, once a call replaces them.
-    pub(super) fn skip(&mut self, commands: Range<usize>) {
+    /// Marks the commands of a function's definition for removal, once a call replaces them.
+    pub(super) fn skip_definition(&mut self, commands: Range<usize>) {
         for command in self.script.commands.get_mut(commands).unwrap_or_default() {
             command.is_skipped = !matches!(command.program(), "(" | ")");
         }
@@ -302,7 +297,7 @@ impl ShellState<'_> {
 
     /// Records the expanded text of the here-document at the offset `start`, if documents are collected.
     pub(super) fn keep_document(&mut self, start: usize, text: &Text) {
-        let is_definition = self.repeats() && self.functions > 0;
+        let is_definition = self.is_unrolling() && self.function_depth > 0;
         if is_definition {
             return;
         }
@@ -312,13 +307,6 @@ impl ShellState<'_> {
         let kept = documents.entry(start).or_insert_with(|| Some(text.clone()));
         if kept.as_ref().is_some_and(|known| known.as_str() != text.as_str()) {
             *kept = None;
-        }
-    }
-
-    /// Records whether the rest of the list needs the command with the index `at` to succeed: `true` before `&&`, `false` before `||`.
-    pub(super) fn set_needed(&mut self, at: usize, is_needed: bool) {
-        if let Some(command) = self.script.commands.get_mut(at) {
-            command.is_needed = is_needed;
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use super::{Head, MAX_DEPTH, Parser};
 use crate::script::ShellWord;
-use crate::script::wrapper::is_name;
+use crate::script::wrapper::is_variable_name;
 use kraftlint_reading::text::{FileGrammar, Text, ValueEncoding, VariableReference};
 
 /// How many bytes expansions may insert in total. Limits the growth of `A=$A$A`.
-const MAX_EXPANSION: usize = 1 << 20;
+const MAX_EXPANDED_BYTES: usize = 1 << 20;
 
 /// A word under construction.
 pub(super) struct WordBuilder {
@@ -50,21 +50,21 @@ impl Parser<'_, '_, '_> {
         if has_list || unquoted.starts_with('~') || has_glob {
             let known = text.find(['{', '*', '?', '~']).unwrap_or(text.len());
             builder.text = builder.text.slice().range(0..known).to_text();
-            builder.text.push_hole(self.span(builder.start, self.at));
+            builder.text.push_hole(self.span(builder.start, self.offset));
         }
         builder
     }
 
     /// Returns `true` if the `~` here stands for the home directory, as in `DATA=~/data`.
     fn is_home(&self, builder: &WordBuilder) -> bool {
-        let before = self.source.as_str().get(..self.at).unwrap_or("");
+        let before = self.source.as_str().get(..self.offset).unwrap_or("");
         let name = builder.text.as_str().strip_suffix('=');
-        before.ends_with('=') && (self.at == builder.start || name.is_some_and(is_name))
+        before.ends_with('=') && (self.offset == builder.start || name.is_some_and(is_variable_name))
     }
 
     /// Returns the length of a placeholder such as `<cluster id>` that starts here. The shell would see two redirections, but the user
     /// is meant to replace it first.
-    pub(super) fn placeholder(&self) -> Option<usize> {
+    pub(super) fn placeholder_length(&self) -> Option<usize> {
         let rest = self.rest().strip_prefix('<')?;
         let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, ' ' | '_' | '-'))?;
         let (inside, after) = rest.split_at(end);
@@ -74,37 +74,46 @@ impl Parser<'_, '_, '_> {
         (is_text && is_closed).then_some(end + 2)
     }
 
-    /// Reads the word that starts here. With `split`, spaces in the value of an unquoted variable end words.
-    pub(super) fn read_word(&mut self, split: bool) -> WordBuilder {
+    /// Reads an argument, in which spaces in the value of an unquoted variable end words.
+    pub(super) fn read_argument(&mut self) -> WordBuilder {
+        self.read_word(true)
+    }
+
+    /// Reads a word that the shell does not split, such as the value of an assignment or the target of a redirection.
+    pub(super) fn read_unsplit_word(&mut self) -> WordBuilder {
+        self.read_word(false)
+    }
+
+    fn read_word(&mut self, is_argument: bool) -> WordBuilder {
         let mut builder = WordBuilder {
-            text: Text::at(self.span(self.at, self.at)),
-            start: self.at,
+            text: Text::at(self.span(self.offset, self.offset)),
+            start: self.offset,
             is_random: false,
             is_quoted: false,
         };
         while let Some(c) = self.peek() {
-            if let Some(length) = self.placeholder() {
-                builder.text.push_hole(self.span(self.at, self.at + length));
-                self.at += length;
+            if let Some(length) = self.placeholder_length() {
+                builder.text.push_hole(self.span(self.offset, self.offset + length));
+                self.offset += length;
                 continue;
             }
             match c {
                 ' ' | '\t' | '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' => break,
                 '\r' if self.rest().starts_with("\r\n") => break,
                 '\'' => self.read_single_quoted(&mut builder),
-                '"' => self.read_double_quoted(&mut builder, split),
+                '"' => self.read_double_quoted(&mut builder, is_argument),
                 '\\' => self.read_backslash(&mut builder),
-                '$' => self.read_dollar(&mut builder, Quoting { is_argument: split, is_quoted: false }),
+                '$' => self.read_dollar(&mut builder, Quoting { is_argument, is_quoted: false }),
                 '~' if self.is_home(&builder) => {
-                    builder.text.push_hole(self.span(self.at, self.at + 1));
-                    self.at += 1;
+                    builder.text.push_hole(self.span(self.offset, self.offset + 1));
+                    self.offset += 1;
                 }
-                '`' => self.read_backquote(&mut builder, Quoting { is_argument: split, is_quoted: false }),
+                '`' => self.read_backquote(&mut builder, Quoting { is_argument, is_quoted: false }),
                 _ => {
                     let rest = self.rest();
                     let length = rest.bytes().position(is_special).unwrap_or(rest.len()).max(c.len_utf8());
-                    self.push_source(self.at, self.at + length, &mut builder);
-                    self.at += length;
+                    self.push_source(self.offset, self.offset + length, &mut builder);
+                    self.offset += length;
                 }
             }
         }
@@ -114,7 +123,7 @@ impl Parser<'_, '_, '_> {
     /// Adds a word to the current command. An empty word is dropped unless it has quotes.
     pub(super) fn end_word(&mut self, builder: WordBuilder) {
         if builder.is_quoted || !builder.text.as_str().is_empty() {
-            let span = self.span(builder.start, self.at);
+            let span = self.span(builder.start, self.offset);
             self.words.push(ShellWord {
                 text: builder.text.placed(span),
                 span,
@@ -134,12 +143,12 @@ impl Parser<'_, '_, '_> {
         if self.eat("\\\n") || self.eat("\\\r\n") {
             return;
         }
-        let start = self.at;
-        self.at += 1;
+        let start = self.offset;
+        self.offset += 1;
         if let Some(c) = self.peek() {
-            self.at += c.len_utf8();
+            self.offset += c.len_utf8();
             builder.is_quoted = true;
-            builder.text.push_decoded(c.encode_utf8(&mut [0; 4]), self.span(start, self.at));
+            builder.text.push_decoded(c.encode_utf8(&mut [0; 4]), self.span(start, self.offset));
         }
     }
 
@@ -147,31 +156,31 @@ impl Parser<'_, '_, '_> {
         builder.is_quoted = true;
         let inside = self.rest().get(1..).unwrap_or("");
         let length = inside.find('\'').unwrap_or(inside.len());
-        self.push_source(self.at + 1, self.at + 1 + length, builder);
-        self.at = (self.at + length + 2).min(self.source.as_str().len());
+        self.push_source(self.offset + 1, self.offset + 1 + length, builder);
+        self.offset = (self.offset + length + 2).min(self.source.as_str().len());
     }
 
     /// Reads `$'…'`. Its escapes are rare and not decoded, so a text that has any is unknown.
     fn read_ansi_c_quoted(&mut self, builder: &mut WordBuilder) {
-        let start = self.at;
+        let start = self.offset;
         let inside = self.rest().get(2..).unwrap_or("");
         let length = inside.find('\'').unwrap_or(inside.len());
-        self.at = (start + length + 3).min(self.source.as_str().len());
+        self.offset = (start + length + "$''".len()).min(self.source.as_str().len());
         builder.is_quoted = true;
         if inside.get(..length).is_some_and(|text| !text.contains('\\')) {
             self.push_source(start + 2, start + 2 + length, builder);
         } else {
-            builder.text.push_hole(self.span(start, self.at));
+            builder.text.push_hole(self.span(start, self.offset));
         }
     }
 
     fn read_double_quoted(&mut self, builder: &mut WordBuilder, is_argument: bool) {
         builder.is_quoted = true;
-        self.at += 1;
+        self.offset += 1;
         while let Some(c) = self.peek() {
             match c {
                 '"' => {
-                    self.at += 1;
+                    self.offset += 1;
                     return;
                 }
                 '$' => self.read_dollar(builder, Quoting { is_argument, is_quoted: true }),
@@ -182,8 +191,8 @@ impl Parser<'_, '_, '_> {
                 _ => {
                     let rest = self.rest();
                     let length = rest.find(['"', '$', '`', '\\']).unwrap_or(rest.len()).max(c.len_utf8());
-                    self.push_source(self.at, self.at + length, builder);
-                    self.at += length;
+                    self.push_source(self.offset, self.offset + length, builder);
+                    self.offset += length;
                 }
             }
         }
@@ -191,11 +200,11 @@ impl Parser<'_, '_, '_> {
 
     pub(super) fn read_backquote(&mut self, builder: &mut WordBuilder, quoting: Quoting) {
         self.set_quoting(quoting);
-        let start = self.at;
+        let start = self.offset;
         let inside = self.rest().get(1..).unwrap_or("");
         let length = backquoted_length(inside);
         let from = start + 1;
-        self.at = (from + length + 1).min(self.source.as_str().len());
+        self.offset = (from + length + 1).min(self.source.as_str().len());
         let first = self.state.script.commands.len();
         if self.depth < MAX_DEPTH {
             self.read_substituted_commands(self.source.range(from..from + length), 0, None);
@@ -211,14 +220,14 @@ impl Parser<'_, '_, '_> {
     pub(super) fn read_substitution(&mut self, start: usize, builder: &mut WordBuilder) {
         let first = self.state.script.commands.len();
         if self.depth >= MAX_DEPTH {
-            self.at = self.source.as_str().len();
+            self.offset = self.source.as_str().len();
         } else {
-            self.at = self.read_substituted_commands(self.source, self.at + 1, Some(')'));
+            self.offset = self.read_substituted_commands(self.source, self.offset + 1, Some(')'));
             self.eat(")");
         }
         match self.source.as_str().get(start..=start) {
             Some("$") => self.insert_output(start, first, builder),
-            _ => builder.text.push_hole(self.span(start, self.at)),
+            _ => builder.text.push_hole(self.span(start, self.offset)),
         }
     }
 
@@ -233,59 +242,60 @@ impl Parser<'_, '_, '_> {
     /// Reads an expansion that begins with `$`.
     pub(super) fn read_dollar(&mut self, builder: &mut WordBuilder, quoting: Quoting) {
         self.set_quoting(quoting);
-        let start = self.at;
+        let start = self.offset;
         let rest = self.rest().get(1..).unwrap_or("");
         let Some(c) = rest.chars().next() else {
             self.push_source(start, start + 1, builder);
-            self.at += 1;
+            self.offset += 1;
             return;
         };
         match c {
             '(' if rest.starts_with("((") => {
-                self.at += 1 + arithmetic_length(rest);
-                self.arithmetic(start, builder);
+                self.offset += 1 + arithmetic_length(rest);
+                self.insert_arithmetic_result(start, builder);
             }
-            '(' if self.cut_field(start, builder) => {}
+            '(' if self.read_cut_substitution(start, builder) => {}
             '(' => {
-                self.at += 1;
+                self.offset += 1;
                 self.read_substitution(start, builder);
             }
             // `$[…]` is the old form of `$((…))`.
             '[' => {
-                self.at += 1 + rest.find([']', '"', '\n']).unwrap_or(rest.len());
+                self.offset += 1 + rest.find([']', '"', '\n']).unwrap_or(rest.len());
                 self.eat("]");
-                self.forget_assigned_in(self.source.range(start..self.at));
-                builder.text.push_hole(self.span(start, self.at));
+                self.forget_assigned_in(self.source.range(start..self.offset));
+                builder.text.push_hole(self.span(start, self.offset));
             }
             '{' => self.read_braced(start, builder),
             '\'' if !quoting.is_quoted => self.read_ansi_c_quoted(builder),
             // `$"…"` is read like `"…"`.
-            '"' if !quoting.is_quoted => self.at += 1,
+            '"' if !quoting.is_quoted => self.offset += 1,
             c if c.is_ascii_alphabetic() || c == '_' => {
                 let length = rest.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count();
-                self.at += 1 + length;
-                self.expand(start, rest.get(..length).unwrap_or(""), builder);
+                self.offset += 1 + length;
+                self.expand_parameter(start, rest.get(..length).unwrap_or(""), builder);
             }
             c if c.is_ascii_digit() || "@*#?$!-".contains(c) => {
-                self.at += 2;
-                self.expand(start, c.encode_utf8(&mut [0; 4]), builder);
+                self.offset += 2;
+                self.expand_parameter(start, c.encode_utf8(&mut [0; 4]), builder);
             }
             _ => {
                 self.push_source(start, start + 1, builder);
-                self.at += 1;
+                self.offset += 1;
             }
         }
+        // Record variables, `$'…'` and `$((…))` as they are written.
         if matches!(c, '{' | '_' | '\'') || c.is_ascii_alphabetic() || rest.starts_with("((") {
-            self.reads.push(self.source.range(start..self.at).to_text());
+            self.reads.push(self.source.range(start..self.offset).to_text());
         }
     }
 
     /// Reads the `${…}` that begins at `start`.
     fn read_braced(&mut self, start: usize, builder: &mut WordBuilder) {
         let length = braced_length(self.rest().get(2..).unwrap_or(""));
-        self.at = (start + length + 3).min(self.source.as_str().len());
-        if self.parameter(start, self.source.range(start + 2..start + 2 + length), builder).is_none() {
-            builder.text.push_hole(self.span(start, self.at));
+        self.offset = (start + length + "${}".len()).min(self.source.as_str().len());
+        if self.expand_braced(start, self.source.range(start + 2..start + 2 + length), builder).is_none() {
+            builder.text.push_hole(self.span(start, self.offset));
         }
     }
 
@@ -297,7 +307,7 @@ impl Parser<'_, '_, '_> {
         texts: &[Text],
         builder: &mut WordBuilder,
     ) {
-        let usage = VariableReference { span: self.span(start, self.at), name: name.into() };
+        let usage = VariableReference { span: self.span(start, self.offset), name: name.into() };
         // With an empty list, `"$@"` is no word at all.
         builder.is_quoted &= !texts.is_empty();
         for (i, text) in texts.iter().enumerate() {
@@ -313,12 +323,23 @@ impl Parser<'_, '_, '_> {
                     builder.text.push_hole(usage.span);
                 }
             }
-            self.insert(start, text, false, usage.clone(), builder);
+            self.insert_text(start, text, usage.clone(), builder);
         }
     }
 
-    /// Inserts a value, which may be several words.
-    pub(super) fn insert(
+    /// Inserts a text that contains no random cluster id. See [`Self::insert_value`].
+    pub(super) fn insert_text(
+        &mut self,
+        start: usize,
+        text: &Text,
+        usage: VariableReference,
+        builder: &mut WordBuilder,
+    ) {
+        self.insert_value(start, text, false, usage, builder);
+    }
+
+    /// Inserts a value, which may be several words. Inserts a hole if a changed `IFS` may split it, or beyond [`MAX_EXPANDED_BYTES`].
+    pub(super) fn insert_value(
         &mut self,
         start: usize,
         text: &Text,
@@ -327,13 +348,13 @@ impl Parser<'_, '_, '_> {
         builder: &mut WordBuilder,
     ) {
         let splits = self.quoting.splits();
-        if self.state.expanded >= MAX_EXPANSION
-            || splits && text.as_str().contains(self.state.separators.as_slice())
+        if self.state.expanded_bytes >= MAX_EXPANDED_BYTES
+            || (splits && text.as_str().contains(self.state.separators.as_slice()))
         {
             builder.text.push_hole(usage.span);
             return;
         }
-        self.state.expanded += text.as_str().len();
+        self.state.expanded_bytes += text.as_str().len();
         builder.is_random |= is_random;
         if !splits || !text.as_str().contains([' ', '\t', '\n']) {
             builder.text.push_use(text.slice(), usage);

@@ -13,26 +13,6 @@ pub(super) struct SedInstruction<'s, P> {
     pub(super) has_matched: bool,
 }
 
-/// The lines to which a command applies.
-pub(super) enum SedAddress<P> {
-    All,
-    /// `$`
-    Last,
-    /// `/PATTERN/`
-    Matching(P),
-}
-
-pub(super) enum SedAction<'s, P> {
-    /// `s/PATTERN/REPLACEMENT/`, with the flag `g` if `is_global` is set.
-    Substitute { pattern: P, replacement: Slice<'s>, is_global: bool },
-    /// `d`
-    Delete,
-    /// `a TEXT`
-    Append(Slice<'s>),
-    /// `c TEXT`
-    Change(Slice<'s>),
-}
-
 impl<'s, P> SedInstruction<'s, P> {
     /// Consumes the first command in `rest`. `compile` gets each pattern as it is written, and its delimiter.
     pub(super) fn parse(
@@ -60,16 +40,37 @@ impl<'s, P> SedInstruction<'s, P> {
                 SedAction::Substitute { pattern, replacement, is_global: skip(rest, &['g']) }
             }
             'd' => SedAction::Delete,
-            'a' => SedAction::Append(take_new_line(rest)?),
-            'c' => SedAction::Change(take_new_line(rest)?),
+            'a' => SedAction::Append(take_added_line(rest)?),
+            'c' => SedAction::Change(take_added_line(rest)?),
             _ => return None,
         };
         Some(SedInstruction { address, action, script_span, has_matched: false })
     }
 }
 
+/// The lines to which a command applies.
+pub(super) enum SedAddress<P> {
+    All,
+    /// `$`
+    Last,
+    /// `/PATTERN/`
+    Matching(P),
+}
+
+/// What a command does with a selected line.
+pub(super) enum SedAction<'s, P> {
+    /// `s/PATTERN/REPLACEMENT/`, with the flag `g` if `is_global` is set.
+    Substitute { pattern: P, replacement: Slice<'s>, is_global: bool },
+    /// `d`
+    Delete,
+    /// `a TEXT`
+    Append(Slice<'s>),
+    /// `c TEXT`
+    Change(Slice<'s>),
+}
+
 /// Returns the patterns that `script` replaces in all lines: `localhost:9092` for `s|localhost:9092|…|`.
-pub(in crate::script) fn replaced(script: &Text) -> Vec<String> {
+pub(in crate::script) fn replaced_patterns(script: &Text) -> Vec<String> {
     let (mut rest, mut patterns) = (script.slice(), Vec::new());
     while let Some(instruction) = SedInstruction::parse(&mut rest, |pattern, _| Some(pattern)) {
         if let (SedAddress::All, SedAction::Substitute { pattern, .. }) =
@@ -91,7 +92,7 @@ pub(super) fn skip_separator(rest: &mut Slice<'_>) -> bool {
 }
 
 /// Consumes the text of `a` or `c`, which is the rest of the script. Returns `None` unless it is one line without escapes.
-fn take_new_line<'s>(rest: &mut Slice<'s>) -> Option<Slice<'s>> {
+fn take_added_line<'s>(rest: &mut Slice<'s>) -> Option<Slice<'s>> {
     skip(rest, &[' ', '\t']);
     // The text may follow a backslash, on the same line or on the next: `a\node.id=1`.
     if let Some(prefix) = ["\\\n", "\\"].into_iter().find(|prefix| rest.as_str().starts_with(prefix)) {
@@ -129,5 +130,6 @@ fn take_until<'s>(rest: &mut Slice<'s>, delimiter: char) -> Option<Slice<'s>> {
         is_end
     })?;
     let part = take(rest, length);
-    take_char(rest).map(|_| part)
+    take_char(rest)?;
+    Some(part)
 }

@@ -6,20 +6,18 @@ mod pattern;
 mod run;
 mod substitute;
 
-pub(super) use instruction::replaced;
-pub(super) use pattern::{plain_regex, regex};
-pub(super) use run::SedCommands;
+pub(super) use instruction::replaced_patterns;
+pub(super) use pattern::{plain_regex, undelimited_regex};
+pub(super) use run::{LinePosition, SedCommands};
 
 use instruction::{SedInstruction, skip_separator};
 use kraftlint_reading::text::{Slice, Text};
 
 /// The cost of compiling a pattern, as a number of bytes of text to process.
-// RENAME COST_PER_PATTERN
-pub(super) const PER_PATTERN: usize = 2000;
+pub(super) const COST_PER_PATTERN: usize = 2000;
 
 /// The maximum length of a simulated text, in bytes.
-// RENAME MAX_TEXT_LENGTH
-pub(super) const LONGEST: usize = 512 << 10;
+pub(super) const MAX_TEXT_LENGTH: usize = 512 << 10;
 
 /// The parsed arguments of a call of `sed`.
 #[derive(Default)]
@@ -65,6 +63,11 @@ impl<'w> SedCall<'w> {
         sed
     }
 
+    /// Returns `true` if the call reads its standard input and prints the result.
+    pub(super) fn is_stream_filter(&self) -> bool {
+        self.files.is_empty() && !self.in_place
+    }
+
     /// Returns `true` if the first entry of `files` is really the script, as in `sed s/a/b/ FILE`.
     fn is_first_operand_script(&self) -> bool {
         let Some(first) = self.files.first() else { return false };
@@ -76,18 +79,17 @@ impl<'w> SedCall<'w> {
     }
 
     /// Compiles the scripts. Returns `None` if an option or a command is not supported, or if the budget in `work` runs out.
-    // RENAME compile
-    pub(super) fn steps(&self, work: &mut usize) -> Option<SedCommands<'w>> {
+    pub(super) fn compile(&self, work: &mut usize) -> Option<SedCommands<'w>> {
         if self.has_unknown_option {
             return None;
         }
 
-        let compile = |pattern, delimiter| regex(pattern, delimiter, self.is_extended);
+        let compile = |pattern, delimiter| pattern::delimited_regex(pattern, delimiter, self.is_extended);
         let mut instructions = Vec::new();
         for script in &self.scripts {
             let mut rest = script.slice();
             while !rest.trim().is_empty() {
-                *work = work.checked_sub(PER_PATTERN)?;
+                *work = work.checked_sub(COST_PER_PATTERN)?;
                 instructions.push(SedInstruction::parse(&mut rest, compile)?);
                 if !skip_separator(&mut rest) {
                     return None;
@@ -99,7 +101,7 @@ impl<'w> SedCall<'w> {
 
     /// Returns the output of `sed` for the input `text`, or `None` if the output is unknown.
     pub(super) fn apply(&self, text: &Text, work: &mut usize) -> Option<Text> {
-        self.steps(work)?.apply(text, work)
+        self.compile(work)?.apply(text, work)
     }
 }
 

@@ -8,11 +8,20 @@ use std::str::Chars;
 /// The operators of the extended syntax that need a backslash in the basic syntax.
 const EXTENDED_OPERATORS: &str = "(){}+?|";
 
+/// The maximum size of a compiled pattern.
+const MAX_COMPILED_BYTES: usize = 1 << 18;
+
 /// Compiles a pattern of `grep` or the shell. Returns `None` if the pattern has alternatives, because these programs take the
 /// longest one, and the regex crate the first.
+// RENAME regex_without_alternatives
 pub(in crate::script) fn plain_regex(pattern: Slice<'_>, is_extended: bool) -> Option<Regex> {
-    let regex = regex(pattern, '\n', is_extended)?;
+    let regex = undelimited_regex(pattern, is_extended)?;
     (!has_alternatives(&regex)).then_some(regex)
+}
+
+/// Compiles a pattern that is not enclosed in delimiters, such as that of `grep`.
+pub(in crate::script) fn undelimited_regex(pattern: Slice<'_>, is_extended: bool) -> Option<Regex> {
+    delimited_regex(pattern, '\n', is_extended)
 }
 
 /// Returns `true` if `pattern` has a `|`, or a group that is optional or repeated.
@@ -22,15 +31,16 @@ pub(super) fn has_alternatives(pattern: &Regex) -> bool {
 
 /// Compiles a pattern that is written between two `delimiter`s. Returns `None` if the pattern is partly unknown, or if the regex crate
 /// may read it differently.
-pub(in crate::script) fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex> {
+pub(super) fn delimited_regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex> {
     let text = pattern.as_str();
     if text.is_empty() || text.has_hole() {
         return None;
     }
     let translated = translate(text, delimiter, is_extended)?;
-    RegexBuilder::new(&translated).dot_matches_new_line(true).size_limit(1 << 18).build().ok()
+    RegexBuilder::new(&translated).dot_matches_new_line(true).size_limit(MAX_COMPILED_BYTES).build().ok()
 }
 
+/// Returns `pattern` in the syntax of the regex crate, or `None` if it cannot be translated safely.
 fn translate(pattern: &str, delimiter: char, is_extended: bool) -> Option<String> {
     let mut out = String::new();
     let mut chars = pattern.chars().peekable();

@@ -2,9 +2,19 @@
 
 use super::instruction::{SedAction, SedAddress, SedInstruction};
 use super::substitute::substitute;
-use super::{LONGEST, is_in_no_file};
+use super::{MAX_TEXT_LENGTH, is_in_no_file};
 use kraftlint_reading::text::{Slice, Text};
 use regex::Regex;
+
+/// Where a line is in the input of `sed`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::script) enum LinePosition {
+    /// More lines follow.
+    Inner,
+    /// The last line, which ends with a line break.
+    Last,
+    LastWithoutNewline,
+}
 
 /// The compiled commands of one call of `sed`.
 pub(in crate::script) struct SedCommands<'s>(Vec<SedInstruction<'s, Regex>>);
@@ -24,12 +34,14 @@ impl<'s> SedCommands<'s> {
         let without_newline = text.as_str().strip_suffix('\n');
         let content = text.slice().range(0..without_newline.unwrap_or(text.as_str()).len());
         let mut lines = content.split(b'\n').peekable();
+        let last_position =
+            if without_newline.is_some() { LinePosition::Last } else { LinePosition::LastWithoutNewline };
         let mut has_sample_lines = false;
         while let Some(line) = lines.next() {
-            let is_last = lines.peek().is_none();
+            let position = if lines.peek().is_some() { LinePosition::Inner } else { last_position };
             has_sample_lines |= line.as_str().len() > 1 && is_in_no_file(line);
-            self.cycle(line, is_last, !is_last || without_newline.is_some(), work, &mut out)?;
-            if out.as_str().len() > LONGEST {
+            self.cycle(line, position, work, &mut out)?;
+            if out.as_str().len() > MAX_TEXT_LENGTH {
                 return None;
             }
         }
@@ -54,8 +66,7 @@ impl<'s> SedCommands<'s> {
     pub(in crate::script) fn cycle(
         &mut self,
         line: Slice<'_>,
-        is_last: bool,
-        has_newline: bool,
+        position: LinePosition,
         work: &mut usize,
         out: &mut Text,
     ) -> Option<()> {
@@ -65,15 +76,15 @@ impl<'s> SedCommands<'s> {
             let Some(text) = &pattern_space else { break };
             *work = work.checked_sub(1 + text.as_str().len())?;
             match &instruction.address {
-                SedAddress::Last if !is_last => continue,
+                SedAddress::Last if position == LinePosition::Inner => continue,
                 SedAddress::Matching(pattern) if !pattern.is_match(text.as_str()) => continue,
                 _ => instruction.has_matched = true,
             }
             match &instruction.action {
                 SedAction::Delete => pattern_space = None,
-                SedAction::Append(new) => added_lines.push(*new),
-                SedAction::Change(new) => {
-                    added_lines.insert(0, *new);
+                SedAction::Append(added) => added_lines.push(*added),
+                SedAction::Change(added) => {
+                    added_lines.insert(0, *added);
                     pattern_space = None;
                 }
                 SedAction::Substitute { pattern, replacement, is_global } => {
@@ -87,7 +98,7 @@ impl<'s> SedCommands<'s> {
         for part in pattern_space.iter().map(Text::slice).chain(added_lines.iter().copied()) {
             *work = work.checked_sub(part.as_str().len())?;
             out.push(part);
-            if has_newline || !added_lines.is_empty() {
+            if position != LinePosition::LastWithoutNewline || !added_lines.is_empty() {
                 out.push_decoded("\n", line.span());
             }
         }

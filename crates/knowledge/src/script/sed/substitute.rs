@@ -2,7 +2,7 @@
 
 use super::instruction::{take, take_char};
 use super::pattern::has_alternatives;
-use super::{LONGEST, is_in_no_file};
+use super::{MAX_TEXT_LENGTH, is_in_no_file};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{FileGrammar, Holes as _, Slice, Text, ValueEncoding};
 use regex::{Captures, Regex};
@@ -35,7 +35,7 @@ pub(super) fn substitute(
         edited.copy(end..whole.start());
         edited.push_replacement(replacement, groups)?;
         end = whole.end();
-        if edited.out.as_str().len() > LONGEST {
+        if edited.out.as_str().len() > MAX_TEXT_LENGTH {
             return None;
         }
     }
@@ -47,11 +47,11 @@ pub(super) fn substitute(
 ///
 /// Of several alternatives, `sed` takes the longest, and the crate the first. Only `.*` and `.+` are sure to match an unknown value.
 fn is_certain_match(pattern: &Regex, groups: &Captures<'_>, line: &str) -> bool {
-    let Some(found) = groups.get(0) else { return false };
-    if found.end() != line.len() && has_alternatives(pattern) {
+    let Some(whole_match) = groups.get(0) else { return false };
+    if whole_match.end() != line.len() && has_alternatives(pattern) {
         return false;
     }
-    !found.as_str().has_hole() || pattern.as_str().contains(".*") || pattern.as_str().contains(".+")
+    !whole_match.as_str().has_hole() || pattern.as_str().contains(".*") || pattern.as_str().contains(".+")
 }
 
 /// The result of a substitution, while it is being built.
@@ -75,7 +75,7 @@ impl EditedLine<'_> {
     /// Appends `replacement` for one match, with `&` and escapes expanded. Returns `None` for an escape that is not supported.
     fn push_replacement(&mut self, replacement: Slice<'_>, groups: &Captures<'_>) -> Option<()> {
         let mut rest = replacement;
-        while !rest.is_empty() && self.out.as_str().len() <= LONGEST {
+        while !rest.is_empty() && self.out.as_str().len() <= MAX_TEXT_LENGTH {
             let length = rest.as_str().find(['\\', '&']).unwrap_or(rest.as_str().len());
             let literal = take(&mut rest, length);
             self.out.push_slice(literal, |encoding| ValueEncoding { base: FileGrammar::Sed, ..encoding });

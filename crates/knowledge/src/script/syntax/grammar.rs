@@ -8,14 +8,14 @@ use kraftlint_reading::text::HOLE;
 const CLOSERS: [&str; 12] = ["then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;", ";&", ";;&"];
 
 impl<'t> Parser<'t> {
-    pub(super) fn script(&mut self) -> Parsed {
+    pub(super) fn parse_script(&mut self) -> Parsed {
         self.advance()?;
-        self.list()?;
+        self.parse_list()?;
         if self.token.kind == TokenKind::End { Ok(()) } else { Err(self.token.error(Unexpected)) }
     }
 
     /// Reads commands up to the first token that cannot continue the list. Returns whether there was a command.
-    pub(super) fn list(&mut self) -> Parsed<bool> {
+    pub(super) fn parse_list(&mut self) -> Parsed<bool> {
         let mut has_command = false;
         loop {
             while self.token.kind == TokenKind::Newline {
@@ -27,7 +27,7 @@ impl<'t> Parser<'t> {
             if self.token.kind == TokenKind::End || CLOSERS.contains(&self.token.text) {
                 return Ok(has_command);
             }
-            self.joined_commands()?;
+            self.parse_joined_commands()?;
             has_command = true;
             if !self.accept(&[";", "&"])? && self.token.kind != TokenKind::Newline {
                 return Ok(true);
@@ -36,9 +36,9 @@ impl<'t> Parser<'t> {
     }
 
     /// Reads commands that are joined by `&&`, `||` or a pipe.
-    fn joined_commands(&mut self) -> Parsed {
+    fn parse_joined_commands(&mut self) -> Parsed {
         loop {
-            self.nested(Self::command)?;
+            self.nested(Self::parse_command)?;
             let operator = self.token;
             if !self.accept(&["&&", "||", "|", "|&"])? {
                 return Ok(());
@@ -50,57 +50,58 @@ impl<'t> Parser<'t> {
         }
     }
 
-    fn command(&mut self) -> Parsed {
+    fn parse_command(&mut self) -> Parsed {
         while self.accept(&["!", "time"])? {
+            // Shells differ on `time -p`, and on a `!` or `time` that no word follows.
             if self.token.kind != TokenKind::Word || self.token.text.starts_with('-') {
                 return Err(Stop::Unsupported);
             }
         }
         let opener = self.token;
         match opener.text {
-            "if" => self.if_clause(opener)?,
+            "if" => self.parse_if_clause(opener)?,
             "while" | "until" => {
-                self.body(opener, &["do"])?;
-                self.body(opener, &["done"])?;
+                self.parse_body(opener, &["do"])?;
+                self.parse_body(opener, &["done"])?;
                 self.advance()?;
             }
-            "for" => self.for_clause(opener)?,
-            "case" => self.case_clause(opener)?,
-            "(" if self.rest().starts_with('(') => self.arithmetic()?,
+            "for" => self.parse_for_clause(opener)?,
+            "case" => self.parse_case_clause(opener)?,
+            "(" if self.rest().starts_with('(') => self.parse_arithmetic()?,
             "(" | "{" => {
-                self.body(opener, if opener.text == "(" { &[")"] } else { &["}"] })?;
+                self.parse_body(opener, if opener.text == "(" { &[")"] } else { &["}"] })?;
                 self.advance()?;
             }
-            "[[" => self.conditional_expression()?,
-            "function" => return self.function_keyword(),
+            "[[" => self.parse_conditional_expression()?,
+            "function" => return self.parse_function_keyword(),
             "coproc" | "select" | "alias" => return Err(Stop::Unsupported),
             // An unknown value may contain reserved words.
             text if text.starts_with(HOLE) => return Err(Stop::Unsupported),
             text if opener.kind == TokenKind::Operator || CLOSERS.contains(&text) => {
                 return Err(opener.error(Unexpected));
             }
-            _ => return self.simple_command(),
+            _ => return self.parse_simple_command(),
         }
         while self.token.kind == TokenKind::Redirection {
-            self.redirection()?;
+            self.parse_redirection()?;
         }
         Ok(())
     }
 
-    fn simple_command(&mut self) -> Parsed {
+    fn parse_simple_command(&mut self) -> Parsed {
         let mut part_count = 0;
         loop {
             match self.token.kind {
                 TokenKind::Word => self.advance()?,
-                TokenKind::Redirection => self.redirection()?,
-                _ if part_count == 1 && self.token.text == "(" => return self.function_definition(),
+                TokenKind::Redirection => self.parse_redirection()?,
+                _ if part_count == 1 && self.token.text == "(" => return self.parse_function_definition(),
                 _ => return Ok(()),
             }
             part_count += 1;
         }
     }
 
-    fn redirection(&mut self) -> Parsed {
+    fn parse_redirection(&mut self) -> Parsed {
         let operator = self.token;
         self.advance()?;
         match self.token.kind {
@@ -119,9 +120,9 @@ impl<'t> Parser<'t> {
     }
 
     /// Reads the commands after the current token, and stops at the one of `closers` that ends them.
-    fn body(&mut self, opener: Token<'t>, closers: &[&'static str]) -> Parsed {
+    fn parse_body(&mut self, opener: Token<'t>, closers: &[&'static str]) -> Parsed {
         self.advance()?;
-        if !self.list()? && self.token.kind != TokenKind::End {
+        if !self.parse_list()? && self.token.kind != TokenKind::End {
             return Err(self.token.error(Unexpected));
         }
         self.require(opener, closers)
@@ -138,23 +139,23 @@ impl<'t> Parser<'t> {
         }
     }
 
-    fn if_clause(&mut self, opener: Token<'t>) -> Parsed {
+    fn parse_if_clause(&mut self, opener: Token<'t>) -> Parsed {
         while matches!(self.token.text, "if" | "elif") {
-            self.body(opener, &["then"])?;
-            self.body(opener, &["elif", "else", "fi"])?;
+            self.parse_body(opener, &["then"])?;
+            self.parse_body(opener, &["elif", "else", "fi"])?;
         }
         if self.token.text == "else" {
-            self.body(opener, &["fi"])?;
+            self.parse_body(opener, &["fi"])?;
         }
         self.advance()
     }
 
-    fn for_clause(&mut self, opener: Token<'t>) -> Parsed {
+    fn parse_for_clause(&mut self, opener: Token<'t>) -> Parsed {
         self.advance()?;
         if self.token.text == "(" && self.rest().starts_with('(') {
-            self.arithmetic()?;
+            self.parse_arithmetic()?;
         } else {
-            self.word()?;
+            self.parse_word()?;
             self.skip_newlines()?;
             if self.accept(&["in"])? {
                 while self.token.kind == TokenKind::Word {
@@ -169,13 +170,13 @@ impl<'t> Parser<'t> {
             return Err(Stop::Unsupported);
         }
         self.require(opener, &["do"])?;
-        self.body(opener, &["done"])?;
+        self.parse_body(opener, &["done"])?;
         self.advance()
     }
 
-    fn case_clause(&mut self, opener: Token<'t>) -> Parsed {
+    fn parse_case_clause(&mut self, opener: Token<'t>) -> Parsed {
         self.advance()?;
-        self.word()?;
+        self.parse_word()?;
         self.skip_newlines()?;
         self.require(opener, &["in"])?;
         self.advance()?;
@@ -184,8 +185,8 @@ impl<'t> Parser<'t> {
             if self.token.text == "esac" || self.token.kind == TokenKind::End {
                 break;
             }
-            self.case_patterns(opener)?;
-            self.list()?;
+            self.parse_case_patterns(opener)?;
+            self.parse_list()?;
             if !self.accept(&[";;", ";&", ";;&"])? {
                 break;
             }
@@ -194,25 +195,25 @@ impl<'t> Parser<'t> {
         self.advance()
     }
 
-    fn case_patterns(&mut self, opener: Token<'t>) -> Parsed {
+    fn parse_case_patterns(&mut self, opener: Token<'t>) -> Parsed {
         self.accept(&["("])?;
-        self.word()?;
+        self.parse_word()?;
         while self.accept(&["|"])? {
-            self.word()?;
+            self.parse_word()?;
         }
         self.require(opener, &[")"])?;
         self.advance()
     }
 
     /// Reads `((…))`, whose first parenthesis is the current token.
-    fn arithmetic(&mut self) -> Parsed {
+    fn parse_arithmetic(&mut self) -> Parsed {
         self.position += 1;
         self.scan_arithmetic()?;
         self.advance()
     }
 
     /// Skips `[[ … ]]`. A regular expression in it does not follow the rules for words.
-    fn conditional_expression(&mut self) -> Parsed {
+    fn parse_conditional_expression(&mut self) -> Parsed {
         while self.token.text != "]]" {
             if matches!(self.token.kind, TokenKind::Newline | TokenKind::End) || self.advance().is_err() {
                 return Err(Stop::Unsupported);
@@ -221,26 +222,26 @@ impl<'t> Parser<'t> {
         self.advance()
     }
 
-    fn function_keyword(&mut self) -> Parsed {
+    fn parse_function_keyword(&mut self) -> Parsed {
         self.advance()?;
-        self.word()?;
+        self.parse_word()?;
         if self.token.text == "(" && !self.rest().trim_start().starts_with(')') {
             return Err(Stop::Unsupported);
         }
-        self.function_definition()
+        self.parse_function_definition()
     }
 
     /// Reads what follows the name of a function.
-    fn function_definition(&mut self) -> Parsed {
+    fn parse_function_definition(&mut self) -> Parsed {
         let parenthesis = self.token;
         if self.accept(&["("])? && !self.accept(&[")"])? {
             return Err(parenthesis.error(Unexpected));
         }
         self.skip_newlines()?;
-        self.nested(Self::command)
+        self.nested(Self::parse_command)
     }
 
-    fn word(&mut self) -> Parsed {
+    fn parse_word(&mut self) -> Parsed {
         if self.token.kind == TokenKind::Word { self.advance() } else { Err(Stop::Unsupported) }
     }
 

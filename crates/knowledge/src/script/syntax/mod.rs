@@ -48,7 +48,7 @@ pub fn syntax_error(script: &str) -> Option<ShellSyntaxError> {
         depth: 0,
         valid_length: 0,
     };
-    match parser.script() {
+    match parser.parse_script() {
         Err(Stop::Error(token, kind)) => {
             Some(ShellSyntaxError { token, kind, valid_length: parser.valid_length })
         }

@@ -203,7 +203,7 @@ impl<'t> Parser<'t> {
         let outer_documents = std::mem::take(&mut self.here_documents);
         let inside = self.nested(|parser| {
             parser.advance()?;
-            parser.list().map(drop)
+            parser.parse_list().map(drop)
         });
         if inside.is_ok() && self.token.kind == TokenKind::End {
             return Err(unclosed);

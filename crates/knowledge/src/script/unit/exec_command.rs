@@ -10,18 +10,17 @@ pub(super) struct ExecCommand {
     /// The program and its arguments, up to the first shell operator. A command substitution is a hole.
     pub(super) words: Vec<Text>,
     /// The first piece of syntax that only a shell understands, such as `&&` or `$(`, unless it is passed to a shell.
-    // RENAME shell_syntax
-    pub(super) shell_sign: Option<Text>,
+    pub(super) shell_syntax: Option<Text>,
 }
 
 impl ExecCommand {
     pub(super) fn parse(written: &[UnitWord], variables: &mut UnitVariables<'_>) -> ExecCommand {
         let Some((first, arguments)) = written.split_first() else {
-            return ExecCommand { words: Vec::new(), shell_sign: None };
+            return ExecCommand { words: Vec::new(), shell_syntax: None };
         };
         let (prefixes, executable) = split_prefixes(&first.text);
         let mut words = vec![variables.expand_braces(&executable)];
-        let mut shell_sign = None;
+        let mut shell_syntax = None;
         // The prefix `|` runs the command in a shell.
         let mut has_shell = prefixes.contains('|');
 
@@ -35,13 +34,13 @@ impl ExecCommand {
 
             if *is_bare && let Some(length) = operator_length(text) {
                 if !is_for_shell {
-                    shell_sign.get_or_insert_with(|| word.slice().range(0..length).to_text());
+                    shell_syntax.get_or_insert_with(|| word.slice().range(0..length).to_text());
                 }
                 break;
             }
 
             if !is_for_shell && let Some(Substitution { opening, closing }) = Substitution::find(text) {
-                shell_sign.get_or_insert_with(|| word.slice().range(opening.clone()).to_text());
+                shell_syntax.get_or_insert_with(|| word.slice().range(opening.clone()).to_text());
                 // Skip the other words of the substitution: `$(cat FILE)` has two.
                 if !text.get(opening.end..).is_some_and(|inside| inside.contains(closing)) {
                     arguments.find(|later| later.text.as_str().contains(closing));
@@ -54,7 +53,7 @@ impl ExecCommand {
                 words.extend(variables.expand_argument(word));
             }
         }
-        ExecCommand { words, shell_sign }
+        ExecCommand { words, shell_syntax }
     }
 }
 

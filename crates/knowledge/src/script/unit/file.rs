@@ -34,26 +34,43 @@ impl ServiceSection {
     }
 }
 
-/// Returns the settings in `[Service]`, and those before the first section header.
+/// Returns the settings in `[Service]`, and those before the first section header. A name with a space is not a header.
 fn service_settings(file: Slice<'_>) -> Vec<(String, Text)> {
-    let mut found = Vec::new();
+    section_settings(file, "Service", Some(0), |line| section_name(line).filter(|name| !name.contains(' ')))
+}
+
+/// Returns the settings in all `[Container]` sections of a Quadlet, as they are written.
+pub(in crate::script) fn container_settings(file: Slice<'_>) -> Vec<(String, Text)> {
+    section_settings(file, "Container", None, section_name)
+}
+
+/// Returns the settings in all sections called `wanted`. `parse_header` returns the name of the section that a line starts.
+///
+/// The text before the first header is read from the offset `preamble_start`, or skipped if that is `None`.
+fn section_settings(
+    file: Slice<'_>,
+    wanted: &str,
+    preamble_start: Option<usize>,
+    parse_header: fn(&str) -> Option<&str>,
+) -> Vec<(String, Text)> {
+    let mut entries = Vec::new();
     // Where the current section starts, or `None` if its settings are skipped.
-    let mut section_start = Some(0);
+    let mut section_start = preamble_start;
     for line in file.split(b'\n') {
-        let Some(name) = section_name(line.as_str()).filter(|name| !name.contains(' ')) else { continue };
+        let Some(name) = parse_header(line.as_str()) else { continue };
         if let Some(start) = section_start {
-            found.extend(settings(file.range(start..line.bounds().start)));
+            entries.extend(settings(file.range(start..line.bounds().start)));
         }
-        section_start = (name == "Service").then_some(line.bounds().end);
+        section_start = (name == wanted).then_some(line.bounds().end);
     }
     if let Some(start) = section_start {
-        found.extend(settings(file.range(start..file.as_str().len())));
+        entries.extend(settings(file.range(start..file.as_str().len())));
     }
-    found
+    entries
 }
 
 /// Returns `Service` for the line `[Service]`.
-pub(in crate::script) fn section_name(line: &str) -> Option<&str> {
+fn section_name(line: &str) -> Option<&str> {
     line.trim().strip_prefix('[')?.strip_suffix(']')
 }
 
@@ -61,7 +78,7 @@ pub(in crate::script) fn section_name(line: &str) -> Option<&str> {
 pub fn settings(unit: Slice<'_>) -> Vec<(String, Text)> {
     let is_comment = |line: &Slice<'_>| line.trim().as_str().starts_with(['#', ';']);
     let mut lines = unit.split(b'\n').filter(|line| !is_comment(line));
-    let mut found = Vec::new();
+    let mut entries = Vec::new();
     while let Some(line) = lines.next() {
         let Some((key, value)) = line.split_once(b'=') else { continue };
 
@@ -73,7 +90,7 @@ pub fn settings(unit: Slice<'_>) -> Vec<(String, Text)> {
             part = lines.next().map_or(part.range(0..0), Slice::trim);
         }
         joined.push(part);
-        found.push((key.trim().as_str().to_owned(), joined));
+        entries.push((key.trim().as_str().to_owned(), joined));
     }
-    found
+    entries
 }

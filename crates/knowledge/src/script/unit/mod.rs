@@ -9,10 +9,10 @@ mod file;
 mod variables;
 mod words;
 
-pub(super) use file::section_name;
+pub(super) use file::container_settings;
 pub use file::settings;
 
-use super::wrapper::is_name;
+use super::wrapper::is_variable_name;
 use super::{Script, ShellOptions, parse};
 use exec_command::ExecCommand;
 use file::ServiceSection;
@@ -29,7 +29,7 @@ pub fn script(files: &[Text]) -> Script {
     let service = ServiceSection::read(files);
     let assignments = service.words("Environment");
     let mut values: HashMap<_, _> =
-        names_and_values(&assignments).filter(|(name, _)| is_name(name)).collect();
+        names_and_values(&assignments).filter(|(name, _)| is_variable_name(name)).collect();
     for name in service.words("UnsetEnvironment") {
         values.remove(name.as_str());
     }
@@ -37,17 +37,18 @@ pub fn script(files: &[Text]) -> Script {
     let mut commands = exports(&assignments, &values);
     for file in service.values("EnvironmentFile") {
         commands.push(builtin_call(".", file));
+        // The file may override any variable.
         values.clear();
     }
 
     let mut variables = UnitVariables::new(values);
     // The shell syntax in each command, by the place of the command's first word.
-    let mut shell_signs = HashMap::default();
+    let mut shell_syntax_by_place = HashMap::default();
     for line in ["ExecStartPre", "ExecStart", "ExecStartPost"].into_iter().flat_map(|key| service.values(key))
     {
         for written in split_words(line.slice()).split(UnitWord::is_command_separator) {
-            let ExecCommand { words, shell_sign } = ExecCommand::parse(written, &mut variables);
-            shell_signs.extend(words.first().map(Text::place).zip(shell_sign));
+            let ExecCommand { words, shell_syntax } = ExecCommand::parse(written, &mut variables);
+            shell_syntax_by_place.extend(words.first().map(Text::place).zip(shell_syntax));
             commands.push(words);
         }
     }
@@ -55,9 +56,10 @@ pub fn script(files: &[Text]) -> Script {
     let mut script =
         parse::run_each(&Vec::from_iter(commands.iter().map(Vec::as_slice)), ShellOptions::default());
     for command in &mut script.commands {
-        command.shell_sign = command.words.first().and_then(|first| shell_signs.remove(&first.span));
+        command.shell_syntax =
+            command.words.first().and_then(|first| shell_syntax_by_place.remove(&first.span));
         // The `.` that stands for an `EnvironmentFile=` runs nothing. It is recognised by having the same span as its argument.
-        command.delegates |=
+        command.only_starts_commands |=
             command.program() == "." && command.words.first().is_some_and(|dot| dot.span == command.span);
     }
     script

@@ -19,8 +19,8 @@ impl<'v> UnitVariables<'v> {
         UnitVariables { values, bytes_left: MAX_EXPANSION }
     }
 
-    /// Returns the value of `name`, and charges its length to the budget.
-    fn get(&mut self, name: &str) -> Option<Slice<'v>> {
+    /// Returns the value of `name`, and charges its length to the budget. Returns `None` if the value is unknown or exceeds the budget.
+    fn charge_value(&mut self, name: &str) -> Option<Slice<'v>> {
         let value = *self.values.get(name)?;
         self.bytes_left = self.bytes_left.checked_sub(value.as_str().len())?;
         Some(value)
@@ -31,7 +31,7 @@ impl<'v> UnitVariables<'v> {
         let Some(name) = word.as_str().strip_prefix('$').filter(|name| !name.starts_with(['{', '$'])) else {
             return vec![self.expand_braces(word)];
         };
-        let Some(value) = self.get(name) else { return vec![Text::hole(word.place())] };
+        let Some(value) = self.charge_value(name) else { return vec![Text::hole(word.place())] };
 
         let mut arguments = Vec::new();
         for part in split_words(value) {
@@ -52,13 +52,14 @@ impl<'v> UnitVariables<'v> {
                     let end = dollar + name.len() + "${}".len();
                     out.push(rest.range(0..dollar));
                     let span = rest.range(dollar..end).span();
-                    match self.get(name) {
+                    match self.charge_value(name) {
                         Some(value) => out.push_use(value, VariableReference { span, name: name.into() }),
                         None => out.push_hole(span),
                     }
                     end
                 }
                 None => {
+                    // Keep this `$`, and skip the second one of `$$`.
                     out.push(rest.range(0..dollar + 1));
                     dollar + 1 + usize::from(after_dollar.starts_with('$'))
                 }

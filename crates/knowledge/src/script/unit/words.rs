@@ -4,6 +4,7 @@ use kraftlint_reading::text::{Slice, Text};
 use std::iter::Peekable;
 use std::str::CharIndices;
 
+/// One word of a value in a systemd unit.
 pub(super) struct UnitWord {
     /// The decoded word. Specifiers such as `%i`, and escapes that are not supported, are holes.
     pub(super) text: Text,
@@ -38,7 +39,10 @@ fn read_word(value: Slice<'_>, start: usize, chars: &mut Peekable<CharIndices<'_
     let mut open_quote: Option<char> = None;
     let mut literal_start = start;
     while let Some((at, c)) = chars.next_if(|(_, c)| open_quote.is_some() || !c.is_ascii_whitespace()) {
-        let is_quote = open_quote.map_or(matches!(c, '"' | '\''), |quote| quote == c);
+        let is_quote = match open_quote {
+            Some(quote) => c == quote,
+            None => matches!(c, '"' | '\''),
+        };
         if !is_quote && !matches!(c, '\\' | '%') {
             continue;
         }

@@ -15,7 +15,7 @@ pub(super) fn leads_to_broker(model: &Model, from: ProcessRef, address: &Text) -
     match model.resolve_from(Some(from), host) {
         ResolvedHost::Node(node) => has_broker_listener(node, port),
         ResolvedHost::Outside(host) => {
-            nodes_claiming(model, &host).any(|node| match model.through(node, port) {
+            nodes_claiming(model, &host).any(|node| match model.host_port_target(node, port) {
                 HostPortTarget::To(_, target) => has_broker_listener(node, target),
                 HostPortTarget::Direct => has_broker_listener(node, port),
                 HostPortTarget::No | HostPortTarget::Unknown => false,
@@ -42,7 +42,7 @@ pub(super) fn is_broker_on_other_network(model: &Model, from: ProcessRef, addres
 /// the container itself.
 pub(super) fn is_misplaced_localhost(model: &Model, from: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
-    let has_broker_at_port = |node: &Node| match model.through(node, port) {
+    let has_broker_at_port = |node: &Node| match model.host_port_target(node, port) {
         HostPortTarget::To(_, target) => has_broker_listener(node, target),
         HostPortTarget::Direct => has_broker_listener(node, port),
         // Pods publish no ports, so the port is compared with the listeners directly.
@@ -52,7 +52,7 @@ pub(super) fn is_misplaced_localhost(model: &Model, from: ProcessRef, address: &
     address::is_loopback(host)
         && model.has_own_container(from)
         && model.nodes.iter().any(has_broker_at_port)
-        && !model.is_joined(from)
+        && !model.shares_localhost(from)
 }
 
 /// Returns `true` if `address` combines the name of a broker's container with the port that is published on the host, such as
@@ -118,12 +118,12 @@ fn looks_like_kubernetes_service(model: &Model, from: ProcessRef, host: &str) ->
 }
 
 fn nodes_claiming<'m>(model: &'m Model, host: &'m str) -> impl Iterator<Item = &'m Node> {
-    model.claimed(host).iter().filter_map(|node| model.node(*node))
+    model.nodes_claiming(host).iter().filter_map(|node| model.node(*node))
 }
 
 /// Returns `true` if a port mapping forwards `host_port` to a broker listener of the node.
 fn publishes_broker_listener(model: &Model, node: &Node, host_port: u16) -> bool {
-    matches!(model.through(node, host_port), HostPortTarget::To(_, target) if has_broker_listener(node, target))
+    matches!(model.host_port_target(node, host_port), HostPortTarget::To(_, target) if has_broker_listener(node, target))
 }
 
 fn has_broker_listener(node: &Node, port: u16) -> bool {

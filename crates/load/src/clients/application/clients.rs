@@ -61,9 +61,9 @@ pub(super) fn merge(clients: &mut Vec<Client>, new_clients: Vec<Client>) {
 /// Adds the addresses of `new_client` that `existing` does not already have from the same place in a file.
 fn add_addresses(existing: &mut Client, mut new_client: Client) {
     // A Spring application that falls back to its default address does not read a variable such as `KAFKA_BROKERS`.
-    if new_client.asks_default {
+    if new_client.uses_default_bootstrap {
         existing.bootstrap.retain(|(name, _)| !is_ignored_by_spring(name.as_str()));
-        existing.asks_default = existing.bootstrap.is_empty();
+        existing.uses_default_bootstrap = existing.bootstrap.is_empty();
     }
 
     let is_duplicate = |new: &Text| existing.bootstrap.iter().any(|(_, old)| overlap(new.span(), old.span()));

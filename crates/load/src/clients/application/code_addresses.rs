@@ -47,7 +47,7 @@ fn is_overridden_by_spring(model: &Model, file: &str, code: &Text, address: &Tex
     model.neighbours.iter().any(|neighbour| {
         neighbour.program.name == SPRING
             && path::is_below(&neighbour.folder, &resources)
-            && neighbour.get(key).is_some()
+            && neighbour.non_blank_setting(key).is_some()
     })
 }
 

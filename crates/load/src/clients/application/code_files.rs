@@ -22,7 +22,7 @@ pub(super) fn read_code(reader: &mut Reader<'_>, file: &str) -> Option<Text> {
     }
 
     if let Some(span) = ADDRESS_MARKERS.iter().find_map(|marker| find_span(&code, marker)) {
-        reader.log.unread.push(UnreadDeployment { span, form: UnreadKind::LargeSource(MAX_CODE_BYTES) });
+        reader.log.unread.push(UnreadDeployment { span, kind: UnreadKind::LargeSource(MAX_CODE_BYTES) });
     }
     None
 }

@@ -29,7 +29,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<ToolInvocation> {
 
             // A negative test leaves out the credentials on purpose.
             if expects_failure {
-                call.is_plain = false;
+                call.has_no_settings = false;
             }
             tools.push(invocation(model, process_ref, &target, call));
         }
@@ -61,7 +61,7 @@ fn invocation(
     let asks_own_node = is_in_node && is_local(&call.servers);
     // A call to the container's own node is checked separately, like a health check.
     if asks_own_node {
-        call.goes_on = false;
+        call.follows_advertised_addresses = false;
     }
 
     ToolInvocation {
@@ -114,7 +114,7 @@ impl<'m> ContainerLookup<'m> {
 fn index_by_folder_and_name(model: &Model) -> ContainersByFolderAndName<'_> {
     let mut containers = ContainersByFolderAndName::default();
     for (deployment_ref, deployment) in
-        model.deployments.entries().filter(|(_, deployment)| !deployment.fragment)
+        model.deployments.entries().filter(|(_, deployment)| !deployment.is_fragment)
     {
         for (index, process) in deployment.processes.iter().enumerate() {
             let process_ref = ProcessRef { deployment: deployment_ref, process: index };

@@ -9,7 +9,7 @@ use crate::shared::prelude::*;
 use crate::shared::programs::framework;
 use crate::shared::programs::program::ProgramEntry;
 use crate::shared::search::addresses::is_local;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{dotenv, yaml};
 
@@ -41,7 +41,7 @@ fn read_client(reader: &mut Reader<'_>, model: &Model, file_path: &str) -> Optio
 
     let mut bootstrap = Vec::new();
     for ProgramEntry { key, value } in entries {
-        let is_broker_key = names_servers(key.as_str()) || is_clearly_for_brokers(key.as_str());
+        let is_broker_key = may_hold_servers(key.as_str()) || is_clearly_for_brokers(key.as_str());
         if is_broker_key
             && is_local(&value)
             && !model

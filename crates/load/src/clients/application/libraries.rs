@@ -96,13 +96,13 @@ fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -
     for file_name in by_name::DEPENDENCY_FILES {
         let Some(dependencies) = reader.code_at(&path::child(folder, file_name)) else { continue };
         for (facts, range, is_exact) in library::find(file_name, dependencies.as_str()) {
-            let fails_without_broker = !facts.gives_up.is_empty();
+            let fails_without_broker = !facts.startup_error.is_empty();
             let is_patient = fails_without_broker && may_survive_unavailable_broker(reader, folder);
             let refused_scheme =
                 if facts.scheme == SchemeHandling::Invalid { first_scheme(reader, client) } else { None };
 
             let text = dependencies.slice().range(range).to_text();
-            libraries.push(UsedLibrary { facts, text, is_exact, is_patient, refused_scheme });
+            libraries.push(UsedLibrary { facts, text, is_exact, retries_at_startup: is_patient, refused_scheme });
         }
     }
     libraries
@@ -111,7 +111,7 @@ fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -
 /// Returns the key and the scheme of the client's first bootstrap address that has a scheme such as `PLAINTEXT://`.
 fn first_scheme(reader: &Reader<'_>, client: &Client) -> Option<(Text, Text)> {
     client.bootstrap.iter().find_map(|(key, servers)| {
-        let scheme = list::filled(servers.slice()).find_map(|server| protocol_scheme(reader, server))?;
+        let scheme = list::non_empty_elements(servers.slice()).find_map(|server| protocol_scheme(reader, server))?;
         Some((key.clone(), scheme))
     })
 }

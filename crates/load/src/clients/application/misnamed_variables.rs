@@ -49,7 +49,7 @@ fn find_for_client(
 ) -> Option<MisnamedVariable> {
     let process_ref = client.process?;
     let (process, deployment) = (model.process(process_ref)?, model.deployment_of(process_ref)?);
-    if process.environment_incomplete.is_some() || model.neighbour_of(process_ref).is_some() {
+    if process.environment_gap.is_some() || model.neighbour_of(process_ref).is_some() {
         return None;
     }
 
@@ -79,7 +79,7 @@ fn find_for_client(
         read_variable = read_variable.or_else(|| first_unset_broker_variable(&code, is_set));
     }
 
-    let misnamed = MisnamedVariable { read: read_variable?, set: set_variable.clone() };
+    let misnamed = MisnamedVariable { name_in_code: read_variable?, name_in_container: set_variable.clone() };
     if settings_files_mention_either(reader, model, context, &misnamed) { None } else { Some(misnamed) }
 }
 
@@ -111,7 +111,7 @@ fn settings_files_mention_either(
     for file in settings_files.iter().filter(|file| path::is_below(file, context)) {
         if let Some(content) = read_code(reader, file)
             && !deployment_files.contains(&content.file())
-            && [&variables.read, &variables.set].iter().any(|name| content.as_str().contains(name.as_str()))
+            && [&variables.name_in_code, &variables.name_in_container].iter().any(|name| content.as_str().contains(name.as_str()))
         {
             return true;
         }

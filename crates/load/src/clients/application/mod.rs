@@ -74,7 +74,7 @@ fn add_clients_in_containers(reader: &mut Reader<'_>, model: &mut Model, unknown
     clients::merge(&mut model.clients, built_in.clients);
     for (process_ref, registries) in built_in.registries {
         if let Some(process) = model.process_mut(process_ref) {
-            process.outgoing.registries = registries;
+            process.outgoing.registry_urls = registries;
         }
     }
 
@@ -144,8 +144,8 @@ fn add_logins(reader: &mut Reader<'_>, model: &mut Model) {
     let logins = login::find(reader, model);
     for (client, login) in model.clients.iter_mut().zip(logins) {
         client.login = login.settings;
-        client.is_whole = login.is_complete;
-        client.parts.extend(login.parts);
+        client.has_all_security_settings = login.is_complete;
+        client.embedded_clients.extend(login.parts);
     }
 }
 
@@ -157,6 +157,6 @@ fn add_neighbour_details(reader: &mut Reader<'_>, model: &mut Model) {
 
     let details = replicas.into_iter().zip(spring_code).zip(connector_managers);
     for (neighbour, ((replicas, code), manages_connectors)) in model.neighbours.iter_mut().zip(details) {
-        neighbour.code = OwnCode { replicas, manages_connectors, ..code };
+        neighbour.code = OwnCode { replication_factors: replicas, manages_connectors, ..code };
     }
 }

@@ -114,7 +114,7 @@ fn may_select_other_settings(process: &Process) -> bool {
     let selects_settings = |name: &Text| {
         mentions_configuration(name) || contains_any(name.as_str(), &["ENV", "PROFILE", "STAGE"])
     };
-    process.environment_incomplete.is_some()
+    process.environment_gap.is_some()
         || process.has_command()
         || process.environment.iter().any(|variable| selects_settings(&variable.name))
         || process.mounts.iter().any(|mount| mentions_configuration(&mount.target))

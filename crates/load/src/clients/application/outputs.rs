@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
-use kraftlint_knowledge::neighbour::variables::{bare, is_message_size_limit};
+use kraftlint_knowledge::neighbour::variables::{relaxed_name, is_message_size_limit};
 use kraftlint_knowledge::neighbour::{PropertiesParser, connect};
 use kraftlint_model::{Connector, ProducerOutput};
 
@@ -92,8 +92,8 @@ fn output_of_entries(entries: &[(&str, &Text)]) -> ProducerOutput {
 
     let mut output = ProducerOutput::default();
     for (key, value) in entries {
-        output.names_limit |= is_message_size_limit(key);
-        output.has_java_producer |= bare(key).starts_with("springkafkaproducer");
+        output.may_set_size_limit |= is_message_size_limit(key);
+        output.has_java_producer |= relaxed_name(key).starts_with("springkafkaproducer");
 
         let Some(topic_key) = TopicKey::of(key) else { continue };
         output.has_java_producer |= topic_key != TopicKey::Used;
@@ -128,7 +128,7 @@ fn output_of_connectors(connectors: &[&Connector]) -> ProducerOutput {
     for connector in connectors {
         let settings = &connector.settings.members;
         output.has_java_producer |= connector.is_source();
-        output.names_limit |= settings.iter().any(|(key, _)| is_message_size_limit(key.as_str()));
+        output.may_set_size_limit |= settings.iter().any(|(key, _)| is_message_size_limit(key.as_str()));
         output.topics.push(topic_of_connector(settings).unwrap_or(Text::hole(connector.class.span())));
     }
     output

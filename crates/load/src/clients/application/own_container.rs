@@ -16,7 +16,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 
     let mut clients = Vec::new();
     for neighbour in &model.neighbours {
-        if !neighbour.links().any(|link| is_local(&link.servers.value)) {
+        if !neighbour.connections().any(|link| is_local(&link.servers.value)) {
             continue;
         }
         let container =
@@ -32,7 +32,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 fn localhost_client(model: &Model, neighbour: &Neighbour, process_ref: ProcessRef) -> Option<Client> {
     let has_localhost_to_itself = model.has_own_container(process_ref)
         && model.node_of(process_ref).is_none()
-        && !model.is_joined(process_ref);
+        && !model.shares_localhost(process_ref);
     let process = model.process(process_ref)?;
     if !has_localhost_to_itself || process.workload().is_template {
         return None;

@@ -73,14 +73,14 @@ fn may_configure_known_program(reader: &Reader<'_>, file_path: &str, file: FileI
         return false;
     }
     if !is_yaml(file_path) {
-        return programs::may_read(file_path, reader.sources.file(file).as_str());
+        return programs::may_configure_program(file_path, reader.sources.file(file).as_str());
     }
     if reader.is_manifest_or_workflow(file) {
         return false;
     }
 
     let top_level_keys = String::from_iter(framework::top_keys(&reader.yaml(file))).to_lowercase();
-    programs::may_read(file_path, &top_level_keys)
+    programs::may_configure_program(file_path, &top_level_keys)
 }
 
 /// Returns the known program that a file configures, anchored at its first bootstrap key. Returns `None` if it has no such key.
@@ -95,7 +95,7 @@ fn read_program(reader: &mut Reader<'_>, file_path: &str, file: FileId) -> Optio
         neighbour.settings.set(setting);
     }
 
-    let first_bootstrap_key = neighbour.links().next()?.servers.name.span();
+    let first_bootstrap_key = neighbour.connections().next()?.servers.name.span();
     neighbour.anchor = first_bootstrap_key;
     Some(neighbour)
 }
@@ -104,6 +104,6 @@ fn read_program(reader: &mut Reader<'_>, file_path: &str, file: FileId) -> Optio
 fn names_known_host(model: &Model, servers: &Text) -> bool {
     voter::bootstrap_servers(servers.slice()).into_iter().any(|server| {
         let host = server.address.and_then(|address| address.host.known());
-        host.is_some_and(|host| address::is_loopback(host) || !model.claimed(host).is_empty())
+        host.is_some_and(|host| address::is_loopback(host) || !model.nodes_claiming(host).is_empty())
     })
 }

@@ -80,7 +80,7 @@ fn has_login_settings(file: &Neighbour) -> bool {
 }
 
 fn bootstrap_address(file: &Neighbour) -> Option<&str> {
-    file.links().next().map(|link| link.servers.value.as_str())
+    file.connections().next().map(|link| link.servers.value.as_str())
 }
 
 fn sets_security_protocol(reader: &mut Reader<'_>, source_file: &str) -> bool {

@@ -56,7 +56,7 @@ fn reporter_client(broker: &Node, reporter: &Reporter, classes: &Setting) -> Opt
     let mut login = KafkaSettings::default();
     for setting in broker.settings.iter() {
         if let Some(key) = setting.key().strip_prefix(reporter.key_prefix) {
-            login.set(Setting { mapped: Some(key.into()), ..setting.clone() });
+            login.set(Setting { mapped_key: Some(key.into()), ..setting.clone() });
         }
     }
 
@@ -66,7 +66,7 @@ fn reporter_client(broker: &Node, reporter: &Reporter, classes: &Setting) -> Opt
     Some(Client {
         files: broker.files.clone(),
         process: broker.process,
-        is_whole: broker.is_complete(),
+        has_all_security_settings: broker.is_complete(),
         login,
         versions: VersionSet::NONE,
         ..standalone::program(file, &name, &broker.folder, settings)

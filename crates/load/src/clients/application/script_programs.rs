@@ -34,7 +34,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client
 
 /// Returns the known program that a command runs locally, if that program is configured by options.
 fn known_program(command: &Command) -> Option<&'static KnownProgram> {
-    if command.delegates || !command.hosts.is_empty() {
+    if command.only_starts_commands || !command.hosts.is_empty() {
         return None;
     }
 

@@ -1,7 +1,7 @@
 //! Guesses from the name of a variable, key or option whether its value is the address of a broker.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// Parts of the names of settings whose address a program hands out to others, rather than connects to.
 const ADVERTISED_WORDS: [&str; 5] = ["ADVERTISE", "EXTERNAL", "PUBLIC", "OUTSIDE", "ORIGIN"];
@@ -17,7 +17,7 @@ pub(super) fn is_clearly_for_brokers(name: &str) -> bool {
         return true;
     }
 
-    let name = bare(name.split('=').next().unwrap_or(name));
+    let name = relaxed_name(name.split('=').next().unwrap_or(name));
     let Some((_, suffix)) = name.rsplit_once("kafka") else { return false };
     ADDRESS_SUFFIXES.contains(&suffix)
         || suffix.strip_suffix('s').is_some_and(|singular| ADDRESS_SUFFIXES.contains(&singular))

@@ -5,7 +5,7 @@ use crate::shared::programs::limit_names::{is_in_name, words};
 use crate::shared::search::addresses::{addresses, host_and_port};
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// The names of Kafka and of its libraries and tools, normalized by [`bare`] like the other word lists in this file.
 pub(super) const KAFKA_WORDS: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
@@ -72,7 +72,7 @@ impl OwnerClues {
     pub(super) fn from_client(client: &Client) -> OwnerClues {
         let mut clues = OwnerClues { profile: client.profile.clone(), ..OwnerClues::default() };
         clues.topics.clone_from(&client.output.topics);
-        if !client.asks_default {
+        if !client.uses_default_bootstrap {
             clues.names_brokers = !client.bootstrap.is_empty();
             for (_, servers) in &client.bootstrap {
                 clues.add_brokers(servers.slice());
@@ -80,14 +80,14 @@ impl OwnerClues {
         }
 
         let mut codecs = client.producer_settings().filter_map(|settings| settings.get("compression.type"));
-        clues.compresses = codecs.any(|codec| names_codec(&bare(codec.value.as_str())));
+        clues.compresses = codecs.any(|codec| names_codec(&relaxed_name(codec.value.as_str())));
         clues
     }
 
     /// Adds the clues in one statement. `heading` is the line that opens the statement's block, and is empty at the top level.
     pub(super) fn add_statement(&mut self, statement: Slice<'_>, heading: &str) {
         let text = statement.as_str();
-        let normalized = bare(text);
+        let normalized = relaxed_name(text);
         let has = |parts: &[&str]| contains_any(&normalized, parts);
 
         self.mentions_kafka |= has(&KAFKA_WORDS) || has(&["bootstrapserver"]);
@@ -98,7 +98,7 @@ impl OwnerClues {
         // kcat produces with `-P`, consumes with `-C`, and takes its codec from `-z`, which is normalized to `z`.
         self.produces |= has(&["produce", "acks", "lingerms"]) || text.contains(" -P");
         self.consumes |= has(&["consume", "groupid"]) || text.contains(" -C");
-        let is_about_compression = has(&["compress", "codec", " z "]) || bare(heading).contains("compress");
+        let is_about_compression = has(&["compress", "codec", " z "]) || relaxed_name(heading).contains("compress");
         self.compresses |= is_about_compression && names_codec(&normalized);
 
         if let Some(profile) = spring_profile(text, heading) {
@@ -107,7 +107,7 @@ impl OwnerClues {
         self.topics.extend(topic(statement));
 
         let lists_brokers =
-            has(&ADDRESS_KEYS) || contains_any(&bare(heading), &["bootstrapservers", "brokers"]);
+            has(&ADDRESS_KEYS) || contains_any(&relaxed_name(heading), &["bootstrapservers", "brokers"]);
         if !lists_brokers {
             self.add_addresses(statement, is_typical_broker_port);
             return;
@@ -179,10 +179,10 @@ pub(super) fn names_codec(text: &str) -> bool {
 /// Returns `true` if a variable of the container, such as `APP_KAFKA_COMPRESSION`, names a codec for Kafka.
 pub(super) fn has_codec_variable(process: &Process) -> bool {
     process.environment.iter().any(|variable| {
-        let name = bare(variable.name.as_str());
+        let name = relaxed_name(variable.name.as_str());
         name.contains("compress")
             && (name.contains("kafka") || name.contains("producer"))
-            && variable.value.as_ref().is_some_and(|value| names_codec(&bare(value.as_str())))
+            && variable.value.as_ref().is_some_and(|value| names_codec(&relaxed_name(value.as_str())))
     })
 }
 

@@ -61,7 +61,7 @@ pub(super) fn find_producer(reader: &Reader<'_>, file: FileId) -> Option<(LimitM
     let is_whole = clues.names_brokers && !contains_any(text, &EXTERNAL_SETTINGS_PATTERNS);
     let name = reader.names.below_root(reader.sources.name(file)).to_owned();
     let mention = LimitMention { clues: vec![clues], ..LimitMention::for_producer(MAX_REQUEST_SIZE, place)? };
-    Some((mention, DefaultProducer { name, place, key, is_whole }))
+    Some((mention, DefaultProducer { name, place, key, has_all_settings: is_whole }))
 }
 
 /// Returns the range of the first producer's class name, such as `AIOKafkaProducer` in `AIOKafkaProducer(…)`.

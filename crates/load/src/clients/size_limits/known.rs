@@ -86,7 +86,7 @@ impl<'m> KnownLimitLines<'m> {
 
         let all_settings = clients.iter().flat_map(Client::all_settings);
         for setting in all_settings.filter_map(|settings| settings.get(MAX_REQUEST_SIZE)) {
-            let mut places = setting.overrides.clone();
+            let mut places = setting.overridden.clone();
             if setting.value.number::<i64>().is_some() {
                 places.extend(setting_places(&setting.name, &setting.value));
             } else {
@@ -150,8 +150,8 @@ impl<'m> KnownLimitLines<'m> {
         name.stem == "messagemaxbytes"
             && !by_name::is_program(file)
             && !self.is_client_file(place.file)
-            && self.model.nodes.iter().any(|node| node.is_finished)
-            && self.model.nodes_near(file).all(|node| node.is_finished)
+            && self.model.nodes.iter().any(|node| node.is_completed_by_snapshot)
+            && self.model.nodes_near(file).all(|node| node.is_completed_by_snapshot)
     }
 
     pub(super) fn is_client_file(&self, file: FileId) -> bool {
@@ -234,7 +234,7 @@ fn ignored_keys(model: &Model) -> Vec<&Text> {
 
     for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
         let settings =
-            [MAX_REQUEST_SIZE, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.get(key));
+            [MAX_REQUEST_SIZE, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.non_blank_setting(key));
         keys.extend(settings.into_iter().flatten().map(|setting| &setting.name));
     }
     for connector in
@@ -256,7 +256,7 @@ fn cluster_limit_places(model: &Model, clusters: &Clusters) -> Vec<Span> {
     let mut places = Vec::new();
     let node_settings = model.nodes.iter().flat_map(|node| node.settings.iter());
     for setting in node_settings.filter(|setting| has_limit(setting.key().as_bytes())) {
-        places.extend(setting_places(&setting.name, &setting.value).chain(setting.overrides.iter().copied()));
+        places.extend(setting_places(&setting.name, &setting.value).chain(setting.overridden.iter().copied()));
     }
 
     let topics =

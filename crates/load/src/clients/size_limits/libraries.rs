@@ -8,7 +8,7 @@ use super::outline::FileOutline;
 use super::owner::LimitOwner;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::LimitName;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::clients::size_limits::ForeignKey;
 use kraftlint_reading::comments;
 
@@ -210,7 +210,7 @@ impl<'m> ForeignLimitFinder<'m> {
 
         // Any code in the same setup and language may pass the value on under the library's key.
         let Some(key) = library.limit_key else { return false };
-        self.names_in_code.contains(&NameInCode::new(self.model, path, &bare(key)))
+        self.names_in_code.contains(&NameInCode::new(self.model, path, &relaxed_name(key)))
     }
 
     /// Returns the libraries that a source file imports, or else those in the nearest dependency manifest.

@@ -6,7 +6,7 @@ use super::clues::OwnerClues;
 use super::owner::LimitOwner;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{self, LimitName};
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::LooseLimit;
 
 /// The size limit of Kafka's Java producer.
@@ -43,7 +43,7 @@ impl LimitMention {
     /// Creates a mention without a size or clues.
     pub(super) fn new(name: LimitName, place: Span, owner: LimitOwner) -> LimitMention {
         LimitMention {
-            full_key: bare(&name.written),
+            full_key: relaxed_name(&name.written),
             name,
             place,
             owner,

@@ -13,7 +13,7 @@ use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{self, LimitName};
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::neighbour::connect;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// Returns the open files that contain names of limits, each with those names, sorted by path.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<LimitName>)> {
@@ -62,7 +62,7 @@ pub(super) fn find_in_file(
 
         // The default in `${app.size:1000}` does not apply if the same file sets `app.size`.
         if !by_name::is_program(path)
-            && let Some(variable) = mention.default_of.as_deref().map(bare)
+            && let Some(variable) = mention.default_of.as_deref().map(relaxed_name)
             && variable != mention.full_key
             && keys_in_file.contains(&variable)
         {
@@ -115,7 +115,7 @@ pub(super) fn read(
 
     let place = Span::new(code.file(), name.range.clone());
     let may_create_topic = owner == LimitOwner::Cluster && by_name::is_source(path);
-    let full_key = outline.key_prefix(offset) + &bare(&name.written);
+    let full_key = outline.key_prefix(offset) + &relaxed_name(&name.written);
     Some(LimitMention {
         compresses: compresses_by_default(&full_key, outline, offset),
         full_key,

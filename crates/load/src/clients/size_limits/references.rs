@@ -7,7 +7,7 @@ use super::mention::{LimitMention, MAX_REQUEST_SIZE, MentionedSize};
 use super::owner::LimitOwner;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::REQUEST;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// An application's folder, and a name that is used in it.
 type ScopedName<'m> = (&'m str, String);
@@ -76,7 +76,7 @@ impl<'m> LimitReferences<'m> {
             && by_name::stage(path::file_name(file)).is_none();
         if is_setting && is_always_read && mention.default_of.is_none() {
             let key = if by_name::is_env_file(file) {
-                bare(&mention.name.written)
+                relaxed_name(&mention.name.written)
             } else {
                 mention.full_key.clone()
             };
@@ -86,7 +86,7 @@ impl<'m> LimitReferences<'m> {
 
     /// Records the limits in the configuration files of known clients, because code may read a key of its framework.
     fn add_client_settings(&mut self) {
-        let parts = self.model.clients.iter().flat_map(|client| &client.parts);
+        let parts = self.model.clients.iter().flat_map(|client| &client.embedded_clients);
         for setting in parts.filter_map(|(_, settings)| settings.get(MAX_REQUEST_SIZE)) {
             let file = setting.name.file();
             if setting.value.number::<i64>().is_some() && !by_name::is_program(self.sources.name(file)) {
@@ -102,7 +102,7 @@ impl<'m> LimitReferences<'m> {
             let folder = self.application_folder(process.file);
             for variable in &process.environment {
                 let Some(value) = &variable.value else { continue };
-                self.variables.insert((folder, bare(variable.name.as_str())), value.clone());
+                self.variables.insert((folder, relaxed_name(variable.name.as_str())), value.clone());
             }
         }
     }
@@ -125,7 +125,7 @@ impl<'m> LimitReferences<'m> {
         }
 
         if let Some(variable) = &mention.default_of
-            && let Some(value) = self.variables.get(&(folder, bare(variable)))
+            && let Some(value) = self.variables.get(&(folder, relaxed_name(variable)))
         {
             // In `int(getenv('SIZE', '2')) * 1024`, the variable's value is not the limit.
             let has_arithmetic =

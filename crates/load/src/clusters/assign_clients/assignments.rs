@@ -104,10 +104,10 @@ impl<'s> ClusterAssignments<'s> {
         add_items(self.tools, clusters, |cluster| &mut cluster.tools);
         for CrossClusterSetting { setting, client_cluster, named_cluster } in self.cross_cluster_settings {
             if let Some(cluster) = clusters.get_mut(client_cluster) {
-                cluster.elsewhere.push((setting, named_cluster));
+                cluster.outgoing_bootstraps.push((setting, named_cluster));
             }
             if let Some(cluster) = clusters.get_mut(named_cluster) {
-                cluster.guests.push(setting);
+                cluster.foreign_bootstraps.push(setting);
             }
         }
         for (target, format) in self.formats {

@@ -69,7 +69,7 @@ impl<'m> ClustersByAddress<'m> {
         for (host, port) in server_lists.flat_map(group_nodes::servers) {
             let Some(host) = host else { continue };
             let found = match self.model.resolve_from(from, &host) {
-                ResolvedHost::Node(node) => return self.cluster_of.get(node.at).copied().flatten(),
+                ResolvedHost::Node(node) => return self.cluster_of.get(node.node_ref).copied().flatten(),
                 ResolvedHost::Outside(host) => self.match_outside_host(host.into_owned(), port, from, folder),
                 ResolvedHost::Own if from.is_none() => self.match_listener_port(port, folder),
                 // A container that looks for a broker on `localhost` means the one that publishes this port.
@@ -100,7 +100,7 @@ impl<'m> ClustersByAddress<'m> {
         let (model, cluster_of) = (self.model, &self.cluster_of);
         *self.by_published_port.entry((deployment, port)).or_insert_with(|| {
             let node = model.nodes_of(deployment).find(|node| model.is_machine_port(node, port))?;
-            *cluster_of.get(node.at)?
+            *cluster_of.get(node.node_ref)?
         })
     }
 
@@ -120,7 +120,7 @@ impl<'m> ClustersByAddress<'m> {
         let (model, cluster_of, test_pipelines) = (self.model, &self.cluster_of, self.test_pipelines);
         let by_folder = self.by_host.entry((host, port)).or_insert_with_key(|(host, port)| {
             let mut by_folder = CandidatesByFolder::default();
-            for at in model.claimed(host) {
+            for at in model.nodes_claiming(host) {
                 if let Some(node) = model.node(*at)
                     && let Some(&Some(cluster)) = cluster_of.get(*at)
                     && !model.is_in_workflow(node)

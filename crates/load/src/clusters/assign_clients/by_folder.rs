@@ -54,7 +54,7 @@ impl<'m> ClustersByFolder<'m> {
         for folder in path::upwards(&node.folder) {
             let below = self.by_folder.entry(folder).or_default();
             push_unless_last(&mut below.clusters, cluster);
-            below.nodes.push(node.at);
+            below.nodes.push(node.node_ref);
             if node.is_broker() {
                 below.brokers.push(node);
             }
@@ -94,7 +94,7 @@ impl<'m> ClustersByFolder<'m> {
         }
 
         let may_answer = |node: &&Node| {
-            !self.model.is_pod(node) && !matches!(self.model.through(node, port), HostPortTarget::No)
+            !self.model.is_pod(node) && !matches!(self.model.host_port_target(node, port), HostPortTarget::No)
         };
         let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
         // Nodes on other machines may have the same port, so they are dropped if a node advertises `localhost`.
@@ -106,7 +106,7 @@ impl<'m> ClustersByFolder<'m> {
         if !self.model.is_machine_port(only, port) {
             return None;
         }
-        self.cluster_of.get(only.at).copied().flatten()
+        self.cluster_of.get(only.node_ref).copied().flatten()
     }
 
     /// Returns the only cluster in the project of the container `from`, otherwise in `folder`. For a client in a file, a pod, and a
@@ -142,7 +142,7 @@ pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
 
 /// Returns `true` if the node's files place it on a particular host, and not just in a container with a name.
 pub(crate) fn has_own_machine(node: &Node) -> bool {
-    let is_of_machine = |host: &str| node.process.is_none() || !address::is_plain(host);
+    let is_of_machine = |host: &str| node.process.is_none() || !address::is_single_label_host(host);
     let has_remote_voters = node
         .quorum_addresses()
         .into_iter()
@@ -178,7 +178,7 @@ fn leads_to_brokers(
     host: &str,
     port: u16,
 ) -> bool {
-    let claimed = model.claimed(host);
+    let claimed = model.nodes_claiming(host);
     let is_loopback = address::is_loopback(host);
     if let [only] = brokers {
         if is_loopback && model.is_pod(only) {
@@ -191,7 +191,7 @@ fn leads_to_brokers(
     }
     if from.is_none() {
         if is_loopback {
-            return brokers.iter().any(|node| matches!(model.through(node, port), HostPortTarget::To(..)));
+            return brokers.iter().any(|node| matches!(model.host_port_target(node, port), HostPortTarget::To(..)));
         }
         if brokers.iter().any(|node| is_behind_service(model, node, host)) {
             return true;
@@ -199,7 +199,7 @@ fn leads_to_brokers(
     }
     // Many clusters have a container called `kafka`, so from another project the port has to fit, too.
     brokers.iter().any(|node| {
-        claimed.binary_search(&node.at).is_ok() && (from.is_none() || has_broker_listener(node, port))
+        claimed.binary_search(&node.node_ref).is_ok() && (from.is_none() || has_broker_listener(node, port))
     })
 }
 

@@ -17,7 +17,7 @@ pub(crate) struct DeclaredClusters<'r> {
 impl<'r> DeclaredClusters<'r> {
     pub(crate) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> DeclaredClusters<'r> {
         let (sources, groups) = (&reader.sources, reader.options.clusters);
-        let mut declared = clusters.entries().filter(|(_, cluster)| cluster.declared);
+        let mut declared = clusters.entries().filter(|(_, cluster)| cluster.is_declared);
         if reader.options.one_cluster {
             return DeclaredClusters { sources, only: declared.next().map(|(at, _)| at), paths: Vec::new() };
         }

@@ -43,7 +43,7 @@ fn has_unknown_servers(topic: &Topic) -> bool {
 pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<DefaultServersDoubt> {
     let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
     let text = format!("kraftlint assumes that the script connects to {host}, the default for its address.");
-    let doubt = Doubt::assumed(DoubtedClaim::Together, text).subject(Some(&host));
+    let doubt = Doubt::assumed(DoubtedClaim::Together, text).with_subject(Some(&host));
     Some(DefaultServersDoubt { doubt, targets: doubt_targets(topic) })
 }
 

@@ -104,7 +104,7 @@ impl<'m> ClusterFinder<'m> {
         client_clusters: &[Option<ClusterRef>],
     ) -> Option<ClusterRef> {
         let cluster = self.candidate_for_neighbour(neighbour, client_clusters)?;
-        let servers = neighbour.links().map(|link| &link.servers.value);
+        let servers = neighbour.connections().map(|link| &link.servers.value);
         self.is_plausible(
             cluster,
             neighbour.process,
@@ -120,7 +120,7 @@ impl<'m> ClusterFinder<'m> {
         neighbour: &Neighbour,
         client_clusters: &[Option<ClusterRef>],
     ) -> Option<ClusterRef> {
-        let servers = neighbour.links().map(|link| &link.servers.value);
+        let servers = neighbour.connections().map(|link| &link.servers.value);
         if let Some(named) = self.by_address.find(servers, neighbour.process, &neighbour.folder) {
             return Some(named);
         }
@@ -249,7 +249,7 @@ fn only_uses_external_clusters(model: &Model, neighbour: &Neighbour) -> bool {
         are_external(model, servers)
             && !is_host_of_container(model, container, address::host_of(servers.as_str()))
     };
-    let mut servers = neighbour.links().map(|link| &link.servers.value).peekable();
+    let mut servers = neighbour.connections().map(|link| &link.servers.value).peekable();
     servers.peek().is_some() && servers.all(is_external)
 }
 
@@ -267,7 +267,7 @@ fn is_host_of_container(model: &Model, container: ProcessRef, host: &str) -> boo
 /// Returns `true` if there are servers, and each has a name with a domain that no node in the files claims.
 fn are_external(model: &Model, servers: &Text) -> bool {
     let is_external =
-        |host: &str| host.contains('.') && !address::is_ip(host) && model.claimed(host).is_empty();
+        |host: &str| host.contains('.') && !address::is_ip(host) && model.nodes_claiming(host).is_empty();
     let servers = group_nodes::servers(servers);
     !servers.is_empty() && servers.iter().all(|(host, _)| host.as_deref().is_some_and(is_external))
 }

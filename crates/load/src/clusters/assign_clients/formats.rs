@@ -22,9 +22,9 @@ impl FormatTarget {
             FormatTarget::Node(at) => {
                 let Some(node) = model.nodes.get_mut(at) else { return };
                 // A node that mounts the script has the command already.
-                if node.formats.iter().all(|own| own.span != format.span) {
+                if node.format_calls.iter().all(|own| own.span != format.span) {
                     node.cluster_ids.extend(id);
-                    node.formats.push(format.clone());
+                    node.format_calls.push(format.clone());
                 }
             }
             FormatTarget::Cluster(at) => {
@@ -92,14 +92,14 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     fn add_node(&mut self, node: &Node, sources: &'m Sources) {
         for file in node.files.iter().map(|file| sources.name(*file)) {
             if node.process.is_none() {
-                push_unless_last(self.files.entry(file).or_default(), node.at);
+                push_unless_last(self.files.entry(file).or_default(), node.node_ref);
             }
             if let Some(tail) = distinctive_tail(file) {
-                push_unless_last(self.tails.entry(tail).or_default(), node.at);
+                push_unless_last(self.tails.entry(tail).or_default(), node.node_ref);
             }
         }
         for name in node.folder.to_lowercase().split('/') {
-            push_unless_last(self.folders.entry(name.to_owned()).or_default(), node.at);
+            push_unless_last(self.folders.entry(name.to_owned()).or_default(), node.node_ref);
         }
     }
 

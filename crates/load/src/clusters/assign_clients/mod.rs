@@ -48,7 +48,7 @@ fn assign_scram_users(
     let in_scripts = scripts.iter().flat_map(|file| &file.script.scram_users);
     for user in in_processes.chain(in_scripts) {
         let nodes = model.nodes_near(sources.name(user.span.file));
-        for at in distinct(nodes.filter_map(|node| *cluster_of.get(node.at)?)) {
+        for at in distinct(nodes.filter_map(|node| *cluster_of.get(node.node_ref)?)) {
             if let Some(cluster) = clusters.get_mut(at) {
                 cluster.scram_users.push(user.clone());
             }

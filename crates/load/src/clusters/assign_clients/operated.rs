@@ -8,7 +8,7 @@ use kraftlint_model::{ClusterRef, Table};
 /// Returns `true` if an operator runs the client and it has bootstrap servers. A metrics reporter is part of its broker, so its
 /// servers are ignored.
 pub(super) fn is_operated_client(model: &Model, client: &Client) -> bool {
-    client.process.and_then(|at| model.process(at)).is_some_and(|process| process.is_operated)
+    client.process.and_then(|at| model.process(at)).is_some_and(|process| process.is_created_by_operator)
         && client.bootstrap.iter().any(|(key, _)| !key.as_str().contains("reporter"))
 }
 
@@ -50,14 +50,14 @@ impl<'m> BrokersByName<'m> {
         let nodes = self.brokers.get(first_label(&host))?.iter().copied();
         let best = nodes.clone().filter_map(nearness).max()?;
         let mut clusters =
-            nodes.filter(|node| nearness(node) == Some(best)).map(|node| cluster_of.get(node.at));
+            nodes.filter(|node| nearness(node) == Some(best)).map(|node| cluster_of.get(node.node_ref));
         let first = clusters.next()??;
         if clusters.all(|other| other == Some(first)) { *first } else { None }
     }
 
     /// Returns `true` if `host` may refer to `node`. A resource without a namespace may be applied to any namespace.
     fn may_be_at(&self, node: &Node, host: &str) -> bool {
-        let is_anywhere = node.member.as_ref().is_some_and(|member| member.object.namespace.is_none());
+        let is_anywhere = node.operator_member.as_ref().is_some_and(|member| member.object.namespace.is_none());
         let is_service = matches!(host.split('.').nth(2), None | Some("svc"));
         (is_anywhere && is_service) || aliases(self.model, node).any(|alias| alias == host)
     }

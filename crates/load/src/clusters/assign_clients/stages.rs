@@ -96,7 +96,7 @@ impl<'m> SiblingStages<'m> {
             process: program.process,
             file: program.anchor.file,
             profile: program.profile.as_deref(),
-            servers: program.links().next().map(|link| &link.servers.value),
+            servers: program.connections().next().map(|link| &link.servers.value),
         })
     }
 
@@ -141,7 +141,7 @@ impl<'m> SiblingStages<'m> {
         if let Some(own) = item.process {
             narrow(&mut candidates, |node| node.process.is_some_and(|at| at.deployment == own.deployment));
             narrow(&mut candidates, |node| {
-                node.process.is_some_and(|at| stages.meet(own.deployment, at.deployment))
+                node.process.is_some_and(|at| stages.may_reach(own.deployment, at.deployment))
             });
         }
         let file = self.reader.names.below_root(self.reader.sources.name(item.file));
@@ -153,7 +153,7 @@ impl<'m> SiblingStages<'m> {
         if let Some(servers) = item.servers
             && let Some((Some(host), port)) = group_nodes::servers(servers).into_iter().next()
         {
-            narrow(&mut candidates, |node| model.claimed(&host).binary_search(&node.at).is_ok());
+            narrow(&mut candidates, |node| model.nodes_claiming(&host).binary_search(&node.node_ref).is_ok());
             if address::is_loopback(&host)
                 && let Some(port) = port
             {

@@ -36,10 +36,10 @@ impl<'m> UnprovenMatches<'m> {
         // Brokers on machines of their own are not just for developers, so a wrong name is a fault there.
         let is_named = |host: &str| {
             !address::is_loopback(host)
-                && (!model.claimed(host).is_empty() || nodes().any(|node| node.process.is_none()))
+                && (!model.nodes_claiming(host).is_empty() || nodes().any(|node| node.process.is_none()))
         };
         let mut hosts = servers.flat_map(group_nodes::servers).filter_map(|(host, _)| host);
-        !cluster.declared
+        !cluster.is_declared
             && !hosts.any(|host| !host.contains('$') && is_named(&host))
             && nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
     }

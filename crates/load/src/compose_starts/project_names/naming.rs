@@ -147,7 +147,7 @@ impl NameEvidence<'_, '_> {
 
     /// Returns the options of each command that starts this project from the checked files.
     fn local_start_options(&self) -> impl Iterator<Item = &StartOptions> {
-        self.launch.starts.iter().filter(|start| start.is_own).map(|start| &start.options)
+        self.launch.starts.iter().filter(|start| start.is_for_this_project).map(|start| &start.options)
     }
 
     /// Returns the project's env file that `written_path` in a command may refer to, relative to the project's folder if it is in there.

@@ -62,7 +62,7 @@ fn may_get_variables(reader: &Reader<'_>, model: &Model, project: DeploymentRef)
 /// A host that lacks a stage of its peers is copied for that stage. The copy has no starts, so those of its first stage apply.
 fn project_with_starts(model: &Model, project: DeploymentRef) -> DeploymentRef {
     match model.compose.stages.all.get(&project) {
-        Some(stage) if starts(model, project).is_empty() => stage.first,
+        Some(stage) if starts(model, project).is_empty() => stage.first_project,
         _ => project,
     }
 }

@@ -11,7 +11,7 @@ use super::unknown_commands::{runs_opaque_program, unknown_command_digests};
 use super::variables;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use kraftlint_model::deployments::start_commands::WholeStart;
+use kraftlint_model::deployments::start_commands::UnfilteredStart;
 use kraftlint_model::diff::deploy_effects::DeployEffects;
 use kraftlint_model::storage::disks::DataDir;
 
@@ -51,7 +51,7 @@ impl NodeCommandReader<'_> {
     fn read_instance(&mut self, process: &Process, data_dirs: &[DataDir<'_>]) -> BTreeSet<u64> {
         let started = process.started();
         let mut digests =
-            self.read_container(process, &started.whole, &visible_in_kafka_container(data_dirs));
+            self.read_container(process, &started.unfiltered, &visible_in_kafka_container(data_dirs));
 
         for (init, init_start) in process.preparations.iter().zip(&started.preparations) {
             let dirs = visible_dirs(data_dirs, |dir| path_in_init_container(process, init, dir));
@@ -91,7 +91,7 @@ impl NodeCommandReader<'_> {
                 continue;
             }
 
-            let start = &service.started().whole;
+            let start = &service.started().unfiltered;
             let mut digests = self.read_container(service, start, &dirs);
             // If the service is a node too, its image and variables are compared for that node.
             let service_ref = ProcessRef { process: index, ..kafka };
@@ -128,7 +128,7 @@ impl NodeCommandReader<'_> {
     fn read_container(
         &mut self,
         process: &Process,
-        start: &WholeStart,
+        start: &UnfilteredStart,
         dirs: &[VisibleDataDir<'_>],
     ) -> BTreeSet<u64> {
         for name in distinct(variables::referenced_variables(&start.code)) {
@@ -144,9 +144,9 @@ impl NodeCommandReader<'_> {
         self.effects.scripts.extend(code.iter().map(Text::span));
 
         let effective_code = Vec::from_iter(code.iter().map(script::effective_code));
-        self.effects.code = digest((self.effects.code, &effective_code));
+        self.effects.code_digest = digest((self.effects.code_digest, &effective_code));
         let words = Vec::from_iter(script.own_words().map(Text::as_str));
-        self.effects.commands = digest((self.effects.commands, words));
+        self.effects.commands_digest = digest((self.effects.commands_digest, words));
 
         if self.effects.erasure.is_none() {
             self.effects.erasure = first_erasure(&script.commands, dirs);
@@ -156,7 +156,7 @@ impl NodeCommandReader<'_> {
 }
 
 /// Returns `true` if a container runs a program whose effect is unknown. Without a command, it runs that of its image.
-fn starts_opaque_program(start: &WholeStart) -> bool {
+fn starts_opaque_program(start: &UnfilteredStart) -> bool {
     start.code.is_empty()
         || start.script.commands.iter().any(|command| runs_opaque_program(&start.script, command))
 }

@@ -29,7 +29,7 @@ pub(super) fn visible_dirs<'m>(
     path_for_command: impl Fn(&DataDir<'_>) -> Option<String>,
 ) -> Vec<VisibleDataDir<'m>> {
     let mut visible = Vec::new();
-    for dir in dirs.iter().filter(|dir| dir.lasts()) {
+    for dir in dirs.iter().filter(|dir| dir.is_persistent()) {
         if let Some(path) = path_for_command(dir) {
             visible.push(VisibleDataDir { path, kafka_path: dir.path });
         }
@@ -39,7 +39,7 @@ pub(super) fn visible_dirs<'m>(
 
 /// Returns the node's data directories as a command on its host sees them.
 pub(super) fn visible_on_host<'m>(model: &'m Model, node: &'m Node) -> Vec<VisibleDataDir<'m>> {
-    visible_dirs(&model.data_dirs(node), |dir| (dir.disk == Disk::Machine).then(|| dir.inside.clone()))
+    visible_dirs(&model.data_dirs(node), |dir| (dir.disk == Disk::Machine).then(|| dir.path_on_disk.clone()))
 }
 
 /// Returns the `dirs` as a command in Kafka's own container sees them.

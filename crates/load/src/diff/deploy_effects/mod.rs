@@ -23,24 +23,24 @@ use pod_commands::PodWorkloads;
 /// Fills in the [`DeployEffects`] of each node from its start commands and its Ansible tasks.
 pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &KubernetesObjects) {
     let workloads = &PodWorkloads::new(&reader.sources, objects);
-    for node_ref in Vec::from_iter(model.nodes.iter().map(|node| node.at)) {
+    for node_ref in Vec::from_iter(model.nodes.iter().map(|node| node.node_ref)) {
         // The effects are moved out of the node, so that they can be changed while the model is borrowed.
         let Some(node) = model.nodes.get_mut(node_ref) else { continue };
-        let mut effects = std::mem::take(&mut node.handling);
+        let mut effects = std::mem::take(&mut node.deploy_effects);
 
         let Some(node) = model.node(node_ref) else { continue };
         NodeCommandReader { reader, model, workloads, node, effects: &mut effects }.read();
         add_ansible_effects(reader, model, node, &mut effects);
 
         let Some(node) = model.nodes.get_mut(node_ref) else { continue };
-        node.handling = effects;
+        node.deploy_effects = effects;
     }
 }
 
 /// Records the commands that delete a node's data each time that its container starts, which is a problem even without a change.
 pub(crate) fn find_erasures_at_start(model: &mut Model) {
-    let erasures = model.nodes.iter().filter_map(|node| Some((node.at, erasure_at_start(model, node)?)));
-    model.update_nodes(erasures.collect(), |node, erasure| node.handling.erasure_at_start = Some(erasure));
+    let erasures = model.nodes.iter().filter_map(|node| Some((node.node_ref, erasure_at_start(model, node)?)));
+    model.update_nodes(erasures.collect(), |node, erasure| node.deploy_effects.erasure_at_start = Some(erasure));
 }
 
 fn erasure_at_start(model: &Model, node: &Node) -> Option<DataErasure> {
@@ -66,7 +66,7 @@ fn erasure_at_start(model: &Model, node: &Node) -> Option<DataErasure> {
 /// The later ones may only run once, as after `[ -f meta.properties ] && exit 0`.
 fn commands_run_at_each_start(script: &Script) -> &[Command] {
     let may_end_script = |command: &Command| {
-        script::ends_well(command) || (command.program() == "exec" && command.is_conditional)
+        script::is_successful_end(command) || (command.program() == "exec" && command.is_conditional)
     };
     script.commands.split(may_end_script).next().unwrap_or_default()
 }

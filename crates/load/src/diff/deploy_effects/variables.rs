@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::unknown_commands::{RUNTIME_VARIABLE_PREFIXES, runs_opaque_program};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
-use kraftlint_model::deployments::start_commands::WholeStart;
+use kraftlint_model::deployments::start_commands::UnfilteredStart;
 
 /// The prefixes of the variables that Kafka's scripts read, besides [`RUNTIME_VARIABLE_PREFIXES`].
 const KAFKA_VARIABLE_PREFIXES: [&str; 3] = ["GC_", "JMX_", "KAFKA_"];
@@ -21,7 +21,7 @@ pub(super) fn referenced_variables(code: &[Text]) -> impl Iterator<Item = &str> 
 
 /// Returns the variables that the node's start script only uses in messages or comments, and that nothing else can read.
 pub(super) fn variables_only_logged(node: &Node, process: &Process) -> BTreeSet<String> {
-    let WholeStart { script, code } = &process.started().whole;
+    let UnfilteredStart { script, code } = &process.started().unfiltered;
     if may_read_unnamed_variables(node, script) {
         return BTreeSet::new();
     }
@@ -58,5 +58,5 @@ fn may_read_unnamed_variables(node: &Node, script: &Script) -> bool {
 
 /// Returns `true` for a command such as `envsubst` or a bare `env`, unless it only starts another command.
 fn reads_whole_environment(command: &Command) -> bool {
-    ENVIRONMENT_READERS.contains(&command.program()) && !command.delegates
+    ENVIRONMENT_READERS.contains(&command.program()) && !command.only_starts_commands
 }

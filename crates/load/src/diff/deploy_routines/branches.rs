@@ -49,7 +49,7 @@ impl BranchFinder {
                 always_taken.remove(&digest((script_digest, exited_branch.number)));
             }
 
-            if !command.delegates {
+            if !command.only_starts_commands {
                 previous_command = Some(command);
             }
         }

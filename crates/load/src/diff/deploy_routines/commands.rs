@@ -105,7 +105,7 @@ impl StepReader<'_, '_> {
 
             let branches = branch_finder.branches_around(shell, script_digest, resolved.command);
             self.add_command(shell, &resolved, &branches, &earlier_commands);
-            if !resolved.command.delegates {
+            if !resolved.command.only_starts_commands {
                 earlier_commands.push(resolved.command);
             }
         }

@@ -55,7 +55,7 @@ impl EffectReader<'_, '_> {
         if let Some(start) = self.start_effect(resolved) {
             outcome.effects.push((start, command.span));
         }
-        if command.delegates {
+        if command.only_starts_commands {
             outcome.entered_container = self.entered_container(shell, resolved);
             return outcome;
         }

@@ -70,13 +70,13 @@ impl RemovedFolder {
     ) -> bool {
         match self {
             RemovedFolder::InContainer { path, nodes } => {
-                nodes.contains(&node.at) && removes_folder(path, dir.path)
+                nodes.contains(&node.node_ref) && removes_folder(path, dir.path)
             }
             RemovedFolder::InVolume { volume, path } => {
                 // A common parent folder makes `/data` and `data` comparable, and gives the root of the volume a name.
                 let below_parent = |path: &str| path::normalise(&format!("volume/{path}"));
                 matches!(&dir.disk, Disk::Volume(name) if name == volume)
-                    && removes_folder(&below_parent(path), &below_parent(&dir.inside))
+                    && removes_folder(&below_parent(path), &below_parent(&dir.path_on_disk))
             }
             RemovedFolder::OnHost(paths) => paths.iter().any(|removed| {
                 removes_absolute_dir(sources, removed, dir)
@@ -91,8 +91,8 @@ impl RemovedFolder {
 fn removes_absolute_dir(sources: &Sources, removed: &HostPath, dir: &DataDir<'_>) -> bool {
     let Some(removed) = removed.absolute() else { return false };
     let dir_on_host = match &dir.disk {
-        Disk::Volume(name) => path::join(&format!("/var/lib/docker/volumes/{name}/_data"), &dir.inside),
-        Disk::Machine => with_variable_names(&dir.inside, &dir.references).replacen("${HOME}", "~", 1),
+        Disk::Volume(name) => path::join(&format!("/var/lib/docker/volumes/{name}/_data"), &dir.path_on_disk),
+        Disk::Machine => with_variable_names(&dir.path_on_disk, &dir.references).replacen("${HOME}", "~", 1),
         _ => return false,
     };
     if removes_folder(&removed, &dir_on_host) {

@@ -82,7 +82,7 @@ pub(crate) fn add(
         }
     }
 
-    model.update_nodes(deploys, |node, deploy| node.handling.deploys.push(deploy));
+    model.update_nodes(deploys, |node, deploy| node.deploy_effects.deploys.push(deploy));
 }
 
 /// Returns a deploy for each pair of a routine in the catalog and a node that it deploys.
@@ -102,7 +102,7 @@ fn find_deploys(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
                 return Vec::new();
             }
             if let Some(deploy) = deploys::summarise_deploy(&NodeSteps { cx, node, steps: &steps }, routine) {
-                deploys.push((node.at, deploy));
+                deploys.push((node.node_ref, deploy));
             }
         }
     }

@@ -22,7 +22,7 @@ pub(super) struct StartStep<'s> {
 
 impl<'s> NodeSteps<'s> {
     pub(super) fn node_is_among(&self, nodes: &AffectedNodes) -> bool {
-        nodes.binary_search(&self.node.at).is_ok()
+        nodes.binary_search(&self.node.node_ref).is_ok()
     }
 
     /// Returns `true` if a step may be meant for other containers than the node's.

@@ -192,14 +192,14 @@ impl<'m> NodeIndex<'m> {
             return AffectedNodes::default();
         };
 
-        let host = address::lower(first_server.host.as_str());
+        let host = address::to_lower_case(first_server.host.as_str());
         if !address::is_loopback(&host) {
             let has_host_name = |process: &Process| {
                 process.instance.endpoints.iter().any(|endpoint| endpoint.host.as_str() == host)
             };
-            let claiming_nodes = self.model.claimed(&host);
+            let claiming_nodes = self.model.nodes_claiming(&host);
             return self.near_file(file, |node| {
-                claiming_nodes.binary_search(&node.at).is_ok()
+                claiming_nodes.binary_search(&node.node_ref).is_ok()
                     || self.model.process_of(node).is_some_and(has_host_name)
             });
         }
@@ -220,5 +220,5 @@ impl<'m> NodeIndex<'m> {
 }
 
 fn sorted<'m>(nodes: impl Iterator<Item = &'m Node>) -> AffectedNodes {
-    distinct(nodes.map(|node| node.at)).into()
+    distinct(nodes.map(|node| node.node_ref)).into()
 }

@@ -43,7 +43,7 @@ impl RemovalFinder<'_> {
             .partition(|(_, start)| self.node_steps.may_target_other_nodes(start.step));
 
         for (start_index, start) in certain_starts.into_iter().chain(uncertain_starts) {
-            for dir in data_dirs.iter().filter(|dir| dir.lasts()) {
+            for dir in data_dirs.iter().filter(|dir| dir.is_persistent()) {
                 if let Some(data) = self.removed_data(dir, start) {
                     return Some(MatchedRemoval { data, start_index: Some(start_index) });
                 }

@@ -37,7 +37,7 @@ fn topic_effects(
     process: &Process,
 ) -> Vec<LocatedEffect> {
     let mut effects = Vec::new();
-    for command in &process.started().whole.script.commands {
+    for command in &process.started().unfiltered.script.commands {
         if let Some(creation) = creation_effect(sources, command) {
             effects.push((creation, command.span));
         } else if let Some(deletion) = script::delete_topic(command)
@@ -87,9 +87,9 @@ fn routine_key(sources: &Sources, process: &Process) -> String {
 fn nodes_at_first_server(model: &Model, client: ProcessRef, servers: &Text) -> AffectedNodes {
     let first_server = servers.as_str().split(',').next().unwrap_or_default();
     match model.resolve_from(Some(client), address::host_of(first_server)) {
-        ResolvedHost::Own => model.node_of(client).map(|node| node.at).into_iter().collect(),
-        ResolvedHost::Node(node) => [node.at].into(),
-        ResolvedHost::Outside(host) if host.contains('.') => model.claimed(&host).into(),
+        ResolvedHost::Own => model.node_of(client).map(|node| node.node_ref).into_iter().collect(),
+        ResolvedHost::Node(node) => [node.node_ref].into(),
+        ResolvedHost::Outside(host) if host.contains('.') => model.nodes_claiming(&host).into(),
         _ => AffectedNodes::default(),
     }
 }

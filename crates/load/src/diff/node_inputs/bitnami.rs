@@ -153,5 +153,5 @@ fn pod_template_lines(values: &YamlValue, role: &RolePaths, span: Span) -> Vec<T
 fn is_chart_default(chart: &ChartInput, path: &str, part: &InputPart) -> bool {
     let InputContent::Values(values) = &part.content else { return false };
     let [value] = values.as_slice() else { return false };
-    [bitnami_chart::default(path, chart.newest), "{}"].contains(&value.as_str())
+    [bitnami_chart::default_value(path, chart.newest), "{}"].contains(&value.as_str())
 }

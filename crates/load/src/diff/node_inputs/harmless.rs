@@ -49,7 +49,7 @@ impl<'m> HarmlessCommands<'m> {
             Some((&"down", _)) => false,
             Some((verb, arguments)) => self.is_harmless_compose_call(verb, arguments),
             // For example, `docker exec kafka kafka-topics.sh --create …`.
-            None if command.delegates && command.has_word("exec") => only_creates_or_shows_topics(
+            None if command.only_starts_commands && command.has_word("exec") => only_creates_or_shows_topics(
                 &Vec::from_iter(command.texts().skip_while(|word| !is_topics_tool(word))),
             ),
             None => only_creates_or_shows_topics(&words),

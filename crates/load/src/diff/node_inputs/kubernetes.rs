@@ -57,13 +57,13 @@ impl<'c> KubernetesInputs<'c> {
     /// Returns the inputs of `node` as one shared part, or `None` if the node does not run on Kubernetes.
     pub(super) fn inputs_for(&mut self, node: &'c Node) -> Option<InputPart> {
         let owner = self.defining_object(node)?;
-        let name = node.member.as_ref().map_or(owner.object.name(), |member| &member.pool);
+        let name = node.operator_member.as_ref().map_or(owner.object.name(), |member| &member.pool);
         let group = PodGroup { name_span: owner.object.title().span(), folder: owner.folder, name };
         if let Some(cached) = self.cache.get(&group) {
             return Some(cached.clone());
         }
 
-        let mut parts = match (&node.member, self.objects.chart_inputs.get(owner.folder)) {
+        let mut parts = match (&node.operator_member, self.objects.chart_inputs.get(owner.folder)) {
             (Some(member), _) => self.operator_inputs(&owner, node, member),
             (None, Some(chart)) if owner.is_generated => bitnami::inputs(&self.cx, &owner, chart),
             (None, _) => workload::inputs(&self.cx, &owner),
@@ -94,7 +94,7 @@ impl<'c> KubernetesInputs<'c> {
     /// Returns the workload or the operator's resource that defines `node`.
     fn defining_object(&self, node: &Node) -> Option<AppliedObject<'c>> {
         let index = &self.cx.index;
-        if node.member.is_some() {
+        if node.operator_member.is_some() {
             return index.named_at(node.anchor).first().copied();
         }
         let Some(process) = self.model.process_of(node) else {
@@ -137,7 +137,7 @@ impl<'c> KubernetesInputs<'c> {
                 self.confluent_operators.near(resource.folder),
             ),
             Operator::Strimzi => {
-                let cluster = self.strimzi_clusters.get(&member.first);
+                let cluster = self.strimzi_clusters.get(&member.first_node);
                 let pool = cluster.and_then(|cluster| self.find_pool(cluster, &member.pool));
                 let release = cluster.and_then(|cluster| cluster.operator.as_ref());
                 (operators::strimzi_inputs(&self.cx, resource, pool, node), release)

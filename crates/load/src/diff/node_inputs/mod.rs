@@ -77,7 +77,7 @@ fn inputs_by_node(
         } else if node.process.is_none() {
             host_files.add_inputs(node, &mut parts);
         }
-        inputs.push((node.at, parts));
+        inputs.push((node.node_ref, parts));
     }
     inputs
 }

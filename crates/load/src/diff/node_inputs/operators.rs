@@ -162,7 +162,7 @@ fn mark_users_as_reloadable(secret: &mut InputPart) {
     if let InputContent::Object(keys, _) = &mut secret.content
         && let Some(users) = Arc::make_mut(keys).get_mut("plain-users.json")
     {
-        users.takes = TakesEffect::NoRestart;
+        users.takes_effect = TakesEffect::NoRestart;
     }
 }
 

@@ -7,7 +7,7 @@ use super::files::InputOpener;
 use super::index::{AppliedObject, ObjectIndex};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_knowledge::kubernetes::decode_secret_value;
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 
@@ -134,7 +134,7 @@ fn data_parts(source: &AppliedObject<'_>, used_keys: &BTreeSet<&str>, effect: Ta
                 continue;
             }
             let Some(mut text) = value.scalar().cloned().or(value.place().map(Text::hole)) else { continue };
-            if is_base64 && let Some(plaintext) = decoded(text.as_str()) {
+            if is_base64 && let Some(plaintext) = decode_secret_value(text.as_str()) {
                 text = Text::decoded(plaintext, text.span());
             }
             InputSubject::File(FileRoute::Inside, key.as_str().to_owned())

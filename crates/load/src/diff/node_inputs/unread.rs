@@ -27,7 +27,7 @@ pub(super) fn related_files(
         compared_by_effect.iter().map(|file| (*file, Vec::new())).collect();
 
     // A file that was cut short by a limit gets no entry, so the plan compares its own text.
-    for gap in &model.left_out {
+    for gap in &model.skipped_input {
         related.remove(&gap.span.file);
     }
     // If no objects were generated from a Bitnami release, each of its files depends on all of them.
@@ -41,16 +41,16 @@ pub(super) fn related_files(
     }
 
     let unrelated = LazyCell::new(|| UnrelatedParts::new(opener.reader, model, objects));
-    for unread in &model.unread {
+    for unread in &model.unread_deployments {
         let file = sources.origin(unread.span).file;
-        let mut files = match &unread.form {
+        let mut files = match &unread.kind {
             UnreadKind::Overlay => overlay_files(opener, objects, &unrelated, file),
             UnreadKind::Pod => {
                 vec![unrelated::blank_other_workloads(InputFile::of(sources, file), objects, unread.span)]
             }
             kind => file_with_companions(opener, model, file, kind),
         };
-        if matches!(unread.form, UnreadKind::Overlay | UnreadKind::Release) {
+        if matches!(unread.kind, UnreadKind::Overlay | UnreadKind::Release) {
             files.retain(|input| input.id.is_none_or(|id| id == file || !compared_by_effect.contains(&id)));
         }
         related.insert(file, files);

@@ -66,7 +66,7 @@ fn read_state(loaded: &mut LoadedModel, folder: &StateFolder) -> ClusterState {
 fn file_note(file: FileId, state: &ClusterState, sources: &Sources) -> FileNote {
     let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
     let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.what));
-    FileNote { path: sources.name(file).to_owned(), used: flaw.is_none(), what }
+    FileNote { path: sources.name(file).to_owned(), is_used: flaw.is_none(), description: what }
 }
 
 /// Returns the successor of the cluster that owned a state in the `earlier` revision, or `None` if no cluster owned it.

@@ -58,7 +58,7 @@ fn candidate_clusters<'m>(
         clusters.retain(|(_, cluster)| !model.may_all_be_unused(cluster));
     }
 
-    clusters.order_by_key(|(_, cluster)| !model.stage_of_cluster(cluster).is_some_and(Stage::is_live));
+    clusters.order_by_key(|(_, cluster)| !model.stage_of_cluster(cluster).is_some_and(Stage::is_production));
     clusters
 }
 
@@ -128,7 +128,7 @@ impl ClusterIdentity {
             identity.listeners.extend(node.address_in_files());
             identity.voters.extend(controller_addresses(node).map(str::to_lowercase));
         }
-        if cluster.complete && nodes.iter().all(|node| node.id().is_some()) {
+        if cluster.is_complete && nodes.iter().all(|node| node.id().is_some()) {
             identity.node_ids = nodes.iter().filter_map(|node| node.id()).collect();
         }
         identity

@@ -23,7 +23,7 @@ pub(super) fn hide_provided_values<'m>(
 ) {
     let mut in_files = SettingsInFiles::default();
     for node in nodes {
-        in_files.provided_keys.extend(node.provided.iter().map(Setting::key));
+        in_files.provided_keys.extend(node.provider_settings.iter().map(Setting::key));
         in_files.values.extend(node.settings.iter().map(|setting| setting.value.as_str().trim()));
     }
 
@@ -63,5 +63,5 @@ fn is_safe_to_show(value: &StateValue, in_files: &SettingsInFiles<'_>) -> bool {
 /// Returns the name that a key shares with its synonyms and its per-listener forms, whose entries in the output repeat its value.
 fn canonical_key(key: &str) -> &str {
     let unprefixed = strip_listener_prefix(key).map_or(key, |(_, unprefixed)| unprefixed);
-    synonyms::of(unprefixed).and_then(|(group, _)| group.first()).map_or(unprefixed, |(first, _)| first)
+    synonyms::group_of(unprefixed).and_then(|(group, _)| group.first()).map_or(unprefixed, |(first, _)| first)
 }

@@ -125,7 +125,7 @@ fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<
 }
 
 fn server_variables(process: &Process) -> impl Iterator<Item = &Variable> {
-    process.environment.iter().filter(|candidate| variable::names_server(candidate.name.as_str()))
+    process.environment.iter().filter(|candidate| variable::is_server_variable(candidate.name.as_str()))
 }
 
 fn image_or_build_folder(process: &Process) -> Option<&str> {

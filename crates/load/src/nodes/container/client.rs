@@ -7,8 +7,8 @@ use crate::shared::prelude::*;
 use crate::shared::programs::program::by_kind;
 use crate::shared::programs::spring_binding;
 use kraftlint_knowledge::image::{self, ContainerEnvironment};
-use kraftlint_knowledge::kafka::mention::says_kafka;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::kafka::mention::contains_kafka;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{KnownProgram, clients};
 use kraftlint_model::ClientKind;
 
@@ -33,7 +33,7 @@ pub(super) fn read(
     let program = neighbour.map(|neighbour| neighbour.program);
     let addresses = environment
         .iter()
-        .filter(|variable| names_servers(variable.name.as_str()))
+        .filter(|variable| may_hold_servers(variable.name.as_str()))
         .filter(|variable| {
             !is_for_other_services(inspected, variable) && !is_overridden_by_file(neighbour, variable)
         })
@@ -47,7 +47,7 @@ pub(super) fn read(
     bootstrap.shrink_to_fit();
 
     let client = Client::of_process(name.to_owned(), process_ref, (deployment, container.process), bootstrap);
-    let client = Client { parts: client_settings(environment, program), ..client };
+    let client = Client { embedded_clients: client_settings(environment, program), ..client };
     let only_evidence =
         if run.purpose == ContainerPurpose::Client { None } else { env_file_as_only_evidence(inspected) };
     Some(ClientCandidate { client, only_evidence })
@@ -56,8 +56,8 @@ pub(super) fn read(
 /// Returns `true` if `variable` comes from a shared env file, although the service itself also sets bootstrap addresses.
 fn is_for_other_services(inspected: InspectedContainer<'_>, variable: &Variable) -> bool {
     variable.from_file
-        && inspected.environment.iter().any(|other| names_servers(other.name.as_str()) && !other.from_file)
-        && inspected.deployment.shares(variable)
+        && inspected.environment.iter().any(|other| may_hold_servers(other.name.as_str()) && !other.from_file)
+        && inspected.deployment.is_from_shared_env_file(variable)
 }
 
 /// Returns `true` if the program can write its own configuration file, and that file sets the same key as `variable`.
@@ -66,8 +66,8 @@ fn is_overridden_by_file(neighbour: Option<&Neighbour>, variable: &Variable) -> 
     if neighbour.program.writes_file_with.is_empty() {
         return false;
     }
-    let Some(key) = neighbour.program.key(variable.name.as_str()) else { return false };
-    neighbour.get(&key).is_some_and(|setting| setting.origin == SettingOrigin::File)
+    let Some(key) = neighbour.program.key_for_variable(variable.name.as_str()) else { return false };
+    neighbour.non_blank_setting(&key).is_some_and(|setting| setting.origin == SettingOrigin::File)
 }
 
 /// Converts `["a:9092", "b:9092"]` to `a:9092,b:9092`. Returns any other value unchanged.
@@ -90,8 +90,8 @@ fn env_file_as_only_evidence(inspected: InspectedContainer<'_>) -> Option<FileId
     let mut env_file = None;
     for variable in environment.iter() {
         let name = variable.name.as_str();
-        let is_bootstrap = names_servers(name);
-        if !variable.from_file && (is_bootstrap || says_kafka(name)) {
+        let is_bootstrap = may_hold_servers(name);
+        if !variable.from_file && (is_bootstrap || contains_kafka(name)) {
             return None;
         }
         if variable.from_file && is_bootstrap {
@@ -101,9 +101,9 @@ fn env_file_as_only_evidence(inspected: InspectedContainer<'_>) -> Option<FileId
 
     let image_suggests_kafka = container
         .image_reference()
-        .is_some_and(|image| says_kafka(image.as_str()) || !image::identify(image, &[]).is_unknown());
+        .is_some_and(|image| contains_kafka(image.as_str()) || !image::identify(image, &[]).is_unknown());
     let command_mentions_kafka =
-        script::parse_argv(&container.words).operands().any(|word| says_kafka(word.as_str()));
+        script::parse_argv(&container.words).operands().any(|word| contains_kafka(word.as_str()));
     if image_suggests_kafka || command_mentions_kafka { None } else { env_file }
 }
 
@@ -127,10 +127,10 @@ fn client_settings(
         };
         let setting = Setting {
             name: variable.name.clone(),
-            mapped: None,
+            mapped_key: None,
             value,
             origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
-            overrides: variable.overrides.clone(),
+            overridden: variable.overrides.clone(),
         };
         settings.push((client_setting, setting));
     }

@@ -50,7 +50,7 @@ fn read_bind_mount(
             ConfigFile {
                 settings: standalone::settings(&parsed, value_converter(node)),
                 is_blank: parsed.properties.is_empty() && parsed.comments.is_empty(),
-                incomplete: None,
+                gap: None,
             }
         }
         Err(ReadError::Missing) => unreadable_file(InputGap::missing_mount(mount.target.span(), source)),
@@ -87,17 +87,17 @@ fn read_inline(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, text: &T
     let is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
     let settings = standalone::settings(&parsed, Text::clone);
     node.inline_file = Some(Arc::new(parsed));
-    ConfigFile { settings, is_blank, incomplete }
+    ConfigFile { settings, is_blank, gap: incomplete }
 }
 
 fn unreadable_file(gap: InputGap) -> ConfigFile {
-    ConfigFile { incomplete: Some(gap), ..ConfigFile::default() }
+    ConfigFile { gap: Some(gap), ..ConfigFile::default() }
 }
 
 /// Returns the function that converts a value in the node's file to the value that Kafka gets. An unknown image may fill in
 /// placeholders before the start, so they become holes.
 pub(super) fn value_converter(node: &Node) -> fn(&Text) -> Text {
-    if node.image.facts.is_unknown() { placeholder::unknown } else { Text::clone }
+    if node.image.facts.is_unknown() { placeholder::replace_with_holes } else { Text::clone }
 }
 
 /// Adds the files that the container passes to `kafka-storage format` to `node`, so that they are not read as further nodes.
@@ -120,7 +120,7 @@ pub(super) fn find_for_entrypoint(
     image: &ImageFacts,
 ) -> Option<MountedFile> {
     let InspectedContainer { container, environment, .. } = inspected;
-    if let Some(folder) = image.config_folder.and_then(|name| environment.get(name))
+    if let Some(folder) = image.config_folder_variable.and_then(|name| environment.get(name))
         && !folder.as_str().is_empty()
     {
         let path = format!("{}/server.properties", folder.as_str().trim_end_matches('/'));
@@ -128,7 +128,7 @@ pub(super) fn find_for_entrypoint(
     }
 
     let is_setting =
-        |variable: &Variable| image.property(variable.name.as_str(), VersionSet::all()).is_some();
+        |variable: &Variable| image.key_for_variable(variable.name.as_str(), VersionSet::all()).is_some();
     let default_file = image
         .default_file
         .filter(|path| container.mount_at(path).is_some() && !environment.iter().any(is_setting));
@@ -171,7 +171,7 @@ pub(super) fn stays_empty(inspected: InspectedContainer<'_>, mount: &Mount) -> b
 
     let MountSource::Volume(volume) = &mount.source else { return false };
     let may_fill_volume = image_may_fill_volume(container)
-        || process.is_prepared
+        || process.has_pre_start
         || (!container.words.is_empty() && !run.only_leads_to_entrypoint);
     // Without roles in the variables, somebody is meant to fill the volume by hand.
     !may_fill_volume
@@ -183,7 +183,7 @@ pub(super) fn stays_empty(inspected: InspectedContainer<'_>, mount: &Mount) -> b
 /// Returns `true` if the user's own image may have files below `/mnt`, which Docker would copy to a new volume.
 fn image_may_fill_volume(container: &ContainerView<'_>) -> bool {
     match &container.built {
-        Some(built) => built.is_changed || built.files.iter().any(|copy| copy.path().starts_with("/mnt")),
+        Some(built) => built.has_run_instruction || built.files.iter().any(|copy| copy.path().starts_with("/mnt")),
         None => container.process.build.is_some(),
     }
 }

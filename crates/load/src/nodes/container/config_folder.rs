@@ -34,7 +34,7 @@ pub(super) fn may_lack_file(
     uses_file_or_variables
         && has_required_variables
         && may_be_empty_folder
-        && file.incomplete.is_some()
+        && file.gap.is_some()
         && describe_folder(mount).is_some()
 }
 
@@ -42,7 +42,7 @@ pub(super) fn may_lack_file(
 pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount) {
     let (Some(process), Some(folder)) = (node.process, describe_folder(mount)) else { return };
     let place = mount.target.span();
-    node.incomplete = Some(InputGap::new(
+    node.settings_gap = Some(InputGap::new(
         place,
         GapCause::Elsewhere,
         format!("a server.properties in {folder} would replace its variables"),

@@ -23,7 +23,7 @@ pub(super) fn fill_settings(
     let InspectedContainer { deployment, container, environment, run, .. } = inspected;
     let image = node.image.facts;
     let first_word = container.process.command.as_ref().and_then(|command| command.words.first());
-    let runs_entrypoint = match first_word.and_then(|word| image.serves(word.as_str())) {
+    let runs_entrypoint = match first_word.and_then(|word| image.starts_server(word.as_str())) {
         Some(false) => return false,
         Some(true) => true,
         None => run.purpose == ContainerPurpose::Entrypoint,
@@ -96,7 +96,7 @@ fn simulate(
         versions: node.versions,
         anchor: node.anchor,
         environment,
-        more_variables: container.variables_gap(run).or(sample_gap.as_ref()),
+        variables_gap: container.variables_gap(run).or(sample_gap.as_ref()),
         file: if empty_folder.is_some() { None } else { file },
         overrides: &run.overrides,
     });
@@ -105,12 +105,12 @@ fn simulate(
     }
 
     node.settings = result.settings;
-    node.incomplete = result.incomplete;
+    node.settings_gap = result.gap;
     if let Some(mount) = empty_folder {
         config_folder::assume_no_file(reader, node, mount);
     }
     if let Some(mounted) = mounted {
-        node.mark_edited_unknown(&PossibleEdits::about_path(&mounted.path, &run.cluster_commands.edits));
+        node.mark_edited_unknown(&PossibleEdits::for_path(&mounted.path, &run.cluster_commands.edits));
     }
     // An unknown id is random if the start generates one, as in `export CLUSTER_ID=$(kafka-storage random-uuid)`.
     node.cluster_ids.extend(result.cluster_id.map(|id| match (&id.value, run.cluster_commands.random_id) {
@@ -118,7 +118,7 @@ fn simulate(
         _ => id,
     }));
     node.missing_id = result.missing_id;
-    Some(Simulation { unused_variables: result.unused, assumes_no_file: empty_folder.is_some() })
+    Some(Simulation { unused_variables: result.unused_variables, assumes_no_file: empty_folder.is_some() })
 }
 
 /// Returns a gap if the entrypoint starts from Kafka's sample file, and a mount may replace that file.
@@ -159,16 +159,16 @@ fn record_entrypoint(
     let InspectedContainer { container, run, .. } = inspected;
     if vendor_scripts::are_patched_for_kraft(inspected, node) {
         node.has_known_patch = true;
-        let build_formats = Script { commands: run.build_commands.clone(), ..Script::default() }.formats();
+        let build_formats = Script { commands: run.build_commands.clone(), ..Script::default() }.format_calls();
         let build_ids = build_formats.iter().filter_map(command_kinds::cluster_id);
         node.cluster_ids.extend(build_ids.filter(|id| matches!(id.value, IdValue::Known(_))));
     } else if container.runs_only_entrypoint() || run.only_leads_to_entrypoint {
-        node.entry = Some(Box::new(ImageEntrypoint {
-            rest: unused_variables,
-            file: file_span,
-            complete: run.assignments.is_empty() && container.variables_gap(run).is_none(),
-            pristine: vendor_scripts::are_pristine(container, run),
+        node.entrypoint = Some(Box::new(ImageEntrypoint {
+            unused_variables,
+            mounted_config: file_span,
+            has_all_variables: run.assignments.is_empty() && container.variables_gap(run).is_none(),
+            is_unmodified: vendor_scripts::are_pristine(container, run),
         }));
-        node.has_guard |= guards_entrypoint(&run.started.script);
+        node.has_guarded_start |= guards_entrypoint(&run.started.script);
     }
 }

@@ -44,7 +44,7 @@ fn apply_exports(environment: &mut ContainerEnvironment<'_>, run: &ContainerRun)
     for pattern in script::computed_exports(&run.started.script) {
         let names = environment.iter().map(|variable| &variable.name);
         let matching: Vec<Text> =
-            names.filter(|name| script::fits(pattern.as_str(), name.as_str())).cloned().collect();
+            names.filter(|name| script::may_expand_to(pattern.as_str(), name.as_str())).cloned().collect();
         for name in matching {
             environment.set(name, Some(Text::hole(pattern.span())), SettingOrigin::Override);
         }
@@ -73,7 +73,7 @@ pub(super) fn for_shell(container: &ContainerView<'_>) -> Vec<(Text, Text)> {
         container.image_variables(service_variables).chain(service_variables.iter().cloned())
     {
         let value = match &value {
-            Some(value) if !is_secret_key(name.as_str()) => placeholder::unknown(value),
+            Some(value) if !is_secret_key(name.as_str()) => placeholder::replace_with_holes(value),
             _ => Text::hole(name.span()),
         };
         variables.push((name, value));

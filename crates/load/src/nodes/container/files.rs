@@ -40,7 +40,7 @@ pub(super) fn apply_bitnami_jaas_file(
         container.mounts().find(|mount| BITNAMI_JAAS_FILES.contains(&mount.target.as_str()))
     {
         let why = "its SASL users are in a file that could not be read";
-        node.incomplete.get_or_insert_with(|| InputGap::new(mount.target.span(), GapCause::Elsewhere, why));
+        node.settings_gap.get_or_insert_with(|| InputGap::new(mount.target.span(), GapCause::Elsewhere, why));
     }
 }
 

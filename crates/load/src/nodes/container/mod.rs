@@ -61,7 +61,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first_deployment:
     model.deployments = deployments;
 
     shared_ids::forget_shared_identities(reader, &mut model.nodes);
-    model.documents.extend(inline_property_files(model.nodes.since(first_node)));
+    model.property_files.extend(inline_property_files(model.nodes.since(first_node)));
     results
 }
 
@@ -85,7 +85,7 @@ fn read_deployment(
     let mut first_pod: Option<FirstPod> = None;
     for index in 0..deployment.processes.len() {
         let Some(process) = deployment.processes.get(index) else { continue };
-        if process.is_operated {
+        if process.is_created_by_operator {
             continue;
         }
 
@@ -123,7 +123,7 @@ fn inline_property_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
         let properties = node.inline_file.as_ref()?;
         let first_key = properties.properties.first()?.key.span();
         let is_new = first_keys.insert(first_key);
-        is_new.then(|| PropertyFile::of_node(first_key.file, Arc::clone(properties), node.at))
+        is_new.then(|| PropertyFile::of_node(first_key.file, Arc::clone(properties), node.node_ref))
     })
 }
 

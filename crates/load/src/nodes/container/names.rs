@@ -68,7 +68,7 @@ impl NamingPaths {
 /// Several deployments may use the same file, so it is treated as if it were in the folder where the deployment is started, or else in
 /// a folder named after the Helm release or overlay.
 fn path_below_root(reader: &Reader<'_>, deployment: &Deployment, file: &str) -> String {
-    let folder = deployment.home.as_deref().or(deployment.maker());
+    let folder = deployment.start_folder.as_deref().or(deployment.generator_name());
     let relocated = folder.map(|folder| path::child(folder, path::file_name(file)));
     reader.names.below_root(relocated.as_deref().unwrap_or(file)).to_owned()
 }

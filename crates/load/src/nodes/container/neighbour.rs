@@ -9,7 +9,7 @@ use crate::shared::programs::settings_files;
 use kraftlint_knowledge::image::ContainerEnvironment;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
-use kraftlint_knowledge::neighbour::login::is_on;
+use kraftlint_knowledge::neighbour::login::is_true;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, ValueRewrite, burrow};
 use kraftlint_model::JaasFile;
 use kraftlint_reading::properties;
@@ -42,7 +42,7 @@ pub(super) fn read(
         && syntax_error.is_none()
         && neighbour_files::add_kafdrop_settings(reader, container, &mut settings)
         && !environment.iter().any(|variable| variable.name.as_str() == "SPRING_APPLICATION_JSON");
-    burrow::follow_profiles(&mut settings);
+    burrow::apply_client_profiles(&mut settings);
 
     let has_all_variables = program_of_image.is_some()
         && container.variables_gap(run).is_none()
@@ -58,7 +58,7 @@ pub(super) fn read(
         is_started_by_image: has_all_variables && runs_start_script(program, container, run.purpose),
         has_other_files: !has_all_files,
         has_other_login: may_authenticate_otherwise(program, environment, &settings),
-        login_file: jaas_path(program, environment, &settings)
+        jaas_file: jaas_path(program, environment, &settings)
             .and_then(|path| container.read_file(reader, path)),
         build_steps: container
             .built
@@ -81,7 +81,7 @@ fn add_variables(
 ) {
     let writes_own_file = environment.iter().any(|variable| {
         program.writes_file_with == variable.name.as_str()
-            && variable.value.as_ref().and_then(Text::known).is_some_and(is_on)
+            && variable.value.as_ref().and_then(Text::known).is_some_and(is_true)
     });
 
     for variable in environment.iter() {
@@ -90,7 +90,7 @@ fn add_variables(
             settings.extend(settings_files::in_yaml(value));
         }
 
-        let Some(key) = program.key(variable.name.as_str()) else { continue };
+        let Some(key) = program.key_for_variable(variable.name.as_str()) else { continue };
         if writes_own_file && settings.get(&key).is_some_and(|setting| setting.origin == SettingOrigin::File)
         {
             continue;
@@ -112,8 +112,8 @@ fn add_options(program: &KnownProgram, inspected: InspectedContainer<'_>, settin
 /// Adds the settings inside values that are whole property files, such as Kafdrop's `kafka.properties`.
 fn add_packed_settings(program: &KnownProgram, settings: &mut KafkaSettings) {
     let mut unpacked = Vec::new();
-    for packed in settings.iter().filter(|setting| program.is_packed(setting.key())) {
-        let is_base64 = program.changes.contains(&ValueRewrite::Base64("kafka.properties"));
+    for packed in settings.iter().filter(|setting| program.holds_property_file(setting.key())) {
+        let is_base64 = program.value_rewrites.contains(&ValueRewrite::Base64("kafka.properties"));
         unpacked.extend(neighbour::packed::settings(packed, is_base64));
     }
     settings.extend(unpacked);
@@ -133,7 +133,7 @@ fn runs_start_script(
 
     // A program without configuration files gets its options after the image's own entrypoint.
     let has_only_options = program.takes_options
-        && program.formats.is_empty()
+        && program.file_extensions.is_empty()
         && container.words.first().is_some_and(|word| word.as_str().starts_with('-'));
     purpose == ContainerPurpose::Entrypoint || has_only_options
 }
@@ -146,10 +146,10 @@ fn may_authenticate_otherwise(
 ) -> bool {
     // Spring also reads variables with dots in their names.
     let mut names = environment.iter().map(|variable| variable.name.as_str());
-    names.any(|name| name.contains('.') && is_for_login(name) && program.key(name).is_none())
+    names.any(|name| name.contains('.') && is_for_login(name) && program.key_for_variable(name).is_none())
         || settings
             .iter()
-            .any(|setting| program.is_packed(setting.key()) && setting.value.slice().is_all_hole())
+            .any(|setting| program.holds_property_file(setting.key()) && setting.value.slice().is_all_hole())
 }
 
 /// Returns the value of a variable as `program` receives it. The image of a Java program writes its variables to a property file.
@@ -178,7 +178,7 @@ fn jaas_path<'e>(
         return Some(path);
     }
 
-    let has_jvm_options = |name: &str| match program.java_options {
+    let has_jvm_options = |name: &str| match program.java_options_variable {
         // The program's variable is unknown, so any name such as `JAVA_OPTS` may be it.
         "" => name.contains("OPT"),
         expected => name == expected || name == "JAVA_TOOL_OPTIONS",
@@ -195,9 +195,9 @@ fn release_in_tag(image: &str) -> Vec<u32> {
         return Vec::new();
     }
 
-    let numbers = reference.numbers();
+    let numbers = reference.version_numbers();
     // Karapace has moved to aiven-open, so the last image under its old name is not the newest.
-    let has_moved = (reference.space, reference.name) == ("aiven", "karapace");
+    let has_moved = (reference.namespace, reference.name) == ("aiven", "karapace");
     let is_newest = matches!(reference.tag, None | Some("latest")) && !has_moved && !image.contains('@');
     if numbers.is_empty() && is_newest { vec![NEWEST_RELEASE] } else { numbers }
 }

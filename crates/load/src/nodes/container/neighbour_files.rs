@@ -16,9 +16,9 @@ pub(super) fn add_mounted_settings(
     let mut has_read_all = true;
     for mount in container.mounts() {
         let target = mount.target.as_str().trim_end_matches('/');
-        let is_config_file = program.formats.iter().any(|extension| target.ends_with(extension));
+        let is_config_file = program.file_extensions.iter().any(|extension| target.ends_with(extension));
         let files_below: Vec<&str> = program
-            .files
+            .config_paths
             .iter()
             .copied()
             .filter(|file| path::is_below(file, target) && *file != target)
@@ -83,7 +83,7 @@ pub(super) fn add_kafdrop_settings(
     let Some(path_setting) = settings.get("kafka.properties.file").cloned() else { return true };
     let Some(content) = container.read_file(reader, path_setting.value.as_str()) else { return false };
 
-    let whole_file = Setting { mapped: Some("kafka.properties".into()), value: content, ..path_setting };
+    let whole_file = Setting { mapped_key: Some("kafka.properties".into()), value: content, ..path_setting };
     let is_base64 = false;
     settings.extend(packed::settings(&whole_file, is_base64));
     true
@@ -95,7 +95,7 @@ pub(super) fn find_syntax_error(
     container: &ContainerView<'_>,
     program: &KnownProgram,
 ) -> Option<(Span, String)> {
-    let is_yaml_config = |target: &str| program.files.contains(&target) && by_name::is_yaml(target);
+    let is_yaml_config = |target: &str| program.config_paths.contains(&target) && by_name::is_yaml(target);
     let source = container.mounts().find(|mount| is_yaml_config(mount.target.as_str()))?.beside()?;
     let file = reader.open(source).ok()?;
     let tree = reader.yaml(file);

@@ -28,7 +28,7 @@ pub(super) fn read(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, n
 
     if process.image.is_none() && process.build.is_none() {
         let why = "it has no image, so it only adds to a service in another file";
-        node.incomplete.get_or_insert_with(|| InputGap::new(process.name.span(), GapCause::PartialFile, why));
+        node.settings_gap.get_or_insert_with(|| InputGap::new(process.name.span(), GapCause::PartialFile, why));
     }
     // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
     node.is_written_by_script = run.purpose == ContainerPurpose::Server
@@ -75,7 +75,7 @@ fn node_without_settings(
         files: configuring_files(deployment, container),
         image,
         unknown_image: if is_entrypoint_guessed { container.image_reference().map(Text::span) } else { None },
-        image_known,
+        is_image_known: image_known,
         process: Some(process_ref),
         host: deployment.host.clone(),
         template: deployment.host.is_some().then(|| template_name(reader, process)),
@@ -115,13 +115,13 @@ fn fill_settings(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, nod
 /// Adds the container's `kafka-storage format` commands, and the cluster ids that they and the init containers use.
 fn add_formats_and_cluster_ids(inspected: InspectedContainer<'_>, node: &mut Node) {
     let InspectedContainer { deployment, process_ref, container, run, .. } = inspected;
-    let init_formats = container.init_script.formats();
+    let init_formats = container.init_script.format_calls();
     let init_ids = init_formats.iter().filter_map(command_kinds::cluster_id);
     node.cluster_ids.extend(init_ids.filter(|id| matches!(id.value, IdValue::Known(_))));
 
     for format in &run.cluster_commands.formats {
         node.cluster_ids.extend(command_kinds::cluster_id(format));
-        node.formats.push(format.clone());
+        node.format_calls.push(format.clone());
     }
     if let Some(pod) = deployment.pod_of(process_ref) {
         own_cluster_ids::mark_as_random(container, &run.started.script, pod, node);
@@ -142,7 +142,7 @@ fn network_stack(deployment: &Deployment, process_ref: ProcessRef, process: &Pro
         }
         Networking::Host(_) => NetworkStack::HostOfProject(process_ref.deployment),
         _ => process
-            .joined()
+            .network_owner()
             .and_then(|name| deployment.processes.iter().position(|other| other.name.as_str() == name))
             .map_or(NetworkStack::Unknown, |index| {
                 NetworkStack::Of(ProcessRef { process: index, ..process_ref })
@@ -173,11 +173,11 @@ pub(super) fn record_completeness(
     run: &ContainerRun,
     is_deployment_complete: bool,
 ) {
-    let has_known_start = match &mut node.entry {
+    let has_known_start = match &mut node.entrypoint {
         Some(entrypoint) => {
-            entrypoint.complete &= is_deployment_complete;
-            let gap = container.process.environment_incomplete.as_ref();
-            entrypoint.pristine && (entrypoint.complete || gap.is_some_and(InputGap::only_hides_variables))
+            entrypoint.has_all_variables &= is_deployment_complete;
+            let gap = container.process.environment_gap.as_ref();
+            entrypoint.is_unmodified && (entrypoint.has_all_variables || gap.is_some_and(InputGap::only_hides_variables))
         }
         None => {
             run.purpose == ContainerPurpose::Server

@@ -36,7 +36,7 @@ pub(super) fn mark_as_random(
 
     let commands = init_script.commands.iter().chain(&start_script.commands).collect();
     let start = PodStart { pod, pod_name, commands };
-    let init_formats = init_script.formats();
+    let init_formats = init_script.format_calls();
     let init_ids = init_formats.iter().filter_map(command_kinds::cluster_id);
     node.cluster_ids.extend(init_ids.filter(|id| start.id_differs_per_pod(id)));
     for id in node.cluster_ids.iter_mut().filter(|id| start.id_differs_per_pod(id)) {
@@ -63,7 +63,7 @@ impl PodStart<'_> {
 
     /// Returns `true` if the unknown value at `span` is different in each pod, as with `$(hostname | md5sum | head -c 22)`.
     fn value_differs_per_pod(&self, span: Span) -> bool {
-        if self.pod.own_values.contains(&span) {
+        if self.pod.per_pod_values.contains(&span) {
             return true;
         }
         let is_inside_value = |command: &&Command| {

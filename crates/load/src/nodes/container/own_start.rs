@@ -20,12 +20,12 @@ pub(super) fn fill_settings(
     let starts = &run.cluster_commands.starts;
     let Some(start) = starts.last() else { return fill_for_unknown_program(reader, inspected, node) };
 
-    node.for_scripts = script_variables::collect(container, run);
+    node.script_variables = script_variables::collect(container, run);
     if let Some(config) = &start.config {
         start_file::read(reader, inspected, node, config);
     } else {
         let why = "the start command does not say which configuration file it uses";
-        node.incomplete = Some(InputGap::new(start.span, GapCause::StartScript, why));
+        node.settings_gap = Some(InputGap::new(start.span, GapCause::StartScript, why));
     }
 
     let config_files = distinct(starts.iter().filter_map(|start| start.config.as_ref()).map(Text::as_str));
@@ -36,7 +36,7 @@ pub(super) fn fill_settings(
 
     apply_overrides(node, start);
     add_cluster_id_of_build(inspected, node);
-    node.image_known |= node.incomplete.is_none() && container.is_built_on_public_image();
+    node.is_image_known |= node.settings_gap.is_none() && container.is_built_on_public_image();
     true
 }
 
@@ -54,7 +54,7 @@ fn fill_for_unknown_program(
     }
 
     // The gap for the unknown program replaces any gap from reading the file.
-    node.incomplete = None;
+    node.settings_gap = None;
     let why = "its custom start script may change how the variables are used";
     edited::mark_rewritten(reader, node, InputGap::new(program_span, GapCause::StartScript, why));
     mounted.is_some() || inspected.has_server_variable()
@@ -69,8 +69,8 @@ fn apply_overrides(node: &mut Node, start: &ServerStart) {
         let matching_override = overrides.next_if(|(key, _)| key.as_str() == written_key);
 
         if written_key.has_hole() {
-            edited::forget(node, |setting| script::fits(written_key, setting.key()));
-            node.incomplete.get_or_insert_with(|| {
+            edited::forget(node, |setting| script::may_expand_to(written_key, setting.key()));
+            node.settings_gap.get_or_insert_with(|| {
                 InputGap::new(word.place(), GapCause::StartScript, "this argument may override them")
             });
         } else if let Some((key, value)) = matching_override {
@@ -85,13 +85,13 @@ fn apply_overrides(node: &mut Node, start: &ServerStart) {
 /// Adds the cluster id with which a `RUN` formats the storage, unless a mount hides the result or the start removes it.
 fn add_cluster_id_of_build(inspected: InspectedContainer<'_>, node: &mut Node) {
     let InspectedContainer { container, run, .. } = inspected;
-    let is_removed_at_start = run.cluster_commands.formats.iter().any(|format| !format.removed.is_empty());
+    let is_removed_at_start = run.cluster_commands.formats.iter().any(|format| !format.removed_folders.is_empty());
     if !keeps_data_of_image(container.process, node) || is_removed_at_start {
         return;
     }
 
     // If the build formats several times, each command is for another node.
-    let formats = Script { commands: run.build_commands.clone(), ..Script::default() }.formats();
+    let formats = Script { commands: run.build_commands.clone(), ..Script::default() }.format_calls();
     if let [format @ FormatCall { cluster_id: Some(FormatClusterId::Known(_)), .. }] = formats.as_slice() {
         node.cluster_ids.extend(command_kinds::cluster_id(format));
     }

@@ -7,7 +7,7 @@ use super::view::ContainerView;
 use crate::shared::image::script_walk::ScriptWalk;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::CommandInput;
-use kraftlint_model::deployments::start_commands::{StartCommands, WholeStart};
+use kraftlint_model::deployments::start_commands::{StartCommands, UnfilteredStart};
 use kraftlint_reading::container::MountKind;
 
 /// The known contents of the files in shared volumes. A key is the name of the volume, followed by the path in it.
@@ -17,7 +17,7 @@ type VolumeFiles = BTreeMap<String, Text>;
 pub(super) fn run_init_containers<'p, 'r: 'p>(
     reader: &mut Reader<'r>,
     process: &'p Process,
-) -> (ContainerView<'p>, Vec<WholeStart>) {
+) -> (ContainerView<'p>, Vec<UnfilteredStart>) {
     let mut files = VolumeFiles::new();
     let mut init_script = Script::default();
     let mut formatter_spans = Vec::new();
@@ -28,11 +28,11 @@ pub(super) fn run_init_containers<'p, 'r: 'p>(
             ..ContainerView::new(reader, init_process)
         };
         let started = simulate(reader, &container, &mut files);
-        if !started.script.formats().is_empty() {
+        if !started.script.format_calls().is_empty() {
             formatter_spans.extend(spans_with_settings(init_process, &started.script));
         }
         init_script.commands.extend(started.script.commands);
-        starts.push(started.whole);
+        starts.push(started.unfiltered);
     }
 
     let init_files = as_mounts(process, &files);
@@ -52,13 +52,13 @@ fn simulate(
     let mut walk = ScriptWalk::new(reader, &start);
     // Without a command, the image's own entrypoint runs, which may change any file.
     if container.words.is_empty() {
-        walk.disk.lose();
+        walk.disk.forget_all();
     }
     let started = walk.started();
     walk.run(&started.script.commands, |_, _| {});
 
     let earlier_paths = container.init_files.iter().map(|mount| mount.target.to_string());
-    for path in earlier_paths.chain(walk.disk.written()) {
+    for path in earlier_paths.chain(walk.disk.written_paths()) {
         let Some(key) = volume_path(container.process, &path) else { continue };
         match walk.file(&path) {
             (Some(file), uncertainty) if uncertainty.is_empty() => files.insert(key, file.text),
@@ -87,7 +87,7 @@ fn spans_with_settings(init_process: &Process, script: &Script) -> Vec<Span> {
             spans.extend(text.slice().spans());
         }
     }
-    for config in script.formats().into_iter().filter_map(|format| format.config) {
+    for config in script.format_calls().into_iter().filter_map(|format| format.config) {
         if let Some(Mount { source: MountSource::Content(text), .. }) = init_process.mount_at(config.as_str())
         {
             spans.extend(text.slice().spans());

@@ -11,7 +11,7 @@ use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
 use kraftlint_knowledge::image::dockerfile::BuiltImage;
 use kraftlint_knowledge::script::FormatCall;
-use kraftlint_model::deployments::start_commands::{StartCommands, WholeStart};
+use kraftlint_model::deployments::start_commands::{StartCommands, UnfilteredStart};
 use kraftlint_model::{InvisibleCharacter, Topic};
 
 /// What later phases need to know about the containers.
@@ -101,7 +101,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         let topics: Vec<Topic> = commands
             .topics
             .iter()
-            .filter_map(|topic| Topic::of(topic, &deployment.folder, Some(process_ref)))
+            .filter_map(|topic| Topic::from_command(topic, &deployment.folder, Some(process_ref)))
             .collect();
         let is_job = run.ends_with_topics_tool && !topics.is_empty();
         self.model.tools.extend(tools::read(
@@ -139,7 +139,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         process.is_job = is_job;
         process.scram_users = commands.scram_users;
         process.outgoing.requests = commands.requests;
-        process.environment_incomplete = variables_gap;
+        process.environment_gap = variables_gap;
         process.set_started(StartCommands { preparations, ..run.started });
     }
 
@@ -167,7 +167,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
             && !unread::shows_too_little(deployment, process, &node)
         {
             node::record_completeness(&mut node, &container, &run, self.is_deployment_complete);
-            node.invisible = invisible;
+            node.invisible_characters = invisible;
             self.model.add(node);
         }
         if let Some(process) = deployment.processes.get_mut(process_ref.process) {
@@ -180,7 +180,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         &mut self,
         process: &'p Process,
         process_ref: ProcessRef,
-    ) -> (ContainerView<'p>, Vec<WholeStart>)
+    ) -> (ContainerView<'p>, Vec<UnfilteredStart>)
     where
         'r: 'p,
     {
@@ -197,7 +197,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         invisible: Vec<InvisibleCharacter>,
     ) {
         node::record_completeness(&mut node, &container, run, self.is_deployment_complete);
-        node.invisible = invisible;
+        node.invisible_characters = invisible;
         node.built = container.built.map(Box::new);
 
         let node_ref = self.model.add(node);

@@ -98,7 +98,7 @@ fn sourced_user_file(command: &Command) -> Option<&Text> {
 }
 
 fn may_add_files_before_entrypoint(script: &Script, purpose: ContainerPurpose) -> bool {
-    let runs_entrypoint = |command: &Command| command.texts().any(mentions_entrypoint) && !command.delegates;
+    let runs_entrypoint = |command: &Command| command.texts().any(mentions_entrypoint) && !command.only_starts_commands;
     script
         .commands
         .iter()
@@ -156,7 +156,7 @@ fn changed_names(script: &Script) -> Vec<Text> {
 }
 
 fn ends_with_topics_tool(script: &Script) -> bool {
-    let commands = script.commands.iter().filter(|command| !command.delegates);
+    let commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     let mut programs =
         commands.filter_map(|command| Some(path::file_name(command.words.first()?.text.as_str())));
     let last = programs.rfind(|program| !matches!(*program, "echo" | "printf" | "true" | "exit"));
@@ -179,7 +179,7 @@ fn purpose_of_script(container: &ContainerView<'_>, script: &Script) -> Containe
 
 fn purpose_of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurpose {
     // Commands that run elsewhere do not concern this container.
-    if command.delegates || !command.hosts.is_empty() {
+    if command.only_starts_commands || !command.hosts.is_empty() {
         return ContainerPurpose::Idle;
     }
     let Some(first_word) = command.words.first() else { return ContainerPurpose::Idle };

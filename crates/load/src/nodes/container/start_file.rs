@@ -28,12 +28,12 @@ pub(super) fn read(
     });
     let (simulated, mut uncertainty) = walk.file(config.as_str());
     let ScriptWalk { disk, read: mut used_files, .. } = walk;
-    reader.log.left_out.extend(script::overgrown(&disk));
+    reader.log.left_out.extend(script::size_limit_gap(&disk));
 
     let path = start.contents.whole_path(&disk.path(config.as_str()));
     let mount = start.contents.mount_at(&path);
     let original = start.contents.text_at(reader, &path);
-    let has_unknown_edit = simulated.is_none() && (original.is_some() || disk.has(config.as_str()));
+    let has_unknown_edit = simulated.is_none() && (original.is_some() || disk.was_written(config.as_str()));
     if let Some(file) = simulated
         && !original.as_ref().is_some_and(|original| is_unchanged(original, &file.text))
     {
@@ -48,12 +48,12 @@ pub(super) fn read(
 
     // A wrapper around the start command, as in `/boot.py kafka-server-start.sh …`, may edit a writable file.
     if !mount.is_some_and(|mount| mount.read_only) {
-        uncertainty.unread = uncertainty.unread.or(from_server.first().and_then(script::unread_wrapper));
+        uncertainty.unread_program = uncertainty.unread_program.or(from_server.first().and_then(script::unread_wrapper));
     }
     edited::apply_doubt(reader, node, &uncertainty);
     if has_unknown_edit {
         edited::forget(node, |_| true);
-        node.incomplete.get_or_insert_with(|| {
+        node.settings_gap.get_or_insert_with(|| {
             InputGap::new(
                 config.span(),
                 GapCause::StartScript,
@@ -111,10 +111,10 @@ fn apply_original_file(
     if let Some(mount) = mount {
         let file = config_file::read(reader, node, mount, path);
         node.settings = file.settings;
-        node.incomplete = file.incomplete;
+        node.settings_gap = file.gap;
     } else {
         let why = format!("Kafka starts with {config}, a file inside the image that kraftlint cannot read");
-        node.incomplete = Some(InputGap::new(config.span(), GapCause::FileInImage, why));
+        node.settings_gap = Some(InputGap::new(config.span(), GapCause::FileInImage, why));
     }
 }
 
@@ -150,9 +150,9 @@ fn sample_file_releases(
 ) -> Option<VersionSet> {
     let image = ImageReference::parse(container.image_reference()?.as_str());
     let is_image_known = container.built.is_some() || container.process.build.is_none();
-    if is_image_known && matches!((image.space, image.name), ("apache" | "strimzi", "kafka")) {
+    if is_image_known && matches!((image.namespace, image.name), ("apache" | "strimzi", "kafka")) {
         return Some(node.versions);
     }
-    let unpacked = edited::unpacked(container.built.as_ref()?.releases.iter().map(Text::as_str))?;
+    let unpacked = edited::unpacked(container.built.as_ref()?.release_mentions.iter().map(Text::as_str))?;
     Some(reader.options_of_process(container.process).kafka_version.unwrap_or(unpacked))
 }

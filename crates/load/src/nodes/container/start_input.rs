@@ -42,7 +42,7 @@ fn working_directory<'c>(container: &'c ContainerView<'_>, has_plain_base: bool)
     }
 
     // Without a `WORKDIR`, the folder is `/`, but a vendor's base image may have a working directory of its own.
-    let folder = container.built.as_ref()?.folder.as_str();
+    let folder = container.built.as_ref()?.workdir.as_str();
     if has_plain_base || folder != "/" { Some(folder) } else { None }
 }
 
@@ -52,7 +52,7 @@ fn is_working_directory_option(name: &str) -> bool {
 
 /// Returns `true` if the files show all variables that the user gives the container, including those of an image that the user builds.
 fn are_all_variables_known(container: &ContainerView<'_>) -> bool {
-    container.process.environment_incomplete.is_none()
+    container.process.environment_gap.is_none()
         && container.process.build.is_some() == container.built.is_some()
         && (container.is_built_on_public_image() || container.built.is_none())
 }

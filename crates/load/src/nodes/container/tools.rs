@@ -28,7 +28,7 @@ pub(super) fn read(
     if let Some(node) = node {
         // Only the calls that create topics are kept. A node's other calls mostly poll whether it or its peers have started.
         calls.retain(|call| topics.iter().any(|topic| topic.span == call.span));
-        if node.entry.is_some()
+        if node.entrypoint.is_some()
             && let Some(check) = health_script_mentioning(process, "config")
         {
             own_node_checks.extend(check.calls().into_iter().filter(|call| call.file.is_some()));
@@ -44,7 +44,7 @@ pub(super) fn read(
         invocations.push(to_invocation(reader, container, process_ref, call, &mut cache));
     }
     for mut call in own_node_checks {
-        call.goes_on = false;
+        call.follows_advertised_addresses = false;
         let invocation = to_invocation(reader, container, process_ref, call, &mut cache);
         invocations.push(ToolInvocation { asks_own_node: true, ..invocation });
     }
@@ -67,7 +67,7 @@ fn to_invocation(
     // Even without `-F`, kcat looks for a settings file, which a mount or a build may provide.
     let may_have_extra_files = !container.process.mounts.is_empty() || container.process.build.is_some();
     if call.file_option == "-F" && may_have_extra_files {
-        call.is_plain = false;
+        call.has_no_settings = false;
     }
 
     let file_settings = call.file.as_ref().and_then(|file| {
@@ -91,7 +91,7 @@ fn read_settings_file(
     call: &BrokerToolCall,
     path: &str,
 ) -> Option<Arc<KafkaSettings>> {
-    let text = if call.is_written {
+    let text = if call.is_file_written_by_script {
         tool_settings::written(reader, &container.words, call)?
     } else {
         container.read_file(reader, path)?

@@ -24,8 +24,8 @@ pub(super) fn is_unreadable_pod(inspected: InspectedContainer<'_>, node: Option<
 /// a pod that has Kafka and sets `process.roles` is a node.
 pub(super) fn shows_too_little(deployment: &Deployment, process: &Process, node: &Node) -> bool {
     let has_roles = node.settings.get("process.roles").is_some();
-    if node.image_known || uses_entrypoint(process.actions()) {
-        return node.incomplete.is_some() && !has_roles;
+    if node.is_image_known || uses_entrypoint(process.actions()) {
+        return node.settings_gap.is_some() && !has_roles;
     }
     let pod = node.process.and_then(|process_ref| deployment.pod_of(process_ref));
     !has_roles || !pod.is_some_and(|pod| pod.has_kafka)
@@ -58,7 +58,7 @@ pub(super) fn report_gaps(reader: &mut Reader<'_>, inspected: InspectedContainer
 
 /// Reports that the whole container of `process` could not be read.
 pub(super) fn report_container(reader: &mut Reader<'_>, process: &Process) {
-    reader.log.unread.push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
+    reader.log.unread.push(UnreadDeployment { span: process.name.span(), kind: UnreadKind::Pod });
 }
 
 /// Returns `true` for a main container without a command whose image is called `kafka`, or is built for a Kubernetes pod.

@@ -6,7 +6,7 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{
-    has_start_scripts, is_read_at_start, keeps_start, never_runs, only_leads_to_entrypoint,
+    has_start_scripts, is_read_at_start, leaves_startup_unchanged, never_runs, only_leads_to_entrypoint,
     prepares_for_kraft, replaces_scripts,
 };
 
@@ -15,7 +15,7 @@ const REQUIRED_KRAFT_PATCHES: [&str; 3] = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready"
 
 /// Returns `true` if the image starts like the vendor's: no build command and no mount changes what the start scripts read.
 pub(super) fn are_pristine(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
-    are_pristine_apart_from_build(container, run) && run.build_commands.iter().all(keeps_start)
+    are_pristine_apart_from_build(container, run) && run.build_commands.iter().all(leaves_startup_unchanged)
 }
 
 /// Like [`are_pristine`], but does not check what each build command does.
@@ -24,7 +24,7 @@ fn are_pristine_apart_from_build(container: &ContainerView<'_>, run: &ContainerR
         container.image_reference().is_some_and(|image| ImageReference::parse(image.as_str()).is_official());
     // After `WORKDIR /etc/kafka/docker`, a `RUN` may edit the scripts by their relative names.
     let may_have_hidden_edits = match &container.built {
-        Some(built) => built.runs.iter().any(|step| has_start_scripts(&step.folder)),
+        Some(built) => built.runs.iter().any(|step| has_start_scripts(&step.workdir)),
         None => container.process.build.is_some(),
     };
     // Bash reads the file in `BASH_ENV` before each script.
@@ -95,7 +95,7 @@ pub(super) fn are_patched_for_kraft(inspected: InspectedContainer<'_>, node: &No
     let commands =
         run.started.script.commands.iter().filter(|command| !prepares_for_kraft(command)).cloned().collect();
     let start_without_patches = Script { commands, ..Script::default() };
-    run.build_commands.iter().all(|command| prepares_for_kraft(command) || keeps_start(command))
+    run.build_commands.iter().all(|command| prepares_for_kraft(command) || leaves_startup_unchanged(command))
         && (container.runs_only_entrypoint() || only_leads_to_entrypoint(&start_without_patches))
 }
 

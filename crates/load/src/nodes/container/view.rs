@@ -120,7 +120,7 @@ impl<'s> ContainerView<'s> {
         let Some(built) = &self.built else { return false };
         let base = ImageReference::parse(built.base.as_str());
         base.is_official()
-            || (base.is_of_docker_hub() && matches!(base.space, "" | "library" | "azul" | "bellsoft"))
+            || (base.is_of_docker_hub() && matches!(base.namespace, "" | "library" | "azul" | "bellsoft"))
     }
 
     /// Returns `true` if the container runs an unknown program, in an image that the user builds on a base without Kafka.
@@ -175,7 +175,7 @@ impl<'s> ContainerView<'s> {
 
     /// Returns the reason why the container's program may get more variables than those that are known.
     pub(super) fn variables_gap<'a>(&'a self, run: &'a ContainerRun) -> Option<&'a InputGap> {
-        self.process.environment_incomplete.as_ref().or(run.variables_gap.as_ref())
+        self.process.environment_gap.as_ref().or(run.variables_gap.as_ref())
     }
 }
 
@@ -193,7 +193,7 @@ pub(super) struct InspectedContainer<'c> {
 impl InspectedContainer<'_> {
     /// Returns `true` if the name of one of the variables is that of a Kafka server's setting.
     pub(super) fn has_server_variable(self) -> bool {
-        self.environment.iter().any(|candidate| variable::names_server(candidate.name.as_str()))
+        self.environment.iter().any(|candidate| variable::is_server_variable(candidate.name.as_str()))
     }
 }
 
@@ -203,7 +203,7 @@ fn start_words(process: &Process, built: Option<&BuiltImage>) -> Vec<Text> {
     if process.entrypoint.is_none() && built.is_none() {
         words.extend(entrypoint_of_tool_image(process));
     }
-    for part in dockerfile::start(process.entrypoint.as_ref(), process.command.as_ref(), built) {
+    for part in dockerfile::start_command(process.entrypoint.as_ref(), process.command.as_ref(), built) {
         words.extend_from_slice(&part.words);
     }
     words
@@ -213,7 +213,7 @@ fn start_words(process: &Process, built: Option<&BuiltImage>) -> Vec<Text> {
 fn entrypoint_of_tool_image(process: &Process) -> Option<Text> {
     let option = process.command.as_ref()?.words.first().filter(|word| word.as_str().starts_with('-'))?;
     let image = ImageReference::parse(process.image.as_ref()?.as_str());
-    let program = match (image.space, image.name) {
+    let program = match (image.namespace, image.name) {
         ("edenhill", "kcat" | "kafkacat") => "kcat",
         ("curlimages", "curl") => "curl",
         _ => return None,

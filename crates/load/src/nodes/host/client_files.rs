@@ -11,7 +11,7 @@ use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::properties::standalone;
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_knowledge::neighbour::{KnownProgram, PropertiesParser, SPRING, connect};
-use kraftlint_model::{ClientKind, Connector, PropertyFile, PropertyFileKind, given};
+use kraftlint_model::{ClientKind, Connector, PropertyFile, PropertyFileKind, implicit_value};
 use kraftlint_reading::jinja::ANY_LINES;
 use kraftlint_reading::properties;
 use kraftlint_reading::source::role_of;
@@ -113,7 +113,7 @@ pub(super) fn add_applications(
         reader.log.note(&path, true, program::title(application.program));
         let mut client = standalone::program(application.file, &name, folder, settings);
         if application.program.name == SPRING
-            && !client.parts.is_empty()
+            && !client.embedded_clients.is_empty()
             && let Some(versions) = spring_boot::client_versions(reader, &client.folder)
         {
             client.versions = versions;
@@ -129,7 +129,7 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
     let incomplete = add_rendered(reader, model, rendered);
 
     // A file in `kafka_2.13-3.9.1/config` is for the programs of that release.
-    let release = mention::releases(path::parent(&rendered.path)).pop();
+    let release = mention::find_releases(path::parent(&rendered.path)).pop();
 
     // The new clients and programs take their name and folder from the host, not from the template.
     let template_name = reader.names.of_file(reader.sources.name(file));
@@ -137,7 +137,7 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
         client.name = client.name.replacen(&template_name, &rendered.name, 1);
         client.files = vec![reader.sources.template_of(file)];
         client.folder.clone_from(&rendered.folder);
-        client.incomplete.clone_from(&incomplete);
+        client.settings_gap.clone_from(&incomplete);
         if let Some(release) = &release
             && client.versions == VersionSet::all()
         {
@@ -187,7 +187,7 @@ fn assume_external_jaas_config(reader: &Reader<'_>, file: FileId, client: &mut C
     let is_rendered = reader.sources.file(file).rendering().is_some();
     let exists = |name: &&str| reader.files.kind(&path::join(&client.folder, name)) == Kind::File;
     if is_rendered || by_name::CLIENT_JAAS_FILES.iter().any(exists) {
-        let setting = Setting::new(given(KEY, client.anchor), Text::hole(client.anchor), SettingOrigin::File);
+        let setting = Setting::new(implicit_value(KEY, client.anchor), Text::hole(client.anchor), SettingOrigin::File);
         client.settings.set(setting);
     }
 }
@@ -202,7 +202,7 @@ fn add_client_with_document(
 ) {
     let kind = PropertyFileKind::Client(client.kind);
     let client = Some(add_client(reader, model, client));
-    model.documents.push(PropertyFile { file, properties: Arc::clone(parsed), kind, node: None, client });
+    model.property_files.push(PropertyFile { file, properties: Arc::clone(parsed), kind, node: None, client });
 }
 
 /// Adds `client` to the model, and returns its index. A Kafka version that the user has configured overrides the detected one.

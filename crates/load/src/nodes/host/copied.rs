@@ -36,7 +36,7 @@ pub(super) fn apply_dockerfiles(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         };
 
         let base = image::recognise(&image.built.base, reader.options_of(node).images);
-        if reader.options_of(node).kafka_version.is_none() && base.tagged {
+        if reader.options_of(node).kafka_version.is_none() && base.is_version_from_tag {
             node.versions = base.versions;
             node.image = RecognisedImage { facts: node.image.facts, ..base };
         }
@@ -79,7 +79,7 @@ fn path_in_image(built: &BuiltImage, file: &str) -> Option<String> {
 fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &ImageWithCopy) {
     let ImageWithCopy { built, copy_path, .. } = image;
     let words =
-        Vec::from_iter(dockerfile::start(None, None, Some(built)).flat_map(|words| &words.words).cloned());
+        Vec::from_iter(dockerfile::start_command(None, None, Some(built)).flat_map(|words| &words.words).cloned());
     let start = container_start(reader.files, image, &words);
 
     let mut walk = ScriptWalk::new(reader, &start);
@@ -89,11 +89,11 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
     walk.run(before_server, |_, _| {});
     let (edited_file, mut uncertainty) = walk.file(copy_path);
     let ScriptWalk { disk, build, .. } = walk;
-    reader.log.left_out.extend(script::overgrown(&disk));
+    reader.log.left_out.extend(script::size_limit_gap(&disk));
 
     let is_copy = |path: &Text| disk.path(path.as_str()) == *copy_path;
-    let mut formats = Script { commands: build, ..Script::default() }.formats();
-    formats.extend(script.formats());
+    let mut formats = Script { commands: build, ..Script::default() }.format_calls();
+    formats.extend(script.format_calls());
     // The format commands in separate script files are matched with their nodes later.
     add_formats(node, formats, |format| {
         format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
@@ -102,10 +102,10 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
     let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");
     if let Some(file) = edited_file
         && is_property_file
-        && disk.has(copy_path)
+        && disk.was_written(copy_path)
     {
         let parsed = edited::parse_known(&file.text, &mut uncertainty);
-        node.replace_settings(standalone::settings(&parsed, placeholder::unknown));
+        node.replace_settings(standalone::settings(&parsed, placeholder::replace_with_holes));
     }
 
     let starts_with_copy =
@@ -143,7 +143,7 @@ fn container_start<'c>(
         },
         built: Some(built),
         words,
-        folder: &built.folder,
+        folder: &built.workdir,
         variables: path_variables.cloned().collect(),
         has_no_others: false,
         has_plain_base: true,
@@ -156,8 +156,8 @@ fn container_start<'c>(
 
 /// Adds the `formats` that satisfy `is_for_node` to `node`, with their cluster ids if these are literals.
 fn add_formats(node: &mut Node, formats: Vec<FormatCall>, is_for_node: impl Fn(&FormatCall) -> bool) {
-    node.formats.extend(formats.into_iter().filter(&is_for_node));
-    for format in &node.formats {
+    node.format_calls.extend(formats.into_iter().filter(&is_for_node));
+    for format in &node.format_calls {
         // An id from a variable is not certain, because whoever builds or runs the image may override the variable.
         if let Some(FormatClusterId::Known(id)) = &format.cluster_id
             && id.slice().uses().next().is_none()

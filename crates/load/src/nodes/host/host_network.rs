@@ -26,7 +26,7 @@ pub(super) fn mark_shared_hosts(model: &mut Model, scripts: &[LocatedScript]) {
                 let Some(name) = source_name(volume.as_str()) else { return false };
                 node.folder
                     .split('/')
-                    .any(|part| part == name || (allows_patterns && script::fits(name, part)))
+                    .any(|part| part == name || (allows_patterns && script::may_expand_to(name, part)))
             };
             let mut node_runs = runs.iter().filter(|run| run.volumes.iter().any(mounts_node_folder));
             let Some(run) = node_runs.next() else { continue };

@@ -94,8 +94,8 @@ fn execute_format(
 fn starts_sample_by_mistake(started: &str, formats: &[ExecutedFormat], disk: &SimulatedDisk) -> bool {
     let [ExecutedFormat { config_path: formatted, .. }] = formats else { return false };
     started.ends_with("config/server.properties")
-        && !disk.has(started)
-        && disk.has(formatted)
+        && !disk.was_written(started)
+        && disk.was_written(formatted)
         && !script::may_be_same(formatted, started)
 }
 

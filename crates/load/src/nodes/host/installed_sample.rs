@@ -50,7 +50,7 @@ pub(super) fn remove_sample_settings(node: &mut Node) {
         settings.set(setting.clone());
     }
     node.replace_settings(settings);
-    node.incomplete = Some(InputGap::new(
+    node.settings_gap = Some(InputGap::new(
         sample,
         GapCause::Elsewhere,
         "the script edits a file that is not among the checked files",

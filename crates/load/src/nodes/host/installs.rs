@@ -15,8 +15,8 @@ use kraftlint_reading::text::HOLE;
 /// Adds nothing if one of their files is unknown, or if the same nodes are found without simulating the script.
 pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> bool {
     let script =
-        ShellOptions { repeats: true, ..ShellOptions::default() }.words(text.slice()).without_messages();
-    let formats = script.formats();
+        ShellOptions { unrolls: true, ..ShellOptions::default() }.words(text.slice()).without_messages();
+    let formats = script.format_calls();
     let Some(sample_span) = first_config_span(&script, &formats) else { return false };
 
     let installer = Installer::new(reader, model, text, script, sample_span);
@@ -93,7 +93,7 @@ impl<'t> Installer<'t> {
         let mut original = |path: &str| self.original_content(reader, path);
         let configs = install_configs::simulate(&self.script, formats, &mut disk, &mut original);
         if configs.is_none() {
-            reader.log.left_out.extend(script::overgrown(&disk));
+            reader.log.left_out.extend(script::size_limit_gap(&disk));
             let gap = self.unpacked_release.and_then(|release| unanalysed_sample_gap(&self.script, release));
             reader.log.problems.extend(gap.map(ComposeProblem::NotSeen));
         }
@@ -149,7 +149,7 @@ impl<'t> Installer<'t> {
         let file = self.text.file();
         let versions = reader.options_in(file).versions();
         let mut node = standalone::node(file, name, &self.folder, parsed, versions, false);
-        edited::apply(&mut node, parsed, self.sample_span, placeholder::unknown);
+        edited::apply(&mut node, parsed, self.sample_span, placeholder::replace_with_holes);
         if self.installed_release.is_some() {
             installed_sample::remove_sample_settings(&mut node);
         }
@@ -161,7 +161,7 @@ impl<'t> Installer<'t> {
         node.formatted_dirs = config
             .formatted_dirs
             .filter(|dirs| config.formats.len() == 1 && !self.has_word_starting_with(dirs.as_str()));
-        node.formats = config.formats;
+        node.format_calls = config.formats;
         node
     }
 
@@ -177,7 +177,7 @@ fn unanalysed_sample_gap(script: &Script, release: VersionSet) -> Option<InputGa
     edited::sample(config.as_str(), release, config.span())?;
 
     let edits = script.possible_edits();
-    let may_be_edited = PossibleEdits::about_path(config.as_str(), &edits).reason().is_some();
+    let may_be_edited = PossibleEdits::for_path(config.as_str(), &edits).reason().is_some();
     if !may_be_edited || edits.iter().any(|edit| overwrites(edit, config.as_str())) {
         return None;
     }
@@ -191,7 +191,7 @@ fn unanalysed_sample_gap(script: &Script, release: VersionSet) -> Option<InputGa
 /// Returns `true` if `edit` may replace the file at `path` with known lines or with a copy of another property file.
 fn overwrites(edit: &ScriptEdit, path: &str) -> bool {
     let copies_property_file =
-        !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties"));
+        !edit.changes_content && edit.source.iter().any(|source| source.as_str().ends_with(".properties"));
     (edit.content().is_some() || copies_property_file) && script::may_be_same(edit.file.as_str(), path)
 }
 
@@ -209,7 +209,7 @@ fn node_of_property_file(model: &Model, file: FileId) -> Option<NodeRef> {
         .nodes
         .iter()
         .find(|node| node.process.is_none() && node.anchor.file == file && node.files == [file])
-        .map(|node| node.at)
+        .map(|node| node.node_ref)
 }
 
 /// Adds `node`, whose file is assembled from `sources`.
@@ -223,14 +223,14 @@ fn add_in_place_of_sources(model: &mut Model, node: Node, sources: &[FileId]) {
         return;
     };
 
-    for part in model.nodes.iter_mut().filter(|part| merged.contains(&part.at)) {
-        part.incomplete =
+    for part in model.nodes.iter_mut().filter(|part| merged.contains(&part.node_ref)) {
+        part.settings_gap =
             Some(InputGap::new(part.anchor, GapCause::PartialFile, "its lines are added to another file"));
         part.replace_settings(KafkaSettings::default());
     }
     if let Some(old) = model.nodes.get_mut(*first) {
         *old = Node {
-            at: old.at,
+            node_ref: old.node_ref,
             anchor: old.anchor,
             name: old.name.clone(),
             files: old.files.clone(),

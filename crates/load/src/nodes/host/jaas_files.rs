@@ -28,7 +28,7 @@ pub(super) fn mark_nodes_near_jaas_file(reader: &Reader<'_>, model: &mut Model) 
     let reach = setups.reach(files.iter().map(String::as_str));
 
     let nodes = model.nodes.iter().filter(|node| may_use_jaas_file(node));
-    let updates = nodes.map(|node| (node.at, reach.covers(&node.folder))).collect();
+    let updates = nodes.map(|node| (node.node_ref, reach.covers(&node.folder))).collect();
     model.update_nodes(updates, |node, is_beside| node.is_beside_jaas_file = is_beside);
 }
 
@@ -86,7 +86,7 @@ fn text_written_by_script(reader: &Reader<'_>, file: FileId, path: &str) -> Opti
 
 /// Parses a JAAS file. Returns `None` for a template, because the deployed file will have other users.
 fn parse_unless_template(text: Text) -> Option<JaasFile> {
-    let is_template = placeholder::is_in(text.as_str()) || text.as_str().contains("${");
+    let is_template = placeholder::has_placeholder(text.as_str()) || text.as_str().contains("${");
     if is_template { None } else { JaasFile::parse(text) }
 }
 

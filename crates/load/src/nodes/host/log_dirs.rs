@@ -18,13 +18,13 @@ pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta
     let owners: Vec<_> = metas.iter().map(|meta| find_owner(&reader.sources, model, &index, meta)).collect();
     for (meta, owner) in metas.into_iter().zip(owners) {
         let Some(node) = owner.and_then(|owner| model.nodes.get_mut(owner)) else { continue };
-        if node.metas.is_empty() || !is_renamed(&reader.sources, &meta) {
+        if node.meta_properties.is_empty() || !is_renamed(&reader.sources, &meta) {
             standalone::add_meta(node, meta);
         }
     }
 
-    for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
-        node.unformatted = unformatted_dirs(reader.files, node);
+    for node in model.nodes.iter_mut().filter(|node| !node.meta_properties.is_empty()) {
+        node.unformatted_dirs = unformatted_dirs(reader.files, node);
     }
 }
 
@@ -70,12 +70,12 @@ fn may_belong_to(sources: &Sources, model: &Model, node: NodeRef, meta: &MetaPro
 fn unformatted_dirs(files: &dyn Files, node: &Node) -> Vec<String> {
     let mut dirs = log_dirs(node);
     // If the node's `/data/d1` is at `host/data/d1`, its `/data/d2` is expected at `host/data/d2`.
-    let prefix = node.metas.iter().find_map(|meta| dirs.iter().find_map(|dir| meta.folder.strip_suffix(dir)));
+    let prefix = node.meta_properties.iter().find_map(|meta| dirs.iter().find_map(|dir| meta.folder.strip_suffix(dir)));
     let Some(prefix) = prefix else { return Vec::new() };
 
     dirs.retain(|dir| {
         let folder = format!("{prefix}{dir}");
-        !node.metas.iter().any(|meta| meta.folder == folder) && files.kind(&folder) == Kind::Directory
+        !node.meta_properties.iter().any(|meta| meta.folder == folder) && files.kind(&folder) == Kind::Directory
     });
     dirs
 }
@@ -110,7 +110,7 @@ impl<'m> NodeIndex<'m> {
                 if let Some(MountSource::Bind(_, Some(folder))) = dir.mount.map(|mount| &mount.source) {
                     index
                         .by_mounted_dir
-                        .insert(path::normalise(&path::join(folder, dir.below_mount())), node.at);
+                        .insert(path::normalise(&path::join(folder, dir.below_mount())), node.node_ref);
                 }
             }
         }
@@ -124,12 +124,12 @@ impl<'m> NodeIndex<'m> {
         dir_names.dedup();
 
         for folder in path::upwards(&node.folder) {
-            self.by_folder.insert(folder, node.at);
+            self.by_folder.insert(folder, node.node_ref);
             if let Some(id) = node.id() {
-                self.by_id.insert((folder, id), node.at);
+                self.by_id.insert((folder, id), node.node_ref);
             }
             for name in &dir_names {
-                self.by_dir_name.insert((folder, name.clone()), node.at);
+                self.by_dir_name.insert((folder, name.clone()), node.node_ref);
             }
         }
     }

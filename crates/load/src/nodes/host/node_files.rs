@@ -21,9 +21,9 @@ impl NodeFileIndex {
         let mut index = NodeFileIndex::default();
         for node in nodes.iter().filter(|node| node.process.is_none() && node.host.is_none()) {
             let Some(file) = node.files.first().map(|file| sources.name(*file)) else { continue };
-            index.by_path.insert(file.to_owned(), node.at);
+            index.by_path.insert(file.to_owned(), node.node_ref);
             let with_same_name = index.by_file_name.entry(path::file_name(file).to_owned()).or_default();
-            with_same_name.insert(file.to_owned(), node.at);
+            with_same_name.insert(file.to_owned(), node.node_ref);
         }
         index
     }
@@ -72,7 +72,7 @@ impl NodeFileIndex {
 
         let pattern = path::file_name(path.as_str());
         nodes_below(&self.by_path, folder)
-            .filter(|(file, _)| script::fits(pattern, path::file_name(file)))
+            .filter(|(file, _)| script::may_expand_to(pattern, path::file_name(file)))
             .map(|(_, node)| node)
             .collect()
     }

@@ -21,7 +21,7 @@ pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model)
         // Only the settings of this temporary node are used, so it needs no name or folder.
         let (parsed, _) = template::certain(&text, TemplateSyntax::Jinja);
         let unrendered = standalone::node(file, "", "", &parsed, node.versions, false);
-        updates.extend(find(&unrendered, &text).map(|numbering| (node.at, numbering)));
+        updates.extend(find(&unrendered, &text).map(|numbering| (node.node_ref, numbering)));
     }
     model.update_nodes(updates, |node, numbering| node.numbering = Some(numbering));
 }

@@ -33,7 +33,7 @@ pub(super) fn add_topics(
         for topic in ClusterCommands::of(&script).topics {
             // A pipeline often creates the topics of another cluster, whose address is a variable.
             if !has_variable_address(&topic) && !rendered_tasks.overlaps(topic.span) {
-                model.topics.extend(Topic::of(&topic, &folder, None));
+                model.topics.extend(Topic::from_command(&topic, &folder, None));
             }
         }
     }

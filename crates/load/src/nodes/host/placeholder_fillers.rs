@@ -42,7 +42,7 @@ pub(super) fn find_reach(
 }
 
 fn has_placeholder(parsed: &Properties) -> bool {
-    parsed.properties.iter().any(|line| placeholder::is_in(line.value.as_str()))
+    parsed.properties.iter().any(|line| placeholder::has_placeholder(line.value.as_str()))
 }
 
 /// Returns each `NAME` that the values in `files` use as `${NAME}` or `${NAME:-default}`.

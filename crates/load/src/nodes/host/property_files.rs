@@ -25,7 +25,7 @@ struct Deferred {
 /// Reads every property file and adds to the model what it configures.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mounted: NodesByMountedFile =
-        model.nodes.iter().flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.at))).collect();
+        model.nodes.iter().flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.node_ref))).collect();
     let files = select_files(reader, model, candidates, &mounted);
     let filled_in = placeholder_fillers::find_reach(reader, model, candidates, &files);
 
@@ -114,7 +114,7 @@ fn read_unmounted(
             deferred.metas.push(standalone::meta(file, path::parent(&path), &parsed));
             reader.log.note(&path, true, "meta.properties of a formatted directory");
             let kind = PropertyFileKind::Meta;
-            model.documents.push(PropertyFile { file, properties: parsed, kind, node: None, client: None });
+            model.property_files.push(PropertyFile { file, properties: parsed, kind, node: None, client: None });
         }
         None => {
             reader.log.note(&path, false, "no settings of a Kafka server or client");
@@ -140,7 +140,7 @@ fn build_node(reader: &Reader<'_>, file: FileId, parsed: &Properties, filled_in:
     let mut node = standalone::node(file, &name, path::parent(path), parsed, versions, is_used_verbatim);
     if reader.assumed.perhaps_mounted.contains(path) {
         let why = "a container may get it from its host, and add settings from variables";
-        node.incomplete.get_or_insert_with(|| InputGap::new(node.anchor, GapCause::Elsewhere, why));
+        node.settings_gap.get_or_insert_with(|| InputGap::new(node.anchor, GapCause::Elsewhere, why));
     }
     node
 }
@@ -154,5 +154,5 @@ fn record_server_file(
     node: NodeRef,
 ) {
     reader.log.note(reader.sources.name(file), true, "server properties");
-    model.documents.push(PropertyFile::of_node(file, parsed, node));
+    model.property_files.push(PropertyFile::of_node(file, parsed, node));
 }

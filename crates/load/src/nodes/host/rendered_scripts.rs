@@ -14,7 +14,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostSc
         let commands = ClusterCommands::of(&reader.script(script.file));
         model
             .topics
-            .extend(commands.topics.iter().filter_map(|topic| Topic::of(topic, &script.folder, None)));
+            .extend(commands.topics.iter().filter_map(|topic| Topic::from_command(topic, &script.folder, None)));
         model.tools.extend(commands.calls.into_iter().map(|call| tool_invocation(reader, script, call)));
 
         // The rules about shell syntax do not apply to a task, whose command may run without a shell.
@@ -26,8 +26,8 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostSc
 /// Describes a `call` in `script`, with the client settings from the tool's config file or options.
 fn tool_invocation(reader: &mut Reader<'_>, script: &HostScript, mut call: BrokerToolCall) -> ToolInvocation {
     // A task that may fail can use wrong settings on purpose, for example to test that authentication is enforced.
-    call.is_plain &= !script.may_fail;
-    let settings = if script.may_fail || call.is_written {
+    call.has_no_settings &= !script.may_fail;
+    let settings = if script.may_fail || call.is_file_written_by_script {
         None
     } else if let Some(text) = call.file.as_ref().and_then(|path| script.files.get(path.as_str())) {
         tool_settings::read(reader, text)

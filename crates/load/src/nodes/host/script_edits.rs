@@ -28,7 +28,7 @@ pub(super) fn apply(
         };
         let edits = script.script.possible_edits.iter().filter(|edit| file.is_relevant(edit, script_names));
         if let Some(node) = nodes.get_mut(node_ref) {
-            node.mark_edited_unknown(&PossibleEdits::about(|path| file.is_at(path), edits));
+            node.mark_edited_unknown(&PossibleEdits::for_file(|path| file.is_at(path), edits));
         }
     }
 }
@@ -37,13 +37,13 @@ pub(super) fn apply(
 fn mark_merged_files(nodes: &mut Table<NodeRef, Node>, index: &NodeFileIndex, script: &LocatedScript) {
     for edit in &script.script.possible_edits {
         let appended = if edit.appends { edit.source.as_ref() } else { None };
-        let parts = appended.into_iter().chain(edit.parts());
+        let parts = appended.into_iter().chain(edit.concatenated_files());
         for node_ref in parts.flat_map(|part| index.find_all(&script.folder, part)) {
             let Some(node) = nodes.get_mut(node_ref) else { continue };
-            node.incomplete.get_or_insert_with(|| {
+            node.settings_gap.get_or_insert_with(|| {
                 InputGap::new(edit.file.place(), GapCause::PartialFile, "its lines are added to another file")
             });
-            node.forget_answers();
+            node.clear_cache();
         }
     }
 }
@@ -100,14 +100,14 @@ impl NodeFile<'_> {
 
     /// Returns `true` if `edit` may change this file, or a copy of it from which the node runs.
     fn is_relevant(&self, edit: &ScriptEdit, script_names: &HashSet<&str>) -> bool {
-        if !edit.is_evident {
+        if !edit.certainly_writes {
             return self.may_be_changed_by_program(edit, script_names);
         }
 
         if self.is_at(&edit.file) {
             // After `cp node1.properties server.properties`, the checked file is the result, or one of several that are each checked.
             let is_unchanged_copy =
-                !edit.changes && edit.source.iter().all(|source| source.as_str().contains(".properties"));
+                !edit.changes_content && edit.source.iter().all(|source| source.as_str().contains(".properties"));
             return self.started_as.is_some() || !is_unchanged_copy;
         }
 

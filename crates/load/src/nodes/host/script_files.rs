@@ -26,13 +26,13 @@ pub(super) fn read(
         settings: unit_settings(reader, file),
         is_for_kafka,
         is_executable: reader.files.is_executable(source.name()),
-        saved: line_ends::encoding_problem(reader.files, source),
-        requests: if reader.in_containers.contains(&file) { Vec::new() } else { actions.requests() },
+        encoding_problem: line_ends::encoding_problem(reader.files, source),
+        requests: if reader.in_containers.contains(&file) { Vec::new() } else { actions.connect_requests() },
         certificates: actions.certificates(),
         deploys_stack: actions.commands.iter().any(deploys_swarm_stack),
         starts: compose_starts,
         releases: reader.releases(file),
-        javas: if is_for_kafka { java_releases(&reader.code(file)) } else { Vec::new() },
+        java_releases: if is_for_kafka { java_releases(&reader.code(file)) } else { Vec::new() },
         parsed: reader.whole_script(file),
         actions,
     }
@@ -63,6 +63,6 @@ fn java_releases(code: &Text) -> Vec<(Span, u32)> {
         command.is_some_and(|command| command.split(' ').any(|word| matches!(word, "purge" | "remove")))
     };
     let releases =
-        java::releases(code.as_str()).into_iter().filter(|(_, range)| !is_being_removed(range.start));
+        java::mentioned_releases(code.as_str()).into_iter().filter(|(_, range)| !is_being_removed(range.start));
     releases.map(|(release, range)| (Span::new(code.file(), range), release)).collect()
 }

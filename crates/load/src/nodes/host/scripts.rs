@@ -73,7 +73,7 @@ fn read_script(
 
     reader.log.note(path, true, KAFKA_COMMANDS_NOTE);
     model.scripts.push(script_files::read(reader, file, compose_starts, ScriptSubject::Kafka));
-    model.topics.extend(commands.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
+    model.topics.extend(commands.topics.iter().filter_map(|topic| Topic::from_command(topic, &folder, None)));
     reader.log.comments.extend(parsed.comments.iter().copied());
 
     // The nodes of a script that runs in a container, or that renders one of the templates, exist already.
@@ -140,7 +140,7 @@ fn read_pipeline_formats(
     path: &str,
     file: FileId,
 ) -> Option<LocatedScript> {
-    let formats = pipelines::remote_formats(reader, file, script::parse_words).formats();
+    let formats = pipelines::remote_formats(reader, file, script::parse_words).format_calls();
     let folder = pipelines::top(path)?.to_owned();
     let is_on_host = |node: &Node| node.process.is_none() && path::is_below(&node.folder, &folder);
     if formats.is_empty() || !model.nodes.iter().any(is_on_host) {

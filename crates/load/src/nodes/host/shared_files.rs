@@ -24,7 +24,7 @@ pub(super) fn record_mounting_voters(reader: &Reader<'_>, model: &mut Model) {
         let mounting_voters = voters.iter().filter(|voter| voter.host().is_some_and(mounts_file));
         let ids = Vec::from_iter(mounting_voters.filter_map(|voter| voter.id));
         if ids.len() > 1 {
-            updates.push((node.at, ids));
+            updates.push((node.node_ref, ids));
         }
     }
     model.update_nodes(updates, |node, ids| node.mounted_by_voters = ids);

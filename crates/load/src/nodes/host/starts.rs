@@ -68,7 +68,7 @@ fn match_starts<'s>(
 /// Groups the `starts` of one file by the node id that they override. The group that keeps the file's id comes first.
 fn group_by_node_id(starts: Vec<&ServerStart>) -> Vec<Vec<&ServerStart>> {
     // An id that is only known when the script runs may equal any other, so there is no evidence of a second node.
-    if starts.iter().any(|start| start.id().is_some_and(|id| id.known().is_none())) {
+    if starts.iter().any(|start| start.overridden_id().is_some_and(|id| id.known().is_none())) {
         return vec![starts];
     }
 
@@ -80,12 +80,12 @@ fn group_by_node_id(starts: Vec<&ServerStart>) -> Vec<Vec<&ServerStart>> {
             None => groups.push(vec![start]),
         }
     }
-    groups.order_by_key(|group| group.first().is_some_and(|start| start.id().is_some()));
+    groups.order_by_key(|group| group.first().is_some_and(|start| start.overridden_id().is_some()));
     groups
 }
 
 fn overridden_id(start: &ServerStart) -> Option<&str> {
-    start.id().map(|id| id.as_str().trim())
+    start.overridden_id().map(|id| id.as_str().trim())
 }
 
 /// Adds the node that `starts` run from the property file of `original`, with another node id.

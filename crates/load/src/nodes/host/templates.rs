@@ -45,7 +45,7 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, candidates: 
 
         let template = ServerTemplate { file: *file, path: &candidate.path, text, parsed, has_all_keys };
         let node = model.add(context.build_node(reader, &template));
-        model.documents.push(PropertyFile::of_node(*file, Arc::new(template.parsed), node));
+        model.property_files.push(PropertyFile::of_node(*file, Arc::new(template.parsed), node));
         // Parsing the file through the reader records its comments.
         reader.parse(*file);
         reader.log.note(&candidate.path, true, "a template of server properties");
@@ -98,7 +98,7 @@ impl<'c> TemplateContext<'c> {
         let is_shadowed =
             !is_in_role(template.path) && self.names_in_roles.contains(path::file_name(template.path));
         if !template.has_all_keys || self.edited.covers(template.path) || is_shadowed {
-            node.incomplete = Some(InputGap::unfilled_template(node.anchor));
+            node.settings_gap = Some(InputGap::unfilled_template(node.anchor));
         }
 
         let is_renumbered = self.renumbered.covers(template.path);

@@ -67,7 +67,7 @@ pub(super) fn resolve_config_files(reader: &mut Reader<'_>, model: &mut Model) {
         // The last entry is a stand-in for the settings in the file.
         topic.configs.pop();
         for line in &parsed.properties {
-            topic.configs.push((line.key.clone(), placeholder::unknown(&line.value)));
+            topic.configs.push((line.key.clone(), placeholder::replace_with_holes(&line.value)));
         }
         reader.log.note(&path, true, FILE_NOTE);
         applied.insert(file);

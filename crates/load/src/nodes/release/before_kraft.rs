@@ -14,7 +14,7 @@ const PREVIEW_RELEASES: [&str; 2] = ["2.8", "6.2"];
 ///
 /// Without ZooKeeper, the keys stay: the node needs a newer release (KL605), which reads them.
 pub(super) fn drop_ignored_keys(node: &mut Node, evidence: &ReleaseEvidence) {
-    if !evidence.named.early || !names_release_without_kraft(&evidence.words) {
+    if !evidence.named.is_before_catalog || !names_release_without_kraft(&evidence.text) {
         return;
     }
     if node.settings.get("zookeeper.connect").is_none() {
@@ -40,5 +40,5 @@ fn names_release_without_kraft(text: &str) -> bool {
 /// Returns `true` if `number`, read as a version of either Kafka or Confluent Platform, is older than Kafka 3.0.
 fn is_before_kafka_3(number: &str) -> bool {
     let readings = [NamedReleases::parse(number), NamedReleases::parse_confluent(number)];
-    readings.into_iter().flatten().any(|releases| releases.early)
+    readings.into_iter().flatten().any(|releases| releases.is_before_catalog)
 }

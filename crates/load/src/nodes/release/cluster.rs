@@ -20,7 +20,7 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
                 && let Some(versions) = narrowed_versions(node, &evidence)
             {
                 let named = NamedReleases { versions, ..evidence.named };
-                node.conclude(ReleaseEvidence { named, ..evidence.clone() });
+                node.add_release_evidence(ReleaseEvidence { named, ..evidence.clone() });
             }
         }
     }
@@ -33,10 +33,10 @@ fn narrow_by_formats(nodes: &mut Table<NodeRef, Node>, cluster: &Cluster) {
     for node_ref in &cluster.nodes {
         let Some(node) = nodes.get_mut(*node_ref).filter(|node| !node.is_release_told()) else { continue };
         // Only KRaft mode needs formatting, so the key that suggested a release before 3.0 is a leftover.
-        let is_formatted = !node.formats.is_empty() || !cluster.formats.is_empty();
-        if node.is_early() && is_formatted {
+        let is_formatted = !node.format_calls.is_empty() || !cluster.formats.is_empty();
+        if node.is_before_3_0() && is_formatted {
             node.versions = VersionSet::all();
-            node.evidence = Vec::new();
+            node.release_evidence = Vec::new();
         }
 
         let versions = node.versions;
@@ -44,10 +44,10 @@ fn narrow_by_formats(nodes: &mut Table<NodeRef, Node>, cluster: &Cluster) {
             .entry(versions)
             .or_insert_with(|| evidence_in_formats(&cluster.formats, versions));
         for evidence in
-            evidence_in_formats(&node.formats, versions).into_iter().chain(cluster_evidence.iter().cloned())
+            evidence_in_formats(&node.format_calls, versions).into_iter().chain(cluster_evidence.iter().cloned())
         {
             if let Some(versions) = narrowed_versions(node, &evidence) {
-                node.conclude(ReleaseEvidence { named: NamedReleases::of(versions), ..evidence });
+                node.add_release_evidence(ReleaseEvidence { named: NamedReleases::of(versions), ..evidence });
             }
         }
     }
@@ -71,10 +71,10 @@ fn evidence_from_members(nodes: &Table<NodeRef, Node>, cluster: &Cluster) -> Opt
     };
 
     Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Cluster,
-        words: source.name.clone(),
-        span: source.evidence.last().and_then(|evidence| evidence.span),
-        named: NamedReleases { versions, early: source.is_early() },
+        kind: ReleaseEvidenceKind::Cluster,
+        text: source.name.clone(),
+        span: source.release_evidence.last().and_then(|evidence| evidence.span),
+        named: NamedReleases { versions, is_before_catalog: source.is_before_3_0() },
     })
 }
 
@@ -100,17 +100,17 @@ fn evidence_in_format(format: &FormatCall, versions: VersionSet) -> Option<Relea
 
     let mut accepting = versions;
     let mut first_rejected_word = None;
-    for (error, rejecting) in storage_tool::faults(&format.words, &unknown_server, versions) {
+    for (error, rejecting) in storage_tool::format_errors(&format.words, &unknown_server, versions) {
         if matches!(error.kind, FormatErrorKind::NotYet | FormatErrorKind::Value) {
             accepting = accepting.without(rejecting);
-            first_rejected_word = first_rejected_word.or(error.at);
+            first_rejected_word = first_rejected_word.or(error.rejected_text);
         }
     }
 
     let word = first_rejected_word?;
     Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Setting,
-        words: word.as_str().to_owned(),
+        kind: ReleaseEvidenceKind::Setting,
+        text: word.as_str().to_owned(),
         span: Some(word.span()),
         named: NamedReleases::of(accepting),
     })

@@ -62,8 +62,8 @@ fn releases_in_node_image(
     let Some(image) = images.find(|image| image.base.file() == dockerfile) else { return Vec::new() };
 
     let mut releases = Vec::new();
-    for text in &image.releases {
-        for mention in mention::releases(text.as_str()) {
+    for text in &image.release_mentions {
+        for mention in mention::find_releases(text.as_str()) {
             releases.push((version_span(text, &mention), mention.named));
         }
     }

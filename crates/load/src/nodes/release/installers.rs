@@ -15,7 +15,7 @@ pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, cluste
             }
 
             let node_evidence =
-                evidence_in_scripts(sources, model, node.formats.iter().map(|format| format.tool.file));
+                evidence_in_scripts(sources, model, node.format_calls.iter().map(|format| format.tool.file));
             let Some(evidence) = node_evidence.or_else(|| cluster_evidence.clone()) else { continue };
             if scripts::is_upgrade_after_migration(node, &evidence) {
                 continue;
@@ -23,8 +23,8 @@ pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, cluste
 
             let Some(node) = model.nodes.get_mut(*node_ref) else { continue };
             // A named release replaces what was inferred from the keys.
-            node.evidence.clear();
-            node.conclude(evidence);
+            node.release_evidence.clear();
+            node.add_release_evidence(evidence);
             settings::narrow_by_new_keys(node);
         }
     }
@@ -39,5 +39,5 @@ fn evidence_in_scripts(
     let evidence = distinct(files)
         .into_iter()
         .filter_map(|file| scripts::evidence_in_script(sources, model.scripts.get(file)?));
-    evidence.reduce(scripts::combine).filter(|evidence| !evidence.named.early)
+    evidence.reduce(scripts::combine).filter(|evidence| !evidence.named.is_before_catalog)
 }

@@ -37,10 +37,10 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // For a KRaft node, a tag such as `my/kafka:1.2.0` is the version of the user's image, and not of Kafka.
-        if node.image.early && node.image.facts.is_unknown() && is_kraft(node) {
+        if node.image.is_before_3_0 && node.image.facts.is_unknown() && is_kraft(node) {
             node.versions = VersionSet::all();
-            node.image.early = false;
-            node.image.tagged = false;
+            node.image.is_before_3_0 = false;
+            node.image.is_version_from_tag = false;
         }
 
         if let Some(evidence) = direct_evidence(reader, node, process) {
@@ -58,12 +58,12 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
 
 /// Gives `node` the release that `evidence` names.
 fn apply_named_release(node: &mut Node, evidence: ReleaseEvidence) {
-    node.conclude(evidence);
-    if node.is_early() && is_kraft(node) {
+    node.add_release_evidence(evidence);
+    if node.is_before_3_0() && is_kraft(node) {
         // The named release is too old for these settings (KL605), so they are checked against the releases with KRaft mode.
         node.versions = with_kraft();
     } else if node.process.is_none()
-        && node.evidence.iter().all(|evidence| evidence.witness == ReleaseEvidenceKind::Path)
+        && node.release_evidence.iter().all(|evidence| evidence.kind == ReleaseEvidenceKind::Path)
     {
         settings::narrow_by_new_keys(node);
     }
@@ -74,7 +74,7 @@ fn infer_release(node: &mut Node, process: Option<&Process>) {
     if node.versions != VersionSet::all()
         && let Some(image) = image_reference(node, process)
     {
-        node.conclude(image_evidence(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
+        node.add_release_evidence(image_evidence(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
     }
     settings::narrow_by_settings(node);
 }
@@ -83,22 +83,22 @@ fn infer_release(node: &mut Node, process: Option<&Process>) {
 fn direct_evidence(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
     if let Some(versions) = reader.options_of(node).kafka_version {
         return Some(ReleaseEvidence {
-            witness: ReleaseEvidenceKind::Option,
-            words: "--kafka-version".to_owned(),
+            kind: ReleaseEvidenceKind::Option,
+            text: "--kafka-version".to_owned(),
             span: None,
             named: NamedReleases::of(versions),
         });
     }
-    if node.image.tagged
+    if node.image.is_version_from_tag
         && let Some(image) = image_reference(node, process)
     {
         let kind =
             if node.built.is_some() { ReleaseEvidenceKind::Dockerfile } else { ReleaseEvidenceKind::Tag };
-        let named = NamedReleases { versions: node.versions, early: node.image.early };
+        let named = NamedReleases { versions: node.versions, is_before_catalog: node.image.is_before_3_0 };
         return Some(image_evidence(kind, image, named));
     }
 
-    let mut build_texts = node.built.iter().flat_map(|built| &built.releases);
+    let mut build_texts = node.built.iter().flat_map(|built| &built.release_mentions);
     build_texts
         .find_map(|text| evidence_in_text(ReleaseEvidenceKind::Dockerfile, text.slice()))
         .or_else(|| evidence_in_runtime_paths(node, process))
@@ -123,10 +123,10 @@ fn evidence_in_runtime_paths(node: &Node, process: Option<&Process>) -> Option<R
 
 /// Returns the last release in the path of a file, as in `kafka_2.13-4.1.0/config/server.properties`.
 fn evidence_in_file_path(file_path: &str, file: FileId) -> Option<ReleaseEvidence> {
-    let ReleaseMention { range, named } = mention::releases(file_path).pop()?;
+    let ReleaseMention { range, named } = mention::find_releases(file_path).pop()?;
     Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Path,
-        words: file_path.get(range).unwrap_or("").to_owned(),
+        kind: ReleaseEvidenceKind::Path,
+        text: file_path.get(range).unwrap_or("").to_owned(),
         span: Some(Span { file, start: 0, end: 0 }),
         named,
     })
@@ -169,13 +169,13 @@ fn evidence_in_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvi
 
 /// Returns the first release that `text` names.
 fn evidence_in_text(kind: ReleaseEvidenceKind, text: Slice<'_>) -> Option<ReleaseEvidence> {
-    let ReleaseMention { range, named } = mention::releases(text.as_str()).into_iter().next()?;
+    let ReleaseMention { range, named } = mention::find_releases(text.as_str()).into_iter().next()?;
     let words = text.range(range);
-    Some(ReleaseEvidence { witness: kind, words: words.as_str().to_owned(), span: Some(words.span()), named })
+    Some(ReleaseEvidence { kind, text: words.as_str().to_owned(), span: Some(words.span()), named })
 }
 
 fn image_evidence(kind: ReleaseEvidenceKind, image: &Text, named: NamedReleases) -> ReleaseEvidence {
-    ReleaseEvidence { witness: kind, words: image.as_str().to_owned(), span: Some(image.span()), named }
+    ReleaseEvidence { kind, text: image.as_str().to_owned(), span: Some(image.span()), named }
 }
 
 /// Returns the base image of the node's Dockerfile, or else the image that its container runs.

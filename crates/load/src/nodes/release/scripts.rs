@@ -58,8 +58,8 @@ pub(super) fn evidence_in_script(sources: &Sources, script: &ScriptFile) -> Opti
         return None;
     }
     let mentions = script.releases.iter().map(|&(span, named)| ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Path,
-        words: sources.text(span).into_owned(),
+        kind: ReleaseEvidenceKind::Path,
+        text: sources.text(span).into_owned(),
         span: Some(span),
         named,
     });
@@ -70,8 +70,8 @@ pub(super) fn evidence_in_script(sources: &Sources, script: &ScriptFile) -> Opti
 ///
 /// If only one of them is before Kafka 3.0, it is dropped, because it is probably the release from which an upgrade started.
 pub(super) fn combine(mut first: ReleaseEvidence, second: ReleaseEvidence) -> ReleaseEvidence {
-    if first.named.early != second.named.early {
-        return if first.named.early { second } else { first };
+    if first.named.is_before_catalog != second.named.is_before_catalog {
+        return if first.named.is_before_catalog { second } else { first };
     }
     first.named.versions = first.named.versions.or(second.named.versions);
     first
@@ -81,6 +81,6 @@ pub(super) fn combine(mut first: ReleaseEvidence, second: ReleaseEvidence) -> Re
 /// Kafka 4 cannot migrate, so that file is for a later upgrade.
 pub(super) fn is_upgrade_after_migration(node: &Node, evidence: &ReleaseEvidence) -> bool {
     node.settings.get("zookeeper.metadata.migration.enable").is_some()
-        && evidence.named.versions.within(VersionSet::since((4, 0, 0)))
+        && evidence.named.versions.is_subset_of(VersionSet::since((4, 0, 0)))
         && evidence.span.is_none_or(|span| span.file != node.anchor.file)
 }

@@ -18,7 +18,7 @@ pub(super) fn narrow_by_settings(node: &mut Node) {
     let mut evidence = Vec::new();
     let mut narrow = |setting: &Setting, releases: VersionSet| {
         // A setting that would rule out all remaining releases, or none, is not evidence.
-        if releases.meets(remaining) && !remaining.within(releases) {
+        if releases.intersects(remaining) && !remaining.is_subset_of(releases) {
             remaining = remaining.and(releases);
             evidence.push(setting_evidence(setting, NamedReleases::of(remaining)));
         }
@@ -48,11 +48,11 @@ pub(super) fn narrow_by_settings(node: &mut Node) {
     if may_be_before_kafka_3
         && let Some(setting) = node.settings.iter().find(|setting| was_removed_before_catalog(setting.key()))
     {
-        evidence = vec![setting_evidence(setting, NamedReleases::early())];
-        remaining = NamedReleases::early().versions;
+        evidence = vec![setting_evidence(setting, NamedReleases::before_catalog())];
+        remaining = NamedReleases::before_catalog().versions;
     }
     node.versions = remaining;
-    node.evidence.append(&mut evidence);
+    node.release_evidence.append(&mut evidence);
 }
 
 /// Chooses among several releases that scripts name, by the node's most restrictive setting that the newest release still knows.
@@ -74,14 +74,14 @@ pub(super) fn narrow_by_new_keys(node: &mut Node) {
     if let Some((setting, remaining)) = narrowest
         && remaining != node.versions
     {
-        node.conclude(setting_evidence(setting, NamedReleases::of(remaining)));
+        node.add_release_evidence(setting_evidence(setting, NamedReleases::of(remaining)));
     }
 }
 
 fn setting_evidence(setting: &Setting, named: NamedReleases) -> ReleaseEvidence {
     ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Setting,
-        words: setting.key().to_owned(),
+        kind: ReleaseEvidenceKind::Setting,
+        text: setting.key().to_owned(),
         span: Some(setting.name.span()),
         named,
     }
@@ -103,8 +103,8 @@ fn releases_knowing(node: &Node, setting: &Setting, in_kraft_mode: bool) -> Vers
         return VersionSet::since((3, 9, 0));
     }
     // The data directory is often in the folder of the release, as in `log.dirs=/opt/kafka_2.13-3.8.0/data`.
-    if let Some(mention) = mention::releases(value).pop()
-        && !mention.named.early
+    if let Some(mention) = mention::find_releases(value).pop()
+        && !mention.named.is_before_catalog
     {
         return mention.named.versions;
     }
@@ -120,7 +120,7 @@ fn releases_knowing(node: &Node, setting: &Setting, in_kraft_mode: bool) -> Vers
         return all;
     }
     // Confluent Server has some keys before Kafka does.
-    let may_be_backported = node.image.facts.has_own_keys && releases.newest() == all.newest();
+    let may_be_backported = node.image.facts.accepts_vendor_keys && releases.newest() == all.newest();
     if may_be_backported || (in_kraft_mode && is_zookeeper_leftover(key, value)) { all } else { releases }
 }
 

@@ -17,11 +17,11 @@ impl UnpackedReleases {
                 continue;
             }
             let jar_name = path::file_name(&jar);
-            let Some(mention) = mention::releases(jar_name).pop() else { continue };
+            let Some(mention) = mention::find_releases(jar_name).pop() else { continue };
 
             let evidence = ReleaseEvidence {
-                witness: ReleaseEvidenceKind::Path,
-                words: jar_name.to_owned(),
+                kind: ReleaseEvidenceKind::Path,
+                text: jar_name.to_owned(),
                 span: None,
                 named: mention.named,
             };

@@ -21,7 +21,7 @@ impl SavedNodeFolders {
             return;
         }
         let mut digests_by_home = self.digest_source_files(reader, model);
-        let finished = &mut model.finished;
+        let finished = &mut model.snapshots;
 
         for (folder, home) in &self.homes {
             let mut current = digests_by_home.remove(folder).unwrap_or_default();
@@ -34,7 +34,7 @@ impl SavedNodeFolders {
 
             let key = reader.names.below_root(&path::child(folder, FOLDER)).to_owned();
             if let Some(earlier) = reader.options.earlier
-                && let Some(previous) = earlier.model.finished.digests.get(&key)
+                && let Some(previous) = earlier.model.snapshots.digests.get(&key)
                 && let Some(source) = source_changed_without_saved_files(previous, &current)
             {
                 finished.outdated.extend(home.saved_files.iter().map(|file| (*file, source.clone())));
@@ -46,7 +46,7 @@ impl SavedNodeFolders {
     /// Returns, by the path of each home, the digests of the files from which its nodes may be deployed. Comment lines are ignored.
     fn digest_source_files(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, FileDigests> {
         let source_path = |file| reader.sources.name(reader.sources.template_of(file));
-        let unread_files = model.unread.iter().map(|deployment| deployment.span.file);
+        let unread_files = model.unread_deployments.iter().map(|deployment| deployment.span.file);
         let node_files = model.nodes.iter().flat_map(|node| &node.files).copied();
         let known_sources: HashSet<&str> = unread_files.chain(node_files).map(source_path).collect();
         let host_clients = model.clients.iter().filter(|client| client.process.is_none());

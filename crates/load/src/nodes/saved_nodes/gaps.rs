@@ -13,16 +13,16 @@ impl SavedNodeFolders {
         }
 
         let completed_folders = folders_with_completed_containers(reader, model);
-        model.unread.retain(|unread| !self.makes_up_for(reader, unread, &completed_folders));
+        model.unread_deployments.retain(|unread| !self.makes_up_for(reader, unread, &completed_folders));
         model.selection.overlooked.retain(|overlooked| {
             // Saved nodes that only complete their own containers say nothing about a further container.
             let required =
                 if overlooked.process.is_some() { Coverage::Deployments } else { Coverage::Settings };
             self.coverage_at(reader, overlooked.place) < required
         });
-        model.left_out.retain(|gap| self.coverage_at(reader, gap.span) < Coverage::Deployments);
+        model.skipped_input.retain(|gap| self.coverage_at(reader, gap.span) < Coverage::Deployments);
 
-        let saved_files = &model.finished.files;
+        let saved_files = &model.snapshots.files;
         model.problems.retain(|problem| {
             let ComposeProblem::NotSeen(gap) = problem else { return true };
             // Saved nodes close no gap in the saved files themselves, and none that concerns a client.
@@ -32,7 +32,7 @@ impl SavedNodeFolders {
         });
 
         let charts = model.bitnami_releases.iter().map(|release| release.place);
-        model.finished.charts =
+        model.snapshots.charts =
             charts.filter(|span| self.coverage_at(reader, *span) > Coverage::Nothing).collect();
     }
 
@@ -49,19 +49,19 @@ impl SavedNodeFolders {
         completed_folders: &HashSet<&str>,
     ) -> bool {
         // A chart in a folder above a completed container is the one that generates that container.
-        if matches!(unread.form, UnreadKind::Chart(_))
+        if matches!(unread.kind, UnreadKind::Chart(_))
             && completed_folders.contains(path::parent(reader.sources.name(unread.span.file)))
         {
             return true;
         }
-        required_coverage(&unread.form)
+        required_coverage(&unread.kind)
             .is_some_and(|required| self.coverage_at(reader, unread.span) >= required)
     }
 }
 
 /// Returns all folders above the files that define a container whose node a saved file has completed.
 fn folders_with_completed_containers<'r>(reader: &'r Reader<'_>, model: &Model) -> HashSet<&'r str> {
-    let nodes = model.nodes.iter().filter(|node| node.is_finished && node.process.is_some());
+    let nodes = model.nodes.iter().filter(|node| node.is_completed_by_snapshot && node.process.is_some());
     let files = nodes.map(|node| reader.sources.name(reader.sources.origin(node.anchor).file));
     files.flat_map(path::folders_above).collect()
 }

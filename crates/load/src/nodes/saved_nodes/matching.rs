@@ -72,7 +72,7 @@ fn nodes_of_saved_stages(model: &Model, nodes: &[NodeRef], saved_nodes: &[SavedN
         .iter()
         .filter_map(|node_ref| model.node(*node_ref))
         .filter(is_in_stages)
-        .map(|node| node.at)
+        .map(|node| node.node_ref)
         .collect()
 }
 
@@ -106,7 +106,7 @@ fn score_stages<'m>(
         });
         let score = scores
             .entry(stage.name.as_str())
-            .or_insert(StageScore { shared_values: 0, is_live: stage.is_live() });
+            .or_insert(StageScore { shared_values: 0, is_live: stage.is_production() });
         score.shared_values +=
             keys_and_values(node).chain(cluster_ids).filter(|pair| saved_values.contains(pair)).count();
     }
@@ -126,9 +126,9 @@ fn unmatched_operator_nodes<'m>(
     let mut pools: HashMap<_, Vec<_>> = HashMap::default();
     for node_ref in nodes.iter().rev().filter(|node_ref| !taken.contains(node_ref)) {
         if let Some(node) = model.node(*node_ref)
-            && node.member.is_some()
+            && node.operator_member.is_some()
         {
-            pools.entry(pool_name(&node.name)).or_default().push(node.at);
+            pools.entry(pool_name(&node.name)).or_default().push(node.node_ref);
         }
     }
     pools
@@ -143,15 +143,15 @@ fn pool_name(pod: &str) -> &str {
 /// Returns `true` if `node` stands for exactly one running node. A template, a Dockerfile or a workload with several replicas stands
 /// for any number.
 pub(super) fn is_single_running_node(model: &Model, node: &Node) -> bool {
-    if node.member.is_some() {
+    if node.operator_member.is_some() {
         return true;
     }
     if node.process.is_none() {
-        return node.host.is_some() || (node.incomplete.is_none() && node.id().is_some());
+        return node.host.is_some() || (node.settings_gap.is_none() && node.id().is_some());
     }
 
     let is_whole_set =
-        model.pod(node).is_some_and(|pod| pod.fixed.is_some()) && model.ordinal(node).is_none();
+        model.pod(node).is_some_and(|pod| pod.fixed_spec.is_some()) && model.ordinal(node).is_none();
     let is_image = matches!(model.platform(node.process), Platform::Dockerfile);
     model.copies(node) == Some(1) && !is_whole_set && !is_image && !has_placeholder_release_name(node)
 }
@@ -174,7 +174,7 @@ pub(super) fn quorum_hosts(node: &Node) -> Vec<Cow<'_, str>> {
             .collect(),
         (None, None) => Vec::new(),
     };
-    hosts.into_iter().filter(|host| !address::stays_on_machine(host)).map(address::lower).collect()
+    hosts.into_iter().filter(|host| !address::stays_on_machine(host)).map(address::to_lower_case).collect()
 }
 
 /// The nodes that a saved node may match. Each lookup returns `None` unless exactly one node fits.
@@ -215,7 +215,7 @@ impl<'m> NodeIndex<'m> {
         let server = saved.server.as_ref()?;
         let voter_host =
             server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
-        let mut hosts = same_node::hosts(server).chain(voter_host.map(address::lower));
+        let mut hosts = same_node::hosts(server).chain(voter_host.map(address::to_lower_case));
         hosts.find_map(|host| {
             self.find_named(&host, saved).or_else(|| self.find_named(host.split('.').next()?, saved))
         })
@@ -251,7 +251,7 @@ impl<'m> NodeIndex<'m> {
 fn find_unique(nodes: &[&Node], predicate: impl Fn(&Node) -> bool) -> Option<NodeRef> {
     let mut matching = nodes.iter().filter(|node| predicate(node));
     let first = matching.next()?;
-    if matching.next().is_some() { None } else { Some(first.at) }
+    if matching.next().is_some() { None } else { Some(first.node_ref) }
 }
 
 /// Returns `false` if the two nodes name different controllers. They are then in different clusters, whatever their names.

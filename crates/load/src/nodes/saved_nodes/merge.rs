@@ -10,19 +10,19 @@ use kraftlint_model::snapshots::nodes::{FOUNDING_KEYS, SnapshotDifference, Snaps
 /// Merges the settings of `saved` into the node `node_ref`, and marks that node as finished.
 pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, view: SnapshotView) {
     let Some(node) = model.nodes.get_mut(node_ref) else { return };
-    if node.member.is_some() {
+    if node.operator_member.is_some() {
         fill_operator_node(node, &saved);
     } else if view == SnapshotView::Saved {
         overwrite_settings(node, &saved);
     } else {
         model
-            .finished
+            .snapshots
             .differences
             .extend(FOUNDING_KEYS.iter().filter_map(|key| find_difference(node, &saved, key)));
         fill_unknown_settings(node, &saved);
     }
     node.files.extend(saved.files);
-    node.is_finished = true;
+    node.is_completed_by_snapshot = true;
 }
 
 /// Fills in the unknown values that come from an operator's resource. The user cannot change what the operator adds, so that stays.
@@ -37,13 +37,13 @@ fn fill_operator_node(node: &mut Node, saved: &Node) {
         let is_unknown = match node.settings.get(saved_setting.key()) {
             Some(setting) => setting.origin != SettingOrigin::Image && setting.value.known().is_none(),
             // Of the keys that an incomplete resource does not show, only the message size limit is taken over.
-            None => node.incomplete.is_some() && saved_setting.key() == "message.max.bytes",
+            None => node.settings_gap.is_some() && saved_setting.key() == "message.max.bytes",
         };
         if is_unknown {
             node.settings.set(saved_setting.clone());
         }
     }
-    node.forget_answers();
+    node.clear_cache();
 }
 
 /// Replaces the uncertain settings of `node` with the saved ones. An incomplete node also gets the saved keys that it lacks.
@@ -75,11 +75,11 @@ fn overwrite_settings(node: &mut Node, saved: &Node) {
 /// Gives `node` its final `settings`, and clears everything that marks them as incomplete or guessed.
 fn set_complete_settings(node: &mut Node, settings: KafkaSettings) {
     node.replace_settings(settings);
-    node.incomplete = None;
+    node.settings_gap = None;
     node.never_added = &[];
     node.is_written_by_script = false;
     node.unknown_image = None;
-    node.image_known = true;
+    node.is_image_known = true;
 }
 
 /// Returns `true` if a `setting` from the source files stays, whatever the saved file has for its key.
@@ -106,7 +106,7 @@ fn turned_out_unset(setting: &Setting, saved: &Node) -> bool {
 fn is_certain(node: &Node, setting: &Setting) -> bool {
     let is_final = match setting.origin {
         SettingOrigin::Image => false,
-        SettingOrigin::File => node.incomplete.is_none(),
+        SettingOrigin::File => node.settings_gap.is_none(),
         SettingOrigin::Environment | SettingOrigin::EnvFile | SettingOrigin::Override => true,
     };
     is_final && setting.value.known().is_some()
@@ -130,5 +130,5 @@ fn find_difference(node: &Node, saved: &Node, key: &'static str) -> Option<Snaps
         None => return None,
     };
     let saved_span = saved_setting.map_or(saved.anchor, |setting| setting.value.span());
-    Some(SnapshotDifference { node: node.at, key, written: source_span, saved: saved_span })
+    Some(SnapshotDifference { node: node.node_ref, key, written: source_span, saved: saved_span })
 }

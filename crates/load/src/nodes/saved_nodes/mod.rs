@@ -94,17 +94,17 @@ impl SavedNodeFolders {
 
             home.coverage = Coverage::Deployments;
             let replaced = replace::find_replaced(model, &unmatched, &new_in_home);
-            replaced_nodes.extend(replaced.iter().map(|node| node.at));
+            replaced_nodes.extend(replaced.iter().map(|node| node.node_ref));
             for node in new_in_home {
                 let unpublished_by = replace::container_without_controller_port(model, &replaced, &node);
-                new_nodes.push((folder, Node { is_finished: true, unpublished_by, ..node }));
+                new_nodes.push((folder, Node { is_completed_by_snapshot: true, unpublished_by, ..node }));
             }
         }
 
         replace::remove_nodes(model, &replaced_nodes);
         for (folder, node) in new_nodes {
             let node_ref = model.add(node);
-            model.finished.successors.insert(folder.clone(), node_ref);
+            model.snapshots.successors.insert(folder.clone(), node_ref);
         }
     }
 
@@ -113,7 +113,7 @@ impl SavedNodeFolders {
         let mut groups: HashMap<String, Vec<NodeRef>> = HashMap::default();
         for node in model.nodes.iter().filter(|node| !model.may_be_unused(node)) {
             if let Some((home_path, _)) = self.nearest_home(&node.folder) {
-                groups.entry(home_path.clone()).or_default().push(node.at);
+                groups.entry(home_path.clone()).or_default().push(node.node_ref);
             }
         }
         groups
@@ -137,7 +137,7 @@ impl Home {
         view: SnapshotView,
     ) -> Vec<Node> {
         let saved_nodes = saved::read(reader, &path::child(folder, FOLDER), &self.saved_files);
-        model.finished.files.extend(&self.saved_files);
+        model.snapshots.files.extend(&self.saved_files);
         let matches = matching::match_nodes(model, nodes, &saved_nodes);
 
         let mut new_nodes = Vec::new();
@@ -163,7 +163,7 @@ impl Home {
             }
         }
 
-        nodes.retain(|node_ref| model.node(*node_ref).is_none_or(|node| !node.is_finished));
+        nodes.retain(|node_ref| model.node(*node_ref).is_none_or(|node| !node.is_completed_by_snapshot));
         new_nodes
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn find_replaced<'m>(
     let saved_controllers: HashSet<_> = saved_nodes.iter().flat_map(quorum_hosts).collect();
     let saved_ids: HashSet<i32> = saved_nodes.iter().filter_map(Node::id).collect();
     // The resources of operators refer to their nodes by index, so neither these nodes nor any before them can be removed.
-    let last_operator_node = model.nodes.iter().rfind(|node| node.member.is_some()).map(|node| node.at);
+    let last_operator_node = model.nodes.iter().rfind(|node| node.operator_member.is_some()).map(|node| node.node_ref);
     let removable =
         candidates.iter().filter(|node_ref| last_operator_node.is_none_or(|last| **node_ref > last));
 
@@ -36,8 +36,8 @@ pub(super) fn find_replaced<'m>(
 
 fn is_partly_known(model: &Model, node: &Node) -> bool {
     let mut founding_settings = FOUNDING_KEYS.iter().filter_map(|key| node.settings.get(key));
-    node.incomplete.is_some()
-        || !node.image_known
+    node.settings_gap.is_some()
+        || !node.is_image_known
         || node.id().is_none()
         || !is_single_running_node(model, node)
         || founding_settings.any(|setting| setting.value.known().is_none())
@@ -59,7 +59,7 @@ pub(super) fn container_without_controller_port(
     let [container] = replaced else { return None };
     let port = saved.controller_listeners()?.first()?.port()?;
     let runs_on_each_host = is_single_running_node(model, container) && saved.quorum_spans_hosts();
-    if runs_on_each_host && matches!(model.through(container, port), HostPortTarget::No) {
+    if runs_on_each_host && matches!(model.host_port_target(container, port), HostPortTarget::No) {
         return Some(container.anchor);
     }
     None
@@ -68,16 +68,16 @@ pub(super) fn container_without_controller_port(
 /// Removes the `replaced` nodes from the model, and renumbers the nodes after them.
 pub(super) fn remove_nodes(model: &mut Model, replaced: &HashSet<NodeRef>) {
     let mut new_refs = HashMap::default();
-    for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.at)) {
-        new_refs.insert(node.at, model.add(node));
+    for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.node_ref)) {
+        new_refs.insert(node.node_ref, model.add(node));
     }
 
-    model.documents.retain(|document| document.node.is_none_or(|old_ref| new_refs.contains_key(&old_ref)));
-    for document in &mut model.documents {
+    model.property_files.retain(|document| document.node.is_none_or(|old_ref| new_refs.contains_key(&old_ref)));
+    for document in &mut model.property_files {
         document.node = document.node.and_then(|old_ref| new_refs.get(&old_ref).copied());
     }
 
-    for difference in &mut model.finished.differences {
+    for difference in &mut model.snapshots.differences {
         difference.node = new_refs.get(&difference.node).copied().unwrap_or(difference.node);
     }
 }

@@ -100,7 +100,7 @@ fn read_server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Propert
         let value = if is_secret { Text::hole(line.value.span()) } else { line.value.clone() };
         Setting::new(line.key.clone(), value, SettingOrigin::File)
     });
-    let mut node = Node { settings: settings.collect(), incomplete: None, ..node };
-    node.forget_answers();
+    let mut node = Node { settings: settings.collect(), settings_gap: None, ..node };
+    node.clear_cache();
     node
 }

@@ -3,17 +3,17 @@
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::storage_tool;
 use kraftlint_knowledge::script::FormatCall;
-use kraftlint_model::scripts::machine_setup::DrawnDirectories;
+use kraftlint_model::scripts::machine_setup::RandomDirectoryIds;
 
 /// Records the generated directory ids on each node whose format command has them.
 // RENAME record_generated_ids
 pub(crate) fn find(sources: &Sources, model: &mut Model) {
-    let updates = model.nodes.iter().filter_map(|node| Some((node.at, generated_ids(sources, model, node)?)));
-    model.update_nodes(updates.collect(), |node, ids| node.scripted.drawn_directories = Some(ids));
+    let updates = model.nodes.iter().filter_map(|node| Some((node.node_ref, generated_ids(sources, model, node)?)));
+    model.update_nodes(updates.collect(), |node, ids| node.machine_setup.random_directories = Some(ids));
 }
 
 /// Describes the list in the only format command of `node`, if it has several controllers and generates all their directory ids.
-fn generated_ids(sources: &Sources, model: &Model, node: &Node) -> Option<DrawnDirectories> {
+fn generated_ids(sources: &Sources, model: &Model, node: &Node) -> Option<RandomDirectoryIds> {
     let [format] = node.likely_formats() else { return None };
     let list = format.initial_controllers.as_ref()?;
     let voters = storage_tool::initial_controllers(list.slice()).ok()?;
@@ -23,7 +23,7 @@ fn generated_ids(sources: &Sources, model: &Model, node: &Node) -> Option<DrawnD
     if !ids.all(|id| id.is_all_hole() && always_generates_id(&sources.text(id.span()))) {
         return None;
     }
-    Some(DrawnDirectories {
+    Some(RandomDirectoryIds {
         place: first.directory.span(),
         list: list.place(),
         command: format.span,
@@ -45,5 +45,5 @@ fn runs_on_node(node: &Node, format: &FormatCall, model: &Model) -> bool {
     let is_in_service =
         model.deployment_of(node.process).is_some_and(|deployment| !deployment.platform.starts_one_by_one());
     let has_fixed_config = format.config.as_ref().is_some_and(|file| file.known().is_some());
-    format.host.is_none() && has_fixed_config && (is_in_service || node.scripted.format.is_some())
+    format.host.is_none() && has_fixed_config && (is_in_service || node.machine_setup.format.is_some())
 }

@@ -24,7 +24,7 @@ pub(super) fn id_generated_per_node(
         Vec::from_iter(all_runs.iter().filter(|other| non_literal_id_span(&other.format) == Some(id_span)));
 
     let mut nodes = Vec::from_iter(runs.iter().flat_map(|run| run.nodes.iter().copied()));
-    nodes.order_by_key(|node| node.at);
+    nodes.order_by_key(|node| node.node_ref);
     nodes.dedup();
     if nodes.len() < 2 {
         return None;
@@ -77,7 +77,7 @@ fn runs_once(command: &Command) -> bool {
 ///
 /// Only the first command in the substitution is considered, because `$(cat id || kafka-storage random-uuid)` may reuse an old id.
 fn id_generators(script: &Script, id_span: Span) -> Vec<&Command> {
-    let commands = || script.commands.iter().filter(|command| !command.delegates);
+    let commands = || script.commands.iter().filter(|command| !command.only_starts_commands);
     let is_in_substitution = |command: &&Command| command.is_substituted() && id_span.contains(command.span);
     let Some(first) = commands().find(is_in_substitution) else { return Vec::new() };
     if generates_random_id(first) {

@@ -45,7 +45,7 @@ fn collect_steps(script: &Script) -> Vec<StepOnHost> {
     // `commands[i]` is the command of `steps[i]`.
     let (mut commands, mut steps) = (Vec::new(), Vec::new());
     let mut expects_no_later_reload = false;
-    for command in script.commands.iter().filter(|command| !command.delegates) {
+    for command in script.commands.iter().filter(|command| !command.only_starts_commands) {
         let command_steps = steps_of_command(command);
 
         // A script that reloads the firewall itself, or that goes on to start Kafka, does not leave the reload to someone else.

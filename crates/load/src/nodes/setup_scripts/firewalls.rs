@@ -40,7 +40,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
         let firewalls =
             replayed.entry(machine).or_insert_with_key(|machine| machine.replay(&changes_by_script));
         let Some(node) = model.nodes.get_mut(node_ref) else { continue };
-        node.scripted.firewalls.clone_from(firewalls);
+        node.machine_setup.firewalls.clone_from(firewalls);
     }
 }
 
@@ -104,7 +104,7 @@ impl FirewallScript {
             let hosts =
                 self.changes.remote_hosts.iter().filter(|host| is_named_in(node, host)).cloned().collect();
             let run = ScriptRun { script: self.file, hosts };
-            let machine = machines.entry(node.at).or_default();
+            let machine = machines.entry(node.node_ref).or_default();
             let is_superseded = self.is_in_side_folder && !machine.likely.is_empty();
 
             let ports = node.listener_ports();

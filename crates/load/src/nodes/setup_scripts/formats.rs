@@ -13,7 +13,7 @@ use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
 use kraftlint_knowledge::script::FormatCall;
-use kraftlint_model::scripts::machine_setup::DrawnId;
+use kraftlint_model::scripts::machine_setup::RandomClusterId;
 use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
 
@@ -21,10 +21,10 @@ use kraftlint_reading::text::Holes as _;
 // RENAME assign_to_nodes
 pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     for (node_ref, candidates) in collect_candidates(reader, model, clusters) {
-        let Some(Node { formats, scripted, .. }) = model.nodes.get_mut(node_ref) else { continue };
+        let Some(Node { format_calls: formats, machine_setup: scripted, .. }) = model.nodes.get_mut(node_ref) else { continue };
         if candidates.iter().all(|candidate| candidate.drawn_id.is_some()) {
             // Prefer a script that every host seems to run.
-            scripted.drawn_id = candidates
+            scripted.random_id = candidates
                 .iter()
                 .filter_map(|candidate| candidate.drawn_id.clone())
                 .min_by_key(|id| id.narrowed_by.is_some());
@@ -57,7 +57,7 @@ fn collect_candidates(
                 let candidate =
                     FormatCandidate::new(script, run, &runs, narrowing_word(&script_path, &run.format));
                 for node in &run.nodes {
-                    candidates.add(node.at, candidate.clone());
+                    candidates.add(node.node_ref, candidate.clone());
                 }
             }
         }
@@ -77,7 +77,7 @@ impl<'m> Members<'m> {
     fn new(model: &'m Model, cluster: &Cluster) -> Members<'m> {
         let mut members = Members { all: cluster.nodes.iter().copied().collect(), ..Members::default() };
         for node in standalone_kraft_nodes(model, cluster) {
-            for command in distinct(node.formats.iter().map(|format| format.span)) {
+            for command in distinct(node.format_calls.iter().map(|format| format.span)) {
                 members.by_format.entry(command).or_default().push(node);
             }
         }
@@ -91,7 +91,7 @@ struct FormatCandidate {
     /// The command, or `None` if some of its nodes may skip it.
     format: Option<FormatCall>,
     /// The cluster id, if a new one is generated for each node.
-    drawn_id: Option<DrawnId>,
+    drawn_id: Option<RandomClusterId>,
 }
 
 impl FormatCandidate {
@@ -113,7 +113,7 @@ impl FormatCandidate {
         let is_standalone = run.format.standalone.is_some();
         FormatCandidate {
             format: (formats_all_nodes && narrowed_by.is_none()).then(|| run.format.clone()),
-            drawn_id: id_span.map(|place| DrawnId { place, narrowed_by, is_standalone }),
+            drawn_id: id_span.map(|place| RandomClusterId { place, narrowed_by, is_standalone }),
         }
     }
 }
@@ -121,7 +121,7 @@ impl FormatCandidate {
 /// Returns the scripts and CI pipelines that have a format command for `cluster`, and do not run in a container.
 fn formatting_scripts(reader: &Reader<'_>, model: &Model, cluster: &Cluster) -> BTreeSet<FileId> {
     let formats =
-        standalone_kraft_nodes(model, cluster).flat_map(|node| &node.formats).chain(&cluster.formats);
+        standalone_kraft_nodes(model, cluster).flat_map(|node| &node.format_calls).chain(&cluster.formats);
     let mut files = BTreeSet::from_iter(formats.map(|format| format.span.file));
     files.retain(|file| {
         model.scripts.get(*file).is_some() || pipelines::top(reader.sources.name(*file)).is_some()
@@ -146,14 +146,14 @@ fn format_runs<'r>(
     file: FileId,
     script: &'r Script,
 ) -> Vec<FormatRun<'r>> {
-    let formats = script.formats();
+    let formats = script.format_calls();
     let steps_per_format = target_nodes.len() * script_nodes::STEPS_PER_NODE + script.commands.len();
     if !reader.log.affords(file, formats.len() * steps_per_format) {
         return Vec::new();
     }
 
     let mut runs = Vec::new();
-    let mut commands = script.commands.iter().filter(|command| !command.delegates);
+    let mut commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     for format in formats {
         let Some(command) = commands.find(|command| command.span == format.span) else { break };
         let mut nodes = match members.by_format.get(&format.span) {
@@ -161,7 +161,7 @@ fn format_runs<'r>(
             None => likely_nodes(&reader.sources, target_nodes.to_vec(), &format),
         };
         // A command that also matches a node of another cluster may be meant for that cluster.
-        if !nodes.iter().all(|node| members.all.contains(&node.at)) {
+        if !nodes.iter().all(|node| members.all.contains(&node.node_ref)) {
             nodes.clear();
         }
         runs.push(FormatRun { format, command, nodes });
@@ -194,7 +194,7 @@ fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format
     if !path_varies && !drawn_ids::are_on_separate_machines(&nodes) {
         return Vec::new();
     }
-    nodes.retain(|node| node.formats.is_empty());
+    nodes.retain(|node| node.format_calls.is_empty());
     nodes
 }
 

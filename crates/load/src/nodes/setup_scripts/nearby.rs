@@ -33,7 +33,7 @@ impl<'m> NearbyNodes<'m> {
     pub(super) fn possibly_named_in(&self, text: &str) -> Vec<&'m Node> {
         let mut nodes =
             Vec::from_iter(words(text).filter_map(|word| self.by_last_word.get(word)).flatten().copied());
-        nodes.order_by_key(|node| node.at);
+        nodes.order_by_key(|node| node.node_ref);
         nodes.dedup();
         nodes
     }

@@ -61,7 +61,7 @@ fn collect_paths(
 
     let sources = &reader.sources;
     let started = started_paths(reader, script);
-    let formatted = Vec::from_iter(script.actions.formats().into_iter().filter_map(|format| format.config));
+    let formatted = Vec::from_iter(script.actions.format_calls().into_iter().filter_map(|format| format.config));
     let written = Vec::from_iter(script.actions.edits().into_iter().map(|edit| edit.file));
 
     let is_started = |node: &&Node| started.iter().any(|path| is_file_of_node(sources, path.as_str(), node));
@@ -71,7 +71,7 @@ fn collect_paths(
     let starts_zookeeper_mode = started_nodes.iter().any(|node| !node.is_kraft());
 
     for node in &nodes {
-        let paths = paths_by_node.entry(node.at).or_default();
+        let paths = paths_by_node.entry(node.node_ref).or_default();
         paths.started.extend_from_slice(&started);
         paths.formatted.extend_from_slice(&formatted);
         paths.written.extend_from_slice(&written);
@@ -82,7 +82,7 @@ fn collect_paths(
         let mut best_matches = nodes.clone();
         script_nodes::retain_best_path_matches(sources, &mut best_matches, path.as_str());
         for node in best_matches {
-            paths_by_node.entry(node.at).or_default().formatted_for_node.push(path.clone());
+            paths_by_node.entry(node.node_ref).or_default().formatted_for_node.push(path.clone());
         }
     }
 }

@@ -68,7 +68,7 @@ fn resolve_id(
         reader.log.note(&file, true, "the variables of a systemd unit");
         let source = reader.sources.file(value.file());
         reader.log.comments.extend(script::comment_lines(value.file(), source.as_str()));
-        return id_with_value(&placeholder::unknown(&literal_value(value)?));
+        return id_with_value(&placeholder::replace_with_holes(&literal_value(value)?));
     }
     None
 }

@@ -185,7 +185,7 @@ impl Collection {
         let settings = self.render_settings(run, member, context)?;
 
         let alias = run.evaluate(host_index, context, host_alias);
-        let default_version = self.required_release.as_ref().map(|release| release.words.as_str());
+        let default_version = self.required_release.as_ref().map(|release| release.text.as_str());
         let tool_folder = run.evaluate(host_index, context, |evaluator| {
             confluent_archive::tool_folder(evaluator, default_version)
         });
@@ -195,8 +195,8 @@ impl Collection {
         let settings = rendered::as_file(reader, &settings);
         let (mut node, _) = nodes::node(reader, host, has_both_roles.then_some(role.name()), &settings);
         node.template = Some("the nodes".to_owned());
-        if node.incomplete.as_ref().is_none_or(|gap| gap.cause != GapCause::UnknownLines) {
-            node.incomplete = self.omitted_settings.clone();
+        if node.settings_gap.as_ref().is_none_or(|gap| gap.cause != GapCause::UnknownLines) {
+            node.settings_gap = self.omitted_settings.clone();
             node.never_added = &KEYS_NEVER_ADDED;
         }
         if role == ConfluentRole::Controller {
@@ -205,7 +205,7 @@ impl Collection {
         if let Some(release) = package_release.or(self.required_release.clone())
             && reader.options_of(&node).kafka_version.is_none()
         {
-            node.conclude(release);
+            node.add_release_evidence(release);
         }
         Some(node)
     }

@@ -48,7 +48,7 @@ pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &
             let name = run.repository.reader.names.below_root(&full_name);
             clients.push(Client {
                 anchor: place,
-                incomplete: gap_if_unknown(&settings, place),
+                settings_gap: gap_if_unknown(&settings, place),
                 ..standalone::program(place.file, name, folder, client_settings)
             });
         }

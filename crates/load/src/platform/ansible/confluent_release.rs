@@ -40,8 +40,8 @@ pub(super) fn package_release(evaluator: &mut JinjaEvaluator<'_>) -> Option<Rele
 
 fn parse_release(version: &str, place: Span) -> Option<ReleaseEvidence> {
     Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Path,
-        words: version.to_owned(),
+        kind: ReleaseEvidenceKind::Path,
+        text: version.to_owned(),
         span: Some(place),
         named: NamedReleases::parse_confluent(version)?,
     })
@@ -54,7 +54,7 @@ pub(super) fn broker_uses_node_id(
     evaluator: &mut JinjaEvaluator<'_>,
 ) -> Option<bool> {
     if let Some(release) = release {
-        return Some(!starts_with_any(&release.words, &VERSIONS_WITHOUT_BROKER_NODE_ID));
+        return Some(!starts_with_any(&release.text, &VERSIONS_WITHOUT_BROKER_NODE_ID));
     }
     // `broker_id` is right for every release, because cp-ansible 8.1 and later stop if it differs from `node_id`.
     if evaluator.variable("broker_id").is_defined() == Some(true) {
@@ -68,6 +68,6 @@ pub(super) fn broker_uses_node_id(
 pub(super) fn version_item(release: &ReleaseEvidence) -> Option<DeliveredItem> {
     Some(DeliveredItem::Value {
         name: "cp-ansible version".to_owned(),
-        value: Text::decoded(&release.words, release.span?),
+        value: Text::decoded(&release.text, release.span?),
     })
 }

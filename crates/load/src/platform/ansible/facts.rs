@@ -37,7 +37,7 @@ impl PlaybookRun<'_, '_, '_> {
     pub(super) fn forget(&mut self, host: usize, pattern: &str) {
         let Some(variables) = self.world.hosts.get_mut(host) else { return };
         self.budget.spend(variables.facts.len());
-        variables.facts.retain(|name, _| !script::fits(pattern, name));
+        variables.facts.retain(|name, _| !script::may_expand_to(pattern, name));
         self.add_layers(host, &[VariableLayer::Fitting(pattern.into())]);
     }
 

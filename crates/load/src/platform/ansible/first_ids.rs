@@ -115,7 +115,7 @@ fn id_in_assignment(line: Slice<'_>) -> Option<FirstId> {
 /// Returns the id of each `kafka-storage format` command in `script`.
 fn ids_in_format_commands(script: &Script) -> Vec<FirstId> {
     let mut ids = Vec::new();
-    for format in script.formats() {
+    for format in script.format_calls() {
         let value = match format.cluster_id {
             Some(script::FormatClusterId::Known(text)) => text,
             _ => Text::hole(format.span),

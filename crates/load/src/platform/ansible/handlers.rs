@@ -147,7 +147,7 @@ impl PlaybookRun<'_, '_, '_> {
 
         // Either name may have holes.
         let is_awaited = |signal: &&ChangeSignal| {
-            awaited.iter().any(|name| script::fits(&signal.name, name) || script::fits(name, &signal.name))
+            awaited.iter().any(|name| script::may_expand_to(&signal.name, name) || script::may_expand_to(name, &signal.name))
         };
         distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
     }

@@ -168,7 +168,7 @@ fn is_yaml_group(tree: &YamlTree, node: NodeId) -> bool {
         match tree.str(entry.key).unwrap_or_default() {
             "hosts" | "children" => has_members |= tree.is_mapping(entry.value),
             "vars" => {}
-            key if spelling::meant(key, GROUP_KEYS).is_some() => {}
+            key if spelling::intended_word(key, GROUP_KEYS).is_some() => {}
             _ => return false,
         }
     }

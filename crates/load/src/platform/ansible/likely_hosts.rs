@@ -83,7 +83,7 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
 
     reader.assumed.inventories.insert(folder.to_owned(), assumption);
     let form = UnreadKind::NotRendered { what: "play", reason: reason.to_owned(), inputs: Vec::new() };
-    reader.log.unread.push(UnreadDeployment { span: likely.place, form });
+    reader.log.unread.push(UnreadDeployment { span: likely.place, kind: form });
 }
 
 /// Returns each folder that contains a `host_vars`, with the host names in it. The location of a name is the start of its file.

@@ -156,7 +156,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Records the archive that `get_url` or `unarchive` fetches, if its name has a Kafka release.
     fn record_download(&mut self, round: TaskRound<'_>) {
         if let Some(archive) = self.option(round, &["url", "src"])
-            && !mention::releases(archive.as_str()).is_empty()
+            && !mention::find_releases(archive.as_str()).is_empty()
             && let Some(setup) = self.setup_for_new_entry(round, archive.bytes())
         {
             // An archive is better evidence than the variable `kafka_version`.

@@ -71,7 +71,7 @@ impl NodeReader<'_, '_> {
     /// Returns the node for a property file, with what the host's tasks, scripts and units add to it.
     fn read_node(&self, server: &RenderedServerFile<'_>) -> (Node, Arc<Properties>) {
         let (mut node, properties) = node(self.reader, self.host, self.name_on_host(server), &server.text);
-        node.mark_edited_unknown(&PossibleEdits::about_path(&server.file.path, self.edits));
+        node.mark_edited_unknown(&PossibleEdits::for_path(&server.file.path, self.edits));
 
         let node_starts =
             Vec::from_iter(self.starts.iter().filter(|start| server.has_path(start.config.as_ref())));
@@ -87,7 +87,7 @@ impl NodeReader<'_, '_> {
         if let Some(evidence) = self.setup.release_hints.iter().find_map(release_evidence)
             && self.reader.options_of(&node).kafka_version.is_none()
         {
-            node.conclude(evidence);
+            node.add_release_evidence(evidence);
         }
         (node, properties)
     }
@@ -130,7 +130,7 @@ impl NodeReader<'_, '_> {
     fn add_format_commands(&self, node: &mut Node, server: &RenderedServerFile<'_>) {
         let mut formats = Vec::new();
         for script in self.rendered.likely_scripts() {
-            for mut format in script.script.formats() {
+            for mut format in script.script.format_calls() {
                 if !self.has_single_node() && !server.has_path(format.config.as_ref()) {
                     continue;
                 }
@@ -141,7 +141,7 @@ impl NodeReader<'_, '_> {
             }
         }
         node.cluster_ids.extend(formats.iter().find_map(command_kinds::cluster_id));
-        node.formats = if formats.len() == 1 { formats } else { Vec::new() };
+        node.format_calls = if formats.len() == 1 { formats } else { Vec::new() };
     }
 }
 
@@ -161,17 +161,17 @@ pub(super) fn node(
     // `on_host` replaces the empty name and folder.
     let mut node =
         standalone::node(text.file(), "", "", &parsed, reader.options_in(text.file()).versions(), false);
-    node.incomplete = first_unknown_key.map(unknown_lines_gap).or(node.incomplete);
+    node.settings_gap = first_unknown_key.map(unknown_lines_gap).or(node.settings_gap);
     (standalone::on_host(reader, node, host, name_on_host), Arc::new(parsed))
 }
 
 /// Returns the release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`.
 fn release_evidence(text: &TracedText) -> Option<ReleaseEvidence> {
-    let (range, named) = match mention::releases(text.as_str()).pop() {
+    let (range, named) = match mention::find_releases(text.as_str()).pop() {
         Some(in_archive) => (in_archive.range, in_archive.named),
         None => (0..text.as_str().len(), NamedReleases::parse(text.known()?)?),
     };
-    if named.early {
+    if named.is_before_catalog {
         return None;
     }
 
@@ -179,8 +179,8 @@ fn release_evidence(text: &TracedText) -> Option<ReleaseEvidence> {
     let words = text.slice(range);
     let span = words.sources().filter(|source| *source != text.place()).last().unwrap_or(text.place());
     Some(ReleaseEvidence {
-        witness: ReleaseEvidenceKind::Path,
-        words: words.as_str().to_owned(),
+        kind: ReleaseEvidenceKind::Path,
+        text: words.as_str().to_owned(),
         span: Some(span),
         named,
     })

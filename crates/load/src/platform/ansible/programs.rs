@@ -10,7 +10,7 @@ use crate::shared::files::reader::has_any;
 use crate::shared::files::rendered::{ClientFile, HostScript};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_model::Host;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
@@ -74,7 +74,7 @@ impl HostPrograms {
     /// Adds the containers of a host without nodes, if one of them has a variable with bootstrap servers.
     pub(super) fn add_containers(&mut self, sources: &Sources, host: &Host, deployment: Deployment) {
         let Some(file) = deployment.files.first().copied() else { return };
-        let connects = deployment.processes.iter().any(|process| process.variable_names().any(names_servers));
+        let connects = deployment.processes.iter().any(|process| process.variable_names().any(may_hold_servers));
         if connects && self.record_if_new(host, sources.template_of(file), sources.file(file).as_str()) {
             self.found.deployments.push(deployment);
         }

@@ -124,7 +124,7 @@ impl PlaybookRun<'_, '_, '_> {
     fn rehearse_command(&mut self, round: Round<'_>) -> Option<JinjaValue> {
         let line = self.command_line(round.task, round.host, round.context)?;
         let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
-        if !script.formats().is_empty() || line.as_str().contains("CLUSTER_ID=") {
+        if !script.format_calls().is_empty() || line.as_str().contains("CLUSTER_ID=") {
             self.record_command_with_id(round, &line);
             return None;
         }

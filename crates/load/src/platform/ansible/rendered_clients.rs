@@ -5,7 +5,7 @@ use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::search::kafka_signs;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_reading::jinja::{RenderedTemplate, TracedText};
 use kraftlint_reading::text::Holes as _;
 
@@ -58,6 +58,6 @@ pub(super) fn without_per_instance_lines(text: &str) -> String {
 pub(super) fn has_unambiguous_servers(text: &str) -> bool {
     let mut pairs = kafka_signs::lines(text.as_bytes()).filter_map(|line| line.pair());
     pairs.any(|(key, value)| {
-        names_servers(key) && !value.has_hole() && (value.contains('.') || value.starts_with("localhost"))
+        may_hold_servers(key) && !value.has_hole() && (value.contains('.') || value.starts_with("localhost"))
     })
 }

@@ -111,7 +111,7 @@ fn mount_rendered_files(
                 path_in_model(host, &file.path).get(source.len()..).unwrap_or_default(),
                 target.span(),
             );
-            let is_edited = PossibleEdits::about_path(&file.path, edits).reason().is_some();
+            let is_edited = PossibleEdits::for_path(&file.path, edits).reason().is_some();
             if !is_edited {
                 file_mounts.push(Mount { target, source: MountSource::Content(text), ..mount.clone() });
             }

@@ -169,7 +169,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
         let mut files = Vec::new();
         for file in path::all_below(&self.paths, known_folder) {
             self.add_steps(1);
-            if file.matches('/').count() == depth && script::fits(&pattern, file) {
+            if file.matches('/').count() == depth && script::may_expand_to(&pattern, file) {
                 files.push(file.clone());
             }
         }

@@ -70,7 +70,7 @@ pub(super) fn mismatched_start_path(
 
     // `/opt/kafka/config/server.properties` is often the same file as `/opt/kafka_2.13-4.0.0/config/server.properties`.
     let has_same_end = started.rsplit('/').take(2).eq(written.rsplit('/').take(2));
-    let is_started_file_provided = setup.files.iter().any(|file| script::fits(&file.path, &started))
+    let is_started_file_provided = setup.files.iter().any(|file| script::may_expand_to(&file.path, &started))
         || setup.edits_path_containing(&started);
     if has_same_end
         || is_started_file_provided

@@ -14,7 +14,7 @@ pub(super) fn find(sources: &Sources, results: &[PlaybookResult]) -> Option<Unre
 
     let reason = format!("kraftlint cannot evaluate its filter {filter}");
     let form = UnreadKind::NotRendered { what: "Jinja template", reason, inputs: Vec::new() };
-    Some(UnreadDeployment { span: sources.origin(*place), form })
+    Some(UnreadDeployment { span: sources.origin(*place), kind: form })
 }
 
 /// Returns `true` for a path such as `server.properties`. The name must decide, because the filter may hide all lines of the file.

@@ -58,7 +58,7 @@ impl VariableLayer {
             VariableLayer::Doubted(variables) => variables.get(name).map(|_| JinjaValue::Unknown),
             VariableLayer::Vault(_) | VariableLayer::Unseen => None,
             VariableLayer::Unreadable => Some(JinjaValue::Unknown),
-            VariableLayer::Fitting(pattern) => script::fits(pattern, name).then_some(JinjaValue::Unknown),
+            VariableLayer::Fitting(pattern) => script::may_expand_to(pattern, name).then_some(JinjaValue::Unknown),
         }
     }
 

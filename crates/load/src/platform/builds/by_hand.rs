@@ -108,7 +108,7 @@ fn unused_dockerfiles(reader: &mut Reader<'_>, used_dockerfiles: &HashSet<String
         }
         let Some(build) = recipes::build_for_dockerfile(reader, &name) else { continue };
         if let Some((image, _)) = dockerfiles::read(reader, &build) {
-            unused.push(UnusedDockerfile { build, copies: image.files, working_directory: image.folder });
+            unused.push(UnusedDockerfile { build, copies: image.files, working_directory: image.workdir });
         }
     }
     unused

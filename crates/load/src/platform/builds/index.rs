@@ -97,7 +97,7 @@ impl ImageBuilds {
         }
         let recipes = self.with_kafka.get(wanted.name)?;
         let has_declared_family = options.images.iter().any(|(name, _)| has_repository(&wanted, name));
-        if has_declared_family || wanted.is_official() || wanted.digest || wanted.name.contains(HOLE) {
+        if has_declared_family || wanted.is_official() || wanted.has_digest || wanted.name.contains(HOLE) {
             return None;
         }
 
@@ -172,9 +172,9 @@ impl ImageBuilds {
         }
 
         let has_kafka_in_tag =
-            |recipe: &ImageRecipe| ImageReference::parse(&recipe.image).tag.is_some_and(mention::says_kafka);
+            |recipe: &ImageRecipe| ImageReference::parse(&recipe.image).tag.is_some_and(mention::contains_kafka);
         let may_be_kafka =
-            mention::says_kafka(wanted.name) || mention::says_kafka(tag) || tag.contains([HOLE, '$', '{']);
+            mention::contains_kafka(wanted.name) || mention::contains_kafka(tag) || tag.contains([HOLE, '$', '{']);
         !may_be_kafka && kafka_recipes.iter().all(has_kafka_in_tag)
     }
 }
@@ -230,7 +230,7 @@ fn dockerfiles_mentioning_kafka(reader: &Reader<'_>) -> Vec<String> {
 fn has_kafka(reader: &mut Reader<'_>, build: &ServiceBuild) -> bool {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
     image::identify(&built.base, reader.options.at(build.folder.as_deref()).images).is_kafka()
-        || built.releases.iter().any(|text| !mention::releases(text.as_str()).is_empty())
+        || built.release_mentions.iter().any(|text| !mention::find_releases(text.as_str()).is_empty())
         || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
 }
 
@@ -247,7 +247,7 @@ fn rank_for_container(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder:
     let [built_tag, wanted_tag] = [built.tag, wanted.tag].map(|tag| tag.unwrap_or(DEFAULT_TAG));
     let has_exact_tag = built_tag == wanted_tag;
     let may_have_tag =
-        has_exact_tag || script::fits(built_tag, wanted_tag) || script::fits(wanted_tag, built_tag);
+        has_exact_tag || script::may_expand_to(built_tag, wanted_tag) || script::may_expand_to(wanted_tag, built_tag);
     if !may_have_tag || local_name(&built) != local_name(wanted) {
         return None;
     }
@@ -258,8 +258,8 @@ fn rank_for_container(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder:
 fn rank_for_pod(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder: &str) -> Option<Rank> {
     let built = ImageReference::parse(&recipe.image);
     // An image often gets its registry later, from `docker tag` or a variable.
-    let may_get_any_registry = built.space.is_empty() || built.space.contains([HOLE, '$']);
-    if built.space != wanted.space && !may_get_any_registry {
+    let may_get_any_registry = built.namespace.is_empty() || built.namespace.contains([HOLE, '$']);
+    if built.namespace != wanted.namespace && !may_get_any_registry {
         return None;
     }
     Some(Rank { nearness: nearness(recipe, folder)?, has_exact_tag: built.tag == wanted.tag })

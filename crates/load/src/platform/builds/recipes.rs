@@ -155,7 +155,7 @@ fn from_build_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
     let bare = resolved.bare;
     let is_build = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
-    if !PROGRAMS.contains(&bare.name()) || !is_build || resolved.command.delegates {
+    if !PROGRAMS.contains(&bare.name()) || !is_build || resolved.command.only_starts_commands {
         return None;
     }
 

@@ -13,7 +13,7 @@ pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
         return Text::hole(value.place());
     }
 
-    let value = placeholder::unknown(value);
+    let value = placeholder::replace_with_holes(value);
     let mut result = Text::at(value.place());
     let mut copied_until = 0;
     for host in made_up_hosts(value.as_str()) {
@@ -33,7 +33,7 @@ pub(super) fn is_left_to_fill_in(name: &str, value: &Text) -> bool {
     let is_reference = value.starts_with('$');
 
     value.starts_with('#')
-        || placeholder::is_in(&without_braced_references)
+        || placeholder::has_placeholder(&without_braced_references)
         || (!is_reference && is_placeholder(name, value))
         || has_placeholder_host(name, value)
         || is_sketch_of_voters(name, value)
@@ -76,7 +76,7 @@ fn is_placeholder(name: &str, value: &str) -> bool {
     }
     value.is_empty()
         || is_secret_key(name)
-        || placeholder::is_blanked(value)
+        || placeholder::is_redacted(value)
         || contains_any(value, &["/path/to", "path/to/", "/your/"])
         // A node id is not a number if it gets here.
         || ends_with_any(name, &nodes::ID_SUFFIXES)

@@ -120,7 +120,7 @@ fn add_deployment(
 
     if let Some(stage) = stage {
         let first = *first_by_family.entry(family).or_insert(deployment);
-        stages.all.insert(deployment, Stage { first, ..stage });
+        stages.all.insert(deployment, Stage { first_project: first, ..stage });
     }
     if let Some(earlier) = earlier {
         stages.earlier.insert(deployment, earlier);

@@ -41,7 +41,7 @@ pub(super) fn add_missing_stages(reader: &mut Reader<'_>, projects: &mut Vec<Sta
         copy.starts.all.clear();
         copy.earlier =
             original.earlier.map(|project| earlier::sibling_stage(reader, project, &name).unwrap_or(project));
-        copy.stage = original.stage.clone().map(|stage| Stage { name, basis, kind, ..stage });
+        copy.stage = original.stage.clone().map(|stage| Stage { name, evidence: basis, kind, ..stage });
         copy.family = original.family;
         projects.push(copy);
     }

@@ -47,7 +47,7 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
         };
         let own_file = own_files.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
 
-        member.stage = Some(Stage { own_file, basis, kind, ..ordinary_stage(sources, name, &start) });
+        member.stage = Some(Stage { own_file, evidence: basis, kind, ..ordinary_stage(sources, name, &start) });
         member.family = family.first().copied().unwrap_or_default();
     }
 }
@@ -58,8 +58,8 @@ pub(super) fn ordinary_stage(sources: &Sources, name: String, start: &ComposeSta
         name,
         title: title(sources, start),
         own_file: None,
-        first: DeploymentRef::default(),
-        basis: start.basis,
+        first_project: DeploymentRef::default(),
+        evidence: start.basis,
         kind: StageKind::Ordinary,
     }
 }

@@ -3,7 +3,7 @@
 use super::networks;
 use super::services::{self, service_name};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::neighbour::variables::{is_servers_option, names_servers};
+use kraftlint_knowledge::neighbour::variables::{is_servers_option, may_hold_servers};
 use kraftlint_knowledge::script::DockerRun;
 use kraftlint_knowledge::{image, neighbour};
 use kraftlint_reading::compose::{ComposeProject, ComposeService, ComposeVolume};
@@ -49,12 +49,12 @@ pub(super) fn from_runs(
 ///
 /// A command that is only completed at run time may stand for several containers.
 fn is_known_local_container(run: &DockerRun) -> bool {
-    run.host.is_none() && !run.open && service_name(run).is_some_and(|name| name.known().is_some())
+    run.host.is_none() && !run.has_unknown_argument && service_name(run).is_some_and(|name| name.known().is_some())
 }
 
 /// Returns `true` if the container gets Kafka's address in a variable or as an option of its command.
 fn has_bootstrap_servers(run: &DockerRun) -> bool {
-    run.env.iter().any(|entry| entry.as_str().split('=').next().is_some_and(names_servers))
+    run.env.iter().any(|entry| entry.as_str().split('=').next().is_some_and(may_hold_servers))
         || run.command.iter().any(|word| is_servers_option(word.as_str()))
 }
 

@@ -75,13 +75,13 @@ fn unroll_loops(reader: &Reader<'_>, file: FileId, script: &Script, text: &Text)
     }
 
     let unrolled =
-        ShellOptions { repeats: true, ..ShellOptions::default() }.words(text.slice()).without_messages();
+        ShellOptions { unrolls: true, ..ShellOptions::default() }.words(text.slice()).without_messages();
     if unrolled.commands.is_empty() { None } else { Some(unrolled) }
 }
 
 fn has_unknown_name_image_or_options(run: &DockerRun) -> bool {
     let is_unknown = |text: &Text| text.known().is_none();
-    run.open
+    run.has_unknown_argument
         || service_name(run).as_ref().is_some_and(is_unknown)
         || run.image.as_ref().is_some_and(is_unknown)
 }

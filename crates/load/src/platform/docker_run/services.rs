@@ -63,12 +63,12 @@ pub(crate) fn apply_options(service: &mut ComposeService, run: &DockerRun) {
     service.user.clone_from(&run.user);
     service.switches = run.switches;
     service.memory.clone_from(&run.memory);
-    service.health_test = run.health.as_ref().map(|test| CommandWords {
+    service.health_test = run.health_command.as_ref().map(|test| CommandWords {
         words: vec![Text::decoded("CMD-SHELL", test.span()), test.clone()],
         span: test.span(),
     });
     service.environment.extend(run.env.iter().map(parse_variable));
-    service.extra_hosts.clone_from(&run.hosts);
+    service.extra_hosts.clone_from(&run.extra_hosts);
     service.other_options = other_options(run);
 }
 
@@ -111,7 +111,7 @@ fn other_options(run: &DockerRun) -> Vec<OtherOption> {
     for alias in &run.aliases {
         add("--network-alias", alias);
     }
-    for (host, address) in &run.hosts {
+    for (host, address) in &run.extra_hosts {
         add(&format!("--add-host {host}"), address);
     }
     for mount in &run.mounts {

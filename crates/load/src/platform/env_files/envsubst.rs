@@ -42,7 +42,7 @@ pub(super) fn render_node(
     node.files.extend(&environment.files);
     if let Some(key) = variable_key {
         let message = "this line may expand to any settings";
-        node.incomplete.get_or_insert_with(|| InputGap::new(key, GapCause::Placeholder, message));
+        node.settings_gap.get_or_insert_with(|| InputGap::new(key, GapCause::Placeholder, message));
     }
 
     let template_name = path::file_name(reader.sources.name(template));
@@ -113,8 +113,8 @@ fn remove_variable_keys(properties: &mut Properties) -> Option<Span> {
 fn mark_edited_settings(node: &mut Node, script: &Script, template_name: &str) {
     let names_template = |text: &Text| text.as_str().ends_with(template_name);
     let mut edits = script.possible_edits();
-    edits.retain(|edit| edit.is_evident && !edit.source.iter().chain(&edit.words).any(names_template));
-    node.mark_edited_unknown(&PossibleEdits::about(|file| file.as_str().ends_with(".properties"), &edits));
+    edits.retain(|edit| edit.certainly_writes && !edit.source.iter().chain(&edit.words).any(names_template));
+    node.mark_edited_unknown(&PossibleEdits::for_file(|file| file.as_str().ends_with(".properties"), &edits));
 }
 
 /// Returns the value of the variable that `script` passes as the cluster id when it formats storage, unless the script may assign it.
@@ -123,7 +123,7 @@ fn cluster_id_value<'e>(
     script: &Script,
     environment: &'e Environment,
 ) -> Option<&'e Text> {
-    let id = script.formats().iter().find_map(command_kinds::cluster_id)?;
+    let id = script.format_calls().iter().find_map(command_kinds::cluster_id)?;
     let variable = command_kinds::id_variable(sources, &id)?;
     if script.may_assign(&variable) {
         return None;

@@ -5,7 +5,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::variable_references::with_variables;
 use crate::shared::yaml::yaml_fields::at;
 use kraftlint_knowledge::image::variable::is_for_image;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_reading::yaml::NodeId;
 
 /// How often all values are expanded. Each round resolves one more level of references.
@@ -89,5 +89,5 @@ impl DeclaredVariable {
 /// Returns `true` if `variable` configures a Kafka image, and is not a client's list of bootstrap servers.
 pub(super) fn is_for_broker(variable: &Variable) -> bool {
     let name = variable.name.as_str();
-    is_for_image(name) && !names_servers(name)
+    is_for_image(name) && !may_hold_servers(name)
 }

@@ -154,7 +154,7 @@ impl ObjectChecker<'_> {
             title: format!("{} {}", self.object.kind, self.object.name()),
             object: self.object.root.place().unwrap_or(value.span()),
             value: value.clone(),
-            fault: reason,
+            reason,
         });
     }
 }

@@ -29,8 +29,8 @@ pub(super) fn read<'m>(
     let mut resources = resources_without_pods(group, &services);
     let mut deployment = Deployment {
         folder: group.folder.to_owned(),
-        is_made: group.made.is_some(),
-        fragment: true,
+        is_generated: group.made.is_some(),
+        is_fragment: true,
         ..Deployment::default()
     };
 
@@ -87,7 +87,7 @@ fn resources_without_pods<'m>(group: &ObjectGroup<'m>, services: &GroupServices<
         invalid: validation::invalid_objects(group),
         strimzi: operators::strimzi::read(group),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
-        redrawn: group.made.map(|generated| generated.redrawn.clone()).unwrap_or_default(),
+        random_values: group.made.map(|generated| generated.redrawn.clone()).unwrap_or_default(),
         is_local: group.all.commands.deploys_to_local_cluster(group.folder),
     }
 }
@@ -124,7 +124,7 @@ fn overlay_doubts(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> 
             group.own.iter().copied().filter(|object| operators::kinds::is_resource(object));
         let objects = workloads.iter().map(|workload| workload.object).chain(operator_resources);
         for object in objects.filter(|object| overlay.may_edit(object)) {
-            let doubt = |aspect| DoubtCause::Overlay.may_change(aspect, patch).workload(Some(object.name()));
+            let doubt = |aspect| DoubtCause::Overlay.may_change(aspect, patch).with_workload(Some(object.name()));
             doubts.push(doubt(DoubtAspect::Settings));
             if overlay.may_scale(object) {
                 doubts.push(doubt(DoubtAspect::Count));

@@ -41,7 +41,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjec
 
         // A template need not be valid YAML before another program has rendered it.
         if !is_template(tree.source())
-            && !model.unread.iter().any(|reported| reported.span == parse_error.span)
+            && !model.unread_deployments.iter().any(|reported| reported.span == parse_error.span)
         {
             mistakes.push(parse_error);
         }
@@ -95,7 +95,7 @@ pub(super) fn misspelt(kustomization: &KubernetesObject) -> Vec<TemplateMistake>
     for (mapping, valid_fields) in mappings {
         for (key, _) in mapping.entries() {
             // Unlike Kubernetes, Kustomize ignores the case of a field.
-            if let Some(intended) = spelling::meant(key.as_str(), valid_fields)
+            if let Some(intended) = spelling::intended_word(key.as_str(), valid_fields)
                 && !intended.eq_ignore_ascii_case(key.as_str())
             {
                 mistakes.push(TemplateMistake::misspelt(

@@ -135,7 +135,7 @@ fn add_variants(model: &mut Model, objects: &KubernetesObjects) {
     for generated in &objects.made {
         let mut variant = generated.variant.clone();
         variant.name.clone_from(&generated.folder);
-        model.variants.made.insert(generated.folder.clone(), variant);
+        model.variants.generated.insert(generated.folder.clone(), variant);
     }
 }
 
@@ -179,7 +179,7 @@ fn add_deployments(
     for group in &groups {
         let (deployment, mut doubts) = deployment::read(group, &mut unread, &mut gaps);
         // A pod name in a chart's values may suggest that the release has another name than the one it was rendered with.
-        if let Some(pod_name) = deployment.maker().and_then(|folder| rendered.other_names.get(folder)) {
+        if let Some(pod_name) = deployment.generator_name().and_then(|folder| rendered.other_names.get(folder)) {
             doubts.push(DoubtCause::Code.may_change(DoubtAspect::Names, *pod_name));
         }
 

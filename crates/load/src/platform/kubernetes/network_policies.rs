@@ -107,7 +107,7 @@ fn allowed_peers(entries: &[YamlValue]) -> Option<Vec<NetworkPolicyPeer>> {
             return None;
         }
         let labels = read_selector(entry.at("podSelector"))?;
-        peers.push(NetworkPolicyPeer { labels, is_local: !entry.has("namespaceSelector") });
+        peers.push(NetworkPolicyPeer { labels, is_same_namespace: !entry.has("namespaceSelector") });
     }
     Some(peers)
 }

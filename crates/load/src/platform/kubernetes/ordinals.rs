@@ -53,7 +53,7 @@ pub(super) fn check_pod_limit(workload: &WorkloadObject<'_>) -> Option<UnreadDep
     if count.number::<u32>()? <= MAX_PODS || !may_be_node(workload) {
         return None;
     }
-    Some(UnreadDeployment { span: count.span(), form: UnreadKind::ManyPods(MAX_PODS) })
+    Some(UnreadDeployment { span: count.span(), kind: UnreadKind::ManyPods(MAX_PODS) })
 }
 
 /// Returns `true` if the main container has Kafka, or its command uses the entrypoint of a Kafka image.

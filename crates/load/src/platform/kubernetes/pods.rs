@@ -9,7 +9,7 @@ use super::workload::{self, WorkloadObject};
 use super::{fixed, ordinals, service_links, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_model::storage::mounts::provider;
+use kraftlint_model::storage::mounts::providing_mount;
 use kraftlint_model::{Pod, PodCommand, Probe, ProbeAction, ProcessPhase, StatefulSet};
 
 /// Reads the pod of `workload` that runs `processes`. `main_index` is the index of its main process in the deployment.
@@ -49,18 +49,18 @@ pub(super) fn read<'m>(
             .init_and_main_containers()
             .filter_map(|container| read_command(workload, container))
             .collect(),
-        set: read_stateful_set(workload),
-        fixed: fixed::stateful_set_spec(workload),
+        stateful_set: read_stateful_set(workload),
+        fixed_spec: fixed::stateful_set_spec(workload),
         shell_variables: if has_custom_entrypoint { Vec::new() } else { unexpanded::find(workload) },
         name_variables: if has_custom_entrypoint {
             Vec::new()
         } else {
             variables::pod_name_variables(container)
         },
-        is_prepared: may_change_disk_owner(workload, processes),
+        may_change_disk_owner: may_change_disk_owner(workload, processes),
         has_fs_group: spec.has("securityContext.fsGroup"),
         removes_lost_found: mentions_lost_and_found(workload),
-        plain_file: non_executable_command(workload),
+        non_executable_file: non_executable_command(workload),
         labels: labels_if_single_container(workload),
         services: services.selecting_pod(object, ordinal).map(|entry| Arc::clone(&entry.service)).collect(),
         service_links: processes
@@ -73,7 +73,7 @@ pub(super) fn read<'m>(
             Vec::new()
         },
         has_kafka: workload::is_kafka(group, container),
-        own_values: variables::per_pod_variables(container),
+        per_pod_values: variables::per_pod_variables(container),
         secret_cluster_id: sources::secret_cluster_id(group, container),
         volumes: volumes::mounted_in(workload, container)
             .map(|mounted| mounted.into_pod_volume(ordinal))
@@ -186,7 +186,7 @@ fn mentions_lost_and_found<'m>(workload: &'m WorkloadObject<'m>) -> bool {
 fn non_executable_command<'m>(workload: &'m WorkloadObject<'m>) -> Option<Text> {
     let program = workload.main.items("command").first()?.scalar()?;
     let mounts = Vec::from_iter(volumes::mounted_in(workload, workload.main));
-    let source = provider(&mounts, program.as_str(), |mounted| &mounted.target)?.config_source()?;
+    let source = providing_mount(&mounts, program.as_str(), |mounted| &mounted.target)?.config_source()?;
 
     let sets_mode = source.has("defaultMode") || source.items("items").iter().any(|item| item.has("mode"));
     if sets_mode { None } else { Some(program.clone()) }
@@ -204,5 +204,5 @@ fn read_stateful_set(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -
     if !is_plain(name.as_str()) || !is_plain(service.as_str()) {
         return None;
     }
-    Some(StatefulSet { name, service, first: ordinals::first_ordinal(object)? })
+    Some(StatefulSet { name, service, first_ordinal: ordinals::first_ordinal(object)? })
 }

@@ -60,8 +60,8 @@ fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &T
 
     let rejected_by_kafka = image_facts.refused_variables.iter().map(|(name, _)| (*name).to_owned());
     let rejected_by_program = program.into_iter().flat_map(|program| {
-        let with_any_value = program.refusals.iter().filter(|refusal| refusal.values.is_empty());
-        with_any_value.map(|refusal| program.variable(refusal.key))
+        let with_any_value = program.refused_settings.iter().filter(|refusal| refusal.values.is_empty());
+        with_any_value.map(|refusal| program.variable_for_key(refusal.key))
     });
     let rejected =
         rejected_by_kafka.chain(rejected_by_program).filter(|name| reaches_entrypoint(process, name));
@@ -70,9 +70,9 @@ fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &T
     if let Some(program) = program
         && !may_override_port(process)
     {
-        let version = ImageReference::parse(image.as_str()).numbers();
+        let version = ImageReference::parse(image.as_str()).version_numbers();
         for (name, releases) in program.port_variables {
-            if releases.has(&version) == Some(true) {
+            if releases.contains(&version) == Some(true) {
                 variables.push(HarmfulVariable { name: (*name).to_owned(), is_read_as_port: true });
             }
         }
@@ -95,5 +95,5 @@ fn may_override_port(process: &Process) -> bool {
         && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"]
             .into_iter()
             .any(|name| process.variable(name).is_some());
-    process.environment_incomplete.is_some() || sets_karapace_port
+    process.environment_gap.is_some() || sets_karapace_port
 }

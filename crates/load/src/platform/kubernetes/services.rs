@@ -226,7 +226,7 @@ fn read_service(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Kubernete
         is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
         is_external,
         is_ready_only: !is_external && !may_publish_unready_pods,
-        is_final: object.is_whole() && !group.all.is_patched(object),
+        is_unpatched: object.is_whole() && !group.all.is_patched(object),
         has_all_ports: ports.len() == spec.items("ports").len(),
         ports,
         stray_labels: unmatched_labels(group, object, &selector),

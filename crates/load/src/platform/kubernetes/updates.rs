@@ -9,7 +9,7 @@ use super::services::GroupServices;
 use super::workload::WorkloadObject;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_knowledge::kubernetes::decode_secret_value;
 use kraftlint_model::ObjectField;
 use kraftlint_model::kubernetes::updates::{FixedObject, UpdateLimits};
 
@@ -153,7 +153,7 @@ fn immutable_data(object: &KubernetesObject) -> String {
     let mut entries = Vec::new();
     for field in ["binaryData", "data", "stringData"] {
         for (key, value) in object.root.labels(field) {
-            let decoded_value = if field == "data" && object.is("Secret") { decoded(&value) } else { None };
+            let decoded_value = if field == "data" && object.is("Secret") { decode_secret_value(&value) } else { None };
             entries.push(format!("{key}={}", decoded_value.unwrap_or(value)));
         }
     }

@@ -11,7 +11,7 @@ use kraftlint_model::Operator;
 // RENAME log_used_files
 pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &KubernetesObjects) {
     let contributing = LazyCell::new(|| contributing_files(model));
-    let has_operator = model.nodes.iter().any(|node| node.member.is_some());
+    let has_operator = model.nodes.iter().any(|node| node.operator_member.is_some());
     for object in objects.plain() {
         let file = reader.sources.name(object.file());
         if has_operator && kinds::belongs_to_cluster(object) {
@@ -31,7 +31,7 @@ pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &Kubern
     }
 
     for node in &model.nodes {
-        let description = match node.member.as_ref().map(|member| member.operator) {
+        let description = match node.operator_member.as_ref().map(|member| member.operator) {
             Some(Operator::Strimzi) => "a Strimzi cluster",
             Some(Operator::Confluent) => "a Confluent for Kubernetes cluster",
             None => continue,

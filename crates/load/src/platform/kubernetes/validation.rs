@@ -190,7 +190,7 @@ fn check_selector_matches_pods(root: &YamlValue) -> Option<InvalidField> {
 /// Other unknown keys are not reported, because they may be newer than kraftlint's lists of fields.
 fn misspelt_keys(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
     let root = &object.root;
-    let kind_fields = field_names::of(root.str("apiVersion"), object.kind.as_str());
+    let kind_fields = field_names::fields_of_kind(root.str("apiVersion"), object.kind.as_str());
     let mut sections = vec![(root, field_names::OBJECT), (root, kind_fields)];
     if let Some(pod) = object.pod() {
         sections.push((pod, field_names::POD));
@@ -203,7 +203,7 @@ fn misspelt_keys(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
             for_each_match(section, pattern, &mut Vec::new(), &mut |_, mapping| {
                 for (key, _) in mapping.entries() {
                     misspelt.extend(
-                        spelling::meant(key.as_str(), valid_fields).map(|intended| (key.clone(), intended)),
+                        spelling::intended_word(key.as_str(), valid_fields).map(|intended| (key.clone(), intended)),
                     );
                 }
             });

@@ -4,7 +4,7 @@ use super::workload::{self, WorkloadObject};
 use super::{fixed, substitution};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
-use kraftlint_knowledge::kubernetes::decoded;
+use kraftlint_knowledge::kubernetes::decode_secret_value;
 use kraftlint_model::{PodVolume, VolumeClaim, VolumeSource};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::jinja;
@@ -181,7 +181,7 @@ impl<'m> MountedVolume<'m> {
 
         let claim = if self.claim.is_some() && bound_host_volume.is_none() {
             let is_by_hand = class.is_some_and(|class| self.is_provisioned_manually(class.as_str()));
-            Some(VolumeClaim { class: class.cloned(), is_by_hand })
+            Some(VolumeClaim { class: class.cloned(), is_provisioned_by_hand: is_by_hand })
         } else {
             None
         };
@@ -191,7 +191,7 @@ impl<'m> MountedVolume<'m> {
             unknown_source: self.unknown_source(),
             folder: self.canonical_string(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
             unknown_folder: self.hole_if_unknown(self.mount.at("subPath")),
-            is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
+            has_sub_path: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim,
             claim_object: self.claim_object_name(),
             new_folder: if creates_host_folder { host_path.text("path") } else { None },
@@ -296,7 +296,7 @@ fn server_jaas_entries(secret: &YamlValue) -> Vec<(Text, Text)> {
         let is_overridden = entries.iter().any(|(existing, _)| existing.as_str() == key.as_str());
         if !is_overridden
             && contains_any(key.as_str(), &["jaas", ".conf"])
-            && let Some(content) = decoded(value.as_str())
+            && let Some(content) = decode_secret_value(value.as_str())
         {
             entries.push((key, Text::decoded(content, value.span())));
         }
@@ -311,7 +311,7 @@ fn server_jaas_entries(secret: &YamlValue) -> Vec<(Text, Text)> {
 fn may_create_files(container: &YamlValue) -> bool {
     let only_prepares_folders = |command: &Command| {
         command.writes.is_empty()
-            && (command.delegates
+            && (command.only_starts_commands
                 || matches!(command.program(), "chgrp" | "chmod" | "chown" | "mkdir" | "set"))
     };
     !container.has("command") || !workload::start_script(container).commands.iter().all(only_prepares_folders)

@@ -77,7 +77,7 @@ struct ProjectStage {
 impl ProjectStage {
     fn new(reader: &Reader<'_>, model: &Model, project: DeploymentRef) -> ProjectStage {
         let stages = &model.compose.stages;
-        let stage = stages.all.get(&project).filter(|stage| stage.basis != StartEvidence::User);
+        let stage = stages.all.get(&project).filter(|stage| stage.evidence != StartEvidence::User);
         let earlier_launch = stages
             .earlier
             .get(&project)
@@ -167,9 +167,9 @@ fn launch_command(reader: &Reader<'_>, up: Up<'_>, disks: &Arc<MountedDisks>, is
         routine: up.routine.key(&reader.sources),
         place: up.call.place,
         options: up.call.options.clone(),
-        written: up.call.options_text.clone(),
-        is_own,
-        unread: reread::missing_env_files(reader, &up.call.options),
+        written_options: up.call.options_text.clone(),
+        is_for_this_project: is_own,
+        unread_env_files: reread::missing_env_files(reader, &up.call.options),
         disks: Arc::clone(disks),
     }
 }
@@ -214,7 +214,7 @@ fn effective_options(
 ) -> StartOptions {
     let mut chosen = agreed_options(calls.iter().map(|call| &call.options));
     if let Some(earlier) = earlier {
-        let earlier_commands = earlier.starts.iter().filter(|start| start.is_own);
+        let earlier_commands = earlier.starts.iter().filter(|start| start.is_for_this_project);
         let agreed_before = agreed_options(earlier_commands.map(|start| &start.options));
         let is_readable = chosen.is_some_and(|options| reread::missing_env_files(reader, options).is_empty());
         if agreed_before != Some(&earlier.options) || !is_readable {

@@ -61,10 +61,10 @@ pub(crate) fn note_scripts(reader: &Reader<'_>, notes: &mut [FileNote]) {
         let name = reader.sources.name(calls.routine.file);
         if let Ok(index) = notes.binary_search_by(|note| note.path.as_str().cmp(name))
             && let Some(note) = notes.get_mut(index)
-            && !note.used
+            && !note.is_used
         {
-            note.used = true;
-            note.what = "commands for Compose".to_owned();
+            note.is_used = true;
+            note.description = "commands for Compose".to_owned();
         }
     }
 }

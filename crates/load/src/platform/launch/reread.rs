@@ -30,7 +30,7 @@ pub(super) fn rename_project(
         let templates = project.processes.iter().filter(|process| process.workload().is_template);
         let template_names = templates.map(|process| process.name.as_str()).collect();
         compose::keep_context(&mut renamed, &project.problems, &template_names);
-        renamed.fragment = project.fragment;
+        renamed.fragment = project.is_fragment;
         *project = docker::deployment(Platform::Compose, renamed);
     }
     project.name = Some(name.to_owned());
@@ -69,7 +69,7 @@ pub(super) fn mounted_disks(
         for process in &deployment.processes {
             for mount in &process.mounts {
                 let key = (process.name.to_string(), mount.path().to_owned());
-                disks.extend(deployment.behind_mount(mount).map(|disk| (key, disk)));
+                disks.extend(deployment.describe_mount_source(mount).map(|disk| (key, disk)));
             }
         }
     }
@@ -80,7 +80,7 @@ pub(super) fn mounted_disks(
 fn start_for_project(project: &Deployment, first_start: Option<&ComposeStart>) -> ComposeStart {
     ComposeStart {
         folder: project.folder.clone(),
-        home: project.home.clone().filter(|_| project.host.is_none()),
+        home: project.start_folder.clone().filter(|_| project.host.is_none()),
         files: project.files.clone(),
         ..first_start.cloned().unwrap_or_default()
     }

@@ -40,7 +40,7 @@ pub(super) fn find_stacks(reader: &mut Reader<'_>, model: &mut Model) {
 fn apply_swarm_rules(model: &mut Model, deployment: DeploymentRef, deploy: Option<&mut StackDeploy>) {
     let is_for_compose = compose_usage::is_started_with_compose(model, deployment);
     let Some(project) = model.deployments.get_mut(deployment) else { return };
-    let has_swarm_key = project.processes.iter().any(|service| service.workload().swarm.is_some());
+    let has_swarm_key = project.processes.iter().any(|service| service.workload().swarm_setting.is_some());
     if deploy.is_none() && (is_for_compose || !has_swarm_key) {
         return;
     }

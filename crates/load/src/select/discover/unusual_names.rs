@@ -91,7 +91,7 @@ fn server_settings_role(path: &str, file: &Properties) -> Option<Role> {
     }
 
     let has_placeholder = lines()
-        .any(|(key, value)| (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::is_in(value));
+        .any(|(key, value)| (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::has_placeholder(value));
     let is_unfinished = has_placeholder || is_repeated("node.id") || is_repeated("broker.id");
     Some(if is_unfinished { Role::Lookalike } else { Role::Properties })
 }

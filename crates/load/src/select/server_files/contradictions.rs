@@ -45,8 +45,8 @@ pub(super) fn find_contradictions(
         if let Some(Mismatch { in_copy, in_container }) = mismatch {
             contradictions.push(ContradictingCopy {
                 key,
-                of_copy: in_copy,
-                of_container: in_container,
+                copy_value: in_copy,
+                container_value: in_container,
                 container: process,
             });
         }
@@ -57,7 +57,7 @@ pub(super) fn find_contradictions(
 /// Returns `true` if a listener of `node` has a name of the container, or both advertise the same address other than loopback.
 pub(super) fn has_address_of(model: &Model, node: &Node, container: &Node) -> bool {
     let endpoints = model.process_of(container).into_iter().flat_map(|process| &process.instance.endpoints);
-    let container_names = Vec::from_iter(endpoints.map(|endpoint| address::lower(endpoint.host.as_str())));
+    let container_names = Vec::from_iter(endpoints.map(|endpoint| address::to_lower_case(endpoint.host.as_str())));
     let is_container_name = |host: &str| container_names.iter().any(|name| name == host);
     let has_same_id = node.id().is_some() && node.id() == container.id();
 

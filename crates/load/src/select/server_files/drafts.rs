@@ -228,7 +228,7 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
 
     let is_for_settings =
         |mount: &Mount| contains_any(mount.target.as_str(), &["conf", "/etc/", ".properties"]);
-    node.incomplete.is_some()
+    node.settings_gap.is_some()
         && process.mounts.iter().any(|mount| mount.beside().is_none() && is_for_settings(mount))
 }
 

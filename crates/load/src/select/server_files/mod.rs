@@ -128,7 +128,7 @@ impl ServerFileSelection {
             let file = node.anchor.file;
             let is_excerpt = self.excerpts.contains(&file);
             if is_excerpt {
-                node.incomplete.get_or_insert_with(|| {
+                node.settings_gap.get_or_insert_with(|| {
                     InputGap::new(
                         node.anchor,
                         GapCause::PartialFile,
@@ -209,7 +209,7 @@ impl ServerFileSelection {
 
     fn set_file_aside(&mut self, log: &mut LoadLog, server: &ServerFile, description: &str, is_guess: bool) {
         log.note(&server.path, false, description);
-        self.set_aside.push(SetAside { place: server.node.anchor, what: description.to_owned(), is_guess });
+        self.set_aside.push(SetAside { place: server.node.anchor, description: description.to_owned(), is_guess });
     }
 
     pub(crate) fn files_set_aside(&self) -> impl Iterator<Item = FileId> {
@@ -222,7 +222,7 @@ impl ServerFileSelection {
     pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAside> {
         let is_used = |name: &str| {
             let position = notes.binary_search_by(|note| note.path.as_str().cmp(name));
-            position.ok().and_then(|index| notes.get(index)).is_some_and(|note| note.used)
+            position.ok().and_then(|index| notes.get(index)).is_some_and(|note| note.is_used)
         };
         self.set_aside.retain(|file| !is_used(sources.name(file.place.file)));
         std::mem::take(&mut self.set_aside)

@@ -266,7 +266,7 @@ impl<'m> NearbyProjects<'m> {
 
 /// Returns the names by which other containers reach `process`, in lower case.
 pub(super) fn host_names(process: &Process) -> impl Iterator<Item = Cow<'_, str>> {
-    process.instance.endpoints.iter().map(|endpoint| address::lower(endpoint.host.as_str()))
+    process.instance.endpoints.iter().map(|endpoint| address::to_lower_case(endpoint.host.as_str()))
 }
 
 /// Returns the addresses that the node advertises, except for loopback addresses.

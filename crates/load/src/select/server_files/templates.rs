@@ -59,7 +59,7 @@ fn describe_template(projects: &NearbyProjects<'_>, file: &ServerFile) -> Option
 fn has_placeholders(node: &Node) -> bool {
     let mut settings =
         ["node.id", "advertised.listeners", "listeners"].into_iter().filter_map(|key| node.settings.get(key));
-    settings.any(|setting| setting.value.known().is_none_or(placeholder::is_in))
+    settings.any(|setting| setting.value.known().is_none_or(placeholder::has_placeholder))
         || same_node::hosts(node).any(|host| host.starts_with("your."))
 }
 

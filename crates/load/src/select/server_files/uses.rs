@@ -27,7 +27,7 @@ pub(super) fn record_script_uses(reader: &mut Reader<'_>, found: &FoundFiles, se
         }
         let script = reader.script(*script_file);
         let started = script.server_starts().into_iter().filter_map(|start| start.config);
-        let formatted = script.formats().into_iter().filter_map(|format| format.config);
+        let formatted = script.format_calls().into_iter().filter_map(|format| format.config);
         let nearby = nearest_server_files(servers, &candidate.path);
 
         for config in started.chain(formatted) {

@@ -12,7 +12,7 @@ pub(crate) fn is_toolbox(deployment: &Deployment, process: &Process, image: &Ima
     }
 
     let may_have_settings = process.has_command()
-        || process.environment_incomplete.is_some()
+        || process.environment_gap.is_some()
         || image.config_files.iter().any(|file| process.mount_at(file).is_some());
     if may_have_settings {
         return false;

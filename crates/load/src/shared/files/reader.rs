@@ -274,7 +274,7 @@ impl<'a> Reader<'a> {
     /// Returns the Kafka releases that a file mentions outside comments, with their locations.
     // RENAME mentioned_releases
     pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, NamedReleases)> {
-        let mentions = mention::releases(self.code(file).as_str());
+        let mentions = mention::find_releases(self.code(file).as_str());
         mentions.into_iter().map(|mention| (Span::new(file, mention.range), mention.named)).collect()
     }
 

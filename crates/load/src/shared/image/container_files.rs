@@ -2,7 +2,7 @@
 
 use super::build_context::BuildContext;
 use crate::shared::prelude::*;
-use kraftlint_model::storage::mounts::{is_at_or_below, provider};
+use kraftlint_model::storage::mounts::{is_at_or_below, providing_mount};
 use kraftlint_reading::text::HOLE;
 
 /// The files that the user adds to a container, on top of those of its base image.
@@ -59,7 +59,7 @@ impl<'c> AddedFiles<'c> {
 
     /// Returns the mount or `COPY` that provides the absolute `path`.
     pub(crate) fn mount_at(self, path: &str) -> Option<Mount> {
-        let mounted = provider(self.prepared.iter().chain(self.mounts), path, |mount| &mount.target);
+        let mounted = providing_mount(self.prepared.iter().chain(self.mounts), path, |mount| &mount.target);
         let copied = || self.copies.iter().find_map(|copy| self.resolve_copy(copy, path));
 
         // Docker fills a new volume with the files of the image. Any other mount hides them.
@@ -116,7 +116,7 @@ impl<'c> AddedFiles<'c> {
         let name = path::file_name(path);
         let matches_glob = target.contains(['*', '?', '[', HOLE])
             && path::parent(target) == path::parent(path)
-            && script::fits(path::file_name(target), name);
+            && script::may_expand_to(path::file_name(target), name);
         if !matches_glob && !is_at_or_below(path, target) {
             return None;
         }

@@ -54,7 +54,7 @@ impl<'c> CopiedFolders<'c> {
     ) {
         for copy in script::folder_copies(command, &|name| disk.path(name)) {
             if self.0.len() == MAX_COPIES {
-                disk.lose();
+                disk.forget_all();
                 return;
             }
 
@@ -62,7 +62,7 @@ impl<'c> CopiedFolders<'c> {
                 |word: &str| may_hold_settings(word) && added_files.source_of(&disk.path(word)).is_some();
             let installs_software = phase == ContainerPhase::Build && !command.texts().any(is_user_archive);
             let recorded =
-                RecordedCopy { copy, added_files, written_paths: disk.written(), installs_software };
+                RecordedCopy { copy, added_files, written_paths: disk.written_paths(), installs_software };
 
             disk.forget(|path| recorded.source_of(path, &self.0).is_some());
             self.0.push(recorded);

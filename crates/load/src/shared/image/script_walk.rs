@@ -22,7 +22,7 @@ use crate::shared::properties::edited;
 use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_knowledge::script::{OwnProgram, ScriptFiles, ScriptLaunch, ShellOptions, SimulatedDisk};
-use kraftlint_model::deployments::start_commands::{StartCommands, StartScriptCall, WholeStart};
+use kraftlint_model::deployments::start_commands::{StartCommands, StartScriptCall, UnfilteredStart};
 
 /// Everything that is known about a container before it starts.
 pub(crate) struct ContainerStart<'c> {
@@ -105,7 +105,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
                 image.variables.iter().filter(|(name, _)| name.span().start < run.text.span().start);
             let variables = earlier.chain(&run.variables).cloned().collect();
             // `/` is only the default, and a vendor's base image may have set another working directory.
-            let folder = if run.folder == "/" && !self.start.has_plain_base { "" } else { &run.folder };
+            let folder = if run.workdir == "/" && !self.start.has_plain_base { "" } else { &run.workdir };
 
             let script =
                 self.follow_command_line(&dockerfile::run_words(run), folder, variables).without_messages();
@@ -121,15 +121,15 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         let script = self.follow_start();
         let called = std::mem::take(&mut self.script_calls);
         let whole =
-            if self.reader.options.is_compared { self.unfiltered_start() } else { WholeStart::default() };
-        StartCommands { script: script.without_messages(), called, whole, preparations: Vec::new() }
+            if self.reader.options.is_compared { self.unfiltered_start() } else { UnfilteredStart::default() };
+        StartCommands { script: script.without_messages(), called, unfiltered: whole, preparations: Vec::new() }
     }
 
     /// Follows the start again, this time also into the user's copies of entrypoints and helpers. A comparison of revisions needs those.
-    fn unfiltered_start(&mut self) -> WholeStart {
+    fn unfiltered_start(&mut self) -> UnfilteredStart {
         self.unfiltered_code = Some(self.start.words.to_vec());
         let script = self.follow_start();
-        WholeStart { script, code: self.unfiltered_code.take().unwrap_or_default() }
+        UnfilteredStart { script, code: self.unfiltered_code.take().unwrap_or_default() }
     }
 
     fn follow_start(&mut self) -> Script {
@@ -205,7 +205,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
                 continue;
             }
             let path = if mount.path().contains('*') { path::parent(mount.path()) } else { mount.path() };
-            script::place(&mut self.disk, path, mount.read_only);
+            script::record_mount(&mut self.disk, path, mount.read_only);
         }
         self.added_files = all_files;
     }
@@ -227,7 +227,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         let shell = ShellOptions {
             variables: &variables,
             has_no_others: self.start.has_no_others && !self.is_in_build(),
-            repeats: true,
+            unrolls: true,
         };
         script::walk(words, shell, self)
     }
@@ -276,7 +276,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     /// Returns the text of the shell script at `path` after the commands so far, or `None` if there is none or its text is uncertain.
     fn current_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
         let original = self.open_user_script(path, word, launch);
-        let is_overwritten = self.disk.has(path)
+        let is_overwritten = self.disk.was_written(path)
             || (original.is_some() && self.copied_folders.source_of(path, self.added_files).is_some());
         if !is_overwritten {
             return original;
@@ -339,7 +339,7 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
         if self.added_files.mounts.iter().any(is_parent_folder) && !by_name::is_sh(&path) {
             return false;
         }
-        !self.disk.has(&path) && self.added_files.source_of(&path).is_some()
+        !self.disk.was_written(&path) && self.added_files.source_of(&path).is_some()
     }
 
     fn shows_all_variables(&self) -> bool {

@@ -9,7 +9,7 @@ use super::yaml_entries::{YamlReading, documents};
 use crate::shared::files::node_names::NodeNamer;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::is_local;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, application};
 
 /// The settings that an application's configuration file has for one profile, or for all profiles.
@@ -120,7 +120,7 @@ impl ApplicationProfile {
 /// A profile other than `dev` that connects to `localhost` is assumed to have a broker of its own.
 fn quarkus_profile_with_local_broker(entry: &ProgramEntry) -> Option<&str> {
     let (profile, key) = entry.key.as_str().strip_prefix('%')?.split_once('.')?;
-    let has_own_broker = profile != "dev" && names_servers(key) && is_local(&entry.value);
+    let has_own_broker = profile != "dev" && may_hold_servers(key) && is_local(&entry.value);
     has_own_broker.then_some(profile)
 }
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use memchr::memmem::Finder;
 
 /// The stem of `max.request.size`. Java and Python clients use this name, and so do many web servers.
@@ -41,7 +41,7 @@ impl LimitName {
     /// Returns `None` if the name at `range` contains no known stem.
     fn parse(text: &[u8], range: Range<usize>) -> Option<LimitName> {
         let written = std::str::from_utf8(text.get(range.clone())?).ok()?;
-        let normalised = bare(written);
+        let normalised = relaxed_name(written);
         let stem = [REQUEST]
             .into_iter()
             .chain(SHARED_STEMS)
@@ -69,7 +69,7 @@ impl LimitName {
     ///
     /// For example, `settings.MAX_REQUEST_SIZE` gives `MAX_REQUEST_SIZE`.
     pub(crate) fn identifier(&self) -> &str {
-        self.written.rsplit('.').find(|part| bare(part).contains(self.stem)).unwrap_or(&self.written)
+        self.written.rsplit('.').find(|part| relaxed_name(part).contains(self.stem)).unwrap_or(&self.written)
     }
 }
 

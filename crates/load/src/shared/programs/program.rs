@@ -5,7 +5,7 @@
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::neighbour::clients::{ClientSetting, EmbeddedClients};
-use kraftlint_knowledge::neighbour::variables::{bare, names_servers};
+use kraftlint_knowledge::neighbour::variables::{relaxed_name, may_hold_servers};
 use kraftlint_knowledge::neighbour::{self, KnownProgram, application};
 use kraftlint_model::{ClientKind, Neighbour};
 use kraftlint_reading::properties::{Properties, Property};
@@ -56,7 +56,7 @@ impl EmbeddedClientSettings {
 pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e ProgramEntry>) -> Vec<(Text, Text)> {
     entries
         .into_iter()
-        .filter(|entry| names_servers(entry.key.as_str()) && !entry.value.as_str().trim().is_empty())
+        .filter(|entry| may_hold_servers(entry.key.as_str()) && !entry.value.as_str().trim().is_empty())
         .map(|entry| (entry.key.clone(), entry.value.clone()))
         .collect()
 }
@@ -73,7 +73,7 @@ pub(crate) fn parts(program: &KnownProgram, entries: &[ProgramEntry]) -> Vec<(Cl
     let mut settings = Vec::new();
     for (rank, clients) in program.clients.iter().enumerate() {
         for entry in entries {
-            let Some(key) = clients.key(entry.key.as_str(), entry.value.as_str()) else { continue };
+            let Some(key) = clients.kafka_key(entry.key.as_str(), entry.value.as_str()) else { continue };
             let setting = Setting::new(entry.key.clone(), entry.value.clone(), SettingOrigin::File);
             settings.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
         }
@@ -134,7 +134,7 @@ pub(crate) fn of_file(
     let ignores_case = false;
     let mut settings =
         entries.into_iter().map(|entry| in_file(entry.key, entry.value, ignores_case)).collect();
-    neighbour::burrow::follow_profiles(&mut settings);
+    neighbour::burrow::apply_client_profiles(&mut settings);
     Neighbour {
         program,
         name: name.to_owned(),
@@ -147,7 +147,7 @@ pub(crate) fn of_file(
         is_started_by_image: false,
         has_other_files: false,
         has_other_login: false,
-        login_file: None,
+        jaas_file: None,
         build_steps: Vec::new(),
         syntax_error: None,
         profile: None,
@@ -159,13 +159,13 @@ pub(crate) fn of_file(
 // RENAME file_setting
 pub(crate) fn in_file(key: Text, value: Text, ignores_case: bool) -> Setting {
     let lower_case_key = ignores_case.then(|| key.as_str().to_lowercase().into());
-    Setting { name: key, mapped: lower_case_key, value, origin: SettingOrigin::File, overrides: Vec::new() }
+    Setting { name: key, mapped_key: lower_case_key, value, origin: SettingOrigin::File, overridden: Vec::new() }
 }
 
 /// Returns `true` if a key, variable or option configures the security protocol or SASL.
 // RENAME is_authentication_setting
 pub(crate) fn is_for_login(name: &str) -> bool {
-    let name = bare(name);
+    let name = relaxed_name(name);
     contains_any(&name, &["securityprotocol", "sasl", "jaas"])
 }
 

@@ -69,7 +69,7 @@ fn parse_non_yaml(text: &Text) -> Vec<Setting> {
 fn logstash_setting(key: Text, value: Text) -> Setting {
     let kafka_key = key.as_str().replace('_', ".").into();
     let ignores_case = false;
-    Setting { mapped: Some(kafka_key), ..in_file(key, value, ignores_case) }
+    Setting { mapped_key: Some(kafka_key), ..in_file(key, value, ignores_case) }
 }
 
 fn case_insensitive_setting(key: Text, value: Text) -> Setting {

@@ -19,7 +19,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSett
     reader.log.comments.extend(&parsed.comments);
 
     let are_keys_known = parsed.properties.iter().all(|property| property.key.known().is_some());
-    let settings = standalone::settings(&parsed, placeholder::unknown);
+    let settings = standalone::settings(&parsed, placeholder::replace_with_holes);
     if !are_keys_known || settings.is_empty() {
         return None;
     }
@@ -32,7 +32,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSett
 // RENAME from_command_line
 pub(crate) fn of_options(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
     let setting = |(name, value): &(Text, Text)| {
-        Setting::new(name.clone(), placeholder::unknown(value), SettingOrigin::Override)
+        Setting::new(name.clone(), placeholder::replace_with_holes(value), SettingOrigin::Override)
     };
     let settings: KafkaSettings = call.properties.iter().map(setting).collect();
 

@@ -28,7 +28,7 @@ pub(crate) fn unpacked<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> O
 
 /// Returns the Kafka release that the `commands` mention, if there is exactly one.
 pub(crate) fn only_release<'t>(commands: impl Iterator<Item = &'t str>) -> Option<VersionSet> {
-    let mut releases = commands.flat_map(mention::releases).map(|mention| mention.named.versions);
+    let mut releases = commands.flat_map(mention::find_releases).map(|mention| mention.named.versions);
     let first = releases.next()?;
     releases.all(|release| release == first).then_some(first)
 }
@@ -70,7 +70,7 @@ pub(crate) fn apply(
             node.sample.get_or_insert(sample_span);
         }
         let origin = if is_sample { SettingOrigin::Image } else { SettingOrigin::File };
-        settings.set(Setting { origin, overrides: Vec::new(), ..setting.clone() });
+        settings.set(Setting { origin, overridden: Vec::new(), ..setting.clone() });
     }
     node.replace_settings(settings);
 }
@@ -97,9 +97,9 @@ pub(crate) fn parse_known(text: &Text, uncertainty: &mut FileUncertainty) -> Pro
 pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, uncertainty: &FileUncertainty) {
     if let Some(edit) = &uncertainty.edit {
         forget(node, |setting| uncertainty.concerns(setting.key()));
-        node.incomplete.get_or_insert_with(|| edit.clone());
+        node.settings_gap.get_or_insert_with(|| edit.clone());
     }
-    if let Some(program) = uncertainty.unread {
+    if let Some(program) = uncertainty.unread_program {
         let reason = "this command may edit the configuration before Kafka starts";
         mark_rewritten(reader, node, InputGap::new(program, GapCause::StartScript, reason));
     }
@@ -111,14 +111,14 @@ pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, uncertainty:
 pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, gap: InputGap) {
     let has_sample = node.sample.take().is_some();
     let hide_placeholders =
-        |setting: &Setting| Setting { value: placeholder::unknown(&setting.value), ..setting.clone() };
+        |setting: &Setting| Setting { value: placeholder::replace_with_holes(&setting.value), ..setting.clone() };
     node.replace_settings(node.settings.iter().map(hide_placeholders).collect());
     forget(
         node,
         |setting| if setting.origin == SettingOrigin::Image { has_sample } else { looks_unfinished(setting) },
     );
 
-    node.incomplete.get_or_insert(gap);
+    node.settings_gap.get_or_insert(gap);
     reader.assumed.rewritten.insert((node.process, node.anchor));
 }
 
@@ -134,7 +134,7 @@ fn looks_unfinished(setting: &Setting) -> bool {
 pub(crate) fn forget(node: &mut Node, is_unknown: impl Fn(&Setting) -> bool) {
     let update = |setting: &Setting| {
         if is_unknown(setting) {
-            Setting { value: Text::hole(setting.value.span()), overrides: Vec::new(), ..setting.clone() }
+            Setting { value: Text::hole(setting.value.span()), overridden: Vec::new(), ..setting.clone() }
         } else {
             setting.clone()
         }

@@ -5,7 +5,7 @@
 use std::cmp::Ordering;
 
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, application};
 use kraftlint_model::ClientKind;
 use kraftlint_reading::by_name;
@@ -78,7 +78,7 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<PropertyFileOwne
         return Some(PropertyFileOwner::Server);
     }
 
-    let names_brokers = keys.iter().any(|key| names_servers(key));
+    let names_brokers = keys.iter().any(|key| may_hold_servers(key));
     if properties.properties.iter().any(is_ini_section) {
         return names_brokers.then_some(PropertyFileOwner::Program(&application::INI));
     }

@@ -41,7 +41,7 @@ pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
 // RENAME listener_hosts
 pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
-    let known = listeners.filter_map(|listener| listener.host().map(address::lower));
+    let known = listeners.filter_map(|listener| listener.host().map(address::to_lower_case));
     known.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host))
 }
 
@@ -52,7 +52,7 @@ pub(crate) type HostAndPort<'n> = (Cow<'n, str>, u16);
 // RENAME advertised_addresses
 pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
     let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
-    let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
+    let known = listeners.filter_map(|listener| Some((address::to_lower_case(listener.host()?), listener.port()?)));
     known.filter(|(host, _)| !address::is_wildcard(host))
 }
 
@@ -102,7 +102,7 @@ pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
 
 /// Returns `true` if `host` is the same machine wherever it is used, unlike `localhost` or a placeholder.
 fn names_one_machine(host: &str) -> bool {
-    let is_placeholder = host.contains(HOLE) || placeholder::is_in(host) || placeholder::is_blanked(host);
+    let is_placeholder = host.contains(HOLE) || placeholder::has_placeholder(host) || placeholder::is_redacted(host);
     !address::stays_on_machine(host)
         && !address::is_wildcard(host)
         && !address::is_docker_host(host)
@@ -164,6 +164,6 @@ pub(crate) fn shared_end(written: &str, file: &str) -> usize {
     written
         .rsplit('/')
         .zip(file.rsplit('/'))
-        .take_while(|(pattern, name)| script::fits(pattern, name))
+        .take_while(|(pattern, name)| script::may_expand_to(pattern, name))
         .count()
 }

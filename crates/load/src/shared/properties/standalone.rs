@@ -65,7 +65,7 @@ fn first_template_value(properties: &Properties, is_used_verbatim: bool) -> Opti
     let values = properties.properties.iter().filter(|p| !is_secret(p.key.as_str())).map(|p| &p.value);
 
     let mut with_placeholder =
-        values.filter(|value| placeholder::is_in(value.as_str()) && !is_provided(value));
+        values.filter(|value| placeholder::has_placeholder(value.as_str()) && !is_provided(value));
     let first = with_placeholder.next()?;
     let is_template = !is_used_verbatim || first.as_str().contains("{{") || with_placeholder.next().is_some();
     is_template.then(|| first.span())
@@ -96,9 +96,9 @@ pub(crate) fn node(
         files: vec![file],
         settings: settings(
             properties,
-            if template_value.is_some() { placeholder::unknown } else { Text::clone },
+            if template_value.is_some() { placeholder::replace_with_holes } else { Text::clone },
         ),
-        incomplete: missing_settings_gap(properties, template_value),
+        settings_gap: missing_settings_gap(properties, template_value),
         ..Node::new(name, anchor(file, properties), folder, versions)
     }
 }
@@ -152,12 +152,12 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, embedded: Embedded
         folder: folder.to_owned(),
         anchor: first.unwrap_or(Span { file, start: 0, end: 0 }),
         bootstrap,
-        asks_default: false,
+        uses_default_bootstrap: false,
         settings: KafkaSettings::default(),
-        parts,
+        embedded_clients: parts,
         login: KafkaSettings::default(),
-        is_whole: false,
-        incomplete: None,
+        has_all_security_settings: false,
+        settings_gap: None,
         process: None,
         versions: VersionSet::all(),
         profile: None,
@@ -192,5 +192,5 @@ pub(crate) fn add_meta(node: &mut Node, meta: MetaProperties) {
     };
     node.files.push(meta.file);
     node.cluster_ids.extend(meta.cluster_id.as_ref().map(to_cluster_id));
-    node.metas.push(meta);
+    node.meta_properties.push(meta);
 }

@@ -170,7 +170,7 @@ fn earliest_of_several_keys(text: &[u8]) -> Option<usize> {
 /// Returns `true` if `text` contains "kafka" or "kraft", ignoring case.
 // RENAME mentions_kafka_or_kraft
 pub(crate) fn says_kafka(text: &str) -> bool {
-    mention::says_kafka(text) || text.to_ascii_lowercase().contains("kraft")
+    mention::contains_kafka(text) || text.to_ascii_lowercase().contains("kraft")
 }
 
 /// A quick test that only returns `false` if no word in `text` passes [`is_server_chart_or_image`] or is one of the [`OPERATOR_KINDS`].

@@ -38,17 +38,17 @@ impl ClusterCommands {
     pub(crate) fn of(script: &Script) -> ClusterCommands {
         let altered_topics = script.commands.iter().filter_map(altered_topic);
         ClusterCommands {
-            formats: script.formats(),
+            formats: script.format_calls(),
             topics: script.created_topics().into_iter().chain(altered_topics).collect(),
             calls: script.calls(),
-            requests: script.requests(),
+            requests: script.connect_requests(),
             scram_users: script.scram_users(),
             starts: script.server_starts(),
             docker_runs: script.docker_runs(),
             edits: script.edits(),
             possible_edits: Vec::new(),
             exports: script.exports().cloned().collect(),
-            uncertain: script.uncertain().cloned().collect(),
+            uncertain: script.uncertain_variables().cloned().collect(),
             random_id: script.random_cluster_id(),
             jaas: jaas(script),
         }
@@ -112,7 +112,7 @@ fn altered_topic(command: &Command) -> Option<CreateTopic> {
         bootstrap: option("--bootstrap-server"),
         is_remote: false,
         host: command.hosts.first().cloned(),
-        open: false,
+        has_unknown_argument: false,
         span: command.span,
     })
 }

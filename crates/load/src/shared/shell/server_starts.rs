@@ -14,12 +14,12 @@ pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
         }
         node.starts.push((*start).clone());
     }
-    node.forget_answers();
+    node.clear_cache();
 }
 
 /// Returns `true` if `start` overrides `key` with the `expected` value.
 fn overrides_with(start: &ServerStart, key: &str, expected: &str) -> bool {
-    start.value(key).is_some_and(|value| value.as_str() == expected)
+    start.override_value(key).is_some_and(|value| value.as_str() == expected)
 }
 
 /// Returns `true` if a script sources another file, or a systemd unit has an `EnvironmentFile`, which is parsed as the command `.`.

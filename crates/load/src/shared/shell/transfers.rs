@@ -20,7 +20,7 @@ pub(crate) struct FileTransfer {
 /// Returns one transfer for each source of a command that copies from the machine of `script` to an absolute or `~` path.
 // RENAME find_in_command
 pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<FileTransfer> {
-    if !resolved.command.hosts.is_empty() || resolved.command.delegates {
+    if !resolved.command.hosts.is_empty() || resolved.command.only_starts_commands {
         return Vec::new();
     }
     let operands = copy_operands(&resolved.bare.texts());

@@ -2,7 +2,7 @@
 //!
 //! Each scalar carries its own span, so one value can combine parts from different files.
 
-use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_knowledge::kafka::mention::contains_kafka;
 use kraftlint_knowledge::schema::{self, KubernetesType};
 use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::source::Span;
@@ -198,7 +198,7 @@ impl YamlValue {
     /// Returns `true` if a key or a scalar at any depth contains "kafka", ignoring case.
     // RENAME mentions_kafka
     pub(crate) fn says_kafka(&self) -> bool {
-        self.walk().any(|(key, value)| says_kafka(key) || says_kafka(value.as_str()))
+        self.walk().any(|(key, value)| contains_kafka(key) || contains_kafka(value.as_str()))
     }
 }
 

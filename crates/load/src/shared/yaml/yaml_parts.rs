@@ -1,7 +1,7 @@
 //! Finds the parts of any YAML file that can affect a deployment: commands, variables and settings, but not descriptions.
 
 use super::yaml_fields::at;
-use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_knowledge::kafka::mention::contains_kafka;
 use kraftlint_reading::by_name;
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Span, path};
@@ -104,7 +104,7 @@ pub(crate) fn is_command(key: &str) -> bool {
 
 /// Returns `true` for a list or mapping under a key such as `env` or `kafka`.
 fn is_settings_section(key: &str, scalar_value: Option<&str>) -> bool {
-    scalar_value.is_none() && (SETTINGS_SECTION_KEYS.contains(&key) || says_kafka(key))
+    scalar_value.is_none() && (SETTINGS_SECTION_KEYS.contains(&key) || contains_kafka(key))
 }
 
 /// Returns `true` for a descriptive entry. `name: Start Kafka` describes a task, whereas `name: KAFKA_OPTS` names a variable.

@@ -28,16 +28,16 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 fn find_format_commands(collector: &mut DoubtCollector<'_>) {
     let (search, nodes) = (collector.search, &collector.model.nodes);
     // The scripts of known images format the storage themselves.
-    if !nodes.iter().any(|node| node.formats.is_empty() && (node.process.is_none() || node.built.is_some())) {
+    if !nodes.iter().any(|node| node.format_calls.is_empty() && (node.process.is_none() || node.built.is_some())) {
         return;
     }
     let known: HashSet<FileId> =
-        nodes.iter().flat_map(|node| &node.formats).map(|format| format.tool.file).collect();
+        nodes.iter().flat_map(|node| &node.format_calls).map(|format| format.tool.file).collect();
     for place in FORMAT_CALLS.iter().flat_map(|call| search.places(call)) {
         if !known.contains(&place.file) {
             collector.add(
                 DoubtReach::All,
-                DoubtCause::Code.may_change(DoubtAspect::Files, place).subject(Some("meta.properties")),
+                DoubtCause::Code.may_change(DoubtAspect::Files, place).with_subject(Some("meta.properties")),
             );
         }
     }
@@ -84,7 +84,7 @@ fn find_acl_grants(collector: &mut DoubtCollector<'_>) {
         for principal in in_file {
             // The name is empty for `User:*` and `User:$NAME`, which may be any user.
             let user = search.name_at(principal.file, principal.end);
-            collector.add(DoubtReach::All, doubt.clone().subject((!user.is_empty()).then_some(&user)));
+            collector.add(DoubtReach::All, doubt.clone().with_subject((!user.is_empty()).then_some(&user)));
         }
     }
 }
@@ -147,7 +147,7 @@ fn find_proxied_ports(collector: &mut DoubtCollector<'_>) {
         for directive in reader.code(file).slice().split(b'\n').flat_map(|line| line.split(b';')) {
             if let Some(port) = loopback_upstream_port(directive.as_str()) {
                 let doubt = DoubtCause::Code.may_change(DoubtAspect::Ports, directive.trim().span());
-                collector.add(DoubtReach::All, doubt.subject(Some(port)));
+                collector.add(DoubtReach::All, doubt.with_subject(Some(port)));
             }
         }
     }

@@ -48,14 +48,14 @@ impl<'a> DoubtCollector<'a> {
 
         let mut nodes = self.nodes_near(&reach, place);
         nodes.retain(|node| doubt.workload.as_ref().is_none_or(|name| self.has_name(node, name)));
-        self.doubts.add(doubt, nodes.iter().map(|node| DoubtTarget::Node(node.at)));
+        self.doubts.add(doubt, nodes.iter().map(|node| DoubtTarget::Node(node.node_ref)));
     }
 
     /// Records a doubt about one node, unless the node already has one with the same claim and subject.
     pub(super) fn add_to_node(&mut self, node: &Node, doubt: Doubt) {
         let is_same = |other: &Doubt| other.about == doubt.about && other.subject == doubt.subject;
-        if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.at)).any(is_same) {
-            self.doubts.add(doubt, [DoubtTarget::Node(node.at)]);
+        if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.node_ref)).any(is_same) {
+            self.doubts.add(doubt, [DoubtTarget::Node(node.node_ref)]);
         }
     }
 
@@ -114,7 +114,7 @@ fn followed_keys(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static 
         for key in KEYS {
             let Some(setting) = node.settings.get(key) else { continue };
             let written = [setting.name.span()].into_iter().chain(setting.value.slice().spans());
-            let places = written.chain(setting.overrides.iter().copied());
+            let places = written.chain(setting.overridden.iter().copied());
             all.extend(places.map(|place| (sources.origin(place).file, key)));
         }
         all.extend(node.cluster_ids.iter().map(|id| (sources.origin(id.span).file, "cluster.id")));

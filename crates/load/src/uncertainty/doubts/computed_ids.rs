@@ -22,7 +22,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 /// Returns the place of a format command in a second file that may give a node outside containers another id. Only the first
 /// command is checked, but it is unknown which file runs first.
 fn second_id_on_host(node: &Node) -> Option<Span> {
-    if node.process.is_some() || node.host.is_some() || !node.metas.is_empty() {
+    if node.process.is_some() || node.host.is_some() || !node.meta_properties.is_empty() {
         return None;
     }
     let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Format);
@@ -38,7 +38,7 @@ fn second_id_on_host(node: &Node) -> Option<Span> {
 ///
 /// The image build, a command and the entrypoint may each format the storage, and it is unknown which of them succeeds.
 fn second_id_in_container(node: &Node) -> Option<Span> {
-    if node.process.is_none() || !node.metas.is_empty() {
+    if node.process.is_none() || !node.meta_properties.is_empty() {
         return None;
     }
     let first = node.cluster_ids.iter().find(|id| id.source == IdSource::Format)?;

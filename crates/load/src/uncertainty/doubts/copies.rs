@@ -67,7 +67,7 @@ fn find_distributed_files(collector: &mut DoubtCollector<'_>) {
 
     for file in files {
         let doubt = DoubtCause::EachMachine.may_change(DoubtAspect::Count, file.span());
-        collector.add(DoubtReach::PlainHosts, doubt.workload(Some(path::file_name(file.as_str()))));
+        collector.add(DoubtReach::PlainHosts, doubt.with_workload(Some(path::file_name(file.as_str()))));
     }
 }
 

@@ -97,7 +97,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
         find_filter_rules(collector, file);
         for DeniedPort { line, port } in denied_ports(reader, file) {
             if !is_evaluated(collector, line) {
-                collector.add(DoubtReach::BareMachines, firewall_doubt(line).subject(port.as_deref()));
+                collector.add(DoubtReach::BareMachines, firewall_doubt(line).with_subject(port.as_deref()));
             }
         }
         if let Some(place) = first_sign(reader, file, &FRONTEND_COMMANDS).or_else(|| first_sign(reader, file, &FRONTEND_MODULES))
@@ -164,7 +164,7 @@ fn is_evaluated(collector: &DoubtCollector<'_>, place: Span) -> bool {
     let is_playbook = is_playbook(collector, place);
     let has_result = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
         Some(host) => is_playbook || model.hosts.firewalls.contains_key(&host.machine),
-        None => node.scripted.firewalls.is_some(),
+        None => node.machine_setup.firewalls.is_some(),
     };
     collector.nodes_near(&DoubtReach::BareMachines, place).iter().any(has_result)
 }

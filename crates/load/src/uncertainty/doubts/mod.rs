@@ -76,9 +76,9 @@ pub(crate) fn add(
     let DoubtCollector { mut doubts, likely, .. } = collector;
     // If the budget ran out, doubts may be missing, so the settings of every node are in doubt.
     if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
-        let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.at));
+        let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.node_ref));
         doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first.anchor), nodes);
-        model.left_out.push(beyond(
+        model.skipped_input.push(beyond(
             limit,
             first.anchor,
             "some files that may change the nodes were not read",

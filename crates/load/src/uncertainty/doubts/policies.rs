@@ -3,7 +3,7 @@
 use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::kafka::mention::says_kafka;
+use kraftlint_knowledge::kafka::mention::contains_kafka;
 use kraftlint_reading::source::role_of;
 
 /// The endings of the policies' kinds, and the name of Terraform's resource.
@@ -99,10 +99,10 @@ fn may_have_labels(model: &Model, node: &Node, wanted: &[(String, String)]) -> b
     }
 
     // The labels of an operator's pods repeat the names of its resources.
-    let Some(member) = &node.member else { return true };
+    let Some(member) = &node.operator_member else { return true };
     let may_fit = |(key, value): &(String, String)| {
         key.contains("strimzi.io")
-            || says_kafka(value)
+            || contains_kafka(value)
             || value.contains(member.object.name.as_str())
             || member.pool.contains(value)
     };

@@ -190,7 +190,7 @@ fn deployments_by_used_path(model: &Model, sources: &Sources) -> DeploymentsByPa
 fn deployments_by_folder(model: &Model) -> DeploymentsByPath {
     let mut index = DeploymentsByPath::default();
     for (at, deployment) in model.deployments.entries() {
-        let folders = deployment.home.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
+        let folders = deployment.start_folder.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
         for folder in folders.chain([""]) {
             add_to_index(&mut index, folder.to_owned(), at);
         }

@@ -33,13 +33,13 @@ const KEY_SEARCHES: [KeySearch; 8] = [
     },
     KeySearch {
         applies: |model| {
-            model.tools.iter().any(|tool| tool.file().is_some())
+            model.tools.iter().any(|tool| tool.file_settings().is_some())
                 || model.nodes.iter().any(|node| node.process.is_none() && uses_sasl(node))
         },
         keys: &["java.security.auth.login.config", "org.apache.kafka.sasl.oauthbearer.allowed.urls"],
     },
     KeySearch {
-        applies: |model| model.scripts.granting().next().is_some(),
+        applies: |model| model.scripts.granting_acls().next().is_some(),
         keys: &["authorizer.class.name"],
     },
     KeySearch {
@@ -101,7 +101,7 @@ fn find_keys_outside_model(collector: &mut DoubtCollector<'_>) {
                 search.places_where(name, |place| !known.contains_start_of(place) && !is_followed(key, place))
             {
                 let doubt = DoubtCause::Code.may_change(DoubtAspect::Settings, place);
-                collector.add(DoubtReach::Own, doubt.subject(subject));
+                collector.add(DoubtReach::Own, doubt.with_subject(subject));
             }
         }
     }
@@ -182,7 +182,7 @@ fn find_exported_variables(collector: &mut DoubtCollector<'_>) {
             let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
             for place in used.and_then(|name| exported.get(name)).into_iter().flatten() {
                 let doubt = DoubtCause::Code.may_set(variable.name.as_str(), *place);
-                collector.add(DoubtReach::Containers, doubt.workload(Some(process.name.as_str())));
+                collector.add(DoubtReach::Containers, doubt.with_workload(Some(process.name.as_str())));
             }
         }
     }

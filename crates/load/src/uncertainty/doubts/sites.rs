@@ -8,7 +8,7 @@ const ID_OFFSET_ANNOTATION: &str = "platform.confluent.io/broker-id-offset";
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (model, objects) = (collector.model, collector.objects);
     for node in &model.nodes {
-        if !node.member.as_ref().is_some_and(|own| own.operator == Operator::Confluent && !own.is_whole) {
+        if !node.operator_member.as_ref().is_some_and(|own| own.operator == Operator::Confluent && !own.has_all_nodes) {
             continue;
         }
         let file = collector.reader.sources.origin(node.anchor).file;

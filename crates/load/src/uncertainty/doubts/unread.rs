@@ -13,9 +13,9 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 }
 
 fn find_unread_deployments(collector: &mut DoubtCollector<'_>) {
-    for unread in &collector.model.unread {
+    for unread in &collector.model.unread_deployments {
         let doubt = || DoubtCause::Unread.may_change(DoubtAspect::Settings, unread.span);
-        match unread.form {
+        match unread.kind {
             UnreadKind::Overlay => collector.add(DoubtReach::Pods, doubt()),
             UnreadKind::Inventory => collector.add(DoubtReach::PlainHosts, doubt()),
             UnreadKind::Template | UnreadKind::Settings if !is_for_kubernetes(collector, unread) => {
@@ -81,12 +81,12 @@ fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &
 
     let is_same_folder =
         path::parent(collector.source_path(unread.span)) == path::parent(collector.source_path(node.anchor));
-    let may_define_node = match unread.form {
+    let may_define_node = match unread.kind {
         UnreadKind::Pod | UnreadKind::BrokenManifest(..) if model.is_pod(node) => {
-            is_same_folder && node.member.is_none()
+            is_same_folder && node.operator_member.is_none()
         }
         UnreadKind::Pod => file == node.anchor.file,
-        UnreadKind::Resource(_) => is_same_folder && node.member.is_some(),
+        UnreadKind::Resource(_) => is_same_folder && node.operator_member.is_some(),
         UnreadKind::Release => model.is_from_values(node),
         UnreadKind::Chart(_) if model.is_from_values(node) => false,
         UnreadKind::Chart(_) => path::is_below(
@@ -106,7 +106,7 @@ fn is_ecs_or_nomad_task(collector: &DoubtCollector<'_>, file: FileId) -> bool {
 }
 
 fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) -> bool {
-    match unread.form {
+    match unread.kind {
         UnreadKind::Inventory
         | UnreadKind::EnvFile
         | UnreadKind::ManySources(_)

@@ -39,7 +39,7 @@ struct WrittenReference {
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (reader, model) = (collector.reader, collector.model);
     let others = files_outside_deployments(reader, model);
-    if others.is_empty() && model.unread.is_empty() {
+    if others.is_empty() && model.unread_deployments.is_empty() {
         return;
     }
 
@@ -54,7 +54,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 
     let followed = model.compose.stages.followed_variables();
     let exported = exports_by_script(reader);
-    let env_files = model.unread.iter().filter(|unread| unread.form == UnreadKind::EnvFile);
+    let env_files = model.unread_deployments.iter().filter(|unread| unread.kind == UnreadKind::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
         if !collector.budget.spend(dependents.len())
             || !dependents.keys().any(|name| reader.mentions(file, &[name]))
@@ -136,7 +136,7 @@ impl DependentValue<'_> {
     /// Returns the doubt that an assignment at `place` raises about this value.
     fn doubt(&self, place: Span) -> Doubt {
         let aspect = if self.key.is_some() { DoubtAspect::Settings } else { DoubtAspect::Count };
-        DoubtCause::Variable.may_change(aspect, place).subject(self.key)
+        DoubtCause::Variable.may_change(aspect, place).with_subject(self.key)
     }
 }
 

@@ -14,7 +14,7 @@ pub(super) fn identity_lines(model: &Model, sources: &Sources) -> HashSet<LineIn
         for setting in node.settings.iter().filter(|setting| IdentityKey::of(setting.key()).is_some()) {
             places.push(setting.name.span());
             places.extend(setting.value.slice().spans());
-            places.extend(&setting.overrides);
+            places.extend(&setting.overridden);
         }
 
         let Some(process) = model.process_of(node) else { continue };

@@ -77,8 +77,8 @@ fn is_document_or_code(name: &str) -> bool {
 
 /// Returns the files that another finding reports as unread or broken.
 pub(super) fn reported_files(model: &Model, sources: &Sources) -> HashSet<FileId> {
-    let mut places = Vec::from_iter(model.unread.iter().map(|unread| unread.span));
-    places.extend(model.left_out.iter().map(|gap| gap.span));
+    let mut places = Vec::from_iter(model.unread_deployments.iter().map(|unread| unread.span));
+    places.extend(model.skipped_input.iter().map(|gap| gap.span));
     places.extend(model.selection.set_aside.iter().filter(|file| file.is_guess).map(|file| file.place));
 
     for problem in &model.problems {
@@ -99,10 +99,10 @@ pub(super) fn consumed_files(reader: &Reader<'_>, model: &Model) -> HashSet<File
     let sources = &reader.sources;
 
     // A YAML file or a script may contain more than the document that was read from it.
-    let mut files = HashSet::from_iter(model.documents.iter().map(|document| document.file));
+    let mut files = HashSet::from_iter(model.property_files.iter().map(|document| document.file));
     files.retain(|file| !matches!(role_of(sources.name(*file)), Some(Role::Yaml | Role::Script)));
 
-    files.extend(&model.finished.files);
+    files.extend(&model.snapshots.files);
     files.extend(&reader.sourced);
     files.extend(model.bitnami_releases.iter().flat_map(|release| &release.files));
     files.extend(sources.ids().filter_map(|file| Some(sources.file(file).rendering()?.template)));

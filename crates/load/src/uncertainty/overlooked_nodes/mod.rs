@@ -137,7 +137,7 @@ impl OverlookedSearch<'_> {
         let OverlookedSearch { reader, model, .. } = *self;
         let consumed_files = files::consumed_files(reader, model);
         let set_aside_descriptions: HashMap<FileId, &String> =
-            model.selection.set_aside.iter().map(|file| (file.place.file, &file.what)).collect();
+            model.selection.set_aside.iter().map(|file| (file.place.file, &file.description)).collect();
 
         let mut overlooked = Vec::new();
         for file in reader.sources.ids() {

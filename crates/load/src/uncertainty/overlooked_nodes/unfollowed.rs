@@ -39,7 +39,7 @@ pub(super) fn overlays_without_base(model: &Model) -> Vec<OverlookedSettings> {
 /// Returns `true` for a service in a Compose fragment that has neither `image` nor `build`, and has not become a node.
 fn overrides_unknown_service(model: &Model, process_ref: ProcessRef, process: &Process) -> bool {
     let Some(project) = model.deployment_of(process_ref) else { return false };
-    let needs_base = project.fragment && process.image.is_none() && process.build.is_none();
+    let needs_base = project.is_fragment && process.image.is_none() && process.build.is_none();
     needs_base && matches!(project.platform, Platform::Compose) && model.node_of(process_ref).is_none()
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn note_windows_scripts(sources: &Sources, model: &Model, notes: &mut
 
         let path = sources.name(overlooked.place.file).to_owned();
         if let Err(position) = notes.binary_search_by(|note| note.path.cmp(&path)) {
-            notes.insert(position, FileNote { path, used: false, what: "a script for Windows".to_owned() });
+            notes.insert(position, FileNote { path, is_used: false, description: "a script for Windows".to_owned() });
         }
     }
 }

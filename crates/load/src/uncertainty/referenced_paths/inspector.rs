@@ -22,12 +22,12 @@ impl MissingFileInspector<'_> {
         let folders = self.folders_up_to_repository_root(path::parent(file));
         MissingFileFacts {
             // If the user names a folder that git ignores, its files are not treated as ignored, but still cannot be committed.
-            ignored: self.files.is_ignored(file) || has_ignore_pattern(self.files, &self.absolute(file)),
+            is_git_ignored: self.files.is_ignored(file) || has_ignore_pattern(self.files, &self.absolute(file)),
             sample: example_of(self.files, file),
-            repository: folders
+            is_in_repository: folders
                 .iter()
                 .any(|folder| self.is_repository_root(folder) || self.has_gitignore(folder)),
-            written: self.created_by_scripts.has(file),
+            is_created_by_script: self.created_by_scripts.may_create(file),
             is_outside: self.is_outside_repository(file),
             ..MissingFileFacts::default()
         }

@@ -42,7 +42,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Mi
     for source in missing_mounted_files(files, model) {
         if let Some(moved_to) = only_file_with_same_name(files, source) {
             let facts = missing.entry(source.to_owned()).or_insert_with(|| inspector.inspect(source));
-            facts.elsewhere = Some(moved_to);
+            facts.namesake = Some(moved_to);
         }
     }
     missing
@@ -102,7 +102,7 @@ fn missing_program_files<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str
             let Some(source) = mount.beside() else { continue };
             let target = mount.target.as_str();
             let is_run = by_name::is_sh(target) && process.actions().mentions(target);
-            let is_needed = is_run || program.is_some_and(|program| program.files.contains(&target));
+            let is_needed = is_run || program.is_some_and(|program| program.config_paths.contains(&target));
             if is_needed && files.kind(source) == Kind::Missing {
                 missing.push(source);
             }

@@ -5,7 +5,7 @@ mod missing_files;
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::Family;
-use kraftlint_knowledge::image::scripts::start_scripts;
+use kraftlint_knowledge::image::scripts::start_scripts_path;
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_model::ReferencedPaths;
 
@@ -33,7 +33,7 @@ fn missing_host_folders(files: &dyn Files, model: &Model) -> HashSet<String> {
     let processes = model.nodes.iter().filter_map(|node| model.process_of(node));
     for mount in processes.flat_map(|process| &process.mounts) {
         let Some(source) = mount.beside() else { continue };
-        let folders = [Some(source.to_owned()), start_scripts(mount, source)];
+        let folders = [Some(source.to_owned()), start_scripts_path(mount, source)];
         missing.extend(folders.into_iter().flatten().filter(|folder| files.kind(folder) == Kind::Missing));
     }
     missing

@@ -9,13 +9,13 @@ use kraftlint_reading::source::role_of;
 /// Collects the comments in the files that have a gap or an unread deployment, unless a reader has already found comments there.
 // RENAME collect_from_files_with_gaps
 pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
-    let node_gaps = model.nodes.iter().filter_map(|node| node.incomplete.as_ref());
+    let node_gaps = model.nodes.iter().filter_map(|node| node.settings_gap.as_ref());
     let compose_gaps = model.problems.iter().filter_map(|problem| match problem {
         ComposeProblem::NotSeen(gap) => Some(gap),
         _ => None,
     });
-    let gaps = node_gaps.chain(&model.left_out).chain(compose_gaps);
-    let places = gaps.map(|gap| gap.span).chain(model.unread.iter().map(|unread| unread.span));
+    let gaps = node_gaps.chain(&model.skipped_input).chain(compose_gaps);
+    let places = gaps.map(|gap| gap.span).chain(model.unread_deployments.iter().map(|unread| unread.span));
 
     let mut searched_files: HashSet<FileId> =
         reader.log.comments.iter().map(|comment| comment.file).collect();

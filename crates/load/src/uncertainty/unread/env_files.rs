@@ -31,7 +31,7 @@ pub(super) fn find(
         if let Some(variable) = variables.first_assignment(source.name(), source.bytes())
             && !usage.contributes_to_node(file)
         {
-            env_files.push(UnreadDeployment { span: Span::new(file, variable), form: UnreadKind::EnvFile });
+            env_files.push(UnreadDeployment { span: Span::new(file, variable), kind: UnreadKind::EnvFile });
         }
     }
     env_files

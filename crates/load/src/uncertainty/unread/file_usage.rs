@@ -24,7 +24,7 @@ impl<'a> FileUsage<'a> {
         let Ok(index) = self.notes.binary_search_by(|note| note.path.as_str().cmp(path)) else {
             return false;
         };
-        self.notes.get(index).is_some_and(|note| note.used)
+        self.notes.get(index).is_some_and(|note| note.is_used)
     }
 
     pub(super) fn contributes_to_node(&self, file: FileId) -> bool {
@@ -41,7 +41,7 @@ impl<'a> FileUsage<'a> {
 pub(crate) fn files_of_nodes(model: &Model) -> HashSet<FileId> {
     let mut files = HashSet::default();
     for node in &model.nodes {
-        files.extend(node.files.iter().copied().chain(node.incomplete.iter().map(|gap| gap.span.file)));
+        files.extend(node.files.iter().copied().chain(node.settings_gap.iter().map(|gap| gap.span.file)));
         files.extend(node.settings.iter().flat_map(|setting| [setting.name.file(), setting.value.file()]));
         files.extend(node.starts.iter().map(|start| start.span.file));
     }

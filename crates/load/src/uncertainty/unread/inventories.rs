@@ -22,7 +22,7 @@ pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) 
         if kafka_projects.contains(project_folder(source.name(), &FOLDERS))
             || kafka_signs::lines(source.bytes()).any(|line| says_kafka(line.text))
         {
-            unread.push(UnreadDeployment { span: *inventory, form: UnreadKind::Inventory });
+            unread.push(UnreadDeployment { span: *inventory, kind: UnreadKind::Inventory });
         }
     }
     unread

@@ -22,7 +22,7 @@ pub(super) fn find(
         if is_broken_kafka_manifest(reader.sources.file(span.file), *span, charts) {
             unread.push(UnreadDeployment {
                 span: *span,
-                form: UnreadKind::BrokenManifest(message.clone(), *inside),
+                kind: UnreadKind::BrokenManifest(message.clone(), *inside),
             });
         }
     }
@@ -36,7 +36,7 @@ pub(super) fn find(
         {
             unread.push(UnreadDeployment {
                 span: object.kind.span(),
-                form: UnreadKind::Resource(kind.to_owned()),
+                kind: UnreadKind::Resource(kind.to_owned()),
             });
         }
     }

@@ -72,7 +72,7 @@ pub(crate) fn find(
     unread.extend(scalers::find(reader, model, objects));
     unread.extend(helm::charts::find_unrendered(reader, manifests));
     unread.retain(|deployment| {
-        !objects.is_input(deployment.span.file) || is_workload_or_resource(&deployment.form)
+        !objects.is_input(deployment.span.file) || is_workload_or_resource(&deployment.kind)
     });
     remove_bitnami_releases(&mut unread, reader, model, candidates);
     unread.splice(0..0, rendered.failures.iter().cloned());
@@ -129,7 +129,7 @@ fn remove_bitnami_releases(
     let bitnami_files: HashSet<FileId> =
         model.bitnami_releases.iter().flat_map(|release| release.files.iter().copied()).collect();
 
-    unread.retain(|deployment| match deployment.form {
+    unread.retain(|deployment| match deployment.kind {
         UnreadKind::Chart(_) if charts_with_kafka_templates.contains(&deployment.span.file) => true,
         UnreadKind::Chart(_) | UnreadKind::Release | UnreadKind::Values | UnreadKind::Settings => {
             !bitnami_files.contains(&deployment.span.file)

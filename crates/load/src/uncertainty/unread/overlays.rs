@@ -19,7 +19,7 @@ pub(super) fn find(
     let unread_objects = unread
         .iter()
         .filter(|deployment| {
-            matches!(deployment.form, UnreadKind::Resource(_) | UnreadKind::Pod | UnreadKind::Release)
+            matches!(deployment.kind, UnreadKind::Resource(_) | UnreadKind::Pod | UnreadKind::Release)
         })
         .map(|deployment| deployment.span);
 
@@ -38,7 +38,7 @@ pub(super) fn find(
         }
     }
 
-    places.into_iter().map(|span| UnreadDeployment { span, form: UnreadKind::Overlay }).collect()
+    places.into_iter().map(|span| UnreadDeployment { span, kind: UnreadKind::Overlay }).collect()
 }
 
 /// Returns the key of the first list in `kustomization` that includes Kafka as a chart or as a remote base.

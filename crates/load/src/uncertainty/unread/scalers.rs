@@ -21,7 +21,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjec
             if nodes.any(|node| advertises_short_name(model, node, &servers)) {
                 scalers.push(UnreadDeployment {
                     span: servers.span(),
-                    form: UnreadKind::Resource(object.kind.as_str().to_owned()),
+                    kind: UnreadKind::Resource(object.kind.as_str().to_owned()),
                 });
             }
         }
@@ -40,11 +40,11 @@ fn advertises_short_name(model: &Model, node: &Node, bootstrap_servers: &Text) -
     }
 
     let advertised =
-        node.advertised_listeners().into_iter().find(|advertised| advertised.opened.port() == Some(port));
+        node.advertised_listeners().into_iter().find(|advertised| advertised.opened_listener.port() == Some(port));
     advertised.is_some_and(|advertised| advertised.listener.host().is_some_and(is_short_name))
 }
 
 /// Returns `true` for a host name without a domain, other than `localhost`.
 fn is_short_name(host: &str) -> bool {
-    !host.is_empty() && address::is_plain(host) && !address::is_loopback(host)
+    !host.is_empty() && address::is_single_label_host(host) && !address::is_loopback(host)
 }

@@ -35,7 +35,7 @@ pub(super) fn find_in_file(
     let marker = find_marker(name, &without_prose(reader, file))?;
 
     let form = if by_name::is_template(name) { UnreadKind::Template } else { UnreadKind::Settings };
-    Some(UnreadDeployment { span: Span::new(file, marker), form })
+    Some(UnreadDeployment { span: Span::new(file, marker), kind: form })
 }
 
 /// Returns the bytes of the first server setting in `text`.

@@ -51,15 +51,18 @@ pub struct EffectiveChange {
 }
 
 /// The values that differ, for the programs that have the same name in both models.
-pub fn changes(before: (&Model, &Sources), after: (&Model, &Sources)) -> Vec<EffectiveChange> {
-    let (before, after) = (programs(before.0, before.1), programs(after.0, after.1));
-    let mut seen = HashSet::default();
+pub fn changes(
+    (old_model, old_sources): (&Model, &Sources),
+    (new_model, new_sources): (&Model, &Sources),
+) -> Vec<EffectiveChange> {
+    let (before, after) = (programs(old_model, old_sources), programs(new_model, new_sources));
+    let mut reported = HashSet::default();
     let mut changes = Vec::new();
     for (old, new) in pairs(&before, &after) {
         let Some(new) = new else { continue };
         for change in old.changes(new) {
             // A program that runs next to the brokers is also listed as a client, so a change may come up twice.
-            if seen.insert((change.program.clone(), change.key.clone())) {
+            if reported.insert((change.program.clone(), change.key.clone())) {
                 changes.push(change);
             }
         }
@@ -72,68 +75,47 @@ pub fn pairs<'p, 'a, 'b>(
     before: &'p [ConfiguredProgram<'a>],
     after: &'p [ConfiguredProgram<'b>],
 ) -> impl Iterator<Item = (&'p ConfiguredProgram<'a>, Option<&'p ConfiguredProgram<'b>>)> {
-    let mut named: HashMap<(&str, &str), Vec<&ConfiguredProgram<'b>>> = HashMap::default();
+    let mut unmatched: HashMap<(&str, &str), Vec<&ConfiguredProgram<'b>>> = HashMap::default();
     for program in after.iter().rev() {
-        named.entry((program.home, &program.name)).or_default().push(program);
+        unmatched.entry((program.defining_file, &program.name)).or_default().push(program);
     }
-    before.iter().map(move |old| (old, named.get_mut(&(old.home, &*old.name)).and_then(Vec::pop)))
+    before
+        .iter()
+        .map(move |old| (old, unmatched.get_mut(&(old.defining_file, &*old.name)).and_then(Vec::pop)))
 }
 
 /// Anything with settings: a node, a client, a topic, a container.
 pub struct ConfiguredProgram<'m> {
     pub name: Cow<'m, str>,
     /// The name of the file that defines it.
-    home: &'m str,
+    defining_file: &'m str,
     /// The files that the values come from.
     pub files: BTreeSet<FileId>,
     /// The values that the files set. Of two entries with the same key, the last one takes effect.
     pub entries: Vec<EffectiveEntry<'m>>,
     /// The scope of the keys that the program reads, if it is one of Kafka's own programs.
     scope: Option<ConfigScope>,
+    /// The Kafka releases that the program may run.
     versions: VersionSet,
     /// Whether nothing but `entries` sets a key.
     is_complete: bool,
 }
 
-/// One value in the files.
-pub struct EffectiveEntry<'m> {
-    /// The key that the program reads.
-    pub key: &'m str,
-    /// The key or variable as it is written, and where.
-    pub name: (&'m str, Span),
-    /// The place of the value.
-    pub span: Span,
-    read: Read<'m>,
-}
-
-/// How the program reads an entry.
-enum Read<'m> {
-    As(Cow<'m, str>),
-    /// The key has an invisible character, so the program does not recognise it.
-    Ignored,
-    Unknown,
-}
-
-/// The entries of two programs for one key.
-#[derive(Default)]
-struct EntryPair<'p> {
-    old: Option<&'p EffectiveEntry<'p>>,
-    new: Option<&'p EffectiveEntry<'p>>,
-}
-
 impl ConfiguredProgram<'_> {
     /// Each key that one of the two programs sets, with its value in both.
-    // RENAME zip_values
-    pub fn beside<'p>(
+    pub fn zip_values<'p>(
         &'p self,
         after: &'p ConfiguredProgram<'_>,
     ) -> BTreeMap<&'p str, (EffectiveValue, EffectiveValue)> {
-        let both = self.entries_beside(after).into_iter();
+        let both = self.pair_entries_by_key(after).into_iter();
         both.map(|(key, EntryPair { old, new })| (key, (self.value(key, old), after.value(key, new))))
             .collect()
     }
 
-    fn entries_beside<'p>(&'p self, after: &'p ConfiguredProgram<'_>) -> BTreeMap<&'p str, EntryPair<'p>> {
+    fn pair_entries_by_key<'p>(
+        &'p self,
+        after: &'p ConfiguredProgram<'_>,
+    ) -> BTreeMap<&'p str, EntryPair<'p>> {
         let mut by_key: BTreeMap<&str, EntryPair<'_>> = BTreeMap::new();
         for entry in &self.entries {
             by_key.entry(entry.key).or_default().old = Some(entry);
@@ -147,9 +129,9 @@ impl ConfiguredProgram<'_> {
     /// The values that differ in `after`, sorted by key.
     pub fn changes(&self, after: &ConfiguredProgram<'_>) -> Vec<EffectiveChange> {
         let mut changes = Vec::new();
-        for (key, EntryPair { old, new }) in self.entries_beside(after) {
+        for (key, EntryPair { old, new }) in self.pair_entries_by_key(after) {
             // Removing a key that Kafka does not know changes nothing. An unknown key that stays or is added may be for a plugin.
-            if new.is_none() && self.defs(key).next().is_none() {
+            if new.is_none() && self.definitions(key).next().is_none() {
                 continue;
             }
             let (before, after) = (self.value(key, old), after.value(key, new));
@@ -166,15 +148,16 @@ impl ConfiguredProgram<'_> {
     }
 
     /// The definitions of `key` in the Kafka releases that the program may run.
-    fn defs(&self, key: &str) -> impl Iterator<Item = &'static catalog::ConfigDef> {
-        let all = self.scope.map(|scope| catalog::defs(scope, key)).unwrap_or_default();
-        all.iter().filter(|def| def.releases & self.versions.bits() != 0)
+    fn definitions(&self, key: &str) -> impl Iterator<Item = &'static catalog::ConfigDef> {
+        let definitions = self.scope.map(|scope| catalog::defs(scope, key)).unwrap_or_default();
+        definitions.iter().filter(|def| def.releases & self.versions.bits() != 0)
     }
 
+    /// Returns the value of `key`, given the program's entry for it. Without a usable entry, the default applies if all settings are known.
     fn value(&self, key: &str, entry: Option<&EffectiveEntry<'_>>) -> EffectiveValue {
-        match entry.map(|entry| (&entry.read, entry.span)) {
-            Some((Read::As(text), span)) => EffectiveValue::Set(text.to_string(), span),
-            Some((Read::Ignored, _)) | None if self.is_complete => {
+        match entry.map(|entry| (&entry.interpretation, entry.span)) {
+            Some((Interpretation::Value(text), span)) => EffectiveValue::Set(text.to_string(), span),
+            Some((Interpretation::Ignored, _)) | None if self.is_complete => {
                 match self.scope.map(|scope| SettingLookup::default_of(scope, key, self.versions)) {
                     Some(SettingLookup::Default(value)) => EffectiveValue::Default(value),
                     Some(SettingLookup::Unknown(_)) => EffectiveValue::Unknown,
@@ -184,4 +167,32 @@ impl ConfiguredProgram<'_> {
             _ => EffectiveValue::Unknown,
         }
     }
+}
+
+/// One value in the files.
+pub struct EffectiveEntry<'m> {
+    /// The key that the program reads.
+    pub key: &'m str,
+    /// The key or variable as it is written, and where.
+    pub name: (&'m str, Span),
+    /// The place of the value.
+    pub span: Span,
+    interpretation: Interpretation<'m>,
+}
+
+/// How the program reads an entry.
+enum Interpretation<'m> {
+    /// The program reads this text.
+    Value(Cow<'m, str>),
+    /// The key has an invisible character, so the program does not recognise it.
+    Ignored,
+    /// The files do not show what the program reads.
+    Unknown,
+}
+
+/// The entries of two programs for one key.
+#[derive(Default)]
+struct EntryPair<'p> {
+    old: Option<&'p EffectiveEntry<'p>>,
+    new: Option<&'p EffectiveEntry<'p>>,
 }

@@ -9,10 +9,13 @@ use kraftlint_knowledge::kafka::listener::Listener;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AdvertisedTarget {
     /// To the broker, or the files do not say.
+    // RENAME BrokerOrUnknown
     There,
     /// To the client's own container or machine.
+    // RENAME Caller
     Itself,
     /// To another node.
+    // RENAME OtherNode
     Other,
     /// The client's machine or container cannot resolve the name.
     UnknownName,
@@ -32,13 +35,14 @@ pub(super) fn follow(
     let (Some(host), Some(port)) = (advertised.host(), advertised.port()) else {
         return AdvertisedTarget::There;
     };
+    // Kafka replaces an empty host and port 0 at startup, so the address that clients get is unknown.
     if address::is_wildcard(host) || port == 0 {
         return AdvertisedTarget::There;
     }
     match from {
-        CallerLocation::Container(at) => from_container(model, at, node, host, port),
+        CallerLocation::Container(caller) => follow_from_container(model, caller, node, host, port),
         CallerLocation::Host if address::is_loopback(host) => match model.through_to_broker(node, port) {
-            HostPortTarget::To(_, target) => on_port(node, target),
+            HostPortTarget::To(_, target) => check_port(node, target),
             _ => AdvertisedTarget::There,
         },
         CallerLocation::Elsewhere if address::is_loopback(host) => AdvertisedTarget::Itself,
@@ -49,21 +53,30 @@ pub(super) fn follow(
     }
 }
 
-fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: u16) -> AdvertisedTarget {
-    match model.resolve_from(Some(at), host) {
-        ResolvedHost::Own if node.process == Some(at) => on_port(node, port),
+/// Returns where `host:port`, which `node` advertises, leads for a client in the container `caller`.
+fn follow_from_container(
+    model: &Model,
+    caller: ProcessRef,
+    node: &Node,
+    host: &str,
+    port: u16,
+) -> AdvertisedTarget {
+    match model.resolve_from(Some(caller), host) {
+        ResolvedHost::Own if node.process == Some(caller) => check_port(node, port),
         ResolvedHost::Own => AdvertisedTarget::Itself,
-        ResolvedHost::Node(other) if model.missing_namespace(at, other, host).is_some() => {
+        ResolvedHost::Node(other) if model.missing_namespace(caller, other, host).is_some() => {
             AdvertisedTarget::UnknownName
         }
-        ResolvedHost::Node(other) if other == node => on_port(node, port),
+        ResolvedHost::Node(other) if other == node => check_port(node, port),
         ResolvedHost::Node(_) => AdvertisedTarget::Other,
-        ResolvedHost::Outside(_) if is_out_of_reach(model, at, node, host) => AdvertisedTarget::OutOfReach,
+        ResolvedHost::Outside(_) if is_out_of_reach(model, caller, node, host) => {
+            AdvertisedTarget::OutOfReach
+        }
         ResolvedHost::Outside(name) => {
-            let is_plain = !name.contains(['.', ':']);
-            let is_nobodys =
-                is_plain && model.is_nobodys(at.deployment, &name) && !model.joins_other_deployments(at);
-            if is_nobodys && !is_one_of_several_machines(model, at, node, &name) {
+            let is_undefined_name = !name.contains(['.', ':'])
+                && model.is_undefined_host(caller.deployment, &name)
+                && !model.joins_other_deployments(caller);
+            if is_undefined_name && !is_one_of_several_machines(model, caller, node, &name) {
                 AdvertisedTarget::UnknownName
             } else {
                 AdvertisedTarget::There
@@ -73,36 +86,38 @@ fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: 
     }
 }
 
-/// Whether the container `at` cannot resolve the node's name `host`, because they share no network.
+/// Whether the container `caller` cannot resolve the node's name `host`, because they share no network.
 ///
 /// A name with a dot may also belong to the machine. If the services are in different files, another file may put both on one network.
-fn is_out_of_reach(model: &Model, at: ProcessRef, node: &Node, host: &str) -> bool {
+fn is_out_of_reach(model: &Model, caller: ProcessRef, node: &Node, host: &str) -> bool {
     !host.contains('.')
-        && model.out_of_reach(at, host) == Some(node)
-        && model.process(at).is_some_and(|process| {
+        && model.out_of_reach(caller, host) == Some(node)
+        && model.process(caller).is_some_and(|process| {
             process.file == node.anchor.file && process.instance.extra_hosts.is_empty()
         })
 }
 
 /// Whether `name` is one of several voter hosts, none of which is in the caller's project. Such names belong to machines.
-fn is_one_of_several_machines(model: &Model, at: ProcessRef, node: &Node, name: &str) -> bool {
+fn is_one_of_several_machines(model: &Model, caller: ProcessRef, node: &Node, name: &str) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
     let hosts = || voters.iter().filter_map(|voter| voter.host());
     hosts().any(|host| host.eq_ignore_ascii_case(name))
         && hosts().any(|host| !host.eq_ignore_ascii_case(name))
-        && hosts().all(|host| model.process_at(at.deployment, host).is_none())
+        && hosts().all(|host| model.process_at(caller.deployment, host).is_none())
 }
 
 /// Returns `NoListener` if the node certainly does not listen on `port`.
-fn on_port(node: &Node, port: u16) -> AdvertisedTarget {
+fn check_port(node: &Node, port: u16) -> AdvertisedTarget {
     let Some((_, listeners)) = node.listeners() else { return AdvertisedTarget::There };
-    let is_open = listeners.iter().any(|listener| listener.port().is_none_or(|own| own == 0 || own == port));
-    if is_open || listeners.incomplete { AdvertisedTarget::There } else { AdvertisedTarget::NoListener }
+    let is_open = listeners
+        .iter()
+        .any(|listener| listener.port().is_none_or(|bound_port| bound_port == 0 || bound_port == port));
+    if is_open || listeners.may_have_more { AdvertisedTarget::There } else { AdvertisedTarget::NoListener }
 }
 
 /// Whether `host` is a name of the node that only resolves on container networks, unless the user adds it to a machine's hosts file.
 pub(super) fn is_name_of_container(model: &Model, node: &Node, host: &str) -> bool {
     let Some(process) = node.process.and_then(|at| model.process(at)) else { return false };
 
-    node.stack == NetworkStack::Container && !host.contains(['.', ':']) && process.is_called(host)
+    node.stack == NetworkStack::Container && !host.contains(['.', ':']) && process.has_host_name(host)
 }

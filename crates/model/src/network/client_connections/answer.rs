@@ -13,6 +13,16 @@ pub struct AnsweringListener<'m> {
     pub listener: Listener<'m>,
 }
 
+impl AnsweringListener<'_> {
+    /// Whether the listener accepts connections to `host`, a name of its node.
+    ///
+    /// Any host other than loopback means the node's network address. A listener with an unknown bind address is assumed to accept both.
+    pub fn accepts(&self, host: &str) -> bool {
+        let Some(bound) = self.listener.host.known() else { return true };
+        is_wildcard(bound) || is_loopback(bound) == is_loopback(host)
+    }
+}
+
 /// What answers at an address.
 #[derive(Debug, Clone, Copy)]
 pub enum AddressTarget<'m> {
@@ -28,16 +38,6 @@ pub enum AddressTarget<'m> {
     Nobody,
     /// The files do not say.
     Unknown,
-}
-
-impl AnsweringListener<'_> {
-    /// Whether the listener accepts connections to `host`, a name of its node.
-    ///
-    /// Any host other than loopback means the node's network address. A listener with an unknown bind address is assumed to accept both.
-    pub fn accepts(&self, host: &str) -> bool {
-        let Some(bound) = self.listener.host.known() else { return true };
-        is_wildcard(bound) || is_loopback(bound) == is_loopback(host)
-    }
 }
 
 impl<'m> AddressTarget<'m> {
@@ -63,26 +63,27 @@ impl WantedRole {
     /// What answers at a port inside the node's network stack.
     pub fn on_port(self, node: &Node, port: u16) -> AddressTarget<'_> {
         let Some((_, listeners)) = node.listeners() else { return AddressTarget::Unknown };
-        let names = node.controller_names().map(|(_, names)| names).unwrap_or_default();
-        let route_to = |listener| {
+        let controller_names = node.controller_names().map(|(_, names)| names).unwrap_or_default();
+        let target_for = |listener| {
             let answer = AnsweringListener { node, listener };
-            if names.iter().any(|name| name.as_str().eq_ignore_ascii_case(answer.listener.name)) {
+            if controller_names.iter().any(|name| name.as_str().eq_ignore_ascii_case(answer.listener.name)) {
                 AddressTarget::Controller(answer)
-            } else if names.iter().any(Slice::has_hole) {
+            } else if controller_names.iter().any(Slice::has_hole) {
+                // The unknown controller listener name may be this one.
                 AddressTarget::Unknown
             } else {
                 AddressTarget::Broker(answer)
             }
         };
 
-        let mut open = listeners.iter().filter(|listener| listener.port() == Some(port)).peekable();
-        if open.peek().is_some() {
-            return self.best(open.map(route_to));
+        let mut on_this_port = listeners.iter().filter(|listener| listener.port() == Some(port)).peekable();
+        if on_this_port.peek().is_some() {
+            return self.best(on_this_port.map(target_for));
         }
 
         // With port 0, the system chooses one.
         let has_unknown_port = listeners.iter().any(|listener| matches!(listener.port(), None | Some(0)));
-        if listeners.incomplete || has_unknown_port {
+        if listeners.may_have_more || has_unknown_port {
             AddressTarget::Unknown
         } else {
             AddressTarget::NoListener(node)
@@ -91,22 +92,22 @@ impl WantedRole {
 
     /// What answers at a port of the node's host, seen from outside.
     pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> AddressTarget<'m> {
-        let through = match self {
+        let host_port = match self {
             WantedRole::Broker => model.through_to_broker(node, port),
             WantedRole::Controller => model.through_to_controller(node, port),
         };
-        match through {
+        match host_port {
             HostPortTarget::Direct => self.on_port(node, port),
-            HostPortTarget::To(_, target) => self.on_port(node, target),
+            HostPortTarget::To(_, container_port) => self.on_port(node, container_port),
             // This service does not publish the port, although a proxy in front of it may.
             HostPortTarget::No => AddressTarget::NoListener(node),
             HostPortTarget::Unknown => AddressTarget::Unknown,
         }
     }
 
-    /// Returns the most favourable of the `routes` for a caller that needs this role, and the first one in case of a tie.
-    pub(super) fn best<'m>(self, routes: impl IntoIterator<Item = AddressTarget<'m>>) -> AddressTarget<'m> {
-        let rank = |route: &AddressTarget<'_>| match (route, self) {
+    /// Returns the most favourable of the `targets` for a caller that needs this role, and the first one in case of a tie.
+    pub(super) fn best<'m>(self, targets: impl IntoIterator<Item = AddressTarget<'m>>) -> AddressTarget<'m> {
+        let rank = |target: &AddressTarget<'_>| match (target, self) {
             (AddressTarget::Broker(_), WantedRole::Broker)
             | (AddressTarget::Controller(_), WantedRole::Controller) => 0,
             (AddressTarget::Unknown, _) => 1,
@@ -114,7 +115,7 @@ impl WantedRole {
             (AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_), _) => 3,
             (AddressTarget::Nobody, _) => 4,
         };
-        routes.into_iter().min_by_key(rank).unwrap_or(AddressTarget::Nobody)
+        targets.into_iter().min_by_key(rank).unwrap_or(AddressTarget::Nobody)
     }
 }
 

@@ -9,6 +9,7 @@ use kraftlint_reading::hash::HashMap;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ListenerAudience {
     /// Only the broker's own container, as with a listener for its health check.
+    // RENAME OwnContainer
     Itself,
     /// Brokers and clients on the networks of the broker's project.
     Containers,
@@ -17,56 +18,70 @@ pub enum ListenerAudience {
 }
 
 /// The audience of each listener name in the cluster. A client that reaches one broker uses the same listener on all brokers.
+// RENAME audiences_by_listener
 pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, ListenerAudience> {
     let mut from_callers: HashMap<&str, ListenerAudience> = HashMap::default();
-    for connection in super::of(model, cluster) {
+    for connection in super::of_cluster(model, cluster) {
         if let Some(answer) = connection.answer() {
-            widen(&mut from_callers, answer.listener.name, of_caller(model, &connection, answer.node));
+            widen(
+                &mut from_callers,
+                answer.listener.name,
+                audience_of_caller(model, &connection, answer.node),
+            );
         }
     }
 
     let mut brokers = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
     brokers.retain(|node| node.serves_clients());
-    let peers = of_peers(&brokers, cluster);
+    let between_brokers = inter_broker_audience(&brokers, cluster);
 
-    let mut all = from_callers.clone();
+    let mut audiences = from_callers.clone();
     for broker in brokers {
         for advertised in broker.advertised_listeners() {
             let name = advertised.listener.name;
-            let has_callers = from_callers.get(name) == Some(&ListenerAudience::Containers);
-            widen(&mut all, name, of_address(model, broker, &advertised, has_callers));
+            let has_container_callers = from_callers.get(name) == Some(&ListenerAudience::Containers);
+            widen(
+                &mut audiences,
+                name,
+                audience_of_address(model, broker, &advertised, has_container_callers),
+            );
             if broker.is_between_brokers(name) {
-                widen(&mut all, name, peers);
+                widen(&mut audiences, name, between_brokers);
             }
         }
     }
-    all
+    audiences
 }
 
 /// Records `audience` for the listener, unless it already has a wider one.
-fn widen<'m>(all: &mut HashMap<&'m str, ListenerAudience>, listener: &'m str, audience: ListenerAudience) {
-    let widest = all.entry(listener).or_insert(audience);
+fn widen<'m>(
+    audiences: &mut HashMap<&'m str, ListenerAudience>,
+    listener: &'m str,
+    audience: ListenerAudience,
+) {
+    let widest = audiences.entry(listener).or_insert(audience);
     *widest = audience.max(*widest);
 }
 
-fn of_caller(model: &Model, connection: &ClientConnection<'_>, broker: &Node) -> ListenerAudience {
-    let CallerLocation::Container(at) = connection.place else { return ListenerAudience::Outside };
+/// Returns the audience that one client's connection to `broker` implies.
+fn audience_of_caller(model: &Model, connection: &ClientConnection<'_>, broker: &Node) -> ListenerAudience {
+    let CallerLocation::Container(at) = connection.location else { return ListenerAudience::Outside };
     if broker.process == Some(at) {
         return ListenerAudience::Itself;
     }
 
     // Any other name leads through the host.
-    match model.resolve_from(Some(at), address::host_of(connection.asked.as_str())) {
+    match model.resolve_from(Some(at), address::host_of(connection.address.as_str())) {
         ResolvedHost::Node(_) => ListenerAudience::Containers,
         _ => ListenerAudience::Outside,
     }
 }
 
 /// The audience of the inter-broker listener.
-fn of_peers(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
+fn inter_broker_audience(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
     match brokers {
-        _ if !cluster.complete => ListenerAudience::Outside,
+        _ if !cluster.is_complete => ListenerAudience::Outside,
         [_] => ListenerAudience::Itself,
         [first, rest @ ..] if rest.iter().all(|node| deployment(node) == deployment(first)) => {
             ListenerAudience::Containers
@@ -77,15 +92,15 @@ fn of_peers(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
 
 /// The audience that the advertised address and the published ports imply.
 ///
-/// `has_callers` is `true` if other containers are known to use this listener.
-fn of_address(
+/// `has_container_callers` is `true` if other containers are known to use this listener.
+fn audience_of_address(
     model: &Model,
     broker: &Node,
     advertised: &AdvertisedListener<'_>,
-    has_callers: bool,
+    has_container_callers: bool,
 ) -> ListenerAudience {
     let Some(host) = advertised.listener.host() else { return ListenerAudience::Outside };
-    if !is_for_containers(model, broker, host) && !address::is_loopback(host) {
+    if !is_container_name(model, broker, host) && !address::is_loopback(host) {
         return ListenerAudience::Outside;
     }
     if !may_be_published(model, broker, advertised) {
@@ -94,23 +109,27 @@ fn of_address(
 
     // Ports are often published out of habit, so a published port only implies outside clients if the listener has no other use.
     let serves_outside = |other: &AdvertisedListener<'_>| {
-        other.listener.host().is_some_and(|host| !is_for_containers(model, broker, host))
+        other.listener.host().is_some_and(|host| !is_container_name(model, broker, host))
             && may_be_published(model, broker, other)
     };
     let is_only_for_brokers = broker.is_between_brokers(advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
-    if has_callers || is_only_for_brokers { ListenerAudience::Containers } else { ListenerAudience::Outside }
+    if has_container_callers || is_only_for_brokers {
+        ListenerAudience::Containers
+    } else {
+        ListenerAudience::Outside
+    }
 }
 
 /// Whether `host` is a container name. With an empty host, a broker advertises the id of its container.
-fn is_for_containers(model: &Model, broker: &Node, host: &str) -> bool {
+fn is_container_name(model: &Model, broker: &Node, host: &str) -> bool {
     let is_name = || matches!(model.resolve(broker, host), ResolvedHost::Own | ResolvedHost::Node(_));
     host.is_empty() || (!address::is_loopback(host) && is_name())
 }
 
 /// Whether the listener's port may be open to the outside. All ports of a pod, or of a node with host networking, are treated as open.
 fn may_be_published(model: &Model, broker: &Node, advertised: &AdvertisedListener<'_>) -> bool {
-    let (Some(process), Some(port)) = (model.process_of(broker), advertised.opened.port()) else {
+    let (Some(process), Some(port)) = (model.process_of(broker), advertised.opened_listener.port()) else {
         return true;
     };
     !matches!(process.networking(), Networking::Own | Networking::Bridge(_))

@@ -7,8 +7,10 @@
 mod advertised_target;
 mod answer;
 pub mod audience;
+mod bootstrap_target;
+mod caller_location;
 mod peers;
-mod route;
+mod target_search;
 mod ways_in;
 
 use crate::table::BootstrapRef;
@@ -26,21 +28,12 @@ use kraftlint_reading::text::{Slice, Text};
 
 pub use advertised_target::AdvertisedTarget;
 pub use answer::{AddressTarget, AnsweringListener, WantedRole, on_port};
+pub use caller_location::CallerLocation;
 pub use peers::answer_to_probe;
 pub use ways_in::WayIn;
 
-/// Where a client runs, which determines how its host names and ports resolve.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CallerLocation {
-    /// In the container of this service.
-    Container(ProcessRef),
-    /// On the host whose ports the containers publish.
-    Host,
-    /// On another machine.
-    Elsewhere,
-    /// The files do not say.
-    Unknown,
-}
+/// Kafka's standard security keys, such as `security.protocol`, without a prefix.
+const UNPREFIXED_KEYS: LoginKeys = LoginKeys::Kafka(&[""]);
 
 /// A connection from a client or tool to one bootstrap server.
 #[derive(Debug, Clone)]
@@ -52,16 +45,13 @@ pub struct ClientConnection<'m> {
     /// The tool, if a container or a script runs one.
     pub tool: Option<&'m ToolInvocation>,
     /// Where the caller runs.
-    // RENAME location
-    pub place: CallerLocation,
+    pub location: CallerLocation,
     /// The setting, variable or option that has the address.
     pub key: &'m str,
     /// The address of the bootstrap server, as written.
-    // RENAME address
-    pub asked: Slice<'m>,
-    /// What answers at the `asked` address.
-    // RENAME target
-    pub route: AddressTarget<'m>,
+    pub address: Slice<'m>,
+    /// What answers at `address`.
+    pub target: AddressTarget<'m>,
 }
 
 impl<'m> ClientConnection<'m> {
@@ -72,29 +62,30 @@ impl<'m> ClientConnection<'m> {
 
     /// The security protocol, SASL mechanism and user that the connection uses.
     pub fn credentials(&self, model: &'m Model, cluster: &'m Cluster) -> ConnectionCredentials<'m> {
-        if self.call().is_some_and(|call| call.is_plain) {
+        if self.call().is_some_and(|call| call.has_no_settings) {
             return ConnectionCredentials { is_guessed: true, ..ConnectionCredentials::NONE };
         }
         if let Some(settings) = self.tool.and_then(|tool| tool.settings.as_ref()) {
             return ConnectionCredentials {
                 is_guessed: true,
-                ..LoginKeys::Kafka(&[""]).credentials("", settings, true)
+                ..UNPREFIXED_KEYS.credentials("", settings, true)
             };
         }
         let Some(client) = self.client else { return ConnectionCredentials::UNKNOWN };
         if client.kind.scope().is_some() {
-            return LoginKeys::Kafka(&[""]).credentials("", &client.settings, client.incomplete.is_none());
+            return UNPREFIXED_KEYS.credentials("", &client.settings, client.settings_gap.is_none());
         }
 
-        let program = candidate_programs(model, cluster).find(|program| is_same_program(client, program));
+        let program = candidate_programs(model, cluster).find(|program| runs_program(client, program));
         if let Some(credentials) = program.and_then(|program| self.credentials_of_program(program)) {
             return credentials;
         }
         if let Some(credentials) = self.credentials_in_file(model, cluster) {
             return credentials;
         }
-        let is_whole = client.is_whole && !program.is_some_and(Neighbour::names_protocol);
-        let guessed = LoginKeys::Kafka(&[""]).credentials("", &client.login, is_whole);
+        let has_all_settings =
+            client.has_all_security_settings && !program.is_some_and(Neighbour::may_set_protocol);
+        let guessed = UNPREFIXED_KEYS.credentials("", &client.login, has_all_settings);
         ConnectionCredentials { is_guessed: true, ..guessed }
     }
 
@@ -112,21 +103,21 @@ impl<'m> ClientConnection<'m> {
             return false;
         }
 
-        let Some((scheme, _)) = address::split_scheme(self.asked.as_str()) else { return false };
-        let Some(own) = program.credentials(self.key) else { return false };
-        own.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
+        let Some((scheme, _)) = address::split_scheme(self.address.as_str()) else { return false };
+        let Some(credentials) = program.credentials(self.key) else { return false };
+        credentials.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
     }
 
     /// The connections of the known program in the caller's container that use this bootstrap setting.
-    // RENAME program_connections
-    pub fn links(
+    pub fn program_connections(
         &self,
         model: &'m Model,
     ) -> impl Iterator<Item = (&'m Neighbour, NeighbourConnection<'m>)> + use<'m> {
-        let (neighbour, key) = (self.client.and_then(|client| model.neighbour_of(client.process?)), self.key);
+        let neighbour = self.client.and_then(|client| model.neighbour_of(client.process?));
+        let key = self.key;
         neighbour.into_iter().flat_map(move |program| {
             program
-                .links()
+                .connections()
                 .filter(move |link| link.servers.name.as_str() == key)
                 .map(move |link| (program, link))
         })
@@ -138,14 +129,14 @@ impl<'m> ClientConnection<'m> {
         model: &'m Model,
         cluster: &'m Cluster,
     ) -> Option<ConnectionCredentials<'m>> {
-        let asked = self.asked.span();
+        let address_span = self.address.span();
         let has_address = |link: &NeighbourConnection<'_>| {
             let servers = link.servers.value.span();
-            let is_inside = servers.start <= asked.start && asked.end <= servers.end;
-            servers.file == asked.file && is_inside && link.connection.who.is_none()
+            let is_inside = servers.start <= address_span.start && address_span.end <= servers.end;
+            servers.file == address_span.file && is_inside && link.connection.component.is_none()
         };
         for program in candidate_programs(model, cluster) {
-            let Some(link) = program.links().find(has_address) else { continue };
+            let Some(link) = program.connections().find(has_address) else { continue };
             if program.has_unused_login(link.servers.name.as_str()) {
                 return Some(ConnectionCredentials::UNKNOWN);
             }
@@ -155,30 +146,35 @@ impl<'m> ClientConnection<'m> {
     }
 
     /// The broker and its listener that answer, if a broker does.
+    // RENAME answering_broker
     pub fn answer(&self) -> Option<AnsweringListener<'m>> {
-        match self.route {
+        match self.target {
             AddressTarget::Broker(answer) => Some(answer),
             _ => None,
         }
     }
 
     /// Where the caller ends up when it connects to the address that `broker` advertises.
-    // RENAME advertised_target
-    pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> AdvertisedTarget {
+    pub fn advertised_target(
+        &self,
+        model: &Model,
+        broker: &Node,
+        advertised: &Listener<'_>,
+    ) -> AdvertisedTarget {
         // A container with host networking still resolves the names in its `extra_hosts`.
-        if self.place == CallerLocation::Host
+        if self.location == CallerLocation::Host
             && let Some(process) = self.client.and_then(|client| model.process(client.process?))
             && process.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
         {
             return AdvertisedTarget::There;
         }
-        advertised_target::follow(model, self.place, broker, advertised)
+        advertised_target::follow(model, self.location, broker, advertised)
     }
 }
 
 /// Returns every connection to a cluster, both from its clients and from the tools that containers and scripts run.
-// RENAME of_cluster
-pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
+// RENAME connections_to_cluster
+pub fn of_cluster<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
     let mut connections = Vec::new();
     add_clients(model, cluster, &mut connections);
     add_tools(model, cluster, &mut connections);
@@ -187,14 +183,16 @@ pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m
 }
 
 /// The connections of one setting of a client.
+// RENAME connections_of_setting
 pub fn of_setting<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
     at: impl Into<BootstrapRef>,
 ) -> impl Iterator<Item = ClientConnection<'m>> {
     let BootstrapRef { client, setting } = at.into();
-    let found = model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
-    found.into_iter().flat_map(move |(client, (key, value))| {
+    let bootstrap =
+        model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
+    bootstrap.into_iter().flat_map(move |(client, (key, value))| {
         let caller =
             Caller { name: &client.name, client: Some(client), process: client.process, key: key.as_str() };
         caller.connect_to(model, cluster, value)
@@ -203,11 +201,13 @@ pub fn of_setting<'m>(
 
 /// The known programs that a cluster's clients may be: its own, followed by all if it has no nodes or other clusters' clients use it.
 fn candidate_programs<'m>(model: &'m Model, cluster: &'m Cluster) -> impl Iterator<Item = &'m Neighbour> {
-    let own = cluster.neighbours.iter().filter_map(|at| model.neighbours.get(*at));
-    own.chain(model.neighbours.iter().take_while(|_| !cluster.guests.is_empty() || cluster.nodes.is_empty()))
+    let in_cluster = cluster.neighbours.iter().filter_map(|at| model.neighbours.get(*at));
+    let may_be_any = !cluster.foreign_bootstraps.is_empty() || cluster.nodes.is_empty();
+    in_cluster.chain(model.neighbours.iter().take_while(move |_| may_be_any))
 }
 
-fn is_same_program(client: &Client, program: &Neighbour) -> bool {
+/// Returns `true` if `client` is `program`: both are the same process or, outside containers, have the same name.
+fn runs_program(client: &Client, program: &Neighbour) -> bool {
     if client.process.is_some() { program.process == client.process } else { program.name == client.name }
 }
 
@@ -218,13 +218,13 @@ fn add_clients<'m>(model: &'m Model, cluster: &'m Cluster, connections: &mut Vec
         for setting in 0..setting_count {
             let at = BootstrapRef { client, setting };
             let is_for_other_cluster =
-                cluster.elsewhere.binary_search_by_key(&at, |(other, _)| *other).is_ok();
+                cluster.outgoing_bootstraps.binary_search_by_key(&at, |(other, _)| *other).is_ok();
             if !is_for_other_cluster {
                 connections.extend(of_setting(model, cluster, at));
             }
         }
     }
-    for &at in &cluster.guests {
+    for &at in &cluster.foreign_bootstraps {
         connections.extend(of_setting(model, cluster, at));
     }
 }
@@ -238,13 +238,13 @@ fn add_tools<'m>(model: &'m Model, cluster: &'m Cluster, connections: &mut Vec<C
         .iter()
         .enumerate()
         .filter_map(|(position, connection)| {
-            Some(((connection.client?.process, connection.asked.span()), position))
+            Some(((connection.client?.process, connection.address.span()), position))
         })
         .collect();
     for tool in cluster.tools.iter().filter_map(|at| model.tools.get(*at)) {
-        for connection in of_tool(model, cluster, tool) {
+        for connection in connections_of_tool(model, cluster, tool) {
             let position =
-                *positions.entry((tool.process(), connection.asked.span())).or_insert(connections.len());
+                *positions.entry((tool.process(), connection.address.span())).or_insert(connections.len());
             match connections.get_mut(position) {
                 Some(existing) => existing.tool = existing.tool.or(Some(tool)),
                 None => connections.push(ClientConnection { tool: Some(tool), ..connection }),
@@ -269,25 +269,37 @@ fn add_topic_commands<'m>(
         }
         let Some(servers) = &topic.bootstrap else { continue };
         let caller = Caller { name: "the command", client: None, process: None, key: "--bootstrap-server" };
-        let all = caller.connect_to(model, cluster, servers);
-        connections.extend(all.filter(|connection| matches!(connection.route, AddressTarget::Controller(_))));
+        let attempts = caller.connect_to(model, cluster, servers);
+        connections
+            .extend(attempts.filter(|connection| matches!(connection.target, AddressTarget::Controller(_))));
     }
 }
 
-fn of_tool<'m>(
+/// Returns the connections of a tool that a container or a script runs.
+fn connections_of_tool<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
     tool: &'m ToolInvocation,
 ) -> impl Iterator<Item = ClientConnection<'m>> {
-    let caller =
-        Caller { name: model.runner(tool), client: None, process: tool.process(), key: tool.call.option };
+    let caller = Caller {
+        name: model.runner_name(tool),
+        client: None,
+        process: tool.process(),
+        key: tool.call.option,
+    };
     caller.connect_to(model, cluster, &tool.call.servers).filter_map(move |connection| match tool.runner {
         ToolRunner::Container(_) => {
-            (!tool.asks_own_node || connection.answer().is_some()).then_some(connection)
+            // A tool that asks the node in its own container is left out unless a broker answers.
+            if tool.asks_own_node && connection.answer().is_none() { None } else { Some(connection) }
         }
         ToolRunner::Script { is_on_host, .. } => {
-            let (route, place) = route::of_script(model, connection.route, connection.asked, is_on_host)?;
-            Some(ClientConnection { route, place, ..connection })
+            let (target, location) = bootstrap_target::adjust_for_script(
+                model,
+                connection.target,
+                connection.address,
+                is_on_host,
+            )?;
+            Some(ClientConnection { target, location, ..connection })
         }
     })
 }
@@ -309,15 +321,16 @@ impl<'m> Caller<'m> {
         value: &'m Text,
     ) -> impl Iterator<Item = ClientConnection<'m>> {
         voter::bootstrap_servers(value.slice()).into_iter().map(move |server| {
-            let (route, place) = route::find(model, cluster, self.client, self.process, &server);
+            let (target, location) =
+                bootstrap_target::find_target(model, cluster, self.client, self.process, &server);
             ClientConnection {
                 caller: self.name,
                 client: self.client,
                 tool: None,
-                place,
+                location,
                 key: self.key,
-                asked: server.entry,
-                route,
+                address: server.entry,
+                target,
             }
         })
     }

@@ -3,7 +3,7 @@
 use super::answer::{AnsweringListener, WantedRole};
 use crate::{Cluster, DoubtAspect, Model, Node, ResolvedHost};
 
-/// The listener that answers a health check of `node`.
+/// The listener that answers a health check of `node` that connects to `host:port`.
 pub fn answer_to_probe<'m>(
     model: &'m Model,
     cluster: &Cluster,
@@ -15,7 +15,7 @@ pub fn answer_to_probe<'m>(
         ResolvedHost::Node(other) => WantedRole::Broker.on_port(other, port).answer(),
         ResolvedHost::Own => WantedRole::Broker.on_port(node, port).answer(),
         ResolvedHost::Outside(host) => {
-            let mut claimants = model.claimed_by(cluster, &host).into_iter();
+            let mut claimants = model.cluster_nodes_claiming(cluster, &host).into_iter();
             claimants.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
         }
         ResolvedHost::OtherService | ResolvedHost::Unknown => None,
@@ -24,11 +24,12 @@ pub fn answer_to_probe<'m>(
 
 impl Model {
     /// Whether `host` names a pod of the node's own StatefulSet with an ordinal that does not exist.
+    // RENAME names_missing_pod
     pub fn is_missing_copy(&self, node: &Node, host: &str) -> bool {
-        let Some(set) = self.pod(node).and_then(|pod| pod.set.as_ref()) else { return false };
+        let Some(set) = self.pod(node).and_then(|pod| pod.stateful_set.as_ref()) else { return false };
         let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
 
-        let exists = ordinal.checked_sub(set.first).is_some_and(|index| index < count);
+        let exists = ordinal.checked_sub(set.first_ordinal).is_some_and(|index| index < count);
         count > 0 && !exists && !self.is_in_doubt(node, DoubtAspect::Count, None)
     }
 }

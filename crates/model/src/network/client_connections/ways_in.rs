@@ -4,6 +4,7 @@ use crate::{Model, Node};
 use kraftlint_reading::text::Text;
 
 /// A port by which programs outside of the platform reach a container.
+// RENAME ExposedPort
 pub struct WayIn<'m> {
     /// The published port, or the port of a public Service.
     pub place: &'m Text,
@@ -15,20 +16,25 @@ pub struct WayIn<'m> {
 
 impl Model {
     /// The first published port or public Service that leads to `port` of the node's container.
+    // RENAME exposed_port
     pub fn way_in(&self, node: &Node, port: u16) -> Option<WayIn<'_>> {
         let published = &self.process_of(node)?.instance.ports;
         if let Some(entry) =
             published.iter().find(|entry| entry.protocol == "tcp" && entry.target.covers(port))
         {
-            let outside = entry.published.map_or(port, |range| range.start);
-            return Some(WayIn { place: &entry.text, host: Some("localhost"), port: outside.to_string() });
+            let outside_port = entry.published.map_or(port, |range| range.start);
+            return Some(WayIn {
+                place: &entry.text,
+                host: Some("localhost"),
+                port: outside_port.to_string(),
+            });
         }
 
         let mut entries = self.pod(node)?.service_ports();
         let (_, entry) =
             entries.find(|(service, entry)| service.is_public && entry.number() == Some(port))?;
-        let outside = entry.node_port.as_ref().map_or_else(|| entry.port.to_string(), Text::to_string);
-        Some(WayIn { place: &entry.target, host: None, port: outside })
+        let outside_port = entry.node_port.as_ref().map_or_else(|| entry.port.to_string(), Text::to_string);
+        Some(WayIn { place: &entry.target, host: None, port: outside_port })
     }
 
     /// The host name that the node has without any alias. A pod has none: only Services give it names.

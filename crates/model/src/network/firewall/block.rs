@@ -7,6 +7,11 @@ use crate::Model;
 use crate::kafka::node::Node;
 use crate::network::stack::NetworkStack;
 
+const DEFAULT_BROKER_PORT: u16 = 9092;
+
+/// Two addresses with this many leading bits in common are assumed to be in one network.
+const SAME_NETWORK_PREFIX_BITS: u32 = 16;
+
 /// A firewall rule that blocks a connection between two nodes, or may block it.
 #[derive(Debug, Clone, Copy)]
 pub struct FirewallBlock<'m> {
@@ -35,9 +40,11 @@ impl Model {
         port: u16,
     ) -> Option<FirewallBlock<'m>> {
         let (caller_firewalls, target_firewalls) = (self.firewalls_of(from), self.firewalls_of(to));
-        if caller_firewalls.is_empty() && target_firewalls.is_empty()
-            || !is_remote(to, from) && !self.is_on_unlisted_hosts(to)
-        {
+        if caller_firewalls.is_empty() && target_firewalls.is_empty() {
+            return None;
+        }
+        // A connection within one machine passes no firewall.
+        if !is_remote(to, from) && !self.is_on_unlisted_hosts(to) {
             return None;
         }
 
@@ -64,18 +71,18 @@ impl Model {
         if matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown) {
             return &[];
         }
-        match (node.scripted.firewalls.as_deref().unwrap_or_default(), &node.host) {
+        match (node.machine_setup.firewalls.as_deref().unwrap_or_default(), &node.host) {
             ([], Some(host)) => {
                 self.hosts.firewalls.get(&host.machine).map(Vec::as_slice).unwrap_or_default()
             }
-            (of_scripts, _) => of_scripts,
+            (from_scripts, _) => from_scripts,
         }
     }
 }
 
 /// Whether the firewall has a rule that allows incoming connections to 9092 or to one of the node's listener ports.
 fn opens_kafka_port(firewall: &Firewall, node: &Node) -> bool {
-    let mut ports = node.listener_ports().into_iter().chain([9092]);
+    let mut ports = node.listener_ports().into_iter().chain([DEFAULT_BROKER_PORT]);
     ports.any(|port| firewall.incoming.iter().any(|rule| rule.allows() && rule.ports.contains(&port)))
 }
 
@@ -88,6 +95,7 @@ fn is_remote(node: &Node, peer: &Node) -> bool {
     }
 }
 
+/// A TCP connection that is checked against firewall rules.
 struct Connection {
     caller: Address,
     target: Address,
@@ -107,6 +115,7 @@ impl Connection {
                 (RuleMatch::Perhaps, true) => may_allow = may_allow.or(Some(rule)),
                 (RuleMatch::Perhaps, false) => may_block = may_block.or(Some(rule)),
                 (RuleMatch::Yes, true) => break,
+                // An earlier rule that may allow the connection makes the block uncertain.
                 (RuleMatch::Yes, false) => {
                     return Some(block(may_allow.unwrap_or(rule), may_allow.is_none()));
                 }
@@ -149,6 +158,7 @@ impl Address {
         }
     }
 
+    /// Returns whether this address is in `network`, which is the source or the destination range of `rule`.
     fn matches(self, network: &AddressRange, rule: &FirewallRule) -> RuleMatch {
         let Some(network) = network else { return RuleMatch::Yes };
         match self {
@@ -175,7 +185,9 @@ fn node_address(node: &Node, peer: Option<Ipv4Addr>) -> Address {
 
     // An address outside the peer's /16 network may be a public one, or only be for clients.
     match hosts.filter_map(machine_address).min_by_key(distance) {
-        Some(address) if distance(&address).leading_zeros() >= 16 => Address::Known(address),
+        Some(address) if distance(&address).leading_zeros() >= SAME_NETWORK_PREFIX_BITS => {
+            Address::Known(address)
+        }
         Some(address) => Address::Likely(address),
         None => Address::Unknown,
     }

@@ -50,8 +50,10 @@ pub enum FirewallAction {
     /// Blocks the connection with an explicit rule.
     Deny,
     /// Blocks the connection by the default policy.
+    // RENAME DenyByDefault
     DenyRest,
-    /// Was meant to allow the connection, but has no effect. Such a rule comes just before `DenyRest`, and explains the block.
+    /// Was meant to allow the connection, but has no effect. Such a rule comes just before `DenyByDefault`, and explains the block.
+    // RENAME Ineffective
     Lost(IneffectiveRuleReason),
 }
 

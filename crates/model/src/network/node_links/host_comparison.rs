@@ -5,38 +5,38 @@ use std::net::Ipv4Addr;
 use kraftlint_knowledge::kafka::address;
 
 /// Whether two specific hosts are different, and are both names or both IP addresses. A name may resolve to any IP address.
-// RENAME hosts_differ
-pub(super) fn differ(one: &str, other: &str) -> bool {
+pub(super) fn hosts_differ(left: &str, right: &str) -> bool {
     let is_specific = |host| !address::is_wildcard(host) && !address::stays_on_machine(host);
-    is_specific(one)
-        && is_specific(other)
-        && !are_same(one, other)
-        && address::is_ip(one) == address::is_ip(other)
+    is_specific(left)
+        && is_specific(right)
+        && !are_same_host(left, right)
+        && address::is_ip(left) == address::is_ip(right)
 }
 
 /// Whether two different IPv4 addresses are both private or both public. A cloud may map a public address to a private one.
-pub(super) fn exclude_each_other(one: &str, other: &str) -> bool {
-    let (Ok(one), Ok(other)) = (one.parse::<Ipv4Addr>(), other.parse::<Ipv4Addr>()) else { return false };
-    one != other && one.is_private() == other.is_private()
+pub(super) fn are_distinct_interfaces(left: &str, right: &str) -> bool {
+    let (Ok(left), Ok(right)) = (left.parse::<Ipv4Addr>(), right.parse::<Ipv4Addr>()) else { return false };
+    left != right && left.is_private() == right.is_private()
 }
 
 /// Whether two different hosts are in one /16 network or in one domain. A machine seldom has two such addresses.
-pub(super) fn are_neighbours(one: &str, other: &str) -> bool {
-    if !differ(one, other) {
+pub(super) fn differ_within_one_network(left: &str, right: &str) -> bool {
+    if !hosts_differ(left, right) {
         return false;
     }
-    match address::is_ip(one) {
-        true => one.split('.').take(2).eq(other.split('.').take(2)),
-        false => one.split('.').skip(1).eq(other.split('.').skip(1)),
+    if address::is_ip(left) {
+        left.split('.').take(2).eq(right.split('.').take(2))
+    } else {
+        left.split('.').skip(1).eq(right.split('.').skip(1))
     }
 }
 
 /// Whether two hosts are the same. Only the first label of a name is compared, because the domain may be omitted.
-// RENAME are_same_host
-pub(super) fn are_same(one: &str, other: &str) -> bool {
-    one == other || !address::is_ip(one) && first_label(one).eq_ignore_ascii_case(first_label(other))
+pub(super) fn are_same_host(left: &str, right: &str) -> bool {
+    left == right || (!address::is_ip(left) && first_label(left).eq_ignore_ascii_case(first_label(right)))
 }
 
+/// Returns the part of `host` before the first dot, such as `kafka1` for `kafka1.example.com`.
 pub(super) fn first_label(host: &str) -> &str {
     host.split('.').next().unwrap_or(host)
 }

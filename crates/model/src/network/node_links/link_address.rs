@@ -35,12 +35,13 @@ pub struct LinkAddress<'m> {
 }
 
 impl<'m> LinkAddress<'m> {
+    /// Creates the address of a `listener` in `setting`.
     pub(super) fn advertised(
         source: AddressSource,
         setting: &'m Setting,
         listener: Listener<'m>,
     ) -> LinkAddress<'m> {
-        let address = HostPort { host: listener.host, port: listener.port_text, skipped: None };
+        let address = HostPort { host: listener.host, port: listener.port_text, skipped_prefix: None };
         LinkAddress { source, setting, entry: listener.entry, id: None, address }
     }
 
@@ -56,26 +57,28 @@ impl<'m> LinkAddress<'m> {
 }
 
 /// Where a node looks for controllers. `None` if it has no list, or an entry cannot be read.
+// RENAME complete_quorum_list
 pub fn all(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
-    let found = readable(node);
-    let written = list::filled(found.first()?.setting.value.slice()).count();
-    (found.len() == written).then_some(found)
+    let addresses = readable(node);
+    let entry_count = list::non_empty_elements(addresses.first()?.setting.value.slice()).count();
+    (addresses.len() == entry_count).then_some(addresses)
 }
 
 /// The readable entries in the node's static voters, or else in its `controller.quorum.bootstrap.servers`.
+// RENAME readable_quorum_entries
 pub fn readable(node: &Node) -> Vec<LinkAddress<'_>> {
-    let mut found = Vec::new();
+    let mut addresses = Vec::new();
     if let Some((setting, voters)) = node.voters()
         && node.has_static_voters() != Some(false)
     {
         for voter in voters.iter() {
             let (entry, id, address) = (voter.entry, voter.id, voter.address);
-            found.push(LinkAddress { source: AddressSource::Voter, setting, entry, id, address });
+            addresses.push(LinkAddress { source: AddressSource::Voter, setting, entry, id, address });
         }
     } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
         for BootstrapServer { entry, address } in voter::bootstrap_servers(setting.value.slice()) {
             let Some(address) = address else { continue };
-            found.push(LinkAddress {
+            addresses.push(LinkAddress {
                 source: AddressSource::BootstrapServer,
                 setting,
                 entry,
@@ -84,5 +87,5 @@ pub fn readable(node: &Node) -> Vec<LinkAddress<'_>> {
             });
         }
     }
-    found
+    addresses
 }

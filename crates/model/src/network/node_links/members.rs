@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 
-use super::host_comparison::{are_neighbours, are_same, differ, first_label};
+use super::host_comparison::{are_same_host, differ_within_one_network, first_label, hosts_differ};
 use super::{LinkBarrier, LinkOutcome, UnknownRoute, link_address};
 use crate::{Cluster, Model, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
@@ -20,9 +20,11 @@ pub(super) struct LinkMembers<'m> {
     pub(super) controllers: Vec<&'m Node>,
     /// The controllers, by node id.
     by_id: HashMap<Option<i32>, Vec<&'m Node>>,
+    /// Whether all nodes are in one project.
     pub(super) is_one_deployment: bool,
     /// Whether the cluster has controllers on other machines, whose files were not read.
     pub(super) has_unseen_machines: bool,
+    /// The index behind [`Self::at_port`].
     by_port: OnceCell<HashMap<u16, Vec<&'m Node>>>,
     /// The first voter with each host (lower case).
     voters_by_host: OnceCell<HashMap<Cow<'m, str>, Voter<'m>>>,
@@ -31,8 +33,7 @@ pub(super) struct LinkMembers<'m> {
 }
 
 impl<'m> LinkMembers<'m> {
-    // RENAME new
-    pub(super) fn of(model: &'m Model, cluster: &'m Cluster) -> LinkMembers<'m> {
+    pub(super) fn new(model: &'m Model, cluster: &'m Cluster) -> LinkMembers<'m> {
         let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
         let mut controllers = nodes.clone();
         controllers.retain(|node| node.is_kraft() && node.may_be_controller());
@@ -54,7 +55,7 @@ impl<'m> LinkMembers<'m> {
             voters_by_host: OnceCell::new(),
             voters_at_own_address: OnceCell::new(),
         };
-        members.has_unseen_machines = !cluster.complete && members.lists_unseen_machines()
+        members.has_unseen_machines = (!cluster.is_complete && members.lists_unseen_machines())
             || members.controllers.iter().any(|node| model.is_on_unlisted_hosts(node));
         members
     }
@@ -84,9 +85,8 @@ impl<'m> LinkMembers<'m> {
         by_port
     }
 
-    // RENAME contains
-    pub(super) fn has(&self, node: &Node) -> bool {
-        self.cluster.nodes.binary_search(&node.at).is_ok()
+    pub(super) fn contains(&self, node: &Node) -> bool {
+        self.cluster.nodes.binary_search(&node.node_ref).is_ok()
     }
 
     /// Whether the first controller lists more controllers on other machines than the nodes in the files can account for.
@@ -101,7 +101,7 @@ impl<'m> LinkMembers<'m> {
     /// Whether `host`, as used by `node`, is the address of another machine.
     fn is_other_machine(&self, node: &Node, host: &str) -> bool {
         let ResolvedHost::Outside(host) = self.model.resolve(node, host) else { return false };
-        if !address::is_plain(&host) {
+        if !address::is_single_label_host(&host) {
             let is_service = matches!(
                 self.model.resolve(node, first_label(&host)),
                 ResolvedHost::Node(_) | ResolvedHost::Own
@@ -110,29 +110,30 @@ impl<'m> LinkMembers<'m> {
         }
 
         // A plain name may be a missing service, unless a node of another project has it.
-        let mut owners = self.model.claimed(&host).iter().filter_map(|at| self.model.node(*at));
+        let mut owners = self.model.nodes_claiming(&host).iter().filter_map(|at| self.model.node(*at));
         owners.any(|owner| owner.project() != node.project()) && !self.model.is_of_other_setup(node, &host)
     }
 
     /// Returns an outcome if the addresses of the voter `node` suggest that it is not on the machine `host`.
     pub(super) fn evidence_of_other_host(&self, node: &'m Node, host: &str) -> Option<LinkOutcome<'m>> {
         let mut bound = node.controller_listeners().unwrap_or_default();
-        bound.retain(names_host);
+        bound.retain(has_specific_host);
         if bound.is_empty() && self.model.claims(node, host) {
             // A node that advertises nothing claims whatever its own voter says.
             return match node.advertised() {
                 Some(_) => None,
-                None => self.check_address_of_peer(node, host, &named_listeners(node)),
+                None => self.check_address_of_peer(node, host, &listeners_with_specific_host(node)),
             };
         }
-        let mut own = if bound.is_empty() { named_listeners(node) } else { bound };
-        if own.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host)) {
+
+        let mut listeners = if bound.is_empty() { listeners_with_specific_host(node) } else { bound };
+        if listeners.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host)) {
             return None;
         }
 
         // An address that another broker also advertises was probably copied, so it does not show where the node is.
-        own.retain(|listener| !self.is_advertised_by_other(node, listener.host.as_str()));
-        for listener in &own {
+        listeners.retain(|listener| !self.is_advertised_by_other(node, listener.host.as_str()));
+        for listener in &listeners {
             if let Some(voter) = self.voter_at(listener.host.as_str())
                 && voter.id != node.id()
             {
@@ -141,31 +142,33 @@ impl<'m> LinkMembers<'m> {
         }
 
         if let Some(process) = self.model.process_of(node) {
-            own.retain(|listener| !process.is_called(listener.host.as_str()));
+            listeners.retain(|listener| !process.has_host_name(listener.host.as_str()));
         }
-        self.check_address_of_peer(node, host, &own).or_else(|| self.check_other_address(node, host, &own))
+        self.check_address_of_peer(node, host, &listeners)
+            .or_else(|| self.check_other_address(node, host, &listeners))
     }
 
-    /// Returns a blocked outcome if `host` belongs to another node of the cluster, and one of the `own` listeners has a similar address.
+    /// Returns a blocked outcome if `host` belongs to another node of the cluster, and one of `listeners` has a similar address.
     fn check_address_of_peer(
         &self,
         node: &'m Node,
         host: &str,
-        own: &[Listener<'m>],
+        listeners: &[Listener<'m>],
     ) -> Option<LinkOutcome<'m>> {
-        let listener = own.iter().find(|listener| are_neighbours(listener.host.as_str(), host))?;
-        let mut claimants = self.model.claimed_by(self.cluster, host).into_iter();
-        let peer =
-            claimants.find(|other| self.has(other) && other.id() != node.id() && is_at(other, host))?;
-        if is_at(node, host) {
+        let listener =
+            listeners.iter().find(|listener| differ_within_one_network(listener.host.as_str(), host))?;
+        let mut claimants = self.model.cluster_nodes_claiming(self.cluster, host).into_iter();
+        let peer = claimants
+            .find(|other| self.contains(other) && other.id() != node.id() && has_address(other, host))?;
+        if has_address(node, host) {
             return None;
         }
 
         // One machine may have two names, but two nodes on it cannot listen on the same port.
         let ports = node.listener_ports();
-        let is_apart =
+        let is_on_other_machine =
             node.process.is_none() && peer.listener_ports().iter().any(|port| ports.contains(port));
-        Some(LinkOutcome::Blocked(if is_apart {
+        Some(LinkOutcome::Blocked(if is_on_other_machine {
             LinkBarrier::OtherNode(peer)
         } else {
             LinkBarrier::AtOtherAddress(*listener)
@@ -179,48 +182,53 @@ impl<'m> LinkMembers<'m> {
         &self,
         node: &'m Node,
         host: &str,
-        own: &[Listener<'m>],
+        listeners: &[Listener<'m>],
     ) -> Option<LinkOutcome<'m>> {
         let matching_voters = *self.voters_at_own_address.get_or_init(|| {
             self.controllers
                 .iter()
-                .filter(|controller| host_as_voter(controller).is_some_and(|host| is_at(controller, host)))
+                .filter(|controller| {
+                    host_as_voter(controller).is_some_and(|host| has_address(controller, host))
+                })
                 .count()
         });
-        if matching_voters == 0 || is_at(node, host) || self.with_id(node.id()).len() > 1 {
+        if matching_voters == 0 || has_address(node, host) || self.with_id(node.id()).len() > 1 {
             return None;
         }
 
         let is_only_mismatch = matching_voters > 1 && matching_voters + 1 >= self.controllers.len();
-        match own.iter().find(|listener| are_neighbours(listener.host.as_str(), host)) {
+        match listeners.iter().find(|listener| differ_within_one_network(listener.host.as_str(), host)) {
             Some(listener) if is_only_mismatch => {
                 Some(LinkOutcome::Blocked(LinkBarrier::AtOtherAddress(*listener)))
             }
             _ => Some(LinkOutcome::Unknown(UnknownRoute::SecondAddress(
-                addresses(node).find(|own| differ(own, host))?,
+                addresses(node).find(|address| hosts_differ(address, host))?,
             ))),
         }
     }
 
+    /// Returns the first voter with this host in any node's voter list.
     fn voter_at(&self, host: &str) -> Option<Voter<'m>> {
         let by_host = self.voters_by_host.get_or_init(|| {
             let mut by_host = HashMap::default();
             for (_, voters) in self.nodes.iter().copied().filter_map(Node::voters) {
                 for voter in voters.iter() {
-                    by_host.entry(address::lower(voter.address.host.as_str())).or_insert(voter);
+                    by_host.entry(address::to_lower_case(voter.address.host.as_str())).or_insert(voter);
                 }
             }
             by_host
         });
-        by_host.get(&*address::lower(host)).copied()
+        by_host.get(&*address::to_lower_case(host)).copied()
     }
 
     /// Whether another broker advertises `host` with one of the ports that `node` advertises it with.
     fn is_advertised_by_other(&self, node: &Node, host: &str) -> bool {
-        let own = advertised_ports(node, host);
-        let mut claimants = self.model.claimed_by(self.cluster, &address::lower(host)).into_iter();
-        claimants
-            .any(|other| other != node && advertised_ports(other, host).iter().any(|port| own.contains(port)))
+        let ports = advertised_ports(node, host);
+        let mut claimants =
+            self.model.cluster_nodes_claiming(self.cluster, &address::to_lower_case(host)).into_iter();
+        claimants.any(|other| {
+            other != node && advertised_ports(other, host).iter().any(|port| ports.contains(port))
+        })
     }
 }
 
@@ -234,28 +242,29 @@ pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
 
 /// The host in the node's own entry in its voter list.
 fn host_as_voter(node: &Node) -> Option<&str> {
-    node.voters()?.1.get(node.id()?)?.host()
+    let (_, voters) = node.voters()?;
+    voters.get(node.id()?)?.host()
 }
 
-fn is_at(node: &Node, host: &str) -> bool {
-    addresses(node).any(|own| are_same(own, host))
+fn has_address(node: &Node, host: &str) -> bool {
+    addresses(node).any(|address| are_same_host(address, host))
 }
 
 /// The hosts of the node's listeners, followed by its address and name in the inventory.
 fn addresses(node: &Node) -> impl Iterator<Item = &str> {
-    let of_host = node.host.iter().flat_map(|host| host.address.iter().chain([&host.name]));
-    named_listeners(node)
+    let from_inventory = node.host.iter().flat_map(|host| host.address.iter().chain([&host.name]));
+    listeners_with_specific_host(node)
         .into_iter()
         .map(|listener| listener.host.as_str())
-        .chain(of_host.map(String::as_str))
+        .chain(from_inventory.map(String::as_str))
 }
 
 /// The listeners whose host is known and is neither loopback nor a wildcard. Advertised listeners come first.
-fn named_listeners(node: &Node) -> Vec<Listener<'_>> {
+fn listeners_with_specific_host(node: &Node) -> Vec<Listener<'_>> {
     let all = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
-    all.filter(names_host).collect()
+    all.filter(has_specific_host).collect()
 }
 
-fn names_host(listener: &Listener<'_>) -> bool {
+fn has_specific_host(listener: &Listener<'_>) -> bool {
     listener.host().is_some_and(|host| !address::is_wildcard(host) && !address::is_loopback(host))
 }

@@ -3,11 +3,12 @@
 //! The address determines the route. A container's name on a shared network leads to its own ports. A machine's
 //! address leads through a published port or a firewall, even for another service in the same file.
 //!
-//! The rules, the six checks, the verdict and `kraftlint graph` all read the same links.
+//! The rules, the summary of a cluster and `kraftlint graph` all read the same links.
 
 mod cluster_links;
 mod host_comparison;
 pub mod initial_voters;
+mod intended_node;
 pub mod link_address;
 mod members;
 mod peers;
@@ -30,21 +31,19 @@ pub struct NodeLink<'m> {
     /// The node that connects. For an advertised address, this node represents all nodes that connect to it.
     pub from: &'m Node,
     /// The address that `from` connects to.
-    // RENAME address
-    pub asked: LinkAddress<'m>,
+    pub address: LinkAddress<'m>,
     /// The intended target, if it is in the files.
     pub to: Option<&'m Node>,
     /// Whether the id or the address identifies `to`. Otherwise `to` represents any of the controllers.
     pub is_identified: bool,
     /// Where the connection ends.
-    // RENAME outcome
-    pub way: LinkOutcome<'m>,
+    pub outcome: LinkOutcome<'m>,
 }
 
 impl<'m> NodeLink<'m> {
     /// What blocks the connection, if it is blocked.
     pub fn barrier(&self) -> Option<LinkBarrier<'m>> {
-        let LinkOutcome::Blocked(barrier) = self.way else { return None };
+        let LinkOutcome::Blocked(barrier) = self.outcome else { return None };
         Some(barrier)
     }
 }

@@ -10,6 +10,7 @@ const MAX_COMPARED: usize = 32;
 ///
 /// Sharing a host is not transitive: a broker may share a host with any of three controllers, although those are on three hosts.
 pub struct PeerIndex<'m> {
+    /// The first nodes of the cluster, which are always compared.
     first: Vec<&'m Node>,
     /// The nodes after `first`, by listener port. Outside containers, only a common port shows that two nodes are on different hosts.
     by_port: HashMap<u16, Vec<&'m Node>>,
@@ -30,30 +31,33 @@ impl<'m> PeerIndex<'m> {
         PeerIndex { first, by_port }
     }
 
+    /// Returns the nodes to compare `node` with.
     fn candidates(&self, node: &Node) -> impl Iterator<Item = &'m Node> {
         let with_same_port = node.listener_ports().into_iter().filter_map(|port| self.by_port.get(&port));
         self.first.iter().chain(with_same_port.flat_map(|all| all.iter().take(MAX_COMPARED))).copied()
     }
 
     /// A node that is certainly in another stack than `node`.
-    // RENAME node_in_other_stack
-    pub fn apart_from(&self, model: &Model, node: &Node) -> Option<&'m Node> {
+    pub fn node_in_other_stack(&self, model: &Model, node: &Node) -> Option<&'m Node> {
         self.candidates(node).find(|peer| *peer != node && !model.may_share_host(node, peer))
     }
 
     /// A node that is certainly in another stack than `node`, and runs at the same time.
-    // RENAME concurrent_node_in_other_stack
-    pub fn elsewhere(&self, model: &Model, node: &Node) -> Option<&'m Node> {
+    pub fn concurrent_node_in_other_stack(&self, model: &Model, node: &Node) -> Option<&'m Node> {
         self.candidates(node).find(|peer| {
             // Two files with the same id are two versions of one node, or KL101 reports them.
             let is_distinct = peer.id().is_none() || peer.id() != node.id();
-            *peer != node && is_distinct && !model.may_share_host(node, peer) && model.together(node, peer)
+            *peer != node
+                && is_distinct
+                && !model.may_share_host(node, peer)
+                && model.run_together(node, peer)
         })
     }
 }
 
 impl Model {
     /// Returns `false` for a node whose service is scaled to zero.
+    // RENAME has_replicas
     pub fn runs(&self, node: &Node) -> bool {
         let replicas = self.process_of(node).and_then(|process| process.workload().count.as_ref());
         replicas.is_none_or(|count| count.known().is_none_or(|count| count.trim() != "0"))

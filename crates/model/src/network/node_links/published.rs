@@ -2,17 +2,18 @@
 
 use std::net::Ipv4Addr;
 
-use super::host_comparison::{exclude_each_other, first_label};
+use super::host_comparison::{are_distinct_interfaces, first_label};
 use super::members::{LinkMembers, advertised_ports};
 use super::{AddressSource, LinkBarrier, LinkOutcome, UnknownRoute};
-use crate::{Deployment, DoubtAspect, EndpointKind, HostPortTarget, Model, Node, ResolvedHost, is_local};
+use crate::{
+    Deployment, DoubtAspect, EndpointKind, HostPortTarget, Model, Node, ResolvedHost, is_loopback_only,
+};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
 use kraftlint_reading::container::PortMapping;
 
 /// The name by which a container addresses its machine.
-// RENAME DOCKER_HOST_NAME
-pub(super) const OWN_MACHINE: &str = "host.docker.internal";
+pub(super) const DOCKER_HOST_NAME: &str = "host.docker.internal";
 
 /// Where a host that is not a container name leads, for a caller on the same network as the target.
 pub(super) enum PublishedTarget {
@@ -22,16 +23,16 @@ pub(super) enum PublishedTarget {
     Container,
     /// The name does not resolve.
     Nowhere,
+    /// The files do not show where the host leads.
     Unknown,
 }
 
-/// Decides where `host` leads when it is used to reach the container of `to`. `through` is where the port leads on its machine.
-// RENAME published_target
-pub(super) fn arrival(
+/// Decides where `host` leads when it is used to reach the container of `to`. `host_port` is where the port leads on its machine.
+pub(super) fn published_target(
     members: &LinkMembers<'_>,
     to: &Node,
     host: &str,
-    through: HostPortTarget<'_>,
+    host_port: HostPortTarget<'_>,
 ) -> PublishedTarget {
     let model = members.model;
     let (Some(at), Some(process), Some(deployment)) =
@@ -39,14 +40,15 @@ pub(super) fn arrival(
     else {
         return PublishedTarget::Unknown;
     };
-    if !matches!(through, HostPortTarget::No) {
+    if !matches!(host_port, HostPortTarget::No) {
         return PublishedTarget::Machine;
     }
 
+    // The port is not published, so the connection only works if `host` is an address or a name of the container itself.
     if let Ok(ip) = host.parse() {
         let has_fixed_address = process.instance.names(EndpointKind::Address).next().is_some();
         let is_container_address = may_be_container_address(ip, deployment)
-            || has_fixed_address && !is_machine_for_clients(model, to, host);
+            || (has_fixed_address && !advertises_with_published_port(model, to, host));
         return if is_container_address && members.is_one_deployment {
             PublishedTarget::Unknown
         } else {
@@ -54,28 +56,29 @@ pub(super) fn arrival(
         };
     }
 
-    let is_shared = model.on_shared_network(to);
-    if process.is_called(first_label(host)) {
-        return if is_shared { PublishedTarget::Container } else { PublishedTarget::Unknown };
+    let is_on_shared_network = model.on_shared_network(to);
+    // A name such as `kafka.example.com` may be an alias of the service `kafka`.
+    if process.has_host_name(first_label(host)) {
+        return if is_on_shared_network { PublishedTarget::Container } else { PublishedTarget::Unknown };
     }
-    if !address::is_plain(host) {
+    if !address::is_single_label_host(host) {
         return PublishedTarget::Machine;
     }
 
-    let has_all_names =
-        members.cluster.complete && members.is_one_deployment && !(is_shared && deployment.fragment);
-    if has_all_names && model.is_nobodys(at.deployment, host) {
+    let has_all_names = members.cluster.is_complete
+        && members.is_one_deployment
+        && !(is_on_shared_network && deployment.is_fragment);
+    if has_all_names && model.is_undefined_host(at.deployment, host) {
         return PublishedTarget::Nowhere;
     }
-    if is_machine_for_clients(model, to, host) {
+    if advertises_with_published_port(model, to, host) {
         return PublishedTarget::Machine;
     }
-    if is_shared { PublishedTarget::Container } else { PublishedTarget::Unknown }
+    if is_on_shared_network { PublishedTarget::Container } else { PublishedTarget::Unknown }
 }
 
 /// Where `port` on the machine of `to` leads, for a caller that needs the kind of listener that `source` refers to.
-// RENAME follow_host_port
-pub(super) fn through<'m>(
+pub(super) fn follow_host_port<'m>(
     model: &'m Model,
     to: &Node,
     port: u16,
@@ -90,7 +93,7 @@ pub(super) fn through<'m>(
 }
 
 /// Whether the node advertises `host` with a port that it publishes.
-fn is_machine_for_clients(model: &Model, node: &Node, host: &str) -> bool {
+fn advertises_with_published_port(model: &Model, node: &Node, host: &str) -> bool {
     advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
 }
 
@@ -101,23 +104,23 @@ fn may_be_container_address(ip: Ipv4Addr, deployment: &Deployment) -> bool {
         || subnets.any(|subnet| address::is_in_subnet(ip, subnet.as_str()) != Some(false))
 }
 
-/// Follows `port` at `host` into the container. `inside` continues from there, given the port mapping and the container port.
-// RENAME enter_container
-pub(super) fn enter<'m>(
+/// Follows `port` at `host` into the container. `follow_inside` continues from there, given the port mapping and the container port.
+pub(super) fn enter_container<'m>(
     model: &'m Model,
     to: &Node,
     host: Option<&str>,
     port: u16,
-    through: HostPortTarget<'m>,
-    inside: impl FnOnce(&'m PortMapping, u16) -> LinkOutcome<'m>,
+    host_port: HostPortTarget<'m>,
+    follow_inside: impl FnOnce(&'m PortMapping, u16) -> LinkOutcome<'m>,
 ) -> LinkOutcome<'m> {
-    let barrier = match through {
+    let barrier = match host_port {
         HostPortTarget::To(first, _) => {
-            let entry = tcp_ports(model, to).find(|entry| entry.publishes(port) && is_open_at(entry, host));
-            if let Some(entry) = entry {
-                return entry
-                    .target_of(port)
-                    .map_or(LinkOutcome::Unknown(UnknownRoute::Ports), |target| inside(entry, target));
+            let mapping =
+                tcp_ports(model, to).find(|mapping| mapping.publishes(port) && is_open_at(mapping, host));
+            if let Some(mapping) = mapping {
+                return mapping.target_of(port).map_or(LinkOutcome::Unknown(UnknownRoute::Ports), |target| {
+                    follow_inside(mapping, target)
+                });
             }
             if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
                 return LinkOutcome::Unknown(UnknownRoute::Ports);
@@ -135,12 +138,12 @@ pub(super) fn enter<'m>(
 }
 
 /// Whether the mapping may accept connections to `host`, which is `None` if it is unknown.
-fn is_open_at(entry: &PortMapping, host: Option<&str>) -> bool {
-    match (entry.host_ip.as_deref(), host) {
+fn is_open_at(mapping: &PortMapping, host: Option<&str>) -> bool {
+    match (mapping.host_ip.as_deref(), host) {
         // Docker Desktop reaches the machine's loopback under this name.
-        (None, _) | (_, Some(OWN_MACHINE)) => true,
-        (Some(bound), _) if is_local(entry) => host == Some(bound),
-        (Some(bound), Some(host)) => address::is_wildcard(bound) || !exclude_each_other(bound, host),
+        (None, _) | (_, Some(DOCKER_HOST_NAME)) => true,
+        (Some(bound), _) if is_loopback_only(mapping) => host == Some(bound),
+        (Some(bound), Some(host)) => address::is_wildcard(bound) || !are_distinct_interfaces(bound, host),
         (Some(_), None) => true,
     }
 }
@@ -154,7 +157,7 @@ impl Model {
         }
         self.may_publish(at.deployment, port)
             && deployment.processes.iter().any(|process| {
-                process.instance.ports.iter().any(|entry| entry.publishes(port))
+                process.instance.ports.iter().any(|mapping| mapping.publishes(port))
                     && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
             })
     }
@@ -162,7 +165,7 @@ impl Model {
 
 fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m PortMapping> + use<'m> {
     let ports = model.process_of(node).into_iter().flat_map(|process| &process.instance.ports);
-    ports.filter(|entry| entry.protocol == "tcp")
+    ports.filter(|mapping| mapping.protocol == "tcp")
 }
 
 /// Whether `host` refers to the machine on which the container of `node` runs.
@@ -172,8 +175,8 @@ pub(super) fn is_own_machine(model: &Model, node: &Node, host: &str) -> bool {
 
 /// The address that `extra_hosts` has for a name.
 pub(super) fn extra_host<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
-    let all = &model.process_of(node)?.instance.extra_hosts;
-    let (_, address) = all.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host))?;
+    let extra_hosts = &model.process_of(node)?.instance.extra_hosts;
+    let (_, address) = extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host))?;
     Some(address.as_str().trim())
 }
 
@@ -181,15 +184,18 @@ pub(super) fn extra_host<'m>(model: &'m Model, node: &Node, host: &str) -> Optio
 ///
 /// Files in one folder form one project, unless they publish the same host port and so cannot run on one machine.
 pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
-    let (Some(own), Some(other)) = (model.deployment_of(from.process), model.deployment_of(to.process))
+    let (Some(from_project), Some(to_project)) =
+        (model.deployment_of(from.process), model.deployment_of(to.process))
     else {
         return false;
     };
     let resolves_target = model
         .process_of(to)
         .is_some_and(|process| model.resolve(from, process.name.as_str()) == ResolvedHost::Node(to));
-    let is_taken = |entry: &PortMapping| {
-        entry.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
+    let is_published_by_target = |mapping: &PortMapping| {
+        mapping.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
     };
-    own.folder == other.folder && resolves_target && !tcp_ports(model, from).any(is_taken)
+    from_project.folder == to_project.folder
+        && resolves_target
+        && !tcp_ports(model, from).any(is_published_by_target)
 }

@@ -1,6 +1,6 @@
 //! Follows one connection from its address to a listener.
 
-use super::host_comparison::{differ, exclude_each_other};
+use super::host_comparison::{are_distinct_interfaces, hosts_differ};
 use super::members::LinkMembers;
 use super::published::{self, PublishedTarget};
 use super::{AddressSource, LinkAddress, LinkBarrier, LinkOutcome, UnknownRoute};
@@ -22,6 +22,7 @@ pub(super) struct LinkTracer<'t, 'm> {
 }
 
 impl<'t, 'm> LinkTracer<'t, 'm> {
+    /// Returns where the connection ends that `from` makes to the `asked` address in order to reach `to`.
     pub(super) fn follow(
         members: &'t LinkMembers<'m>,
         from: &'m Node,
@@ -32,11 +33,11 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         let tracer = LinkTracer { members, model: members.model, from, asked, port, to };
 
         let outcome = match asked.host() {
-            None => tracer.with_unknown_host(),
+            None => tracer.follow_unknown_host(),
             // For an empty host, Kafka advertises the name of the machine or container.
-            Some(host) if address::is_wildcard(host) => tracer.by_name_of(to),
-            Some(host) if address::is_loopback(host) => tracer.on_localhost(),
-            Some(host) => tracer.with_host(host),
+            Some(host) if address::is_wildcard(host) => tracer.follow_name_of(to),
+            Some(host) if address::is_loopback(host) => tracer.follow_localhost(),
+            Some(host) => tracer.follow_host(host),
         };
         match outcome {
             // One machine cannot publish the same port for two voters, so a node with this file would need direct access to the
@@ -52,29 +53,30 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
     }
 
-    fn with_host(&self, host: &str) -> LinkOutcome<'m> {
+    /// Follows a known host that is neither loopback nor a wildcard.
+    fn follow_host(&self, host: &str) -> LinkOutcome<'m> {
         match self.model.resolve(self.from, host) {
-            ResolvedHost::Node(node) => self.by_name_of(node),
-            ResolvedHost::Own => self.by_name_of(self.from),
-            ResolvedHost::Outside(host) => self.outside(&host),
+            ResolvedHost::Node(node) => self.follow_name_of(node),
+            ResolvedHost::Own => self.follow_name_of(self.from),
+            ResolvedHost::Outside(host) => self.follow_outside_host(&host),
             ResolvedHost::Unknown if published::is_own_machine(self.model, self.from, host) => {
-                self.through_machine(Some(published::OWN_MACHINE))
+                self.follow_through_machine(Some(published::DOCKER_HOST_NAME))
             }
             ResolvedHost::OtherService if self.is_behind_published_ports() => {
                 LinkOutcome::Unknown(UnknownRoute::Forwarded)
             }
-            ResolvedHost::Unknown if !self.is_on_same_network() => self.through_machine(None),
-            ResolvedHost::OtherService | ResolvedHost::Unknown => self.perhaps_forwarded(),
+            ResolvedHost::Unknown if !self.is_on_same_network() => self.follow_through_machine(None),
+            ResolvedHost::OtherService | ResolvedHost::Unknown => self.follow_possibly_forwarded(),
         }
     }
 
     /// Follows an address with an unknown host, which may be the name of either the container or its machine.
-    fn with_unknown_host(&self) -> LinkOutcome<'m> {
-        match self.through_machine(None) {
+    fn follow_unknown_host(&self) -> LinkOutcome<'m> {
+        match self.follow_through_machine(None) {
             LinkOutcome::Blocked(LinkBarrier::Unpublished | LinkBarrier::PublishedElsewhere(_))
                 if self.is_on_same_network() =>
             {
-                match self.inside(None) {
+                match self.follow_without_mapping() {
                     LinkOutcome::Reaches(..) => LinkOutcome::Unknown(UnknownRoute::Address),
                     outcome => outcome,
                 }
@@ -83,43 +85,45 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
     }
 
-    fn on_localhost(&self) -> LinkOutcome<'m> {
+    /// Follows a loopback address, which only leads to a target on the same host.
+    fn follow_localhost(&self) -> LinkOutcome<'m> {
         if self.model.may_share_host(self.from, self.to) {
-            return self.inside(None);
+            return self.follow_without_mapping();
         }
-        match self.model.through(self.to, self.port) {
-            HostPortTarget::To(entry, target) if self.from.stack != NetworkStack::Container => {
-                self.inside(Some((entry, target)))
+        match self.model.host_port_target(self.to, self.port) {
+            HostPortTarget::To(mapping, target) if self.from.stack != NetworkStack::Container => {
+                self.follow_inside(Some((mapping, target)))
             }
             _ => LinkOutcome::Blocked(LinkBarrier::Localhost),
         }
     }
 
     /// Follows a name that Docker or Kubernetes resolves to `node`.
-    fn by_name_of(&self, node: &'m Node) -> LinkOutcome<'m> {
+    fn follow_name_of(&self, node: &'m Node) -> LinkOutcome<'m> {
         if node != self.to && !self.model.may_share_host(node, self.to) {
             return LinkOutcome::Blocked(LinkBarrier::OtherNode(node));
         }
         if self.is_behind_published_ports() && self.is_on_same_network() {
-            return self.inside(None);
+            return self.follow_without_mapping();
         }
-        self.through_machine(None)
+        self.follow_through_machine(None)
     }
 
     /// Follows a `host` that belongs to no container that the caller can see.
-    fn outside(&self, host: &str) -> LinkOutcome<'m> {
+    fn follow_outside_host(&self, host: &str) -> LinkOutcome<'m> {
         let LinkTracer { members, model, from, to, .. } = *self;
         if from.process.is_some_and(|at| model.out_of_reach(at, host) == Some(to)) {
             return LinkOutcome::Blocked(LinkBarrier::NoSharedNetwork);
         }
 
-        let arrival = match self.is_behind_published_ports() && self.is_on_same_network() {
-            true => published::arrival(members, to, host, self.through()),
-            false => PublishedTarget::Machine,
+        let arrival = if self.is_behind_published_ports() && self.is_on_same_network() {
+            published::published_target(members, to, host, self.host_port_target())
+        } else {
+            PublishedTarget::Machine
         };
         let outcome = match arrival {
-            PublishedTarget::Machine => self.through_machine(Some(host)),
-            PublishedTarget::Container => self.perhaps_forwarded(),
+            PublishedTarget::Machine => self.follow_through_machine(Some(host)),
+            PublishedTarget::Container => self.follow_possibly_forwarded(),
             PublishedTarget::Nowhere if from.stack == NetworkStack::Container => {
                 return LinkOutcome::Blocked(LinkBarrier::UnknownName);
             }
@@ -128,6 +132,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             }
         };
 
+        // For a voter entry, also check whether the node with that id is on another machine than `host`.
         if self.asked.id.is_none() || self.asked.id != to.id() {
             return outcome;
         }
@@ -142,19 +147,26 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     }
 
     /// Follows a connection that arrives at the target's machine, at `host` if that is known.
-    fn through_machine(&self, host: Option<&str>) -> LinkOutcome<'m> {
+    fn follow_through_machine(&self, host: Option<&str>) -> LinkOutcome<'m> {
         if matches!(self.to.stack, NetworkStack::Of(_) | NetworkStack::Unknown) {
             return LinkOutcome::Unknown(UnknownRoute::Forwarded);
         }
         if self.is_behind_published_ports() {
-            let inside = |entry, target| self.inside(Some((entry, target)));
-            return published::enter(self.model, self.to, host, self.port, self.through(), inside);
+            let inside = |mapping, target| self.follow_inside(Some((mapping, target)));
+            return published::enter_container(
+                self.model,
+                self.to,
+                host,
+                self.port,
+                self.host_port_target(),
+                inside,
+            );
         }
         if self.to.stack == NetworkStack::Container && host.is_some() {
-            return self.perhaps_forwarded();
+            return self.follow_possibly_forwarded();
         }
 
-        match (self.inside(None), self.model.firewall_between(self.from, self.to, self.port)) {
+        match (self.follow_without_mapping(), self.model.firewall_between(self.from, self.to, self.port)) {
             (outcome @ LinkOutcome::Blocked(_), _) | (outcome, None) => outcome,
             (_, Some(block)) if block.is_certain() => LinkOutcome::Blocked(LinkBarrier::Firewall(block)),
             (_, Some(block)) => LinkOutcome::Unknown(UnknownRoute::Firewall(block)),
@@ -162,8 +174,8 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     }
 
     /// Follows a host that probably leads straight to the target. A wrong port is not certain, because a proxy may change it.
-    fn perhaps_forwarded(&self) -> LinkOutcome<'m> {
-        match self.inside(None) {
+    fn follow_possibly_forwarded(&self) -> LinkOutcome<'m> {
+        match self.follow_without_mapping() {
             LinkOutcome::Blocked(LinkBarrier::WrongPort { .. }) => {
                 LinkOutcome::Unknown(UnknownRoute::Forwarded)
             }
@@ -171,8 +183,13 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
     }
 
+    /// Follows a connection that enters the target's network stack on the port of the address, without a port mapping.
+    fn follow_without_mapping(&self) -> LinkOutcome<'m> {
+        self.follow_inside(None)
+    }
+
     /// Follows a connection inside the target's network stack. `through` has the mapping and container port by which it entered, if any.
-    fn inside(&self, through: Option<(&'m PortMapping, u16)>) -> LinkOutcome<'m> {
+    fn follow_inside(&self, through: Option<(&'m PortMapping, u16)>) -> LinkOutcome<'m> {
         let port = through.map_or(self.port, |(_, target)| target);
         let wanted = if self.asked.source == AddressSource::Broker {
             WantedRole::Broker
@@ -183,7 +200,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         let listener = match (wanted.on_port(self.to, port), wanted) {
             (AddressTarget::Broker(answer), WantedRole::Broker)
             | (AddressTarget::Controller(answer), WantedRole::Controller) => {
-                return self.at_listener(answer.listener, through.map(|(entry, _)| entry));
+                return self.check_bind_address(answer.listener, through.map(|(mapping, _)| mapping));
             }
             (AddressTarget::Broker(_), _) if self.to.controller_names().is_none() => {
                 return LinkOutcome::Unknown(UnknownRoute::Listeners);
@@ -197,10 +214,14 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         LinkOutcome::Blocked(LinkBarrier::WrongPort { through, listener })
     }
 
-    /// Checks that the listener is bound to an address at which the connection arrives. `entry` is the port mapping that it used.
-    fn at_listener(&self, listener: Listener<'m>, entry: Option<&'m PortMapping>) -> LinkOutcome<'m> {
-        let is_published = entry.is_some();
-        let reaches = LinkOutcome::Reaches(listener, entry);
+    /// Checks that the listener is bound to an address at which the connection arrives. `mapping` is the port mapping that it used.
+    fn check_bind_address(
+        &self,
+        listener: Listener<'m>,
+        mapping: Option<&'m PortMapping>,
+    ) -> LinkOutcome<'m> {
+        let is_published = mapping.is_some();
+        let reaches = LinkOutcome::Reaches(listener, mapping);
         let Some(bound) = listener.host().filter(|host| !address::is_wildcard(host)) else { return reaches };
         let asked = self.asked.host();
 
@@ -221,22 +242,24 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             return reaches;
         }
         let is_container = self.to.stack == NetworkStack::Container;
-        let is_bound_elsewhere = match address::is_loopback(asked) {
+        let is_bound_elsewhere = if address::is_loopback(asked) {
             // The name of a machine often resolves to its loopback address.
-            true => (is_container || address::is_ip(bound)) && !self.means_loopback(bound),
-            false => !is_container && exclude_each_other(bound, asked),
+            (is_container || address::is_ip(bound)) && !self.means_loopback(bound)
+        } else {
+            !is_container && are_distinct_interfaces(bound, asked)
         };
         if is_bound_elsewhere {
             return LinkOutcome::Blocked(LinkBarrier::BoundElsewhere(listener));
         }
-        if !is_container && (differ(bound, asked) || address::is_loopback(asked)) {
+        if !is_container && (hosts_differ(bound, asked) || address::is_loopback(asked)) {
             return LinkOutcome::Unknown(UnknownRoute::Interface(listener));
         }
         reaches
     }
 
-    fn through(&self) -> HostPortTarget<'m> {
-        published::through(self.model, self.to, self.port, self.asked.source)
+    /// Returns where the port leads on the target's machine.
+    fn host_port_target(&self) -> HostPortTarget<'m> {
+        published::follow_host_port(self.model, self.to, self.port, self.asked.source)
     }
 
     /// Whether `host` is a loopback address for the caller, either directly or through its `extra_hosts`.
@@ -244,6 +267,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         address::is_loopback(published::extra_host(self.model, self.from, host).unwrap_or(host))
     }
 
+    /// Returns `true` if the target is in a container that other machines only reach through published ports.
     fn is_behind_published_ports(&self) -> bool {
         self.to.stack == NetworkStack::Container
             && self.to.process.is_some_and(|at| self.model.maps_ports(at) != Some(false))
@@ -263,6 +287,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     }
 }
 
+/// Returns `true` if the node has controller listeners, and each has a known port other than 0.
 fn has_fixed_controller_ports(node: &Node) -> bool {
     let listeners = node.controller_listeners().unwrap_or_default();
     !listeners.is_empty() && listeners.iter().all(|listener| !matches!(listener.port(), None | Some(0)))

@@ -3,7 +3,7 @@
 
 use std::net::Ipv4Addr;
 
-use super::{HostPortTarget, is_local};
+use super::{HostPortTarget, is_loopback_only};
 use crate::kafka::node::Node;
 use crate::model::{Cluster, Model};
 use crate::table::{NodeRef, ProcessRef};
@@ -11,21 +11,26 @@ use kraftlint_knowledge::kafka::address;
 
 impl Model {
     /// The nodes that claim the outside address `host` (lower case): they advertise it, bind to it, or are in a folder named after it.
-    // RENAME nodes_claiming
-    pub fn claimed(&self, host: &str) -> &[NodeRef] {
-        self.places.claims.get(host).map_or(&[], Vec::as_slice)
+    pub fn nodes_claiming(&self, host: &str) -> &[NodeRef] {
+        self.host_names.claims.get(host).map_or(&[], Vec::as_slice)
     }
 
     /// The broker that a container reaches at an unclaimed private IP address, on a port that the container's own project publishes.
     ///
     /// This only applies if the listener on that port advertises `localhost`: any other address would show where the broker really is.
-    pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
-        host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
+    pub fn broker_on_callers_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
+        let ip: Ipv4Addr = host.parse().ok()?;
+        if !ip.is_private() || !self.nodes_claiming(host).is_empty() {
+            return None;
+        }
+
         self.nodes_of(from.deployment).find(|node| {
-            let HostPortTarget::To(published, target) = self.through(node, port) else { return false };
-            !is_local(published)
+            let HostPortTarget::To(mapping, container_port) = self.host_port_target(node, port) else {
+                return false;
+            };
+            !is_loopback_only(mapping)
                 && node.advertised_listeners().iter().any(|advertised| {
-                    advertised.opened.port() == Some(target)
+                    advertised.opened_listener.port() == Some(container_port)
                         && advertised.listener.host().is_some_and(address::is_loopback)
                 })
         })
@@ -33,14 +38,13 @@ impl Model {
 
     /// Whether the node claims the outside address `host` (lower case).
     pub fn claims(&self, node: &Node, host: &str) -> bool {
-        self.claimed(host).binary_search(&node.at).is_ok()
+        self.nodes_claiming(host).binary_search(&node.node_ref).is_ok()
     }
 
     /// The nodes of `cluster` that claim the outside address `host` (lower case); if there are none, a few nodes of other clusters.
-    // RENAME cluster_nodes_claiming
-    pub fn claimed_by(&self, cluster: &Cluster, host: &str) -> Vec<&Node> {
+    pub fn cluster_nodes_claiming(&self, cluster: &Cluster, host: &str) -> Vec<&Node> {
         const MAX_FROM_OTHER_CLUSTERS: usize = 16;
-        let claimants = self.claimed(host);
+        let claimants = self.nodes_claiming(host);
         // Many clusters may use one private address, so iterate over the shorter list. Both lists are sorted.
         let members = cluster.nodes.as_slice();
         let (shorter, longer) =

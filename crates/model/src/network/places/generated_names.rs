@@ -16,7 +16,7 @@ impl Model {
             return false;
         }
         let (Some(names), Some(deployment)) =
-            (self.places.deployments.get(project), self.deployments.get(project))
+            (self.host_names.deployments.get(project), self.deployments.get(project))
         else {
             return false;
         };
@@ -27,13 +27,14 @@ impl Model {
         match host.split_once('.') {
             Some(("tasks", service)) => is_service(names, service) || is_stack_service(service),
             Some((service, network)) => {
-                is_service(names, service) && is_network(deployment, network)
+                (is_service(names, service) && is_network(deployment, network))
                     || is_numbered_container(names, host)
             }
             None => is_numbered_container(names, host) || is_stack_service(host),
         }
     }
 
+    /// Returns `true` if the project may be deployed to Swarm with `docker stack deploy`.
     fn may_be_deployed_as_stack(&self, project: DeploymentRef, deployment: &Deployment) -> bool {
         let is_in_swarm =
             |process| self.swarm_evidence(ProcessRef { deployment: project, process }).is_some();
@@ -44,7 +45,7 @@ impl Model {
 }
 
 fn is_service(names: &ServiceNames, name: &str) -> bool {
-    !names.called(name).is_empty()
+    !names.with_host_name(name).is_empty()
 }
 
 /// Whether `name` ends with one of the `separators`, followed by the name of a service.
@@ -62,7 +63,7 @@ fn is_numbered_container(names: &ServiceNames, host: &str) -> bool {
 /// Whether `name` is the name of one of the project's networks, or has the form `PROJECT_KEY` for the key of one.
 fn is_network(deployment: &Deployment, name: &str) -> bool {
     let matches_key = |key: &str| {
-        deployment.network_name(key).is_some_and(|own| own.eq_ignore_ascii_case(name))
+        deployment.network_name(key).is_some_and(|engine_name| engine_name.eq_ignore_ascii_case(name))
             || name.strip_suffix(key).is_some_and(|prefix| prefix.ends_with('_'))
     };
     matches_key("default") || deployment.networks.iter().any(|network| matches_key(network.name.as_str()))

@@ -15,13 +15,19 @@ use kraftlint_reading::source::{FileId, path};
 impl Model {
     /// The name of a node's host, for display; `None` if the files do not show it, as for a pod.
     pub fn host_label(&self, node: &Node) -> Option<String> {
-        match &node.stack {
-            _ if self.is_pod(node) || node.member.is_some() => None,
-            NetworkStack::Host(name) => Some(name.clone()),
-            _ if node.process.is_none() && node.machine().is_none() => None,
-            _ => Some(path::parent(&node.name))
-                .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
+        if self.is_pod(node) || node.operator_member.is_some() {
+            return None;
         }
+        if let NetworkStack::Host(name) = &node.stack {
+            return Some(name.clone());
+        }
+        if node.process.is_none() && node.machine().is_none() {
+            return None;
+        }
+
+        // The host has no name, so the folder of the node stands for it.
+        let folder = path::parent(&node.name);
+        Some(if folder.is_empty() { "one host" } else { folder }.to_owned())
     }
 
     /// Whether the node is on a network that may have containers of other projects.
@@ -35,18 +41,18 @@ impl Model {
         else {
             return false;
         };
-        let shared =
+        let is_shared =
             |name: &str| match deployment.networks.iter().find(|network| network.name.as_str() == name) {
                 Some(network) => network.shared,
                 // A fragment may use a network that the including file declares.
-                None => deployment.fragment && name != "default",
+                None => deployment.is_fragment && name != "default",
             };
-        process.instance.is_on_flat_network() || process.instance.networks.iter().any(|name| shared(name))
+        process.instance.is_on_flat_network() || process.instance.networks.iter().any(|name| is_shared(name))
     }
 
     /// Whether the node is in a container whose network stack no other service uses.
     pub fn alone_in_stack(&self, node: &Node) -> bool {
-        node.process.is_some_and(|at| !self.is_joined(at))
+        node.process.is_some_and(|at| !self.shares_localhost(at))
     }
 
     /// Whether the service has a container with its own addresses.
@@ -55,20 +61,20 @@ impl Model {
     }
 
     /// Whether another container, such as a tunnel to a broker, may listen on the service's `localhost`.
-    // RENAME shares_localhost
-    pub fn is_joined(&self, at: ProcessRef) -> bool {
-        let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
+    pub fn shares_localhost(&self, at: ProcessRef) -> bool {
+        let Some((names, process)) = self.host_names.deployments.get(at.deployment).zip(self.process(at))
+        else {
             return true;
         };
         let container = process.instance.container_name().map_or("", |name| name.as_str());
-        names.joined_unknown
-            || names.joined.contains(process.name.as_str())
-            || names.joined.contains(container)
+        names.has_unknown_network_mode
+            || names.shared_stacks.contains(process.name.as_str())
+            || names.shared_stacks.contains(container)
     }
 
     /// The service whose network stack `at` uses: `at` itself, unless it is a sidecar or has `network_mode: service:NAME`.
     pub fn stack_owner(&self, at: ProcessRef) -> ProcessRef {
-        let name = self.process(at).and_then(Process::joined);
+        let name = self.process(at).and_then(Process::network_owner);
         name.and_then(|name| self.process_named(at.deployment, name)).unwrap_or(at)
     }
 
@@ -81,10 +87,10 @@ impl Model {
     ///
     /// Separate containers never do. Nodes on unknown hosts may, unless they listen on the same port.
     pub fn may_share_host(&self, a: &Node, b: &Node) -> bool {
-        if let Some(known) = self.same_stack(a, b) {
-            return known;
+        if let Some(share_stack) = self.share_network_stack(a, b) {
+            return share_stack;
         }
-        if !(uses_host_stack(a) && uses_host_stack(b)) {
+        if !uses_host_stack(a) || !uses_host_stack(b) {
             return true;
         }
         if let (Some(machine_a), Some(machine_b)) = (a.machine(), b.machine())
@@ -103,10 +109,9 @@ impl Model {
     /// Whether two nodes run at the same time.
     ///
     /// Services with different profiles are alternatives, unless both profiles are enabled. A service without containers never runs.
-    // RENAME run_together
-    pub fn together(&self, a: &Node, b: &Node) -> bool {
+    pub fn run_together(&self, a: &Node, b: &Node) -> bool {
         // A cluster that is scaled to zero as a whole also comes back as a whole.
-        if self.is_parked(a) != self.is_parked(b) {
+        if self.is_scaled_to_zero(a) != self.is_scaled_to_zero(b) {
             return false;
         }
 
@@ -130,19 +135,22 @@ impl Model {
     }
 
     /// Whether two nodes share a network stack; `None` if that is unknown.
-    // RENAME share_network_stack
-    pub fn same_stack(&self, a: &Node, b: &Node) -> Option<bool> {
+    pub fn share_network_stack(&self, a: &Node, b: &Node) -> Option<bool> {
         if a == b {
             return Some(true);
         }
         match (self.stack_of(a)?, self.stack_of(b)?) {
             ((NetworkStack::Unknown, _), _) | (_, (NetworkStack::Unknown, _)) => None,
-            ((NetworkStack::Container, x), (NetworkStack::Container, y)) => Some(x == y),
+            ((NetworkStack::Container, owner_a), (NetworkStack::Container, owner_b)) => {
+                Some(owner_a == owner_b)
+            }
             ((NetworkStack::Container, _), _) | (_, (NetworkStack::Container, _)) => Some(false),
-            ((NetworkStack::HostOfProject(p), _), (NetworkStack::HostOfProject(q), _)) if p == q => {
+            ((NetworkStack::HostOfProject(project_a), _), (NetworkStack::HostOfProject(project_b), _))
+                if project_a == project_b =>
+            {
                 Some(true)
             }
-            ((NetworkStack::Host(x), _), (NetworkStack::Host(y), _)) => Some(x == y),
+            ((NetworkStack::Host(host_a), _), (NetworkStack::Host(host_b), _)) => Some(host_a == host_b),
             _ => None,
         }
     }
@@ -162,7 +170,7 @@ impl Node {
     /// They do if a command starts the node on a named host, or if all controllers are on loopback with different ports. If there is
     /// only one controller, or all of them share the node's advertised host, a script must start the node.
     pub fn machine(&self) -> Option<&str> {
-        self.known.machine.get_or_init(|| machine(self)).as_deref()
+        self.cache.machine.get_or_init(|| machine_key(self)).as_deref()
     }
 }
 
@@ -181,20 +189,20 @@ fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
     if a.id() != b.id() && a.quorum_spans_hosts() && b.quorum_spans_hosts() {
         return true;
     }
-    by_name::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
+    by_name::for_two_hosts(&a.name, &b.name) && !(has_only_local_addresses(a) && has_only_local_addresses(b))
 }
 
 /// Whether all listeners and voters of the node have loopback or wildcard addresses, which do not identify a host.
-fn says_loopback_only(node: &Node) -> bool {
-    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
-    let voters = node.voters().into_iter().flat_map(|(_, all)| all.iter());
+fn has_only_local_addresses(node: &Node) -> bool {
+    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, list)| list.iter());
+    let voters = node.voters().into_iter().flat_map(|(_, list)| list.iter());
     let mut hosts = listeners.map(|listener| listener.host).chain(voters.map(|voter| voter.address.host));
     hosts
         .all(|host| host.known().is_some_and(|host| address::is_loopback(host) || address::is_wildcard(host)))
 }
 
 /// Computes [`Node::machine`], which is cached because this reads the whole voter list.
-fn machine(node: &Node) -> Option<String> {
+fn machine_key(node: &Node) -> Option<String> {
     match &node.stack {
         NetworkStack::Host(name) => Some(name.clone()),
         NetworkStack::SomeHost => {
@@ -220,24 +228,24 @@ fn machine_by_shared_address(node: &Node) -> Option<String> {
 
 /// The machine key of a node whose controllers all have different loopback addresses or ports.
 fn machine_by_loopback_quorum(node: &Node) -> Option<String> {
-    if node.voters().is_some_and(|(_, voters)| voters.faults().len() > 0) {
+    if node.voters().is_some_and(|(_, voters)| voters.invalid_entries().len() > 0) {
         return None;
     }
 
     let controllers = node.quorum_addresses()?;
     let mut sockets = HashSet::default();
-    let mut all = Vec::new();
+    let mut addresses = Vec::new();
     for quorum::ControllerAddress { host, port, .. } in &controllers {
         // Each loopback address, such as 127.0.0.2, has its own ports.
         if !address::stays_on_machine(host) || !sockets.insert((host, port)) {
             return None;
         }
-        all.push(format!("{host}:{port}"));
+        addresses.push(format!("{host}:{port}"));
     }
 
-    match all.as_slice() {
+    match addresses.as_slice() {
         // Files with one such controller are often alternatives, unless a script starts all of them.
         [only] => start_script(node).map(|file| format!("{only} in script {}", file.0)),
-        _ => Some(all.join(",")),
+        _ => Some(addresses.join(",")),
     }
 }

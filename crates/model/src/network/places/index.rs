@@ -12,12 +12,17 @@ use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::path;
 
-/// An index of nodes and services by host name. It is queried through methods of `Model`, such as `resolve` and `claimed`.
+/// The parts of a path such as `config/kraft/server` that never name a host.
+const GENERIC_PATH_PARTS: [&str; 8] = ["", ".", "..", "config", "kraft", "conf", "etc", "server"];
+
+/// An index of nodes and services by host name. It is queried through methods of `Model`, such as `resolve` and `nodes_claiming`.
 #[derive(Debug, Default)]
 pub struct HostNameIndex {
+    /// The names and published ports within each deployment.
     pub(super) deployments: Table<DeploymentRef, ServiceNames>,
     /// For each outside address (lower case), the nodes that claim it, sorted.
     pub(super) claims: HashMap<String, Vec<NodeRef>>,
+    /// The names on the networks that several deployments use.
     pub(super) networks: NamesByNetwork,
 }
 
@@ -59,13 +64,16 @@ impl HostNameIndex {
             && let Some(names) = self.deployments.get_mut(at.deployment)
             && let Some(slot) = names.nodes.get_mut(at.process)
         {
-            *slot = Some(node.at);
+            *slot = Some(node.node_ref);
         }
+
         for host in claimed_hosts(node) {
             match self.claims.get_mut(&*host) {
-                Some(nodes) if nodes.last() == Some(&node.at) => {}
-                Some(nodes) => nodes.push(node.at),
-                None => drop(self.claims.insert(host.into(), vec![node.at])),
+                Some(nodes) if nodes.last() == Some(&node.node_ref) => {}
+                Some(nodes) => nodes.push(node.node_ref),
+                None => {
+                    self.claims.insert(host.into(), vec![node.node_ref]);
+                }
             }
         }
     }
@@ -84,7 +92,7 @@ fn claimed_hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
         .chain(from_inventory)
         .chain(hosts_as_voter(node))
         .filter(|host| !address::is_wildcard(host) && !address::is_loopback(host))
-        .map(address::lower)
+        .map(address::to_lower_case)
 }
 
 /// The parts of a node's path that may be host names. Files collected from a host are often in a folder or file named after it.
@@ -93,13 +101,13 @@ fn hosts_in_path(node: &Node) -> impl Iterator<Item = &str> {
     let depth = node.name.bytes().filter(|byte| *byte == b'/').count() + 1;
     let folders = node.folder.rsplit('/').take(depth);
     let parts = folders.chain(node.process.is_none().then(|| path::file_name(&node.name)));
-    parts.filter(|part| !matches!(*part, "" | "." | ".." | "config" | "kraft" | "conf" | "etc" | "server"))
+    parts.filter(|part| !GENERIC_PATH_PARTS.contains(part))
 }
 
 /// The host in a broker's own voter entry, if the broker is not in a container and only advertises an address such as `localhost`.
 fn hosts_as_voter(node: &Node) -> impl Iterator<Item = &str> {
-    let is_unnamed = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
-    let voters = if is_unnamed { node.voters() } else { None };
+    let lacks_own_address = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
+    let voters = if lacks_own_address { node.voters() } else { None };
     let voters = voters.into_iter().flat_map(|(_, all)| all.iter());
     voters.filter(|voter| voter.id.is_some() && voter.id == node.id()).filter_map(|voter| voter.host())
 }

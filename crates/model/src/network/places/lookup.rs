@@ -31,27 +31,31 @@ impl Model {
 
     /// The process with this name in its deployment.
     pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
-        let by_name = &self.places.deployments.get(deployment)?.by_name;
+        let by_name = &self.host_names.deployments.get(deployment)?.by_name;
         let name_of = |process: usize| Some(self.process(ProcessRef { deployment, process })?.name.as_str());
         let process = *by_name.get(by_name.partition_point(|at| name_of(*at) < Some(name)))?;
         (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
     }
 
     /// The only process of a deployment that has the host name `host`. If the pods of one workload share it, returns the first pod.
+    // RENAME process_with_host_name
     pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
-        let (first, others) =
-            self.places.deployments.get(deployment)?.called(&address::lower(host)).split_first()?;
+        let names = self.host_names.deployments.get(deployment)?;
+        let (first, others) = names.with_host_name(&address::to_lower_case(host)).split_first()?;
         let instance = |process| Some(&self.process(ProcessRef { deployment, process })?.instance);
-        let own = instance(first.process?)?;
-        others
-            .iter()
-            .all(|other| other.process.and_then(instance).is_some_and(|other| other.is_sibling_of(own)))
-            .then_some(ProcessRef { deployment, process: first.process? })
+
+        let process = first.process?;
+        let first_instance = instance(process)?;
+        for other in others {
+            if !instance(other.process?)?.is_sibling_of(first_instance) {
+                return None;
+            }
+        }
+        Some(ProcessRef { deployment, process })
     }
 
     /// The name of the container or script that runs a tool.
-    // RENAME runner_name
-    pub fn runner<'m>(&'m self, tool: &'m ToolInvocation) -> &'m str {
+    pub fn runner_name<'m>(&'m self, tool: &'m ToolInvocation) -> &'m str {
         match (&tool.name, &tool.runner) {
             (Some(name), _) | (None, ToolRunner::Script { name, .. }) => name,
             (None, ToolRunner::Container(at)) => {
@@ -62,18 +66,21 @@ impl Model {
 
     /// The nodes of a deployment.
     pub fn nodes_of(&self, deployment: DeploymentRef) -> impl Iterator<Item = &Node> {
-        let nodes = self.places.deployments.get(deployment).map_or(&[][..], |names| &names.nodes);
+        let nodes = self.host_names.deployments.get(deployment).map_or(&[][..], |names| &names.nodes);
         nodes.iter().filter_map(|node| self.node((*node)?))
     }
 
     /// The known program other than Kafka that runs as process `at`.
     pub fn neighbour_of(&self, at: ProcessRef) -> Option<&Neighbour> {
-        self.neighbours.get(self.places.deployments.get(at.deployment)?.neighbours.get(at.process).copied()??)
+        let names = self.host_names.deployments.get(at.deployment)?;
+        let index = names.neighbours.get(at.process).copied().flatten()?;
+        self.neighbours.get(index)
     }
 
     /// The node that runs as process `at`.
     pub fn node_of(&self, at: ProcessRef) -> Option<&Node> {
-        self.node(self.places.deployments.get(at.deployment)?.nodes.get(at.process).copied()??)
+        let names = self.host_names.deployments.get(at.deployment)?;
+        self.node(names.nodes.get(at.process).copied().flatten()?)
     }
 }
 

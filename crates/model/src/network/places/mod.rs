@@ -14,4 +14,4 @@ mod service_names;
 mod variants;
 
 pub use names::ResolvedHost;
-pub use ports::{HostPortTarget, is_local};
+pub use ports::{HostPortTarget, is_loopback_only};

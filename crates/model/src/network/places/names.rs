@@ -20,6 +20,7 @@ use kraftlint_reading::text::Holes as _;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ResolvedHost<'m, 'h> {
     /// The node's own network stack.
+    // RENAME OwnStack
     Own,
     /// A node, addressed by a name of its container or pod.
     Node(&'m Node),
@@ -49,7 +50,7 @@ impl Model {
         if address::is_loopback(host) {
             return ResolvedHost::Own;
         }
-        let host = address::lower(host);
+        let host = address::to_lower_case(host);
         let Some(at) = from else { return ResolvedHost::Outside(host) };
         let Some(process) = self.process(at) else { return ResolvedHost::Outside(host) };
 
@@ -85,7 +86,7 @@ impl Model {
             return self.node_of(other).map_or(ResolvedHost::OtherService, ResolvedHost::Node);
         }
         // A peer on another machine may claim either the name or the address.
-        if !self.places.claims.contains_key(&target) && self.places.claims.contains_key(&*host) {
+        if !self.host_names.claims.contains_key(&target) && self.host_names.claims.contains_key(&*host) {
             return ResolvedHost::Outside(host);
         }
         ResolvedHost::Outside(target.into())
@@ -113,7 +114,7 @@ impl Model {
 
     /// The service of the same deployment that `process`, which `at` refers to, reaches by `name`.
     fn reachable_service(&self, at: ProcessRef, process: &Process, name: &str) -> Option<&NamedService> {
-        let services = self.places.deployments.get(at.deployment)?.called(name);
+        let services = self.host_names.deployments.get(at.deployment)?.with_host_name(name);
         // The name of a Kubernetes Service resolves to each of its pods, including the caller.
         if process.instance.ordinal.is_some()
             && let Some(own) = services.iter().find(|service| service.process == Some(at.process))
@@ -140,40 +141,45 @@ impl Model {
     /// Whether the voter `host` only names containers of unrelated projects.
     ///
     /// A voter list that names several containers of the node's own project cannot refer to another project with one of these names.
+    // RENAME names_only_unrelated_containers
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         if host.contains('.') {
             return false;
         }
-        let Some(own) = node.process else { return false };
+        let Some(project) = node.project() else { return false };
         let Some((_, voters)) = node.voters() else { return false };
 
-        let claimed = self.claimed(host);
-        if claimed.is_empty() {
+        let claimants = self.nodes_claiming(host);
+        if claimants.is_empty() {
             return false;
         }
 
-        let mut own_voters = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
-        own_voters.retain(|name| self.process_at(own.deployment, name).is_some());
-        let has_same_name =
-            |at: ProcessRef| own_voters.iter().any(|name| self.process_at(at.deployment, name).is_some());
-        own_voters.len() > 1
-            && claimed
-                .iter()
-                .all(|other| self.node(*other).and_then(|other| other.process).is_some_and(has_same_name))
+        let mut voters_in_project = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
+        voters_in_project.retain(|name| self.process_at(project, name).is_some());
+        let repeats_voter_name = |at: ProcessRef| {
+            voters_in_project.iter().any(|name| self.process_at(at.deployment, name).is_some())
+        };
+        voters_in_project.len() > 1
+            && claimants.iter().all(|other| {
+                self.node(*other).and_then(|other| other.process).is_some_and(repeats_voter_name)
+            })
     }
 
     /// The node of the same project that is called `host`, if `from` cannot resolve that name because they share no network.
+    // RENAME unreachable_node_named
     pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
-        let own = self.process(from)?;
-        let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
-        if called.is_empty()
-            || !own.has_own_addresses()
+        let caller = self.process(from)?;
+        let named_services =
+            self.host_names.deployments.get(from.deployment)?.with_host_name(&address::to_lower_case(host));
+        if named_services.is_empty()
+            || !caller.has_own_addresses()
             || !matches!(self.resolve_from(Some(from), host), ResolvedHost::Outside(_))
         {
             return None;
         }
-        let mut others =
-            called.iter().filter_map(|service| Some(ProcessRef { process: service.process?, ..from }));
+        let mut others = named_services
+            .iter()
+            .filter_map(|service| Some(ProcessRef { process: service.process?, ..from }));
         others.find_map(|at| {
             self.node_of(at)
                 .filter(|node| self.has_own_container(at) || node.stack == NetworkStack::Container)
@@ -181,9 +187,10 @@ impl Model {
     }
 
     /// Whether the container `from` certainly cannot resolve `host`. A name with a dot may belong to any machine.
+    // RENAME cannot_resolve
     pub fn is_unknown_to(&self, from: ProcessRef, host: &str) -> bool {
         let are_all_names_known = !host.contains(['.', ':'])
-            && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.fragment)
+            && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.is_fragment)
             && self.has_own_container(from)
             && !self.joins_other_deployments(from)
             && self.process(from).is_some_and(|process| extra_host_target(process, host).is_none());
@@ -191,7 +198,7 @@ impl Model {
             return false;
         }
         let ResolvedHost::Outside(name) = self.resolve_from(Some(from), host) else { return false };
-        self.is_nobodys(from.deployment, &name)
+        self.is_undefined_host(from.deployment, &name)
     }
 
     /// The namespace of a pod, if it is known.
@@ -201,25 +208,28 @@ impl Model {
 
     /// The namespace that the pod `from` must add to `host`, a name of `node`, because the two are in different namespaces.
     pub fn missing_namespace(&self, from: ProcessRef, node: &Node, host: &str) -> Option<&str> {
-        let (own, other) = (self.namespace(from)?, self.namespace(node.process?)?);
-        (own != other && !host.split('.').skip(1).any(|part| part == other)).then_some(other)
+        let (caller_namespace, node_namespace) = (self.namespace(from)?, self.namespace(node.process?)?);
+        if caller_namespace == node_namespace || host.split('.').skip(1).any(|label| label == node_namespace)
+        {
+            return None;
+        }
+        Some(node_namespace)
     }
 
     /// Whether `host` (lower case) is neither defined in this project nor claimed by a node of another project. Other variants of the
     /// same stack are ignored.
-    // RENAME is_undefined_host
-    pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
-        let Some(names) = self.places.deployments.get(deployment) else { return false };
-        let is_elsewhere = |node: &Node| match node.process.map(|at| at.deployment) {
+    pub fn is_undefined_host(&self, deployment: DeploymentRef, host: &str) -> bool {
+        let Some(names) = self.host_names.deployments.get(deployment) else { return false };
+        let is_in_unrelated_project = |node: &Node| match node.process.map(|at| at.deployment) {
             Some(other) if other == deployment => false,
             Some(other) => {
                 self.process_at(other, host).is_none() || !self.is_variant(deployment, other, host)
             }
             None => true,
         };
-        let mut owners = self.claimed(host).iter().take(MAX_VARIANTS).filter_map(|at| self.node(*at));
-        names.called(host).is_empty()
-            && !owners.any(is_elsewhere)
+        let mut owners = self.nodes_claiming(host).iter().take(MAX_VARIANTS).filter_map(|at| self.node(*at));
+        names.with_host_name(host).is_empty()
+            && !owners.any(is_in_unrelated_project)
             && !self.may_be_generated(deployment, host)
             && !names.extra_hosts.iter().any(|name| name == host || name.has_hole())
     }
@@ -245,7 +255,7 @@ fn linked_service(process: &Process, host: &str) -> Option<String> {
 /// Whether `host` (lower case) is the `hostname` of a container, or the name of a StatefulSet's pod, such as `kafka-0`.
 fn is_own_hostname(process: &Process, host: &str) -> bool {
     process.instance.hostname().is_some_and(|own| own.as_str().eq_ignore_ascii_case(host))
-        || !host.contains('.') && process.instance.numbered_name().is_some_and(|own| own == host)
+        || (!host.contains('.') && process.instance.numbered_name().is_some_and(|name| name == host))
 }
 
 /// Whether two services share a network, which must be `required` if that is given.

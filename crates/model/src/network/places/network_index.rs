@@ -40,6 +40,15 @@ struct NetworkUsers {
     last: Option<DeploymentRef>,
 }
 
+impl NetworkUsers {
+    fn add(&mut self, project: DeploymentRef) {
+        if self.last != Some(project) {
+            self.count += 1;
+            self.last = Some(project);
+        }
+    }
+}
+
 /// Gives each network an id, and records the networks that several projects use in [`ServiceNames::shared_networks`].
 pub(super) fn find_shared_networks(
     deployments: &Table<DeploymentRef, Deployment>,
@@ -53,7 +62,7 @@ pub(super) fn find_shared_networks(
             let id = *ids.entry(engine_name(deployment, key)).or_insert(next_id);
             users_by_id.resize(ids.len(), NetworkUsers::default());
             if let Some(users) = users_by_id.get_mut(id as usize) {
-                users.count += usize::from(users.last.replace(at) != Some(at));
+                users.add(at);
             }
             names.shared_networks.push((key.into(), id));
         }
@@ -85,7 +94,9 @@ pub(super) fn names_by_network(
                     Some(owners)
                         if owners.last().is_some_and(|last| owner.is_same_workload(*last, deployment)) => {}
                     Some(owners) => owners.push(owner),
-                    None => drop(network.insert(service.name.clone(), vec![owner])),
+                    None => {
+                        network.insert(service.name.clone(), vec![owner]);
+                    }
                 }
             }
         }
@@ -113,6 +124,7 @@ fn networks_with_name(
     shared.map(Some).chain(flat)
 }
 
+/// Returns the folder of a deployment.
 pub(super) fn folder_of(deployments: &Table<DeploymentRef, Deployment>, at: DeploymentRef) -> &str {
     deployments.get(at).map_or("", |deployment| &deployment.folder)
 }
@@ -131,14 +143,15 @@ fn used_network_keys(deployment: &Deployment) -> Vec<&str> {
 fn engine_name(deployment: &Deployment, key: &str) -> String {
     let name = deployment.network_name(key).unwrap_or_else(|| format!("{}/{key}", deployment.folder));
     // Each machine has its own engine, but an overlay network may span them.
-    let is_local = || {
+    let is_local_to_machine = || {
         deployment
             .networks
             .iter()
-            .all(|own| own.name.as_str() != key || own.maps_ports.is_some() && !own.is_overlay)
+            .filter(|network| network.name.as_str() == key)
+            .all(|network| network.maps_ports.is_some() && !network.is_overlay)
     };
     match &deployment.host {
-        Some(host) if is_local() => format!("{name} on {}", host.machine),
+        Some(host) if is_local_to_machine() => format!("{name} on {}", host.machine),
         _ => name,
     }
 }

@@ -14,15 +14,17 @@ impl Model {
         from: ProcessRef,
         name: &str,
     ) -> Option<ResolvedHost<'_, 'static>> {
-        if self.places.networks.is_empty() {
+        if self.host_names.networks.is_empty() {
             return None;
         }
-        let names = self.places.deployments.get(from.deployment)?;
+        let names = self.host_names.deployments.get(from.deployment)?;
         let instance = &self.process(from)?.instance;
-        let shared = instance.networks.iter().filter_map(|key| names.shared_network_id(key)).map(Some);
-        let flat = instance.is_on_flat_network().then_some(None);
-        shared.chain(flat).find_map(|network| {
-            let owners = self.places.networks.get(&network)?.get(name)?;
+        let shared_networks =
+            instance.networks.iter().filter_map(|key| names.shared_network_id(key)).map(Some);
+        // The id `None` is the flat network of Kubernetes.
+        let flat_network = instance.is_on_flat_network().then_some(None);
+        shared_networks.chain(flat_network).find_map(|network| {
+            let owners = self.host_names.networks.get(&network)?.get(name)?;
             self.nearest_owner(from, name, owners)
         })
     }
@@ -34,14 +36,15 @@ impl Model {
         name: &str,
         owners: &[NameOwner],
     ) -> Option<ResolvedHost<'_, 'static>> {
-        let own = self.deployment_of(from)?;
+        let caller = self.deployment_of(from)?;
         let folder = |owner: &NameOwner| folder_of(&self.deployments, owner.deployment);
+        // Projects that are deployed apart, or in stages that cannot reach each other, share no names.
         let is_visible = |owner: &&NameOwner| {
-            self.deployments.get(owner.deployment).is_some_and(|other| !other.is_apart_from(own))
-                && self.compose.stages.meet(from.deployment, owner.deployment)
+            self.deployments.get(owner.deployment).is_some_and(|other| !other.is_apart_from(caller))
+                && self.compose.stages.may_reach(from.deployment, owner.deployment)
         };
 
-        for ancestor in path::upwards(&own.folder) {
+        for ancestor in path::upwards(&caller.folder) {
             // The owners are sorted by folder, so those in or below `ancestor` are adjacent.
             let first = owners.partition_point(|owner| path::by_folder(folder(owner), ancestor).is_lt());
             let mut candidates = owners

@@ -5,7 +5,7 @@ use crate::deployments::deployment::{Deployment, Process};
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::DeploymentRef;
-use kraftlint_knowledge::image::variable::names_server;
+use kraftlint_knowledge::image::variable::is_server_variable;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
 use kraftlint_reading::compose::ComposeProblem;
@@ -13,66 +13,83 @@ use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::text::Slice;
 
 impl Model {
-    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a `wanted` listener. An empty list means any listener.
+    /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a `wanted` listener.
+    ///
+    /// An empty list means any listener.
+    // RENAME host_port_target_for_listeners
     pub fn through_to_listeners(
         &self,
         node: &Node,
         port: u16,
         wanted: &[Listener<'_>],
     ) -> HostPortTarget<'_> {
-        self.through_unless(node, port, &|process| {
+        self.host_port_target_unless(node, port, &|process| {
             process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
         })
     }
 
-    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a broker listener.
+    /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a broker listener.
+    // RENAME host_port_target_for_broker
     pub fn through_to_broker(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_to_listeners(node, port, &node.broker_listeners().unwrap_or_default())
     }
 
-    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a controller listener.
+    /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a controller listener.
+    // RENAME host_port_target_for_controller
     pub fn through_to_controller(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
-        self.through_unless(node, port, &|process| {
-            process.instance.ports_incomplete && self.client_port_variable(node).is_none()
-                || has_unknown_host_port(process, &controller_ports(node, port))
+        self.host_port_target_unless(node, port, &|process| {
+            // A mapping such as `${PORT}:${PORT}` does not count if `PORT` is the port of an advertised listener.
+            let may_have_more_ports =
+                process.instance.ports_incomplete && self.client_port_variable(node).is_none();
+            may_have_more_ports || has_unknown_host_port(process, &controller_ports(node, port))
         })
     }
 
     /// Whether a service of the project may publish the host port `port` and forward it to a node.
     pub fn may_forward(&self, project: DeploymentRef, port: u16) -> bool {
-        let may_take = |process: &Process| {
-            let is_proxy = || match &process.image {
-                Some(image) => may_be_proxy(image.as_str()),
-                None => !process.variable_names().any(names_server),
-            };
-            let may_use_port = |entry: &PortMapping| {
-                entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
-            };
-            process.instance.ports_incomplete || process.instance.ports.iter().any(may_use_port)
-        };
-
         self.may_publish(project, port)
-            && self.deployments.get(project).is_none_or(|project| project.processes.iter().any(may_take))
+            && self
+                .deployments
+                .get(project)
+                .is_none_or(|project| project.processes.iter().any(|process| may_forward_port(process, port)))
     }
 
     /// The variable in a mapping such as `${PORT}:${PORT}`, if each unknown container port is the port of an advertised listener.
     pub fn client_port_variable(&self, node: &Node) -> Option<&str> {
         let (project, process) = (self.deployment_of(node.process)?, self.process_of(node)?);
         // An unread file, such as that of an extended service, may add more ports.
-        if process.environment_incomplete.as_ref().is_some_and(|gap| !gap.only_hides_variables()) {
+        if process.environment_gap.as_ref().is_some_and(|gap| !gap.only_hides_variables()) {
             return None;
         }
 
         let listeners = node.advertised_listeners();
-        let ports = listeners.iter().flat_map(|one| [one.listener.port_text, one.opened.port_text]);
-        let for_clients = Vec::from_iter(ports.filter_map(|port| unset_variable(project, port)));
+        let ports =
+            listeners.iter().flat_map(|entry| [entry.listener.port_text, entry.opened_listener.port_text]);
+        let listener_variables = Vec::from_iter(ports.filter_map(|port| unset_variable(project, port)));
 
-        let mut found = None;
+        let mut last_variable = None;
         for target in unknown_targets(process) {
-            found = Some(unset_variable(project, target).filter(|name| for_clients.contains(name))?);
+            let name = unset_variable(project, target)?;
+            if !listener_variables.contains(&name) {
+                return None;
+            }
+            last_variable = Some(name);
         }
-        found
+        last_variable
     }
+}
+
+/// Returns `true` if `process` publishes the host port `port`, or has an unknown mapping that may do so.
+fn may_forward_port(process: &Process, port: u16) -> bool {
+    let is_proxy = || match &process.image {
+        Some(image) => may_be_proxy(image.as_str()),
+        None => !process.variable_names().any(is_server_variable),
+    };
+    // An unknown host port is assumed to equal the container port, except for a proxy, which may map any port.
+    let may_use_port = |entry: &PortMapping| {
+        entry.publishes(port) || (entry.published_unknown && (entry.target.covers(port) || is_proxy()))
+    };
+    process.instance.ports_incomplete || process.instance.ports.iter().any(may_use_port)
 }
 
 /// The ports of the listeners, or an empty list if any of them is unknown.
@@ -90,9 +107,9 @@ fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
 
 /// Whether a mapping with an unknown host port leads to one of the container ports `targets`. An empty list means any port.
 fn has_unknown_host_port(process: &Process, targets: &[u16]) -> bool {
-    let may_lead_there =
+    let may_lead_to_target =
         |entry: &PortMapping| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
-    process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_there(entry))
+    process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_to_target(entry))
 }
 
 /// The container ports of the unparsed mappings, if they contain an unknown value.
@@ -100,7 +117,8 @@ fn unknown_targets(process: &Process) -> Vec<Slice<'_>> {
     let mut targets = Vec::new();
     for option in &process.other_options {
         let (name, value) = (option.name.as_str(), option.value.slice());
-        if name == "ports" || name.starts_with("ports[") && name.ends_with(".target") {
+        let is_long_syntax_target = name.starts_with("ports[") && name.ends_with(".target");
+        if name == "ports" || is_long_syntax_target {
             targets.push(value.rsplit_once(b':').map_or(value, |(_, target)| target));
         }
     }

@@ -14,53 +14,55 @@ pub enum HostPortTarget<'m> {
     /// The node uses the host's own ports.
     Direct,
     /// The mapping leads to this port of the node's container.
+    // RENAME Mapped
     To(&'m PortMapping, u16),
     /// The node's service does not publish the port.
+    // RENAME Unpublished
     No,
     /// The files do not show where the port leads.
     Unknown,
 }
 
 impl Model {
-    /// Whether the files show that `port` on the host of node `to` leads into that node.
-    pub fn is_machine_port(&self, to: &Node, port: u16) -> bool {
-        matches!(self.through(to, port), HostPortTarget::Direct | HostPortTarget::To(..))
+    /// Whether the files show that `port` on the host of `node` leads into that node.
+    // RENAME is_reachable_on_host_port
+    pub fn is_machine_port(&self, node: &Node, port: u16) -> bool {
+        matches!(self.host_port_target(node, port), HostPortTarget::Direct | HostPortTarget::To(..))
     }
 
-    /// Where `port` on the host of node `to` leads. If several entries publish the port, one that is open to other hosts is preferred.
-    // RENAME host_port_target
-    pub fn through(&self, to: &Node, port: u16) -> HostPortTarget<'_> {
-        self.through_unless(to, port, &|process| {
+    /// Where `port` on the host of `node` leads. If several entries publish the port, one that is open to other hosts is preferred.
+    pub fn host_port_target(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
+        self.host_port_target_unless(node, port, &|process| {
             process.instance.ports_incomplete
                 || process.instance.ports.iter().any(|mapping| mapping.published_unknown)
         })
     }
 
-    /// Like [`Model::through`]. If no known mapping publishes the port, `has_unknown_mapping` decides between `Unknown` and `No`.
-    // RENAME host_port_target_unless
-    pub(super) fn through_unless(
+    /// Like [`Model::host_port_target`]. If no known mapping publishes the port, `has_unknown_mapping` decides between `Unknown` and `No`.
+    pub(super) fn host_port_target_unless(
         &self,
-        to: &Node,
+        node: &Node,
         port: u16,
         has_unknown_mapping: &dyn Fn(&Process) -> bool,
     ) -> HostPortTarget<'_> {
-        match to.stack {
+        match node.stack {
             NetworkStack::Container => {}
             NetworkStack::HostOfProject(_) | NetworkStack::SomeHost | NetworkStack::Host(_) => {
                 return HostPortTarget::Direct;
             }
             NetworkStack::Of(_) | NetworkStack::Unknown => return HostPortTarget::Unknown,
         }
-        let Some((at, process)) = to.process.and_then(|at| Some((at, self.process(at)?))) else {
+        let Some((at, process)) = node.process.and_then(|at| Some((at, self.process(at)?))) else {
             return HostPortTarget::Unknown;
         };
         if self.maps_ports(at) == Some(false) {
             return HostPortTarget::Unknown;
         }
-        let tcp = || process.instance.ports.iter().filter(|mapping| mapping.protocol == "tcp");
-        let mapping = tcp()
-            .find(|mapping| mapping.publishes(port) && !is_local(mapping))
-            .or_else(|| tcp().find(|mapping| mapping.publishes(port)));
+
+        let tcp_mappings = || process.instance.ports.iter().filter(|mapping| mapping.protocol == "tcp");
+        let mapping = tcp_mappings()
+            .find(|mapping| mapping.publishes(port) && !is_loopback_only(mapping))
+            .or_else(|| tcp_mappings().find(|mapping| mapping.publishes(port)));
         let Some(mapping) = mapping else {
             return if has_unknown_mapping(process) { HostPortTarget::Unknown } else { HostPortTarget::No };
         };
@@ -75,7 +77,7 @@ impl Model {
 
     /// Whether any service of the project may publish the host port `port`.
     pub fn may_publish(&self, deployment: DeploymentRef, port: u16) -> bool {
-        self.places.deployments.get(deployment).is_none_or(|names| {
+        self.host_names.deployments.get(deployment).is_none_or(|names| {
             names.published_incomplete
                 || names.published.binary_search(&port).is_ok()
                 || names.published_ranges.iter().any(|range| range.contains(&port))
@@ -90,6 +92,8 @@ impl Model {
         if process.instance.networks.is_empty() {
             return (!process.instance.is_on_flat_network()).then_some(true);
         }
+
+        // One network that maps ports is enough. Otherwise, a network of an unknown kind makes the answer unknown.
         let mut maps_ports = Some(false);
         for key in &process.instance.networks {
             let network = deployment.networks.iter().find(|network| network.name.as_str() == key);
@@ -106,8 +110,8 @@ impl Model {
     /// Whether others may connect to the container's fixed address on an external network, which may be the hosts' own network. That
     /// only matters if the node uses this address.
     fn may_be_reached_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
-        let Some(fixed) = process.instance.address_on(network) else { return false };
-        let Some((node, fixed)) = self.node_of(at).zip(fixed.known()) else { return true };
+        let Some(fixed_address) = process.instance.address_on(network) else { return false };
+        let Some((node, fixed_address)) = self.node_of(at).zip(fixed_address.known()) else { return true };
 
         let advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
         let mut hosts = Vec::from_iter(advertised.map(|listener| listener.host()));
@@ -115,15 +119,15 @@ impl Model {
             hosts.push(node.id().and_then(|id| voters.get(id)?.host()));
         }
 
-        let is_other = |host: &str| {
-            host != fixed && (address::is_ip(host) || address::is_loopback(host) || process.is_called(host))
+        let is_other_address = |host: &str| {
+            host != fixed_address
+                && (address::is_ip(host) || address::is_loopback(host) || process.has_host_name(host))
         };
-        hosts.is_empty() || !hosts.into_iter().all(|host| host.is_some_and(is_other))
+        hosts.is_empty() || !hosts.into_iter().all(|host| host.is_some_and(is_other_address))
     }
 }
 
 /// Whether the port is only published on a loopback address of the host.
-// RENAME is_loopback_only
-pub fn is_local(port: &PortMapping) -> bool {
+pub fn is_loopback_only(port: &PortMapping) -> bool {
     port.host_ip.as_deref().is_some_and(address::stays_on_machine)
 }

@@ -22,7 +22,7 @@ pub(super) struct NamedService {
 
 impl NamedService {
     fn new(endpoint: &Endpoint, process: Option<usize>) -> Option<NamedService> {
-        let name = address::lower(endpoint.host.known()?).into();
+        let name = address::to_lower_case(endpoint.host.known()?).into();
         Some(NamedService { name, process, network: endpoint.network.as_deref().map(Box::from) })
     }
 }
@@ -41,13 +41,12 @@ pub(super) struct ServiceNames {
     /// The key and the id of each network that other projects also use, sorted by key.
     pub(super) shared_networks: Vec<(Box<str>, u32)>,
     /// The services and containers whose network stack another service uses.
-    // RENAME shared_stacks
-    pub(super) joined: HashSet<String>,
+    pub(super) shared_stacks: HashSet<String>,
     /// Whether a service has an unknown network mode, and so may use the network stack of any other service.
-    // RENAME has_unknown_network_mode
-    pub(super) joined_unknown: bool,
+    pub(super) has_unknown_network_mode: bool,
     /// The single host ports that the services publish, sorted.
     pub(super) published: Vec<u16>,
+    /// The ranges of host ports that the services publish.
     pub(super) published_ranges: Vec<RangeInclusive<u16>>,
     /// Whether there may be more published ports.
     pub(super) published_incomplete: bool,
@@ -65,7 +64,7 @@ impl ServiceNames {
             ..ServiceNames::default()
         };
         for (index, process) in deployment.processes.iter().enumerate() {
-            names.add_joined_stack(process);
+            names.add_shared_stack(process);
             names.add_published_ports(process);
             for (host, _) in &process.instance.extra_hosts {
                 names.extra_hosts.insert(host.as_str().to_lowercase());
@@ -82,11 +81,13 @@ impl ServiceNames {
         names
     }
 
-    fn add_joined_stack(&mut self, process: &Process) {
-        self.joined.extend(process.joined().map(str::to_owned));
+    fn add_shared_stack(&mut self, process: &Process) {
+        self.shared_stacks.extend(process.network_owner().map(str::to_owned));
         match process.networking() {
-            Networking::Container(name) => _ = self.joined.insert(name.clone()),
-            Networking::Unknown => self.joined_unknown = true,
+            Networking::Container(name) => {
+                self.shared_stacks.insert(name.clone());
+            }
+            Networking::Unknown => self.has_unknown_network_mode = true,
             _ => {}
         }
     }
@@ -107,21 +108,22 @@ impl ServiceNames {
     }
 
     /// The services that have the host name `name` (lower case), ordered by process.
-    // RENAME with_host_name
-    pub(super) fn called(&self, name: &str) -> &[NamedService] {
+    pub(super) fn with_host_name(&self, name: &str) -> &[NamedService] {
         const MAX_LINEAR_SEARCH: usize = 16;
         // A linear search is faster for short lists, because `!=` rules out most names by their length.
-        let first = match self.endpoints.len() <= MAX_LINEAR_SEARCH {
-            true => self.endpoints.iter().take_while(|service| *service.name != *name).count(),
-            false => self.endpoints.partition_point(|service| *service.name < *name),
+        let first = if self.endpoints.len() <= MAX_LINEAR_SEARCH {
+            self.endpoints.iter().take_while(|service| *service.name != *name).count()
+        } else {
+            self.endpoints.partition_point(|service| *service.name < *name)
         };
         let rest = self.endpoints.get(first..).unwrap_or_default();
-        rest.get(..rest.iter().take_while(|service| *service.name == *name).count()).unwrap_or_default()
+        let count = rest.iter().take_while(|service| *service.name == *name).count();
+        rest.get(..count).unwrap_or_default()
     }
 
     /// The id of the network with this key, if other projects also use it.
     pub(super) fn shared_network_id(&self, key: &str) -> Option<u32> {
-        let at = self.shared_networks.binary_search_by(|(known, _)| (**known).cmp(key)).ok()?;
+        let at = self.shared_networks.binary_search_by(|(candidate, _)| (**candidate).cmp(key)).ok()?;
         self.shared_networks.get(at).map(|(_, id)| *id)
     }
 }

@@ -19,22 +19,24 @@ impl Model {
         self.repeats_nodes(project, other, host) || self.competes_for_host(project, other, host)
     }
 
-    /// Whether both projects define the same nodes.
+    /// Returns `true` if both projects define the same nodes: at least two with the same id and service name, or one if the projects are
+    /// in one folder and `project` has all of its voters.
     fn repeats_nodes(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
         let by_id: HashMap<i32, &Node> =
             self.nodes_of(project).filter_map(|node| Some((node.id()?, node))).collect();
         let mut repeated_services = 0;
         for theirs in self.nodes_of(other) {
             let Some(ours) = theirs.id().and_then(|id| by_id.get(&id)) else { continue };
-            let is_repeated = self.service_name(ours) == self.service_name(theirs);
-            repeated_services += usize::from(is_repeated);
+            let has_same_service_name = self.service_name(ours) == self.service_name(theirs);
+            repeated_services += usize::from(has_same_service_name);
 
-            // The files of two machines may repeat one node by mistake, but then they lack voters.
+            // Our node claims the name that the other project gives to the service with the same id.
             let is_renamed = self.claims(ours, host) && self.service_name(theirs) == Some(host);
-            let is_rival = (is_repeated || is_renamed)
+            // The files of two machines may repeat one node by mistake, but then they lack voters.
+            let is_alternative = (has_same_service_name || is_renamed)
                 && ours.folder == theirs.folder
                 && self.has_all_voters(project, ours);
-            if is_rival || repeated_services > 1 {
+            if is_alternative || repeated_services > 1 {
                 return true;
             }
         }
@@ -89,6 +91,7 @@ enum ExclusiveResource<'m> {
     Port { address: &'m str, number: u16, protocol: &'m str },
 }
 
+/// Returns the container name and the fixed host ports of a process.
 fn exclusive_resources(process: &Process) -> Vec<ExclusiveResource<'_>> {
     let name = process.instance.container_name().and_then(|name| name.known());
     let mut resources = Vec::from_iter(name.map(ExclusiveResource::ContainerName));

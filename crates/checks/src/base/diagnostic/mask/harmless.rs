@@ -6,7 +6,7 @@ use kraftlint_reading::hash::HashSet;
 
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::secret::{LONGEST_KEY, is_secret_key};
 
 /// Which words may be shown in a place.
@@ -86,7 +86,7 @@ pub(super) fn trust(key: &str) -> ShownWords {
     let last = name.rsplit('.').next().unwrap_or("");
     let mut endings = std::iter::successors(Some(name.as_str()), |name| Some(name.split_once('.')?.1));
     // The path or the query of a URL may be a token.
-    if names_servers(key)
+    if may_hold_servers(key)
         || last != "url" && endings.any(|end| SETTINGS.contains(end) || IDENTIFIERS.contains(&end))
     {
         return ShownWords::Everything;

@@ -7,12 +7,12 @@ use kraftlint_reading::source::File;
 
 use super::harmless::{ShownWords, trust};
 use super::phrases::{announces_block, inside, is_key_char};
-use kraftlint_knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
+use kraftlint_knowledge::secret::{LONGEST_KEY, has_secret_substring, is_reference, is_secret_key};
 
 /// False for a text in which [`inside`] and [`leading`] find no secret.
 fn may_show_secret(text: &str) -> bool {
     const MARKS: [&str; 6] = ["curl", "--user", "user_", "-u ", "-----BEGIN", "\\"];
-    has_part(text) || MARKS.iter().any(|mark| text.contains(mark))
+    has_secret_substring(text) || MARKS.iter().any(|mark| text.contains(mark))
 }
 
 /// What the previous lines mean for this one.

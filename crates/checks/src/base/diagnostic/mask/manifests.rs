@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::phrases::announces_block;
-use kraftlint_knowledge::neighbour::variables::{bare, names_servers};
+use kraftlint_knowledge::neighbour::variables::{relaxed_name, may_hold_servers};
 
 /// Adds the values under `data` and `stringData` of each Secret in `text`.
 pub(super) fn secrets(text: &str, out: &mut Vec<Range<usize>>) {
@@ -106,7 +106,7 @@ fn in_blocks(text: &str) -> Vec<Range<usize>> {
 
 /// Findings are about these, and they let nobody in.
 fn is_open(key: &str) -> bool {
-    names_servers(key) || ["protocol", "mechanism"].iter().any(|end| bare(key).ends_with(end))
+    may_hold_servers(key) || ["protocol", "mechanism"].iter().any(|end| relaxed_name(key).ends_with(end))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use super::harmless::{ShownWords, is_ordinary, is_setting, is_syntax, trust};
-use kraftlint_knowledge::secret::{has_part, is_secret_key};
+use kraftlint_knowledge::secret::{has_secret_substring, is_secret_key};
 use kraftlint_reading::by_name;
 
 /// What the line before means for a line that is no assignment.
@@ -52,7 +52,7 @@ fn kind_of(line: &str) -> Above {
     let line = line.strip_prefix("export ").unwrap_or(line);
     let Some((key, value)) = line.split_once(['=', ':']) else { return Above::Other };
     let key = key.trim_end();
-    if !has_part(key) || key.contains(' ') || !is_secret_key(key) {
+    if !has_secret_substring(key) || key.contains(' ') || !is_secret_key(key) {
         return Above::Other;
     }
     if matches!(value.trim(), "" | "\\") { Above::EmptySecret } else { Above::Secret }

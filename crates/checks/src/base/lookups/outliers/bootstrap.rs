@@ -17,7 +17,7 @@ pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>) -> Vec<Outlier<'m>> {
         .partition(|node| distinct(servers(node).iter().map(entry)) == usual);
     let (Some(witness), false) = (agreeing.first(), others.is_empty()) else { return Vec::new() };
 
-    let links = ClusterLinks::of(peers.cx.model, peers.cluster);
+    let links = ClusterLinks::new(peers.cx.model, peers.cluster);
     let mut found = Vec::new();
     for node in others {
         let Some(changes) = changes(node, links.listed_on(witness)) else { continue };
@@ -33,7 +33,7 @@ fn servers(node: &Node) -> Vec<BootstrapServer<'_>> {
 }
 
 fn entry<'m>(server: &BootstrapServer<'m>) -> AgreedEntry<'m> {
-    let address = server.address.filter(|address| address.skipped.is_none());
+    let address = server.address.filter(|address| address.skipped_prefix.is_none());
     AgreedEntry {
         id: None,
         host: address.and_then(|own| own.host.known()),
@@ -45,13 +45,13 @@ fn entry<'m>(server: &BootstrapServer<'m>) -> AgreedEntry<'m> {
 fn changes<'m>(node: &'m Node, usual: &[NodeLink<'_>]) -> Option<Vec<IntendedPart<'m>>> {
     let own = servers(node);
     let is_same = |server: &BootstrapServer<'_>, link: &NodeLink<'_>| {
-        server.entry.as_str() == link.asked.entry.as_str()
+        server.entry.as_str() == link.address.entry.as_str()
     };
     let extra = Vec::from_iter(own.iter().filter(|server| !usual.iter().any(|link| is_same(server, link))));
     let missing = Vec::from_iter(usual.iter().filter(|link| !own.iter().any(|server| is_same(server, link))));
 
     let whole = bootstrap_servers(node)?.value.slice().trim();
-    let meant = usual.first()?.asked.setting.value.known()?.trim();
+    let meant = usual.first()?.address.setting.value.known()?.trim();
     // One port that does not work may be the slip of that controller.
     let is_no_witness = usual.iter().all(|link| link.barrier().is_some())
         || missing.iter().all(|link| link.barrier().is_some_and(|barrier| barrier.is_about_host()));
@@ -68,7 +68,7 @@ fn changes<'m>(node: &'m Node, usual: &[NodeLink<'_>]) -> Option<Vec<IntendedPar
         extra
             .iter()
             .zip(missing)
-            .map(|(server, link)| change(server.entry, link.asked.entry.as_str()))
+            .map(|(server, link)| change(server.entry, link.address.entry.as_str()))
             .collect(),
     )
 }

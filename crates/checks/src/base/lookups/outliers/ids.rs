@@ -31,10 +31,10 @@ pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, seats: &VoterSeats<'m>) 
     let nodes = peers.iter().filter(|node| peers.has_own_lines(node));
     let meant = Vec::from_iter(nodes.filter_map(|node| Some((node, ids.meant(node)?))));
 
-    let new_ids = HashMap::from_iter(meant.iter().map(|(node, (id, _))| (node.at, *id)));
+    let new_ids = HashMap::from_iter(meant.iter().map(|(node, (id, _))| (node.node_ref, *id)));
     let mut users_then: HashMap<Option<i32>, usize> = HashMap::default();
     for node in peers.cx.nodes(peers.cluster) {
-        *users_then.entry(new_ids.get(&node.at).copied().or(node.id())).or_default() += 1;
+        *users_then.entry(new_ids.get(&node.node_ref).copied().or(node.id())).or_default() += 1;
     }
 
     let free = meant.into_iter().filter(|(_, (id, _))| users_then.get(&Some(*id)) == Some(&1));
@@ -113,7 +113,7 @@ impl<'a, 'm> Ids<'a, 'm> {
 
     /// For a node that a change gives the id of another.
     fn for_newcomer(&self, node: &Node) -> Option<(i32, String)> {
-        if let Some(&id) = self.peers.earlier_ids.get(&node.at) {
+        if let Some(&id) = self.peers.earlier_ids.get(&node.node_ref) {
             return Some((id, format!("{node} had the id {id} before this change")));
         }
         let (keeper, shared) = self.rivals(node).find(|one| self.has_run_with_id(one)).zip(node.id())?;
@@ -127,7 +127,7 @@ impl<'a, 'm> Ids<'a, 'm> {
     }
 
     fn has_run_with_id(&self, node: &Node) -> bool {
-        self.peers.earlier_ids.get(&node.at).is_some_and(|id| node.id() == Some(*id))
+        self.peers.earlier_ids.get(&node.node_ref).is_some_and(|id| node.id() == Some(*id))
     }
 
     /// All nodes with its id, if there are several and an earlier revision can decide between them.

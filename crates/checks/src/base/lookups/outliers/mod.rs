@@ -54,15 +54,15 @@ pub(crate) fn meant_ids(cx: &OneCluster<'_>) -> HashMap<NodeRef, String> {
         .into_iter()
         .filter(|outlier| outlier.is(OutlierMistake::Id));
     renumbered
-        .filter_map(|outlier| Some((outlier.node.at, outlier.changes.into_iter().next()?.meant)))
+        .filter_map(|outlier| Some((outlier.node.node_ref, outlier.changes.into_iter().next()?.meant)))
         .collect()
 }
 
 /// What is wrong in one line is one slip, and so is all that a node has kept of a copied file.
 fn unite<'m>(peers: &ComparableNodes<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outlier<'m>> {
     let renumbered =
-        HashSet::from_iter(all.iter().filter(|one| one.is(OutlierMistake::Id)).map(|one| one.node.at));
-    let keepers = peers.iter().filter(|node| !renumbered.contains(&node.at));
+        HashSet::from_iter(all.iter().filter(|one| one.is(OutlierMistake::Id)).map(|one| one.node.node_ref));
+    let keepers = peers.iter().filter(|node| !renumbered.contains(&node.node_ref));
     let keepers = HashMap::from_iter(keepers.filter_map(|node| Some((node.id()?, node))));
 
     let mut united: Vec<Outlier<'m>> = Vec::new();
@@ -71,7 +71,7 @@ fn unite<'m>(peers: &ComparableNodes<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outl
         let (node, mut key) = (outlier.node, outlier.key());
         if outlier.is(OutlierMistake::Id) {
             key = "node.id";
-        } else if renumbered.contains(&node.at)
+        } else if renumbered.contains(&node.node_ref)
             && let Some(original) = node.id().and_then(|id| keepers.get(&id))
             && original.lookup(key).known() == node.lookup(key).known()
         {
@@ -79,7 +79,7 @@ fn unite<'m>(peers: &ComparableNodes<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outl
             outlier.reasons = vec![format!("It still has the address of {original}")];
         }
 
-        let position = *positions.entry((node.at, key)).or_insert(united.len());
+        let position = *positions.entry((node.node_ref, key)).or_insert(united.len());
         match united.get_mut(position) {
             Some(first) => first.add(outlier),
             None => united.push(outlier),

@@ -23,7 +23,7 @@ impl<'m> NameSets<'m> {
     pub(super) fn read(node: &'m Node, quorum_port: Option<u16>) -> Option<NameSets<'m>> {
         // Some images make the listeners of the advertised ones.
         let (_, listeners) =
-            node.listeners().or_else(|| node.advertised().filter(|_| node.entry.is_some()))?;
+            node.listeners().or_else(|| node.advertised().filter(|_| node.entrypoint.is_some()))?;
         if !node.is_broker() && !node.is_controller() {
             return None;
         }
@@ -116,6 +116,6 @@ impl<'m> NameSets<'m> {
 
 /// Each entry of the setting, up to its first colon.
 pub(super) fn written_names<'m>(node: &'m Node, key: &str) -> Vec<Slice<'m>> {
-    let entries = node.settings.get(key).into_iter().flat_map(|setting| list::filled(setting.value.slice()));
+    let entries = node.settings.get(key).into_iter().flat_map(|setting| list::non_empty_elements(setting.value.slice()));
     entries.map(|entry| entry.split_once(b':').map_or(entry, |(name, _)| name).trim()).collect()
 }

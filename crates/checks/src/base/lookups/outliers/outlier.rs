@@ -116,7 +116,7 @@ impl<'c, 'm> ComparableNodes<'c, 'm> {
         if self.is_container_name(node, host) {
             return Some(port);
         }
-        match self.cx.model.through(node, port) {
+        match self.cx.model.host_port_target(node, port) {
             HostPortTarget::Direct => Some(port),
             HostPortTarget::To(_, target) => Some(target),
             HostPortTarget::No | HostPortTarget::Unknown => None,

@@ -36,7 +36,7 @@ pub(super) fn find<'m>(
     let mut new_hosts = HashMap::default();
     for outlier in hosts {
         for change in outlier.changes.iter().filter(|change| change.key == ADVERTISED) {
-            new_hosts.insert((outlier.node.at, change.written.map(Slice::bounds)), change.meant.as_str());
+            new_hosts.insert((outlier.node.node_ref, change.written.map(Slice::bounds)), change.meant.as_str());
         }
     }
 
@@ -51,7 +51,7 @@ pub(super) fn find<'m>(
 
         for advertised in node.advertised().iter().flat_map(|(_, all)| all.iter()) {
             let host =
-                new_hosts.get(&(node.at, Some(advertised.host.bounds()))).copied().or(advertised.host());
+                new_hosts.get(&(node.node_ref, Some(advertised.host.bounds()))).copied().or(advertised.host());
             if let (Some(listener), Some(host), Some(port)) =
                 (opened.named(advertised.name), host, advertised.port())
             {
@@ -69,18 +69,18 @@ pub(super) fn find<'m>(
     for (_, ways) in columns {
         let witnesses = Witnesses::among(&ways);
         for way in ways.iter().filter(|way| !way.works() && !way.listener.port_text.has_hole()) {
-            if swapped_nodes.contains(&way.node.at) {
+            if swapped_nodes.contains(&way.node.node_ref) {
                 continue;
             }
             if let Some(outlier) = swapped(seats, way, &witnesses) {
-                swapped_nodes.insert(way.node.at);
+                swapped_nodes.insert(way.node.node_ref);
                 found.push(outlier);
                 continue;
             }
 
             let outlier = wrong_listener(peers, seats, way, &witnesses)
                 .or_else(|| wrong_address(peers, way, &witnesses));
-            found.extend(outlier.filter(|_| decided.insert((way.node.at, way.listener.name))));
+            found.extend(outlier.filter(|_| decided.insert((way.node.node_ref, way.listener.name))));
         }
     }
     found

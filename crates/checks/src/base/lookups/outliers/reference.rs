@@ -128,7 +128,7 @@ impl<'m> EntryEvidence<'m> {
             published.any(|entry| entry.target.covers(port))
         };
 
-        match cx.model.through(owner, port) {
+        match cx.model.host_port_target(owner, port) {
             HostPortTarget::To(_, target) if is_machine => ports.contains(&Some(target)),
             HostPortTarget::No if is_machine && is_published() => false,
             _ => ports.contains(&Some(port)),
@@ -158,6 +158,6 @@ impl<'m> EntryEvidence<'m> {
     fn is_full_name(&self, cx: &Context<'_>, voter: &Voter<'_>) -> bool {
         let Some((owner, host)) = self.owner(voter).zip(voter.host()) else { return false };
         self.nodes_with_entry(voter).len() > 1
-            && cx.model.claims(owner, &address::lower(without_domain(host)))
+            && cx.model.claims(owner, &address::to_lower_case(without_domain(host)))
     }
 }

@@ -13,7 +13,7 @@ pub(crate) fn id_on_disk(node: &Node) -> Option<i32> {
 }
 
 fn ids_on_disks(node: &Node) -> impl Iterator<Item = Option<i32>> {
-    let stored = node.metas.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
+    let stored = node.meta_properties.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
     stored.map(Text::number)
 }
 
@@ -44,7 +44,7 @@ impl<'m> Running<'m> {
         let mut by_address: HashMap<String, Vec<NodeRef>> = HashMap::default();
         for node in peers.iter() {
             if let Some(address) = node.address_in_files() {
-                by_address.entry(address).or_default().push(node.at);
+                by_address.entry(address).or_default().push(node.node_ref);
             }
         }
 
@@ -59,7 +59,7 @@ impl<'m> Running<'m> {
     }
 
     fn refutes(&self, node: &Node, change: &IntendedPart<'_>) -> bool {
-        let real_id = self.ids.get(&node.at).copied();
+        let real_id = self.ids.get(&node.node_ref).copied();
         if change.mistake == OutlierMistake::Id {
             return match real_id {
                 Some(id) => change.meant.parse() != Ok(id),

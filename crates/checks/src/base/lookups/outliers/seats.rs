@@ -59,9 +59,9 @@ impl<'m> VoterSeats<'m> {
         // If two nodes are at each other's address, either their ids or the entries are swapped.
         if is_whole && open.iter().all(|seat| !seat.has_bad_id) {
             let elsewhere = open.iter().filter(|seat| !seat.by_id && (seat.by_container || seat.by_path));
-            let elsewhere = HashSet::from_iter(elsewhere.map(|seat| seat.node.at));
+            let elsewhere = HashSet::from_iter(elsewhere.map(|seat| seat.node.node_ref));
             seats.take(&mut open, |seat| {
-                seat.by_id && (seat.by_address() || !elsewhere.contains(&seat.node.at))
+                seat.by_id && (seat.by_address() || !elsewhere.contains(&seat.node.node_ref))
             });
             return seats;
         }
@@ -83,23 +83,23 @@ impl<'m> VoterSeats<'m> {
         let mut choices: HashMap<NodeRef, usize> = HashMap::default();
         for seat in open.iter().filter(|seat| sign(seat)) {
             by_entry.add(seat.entry, *seat);
-            *choices.entry(seat.node.at).or_default() += 1;
+            *choices.entry(seat.node.node_ref).or_default() += 1;
         }
 
         let mut filled = std::collections::BTreeSet::new();
         for (entry, rivals) in by_entry {
             if let [only] = *rivals
-                && choices.get(&only.node.at) == Some(&1)
+                && choices.get(&only.node.node_ref) == Some(&1)
             {
-                self.taken.insert(only.node.at, only);
+                self.taken.insert(only.node.node_ref, only);
                 filled.insert(entry);
             }
         }
-        open.retain(|seat| !self.taken.contains_key(&seat.node.at) && !filled.contains(&seat.entry));
+        open.retain(|seat| !self.taken.contains_key(&seat.node.node_ref) && !filled.contains(&seat.entry));
     }
 
     pub(super) fn get(&self, node: &Node) -> Option<&SeatEvidence<'m>> {
-        self.taken.get(&node.at)
+        self.taken.get(&node.node_ref)
     }
 
     /// In no order.

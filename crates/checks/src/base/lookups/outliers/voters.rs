@@ -22,7 +22,7 @@ struct Comparison<'a, 'm> {
 
 pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>]) -> Vec<Outlier<'m>> {
     let mut found = unreadable(peers, lists);
-    let lists = Vec::from_iter(lists.iter().filter(|list| !list.voters.incomplete));
+    let lists = Vec::from_iter(lists.iter().filter(|list| !list.voters.may_have_more));
     let Some(reference) = reference::choose(peers.cx, &lists) else { return found };
     if reference.node.voter_ids().is_none_or(|ids| ids.len() < reference.voters.len()) {
         return found;
@@ -53,7 +53,7 @@ fn unreadable<'m>(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>])
     for node in peers.iter() {
         let Some((setting, voters)) = node.voters() else { continue };
         let written = setting.value.slice().trim();
-        if voters.faults().len() == 0 || written.has_hole() || usual.value.has_hole() {
+        if voters.invalid_entries().len() == 0 || written.has_hole() || usual.value.has_hole() {
             continue;
         }
 
@@ -105,7 +105,7 @@ impl<'m> Comparison<'_, 'm> {
             true
         } else {
             // If only this node is formatted, its list is that of the old cluster.
-            is_outvoted && (node.metas.is_empty() || !reference.node.metas.is_empty())
+            is_outvoted && (node.meta_properties.is_empty() || !reference.node.meta_properties.is_empty())
         };
         if !is_decided {
             return None;
@@ -142,7 +142,7 @@ impl<'m> Comparison<'_, 'm> {
             let (actual, expected) = difference.actual().zip(difference.expected())?;
             let has_other_host =
                 !actual.address.host.as_str().eq_ignore_ascii_case(expected.address.host.as_str());
-            if actual.address.skipped.is_some() {
+            if actual.address.skipped_prefix.is_some() {
                 changes.push(IntendedPart::new(
                     OutlierMistake::Voters,
                     VOTERS,
@@ -215,7 +215,7 @@ impl<'m> Comparison<'_, 'm> {
 
     fn is_in_other_cluster(&self, node: &Node, host: &str) -> bool {
         let ResolvedHost::Node(other) = self.peers.cx.model.resolve(node, host) else { return false };
-        !self.peers.cluster.nodes.contains(&other.at)
+        !self.peers.cluster.nodes.contains(&other.node_ref)
     }
 
     /// Each host may know the others by names of its own, and has its own localhost.

@@ -48,7 +48,7 @@ impl RolloutInstructions<'_> {
 
     fn see_who_is_up(&self, cluster: ClusterTransition<'_>, first: &Node, special: &SpecialNodes) -> String {
         // The listeners of an operator usually need certificates.
-        if first.member.is_some() {
+        if first.operator_member.is_some() {
             return format!(
                 "To check that all nodes are up, run `{} get pods`. Each of their pods must be ready.",
                 self.kubectl(first)
@@ -68,7 +68,7 @@ impl RolloutInstructions<'_> {
 
     fn if_some_are_down(&self, first: &Node, steps: &[RolloutStep<'_>]) -> String {
         let model = &self.after.model;
-        if first.member.is_some() {
+        if first.operator_member.is_some() {
             return UNLESS_REPAIRED.to_owned();
         }
         if model.is_pod(first) {
@@ -114,9 +114,9 @@ impl RolloutInstructions<'_> {
     fn about_unreachable(&self, special: &SpecialNodes, steps: &[RolloutStep<'_>]) -> Option<String> {
         let restarts = nodes_for(RolloutAction::Restart, steps);
         let (repaired, healthy): (Vec<&Node>, Vec<&Node>) =
-            restarts.iter().partition(|new| special.repaired.contains(&new.at));
+            restarts.iter().partition(|new| special.repaired.contains(&new.node_ref));
         // An operator chooses the order itself.
-        if repaired.first()?.member.is_some() || restarts.len() == 1 {
+        if repaired.first()?.operator_member.is_some() || restarts.len() == 1 {
             return None;
         }
 
@@ -129,7 +129,7 @@ impl RolloutInstructions<'_> {
             let pace = if repaired.len() == 1 { "" } else { ", one at a time" };
             advice.push(format!("So update {them}{way} before the healthy nodes{pace}."));
         }
-        if is_by_hand && repaired.iter().any(|new| special.without_replication.contains(&new.at)) {
+        if is_by_hand && repaired.iter().any(|new| special.without_replication.contains(&new.node_ref)) {
             advice.push(format!(
                 "Until {all_have} the new files, some replicas may stay out of sync, so only wait for those as long as \
                  their list gets shorter."
@@ -148,10 +148,10 @@ impl RolloutInstructions<'_> {
 
 /// KL974 skips a node that the earlier files keep from starting, but that node may have the only replica of a partition.
 fn save_first(cluster: ClusterTransition<'_>, special: &SpecialNodes, restarts: &[&Node]) -> Option<String> {
-    let restarted: HashSet<NodeRef> = restarts.iter().map(|new| new.at).collect();
+    let restarted: HashSet<NodeRef> = restarts.iter().map(|new| new.node_ref).collect();
     let mut erased = Vec::new();
-    for pair in cluster.pairs().filter(|pair| restarted.contains(&pair.new.at)) {
-        if special.repaired.contains(&pair.new.at) && is_erased_by_restart(&cluster.before.model, pair.old) {
+    for pair in cluster.pairs().filter(|pair| restarted.contains(&pair.new.node_ref)) {
+        if special.repaired.contains(&pair.new.node_ref) && is_erased_by_restart(&cluster.before.model, pair.old) {
             erased.push(pair.old);
         }
     }
@@ -167,7 +167,7 @@ fn save_first(cluster: ClusterTransition<'_>, special: &SpecialNodes, restarts: 
 /// The tools of a broker that should answer. A repaired one may only answer if it already runs with the later files.
 fn tools_for_check(cluster: ClusterTransition<'_>, special: &SpecialNodes) -> Option<KafkaTools> {
     let healthy =
-        cluster.pairs().filter(|pair| pair.old.serves_clients() && !special.repaired.contains(&pair.new.at));
+        cluster.pairs().filter(|pair| pair.old.serves_clients() && !special.repaired.contains(&pair.new.node_ref));
     tools_among(&cluster.before.model, healthy.map(|pair| pair.old))
         .or_else(|| tools_among(cluster.model, cluster.pairs().map(|pair| pair.new)))
 }

@@ -25,7 +25,7 @@ pub(super) enum NewNodeFormatting {
 impl NewNodeFormatting {
     pub(super) fn of_added(after: &Revision, new: &Node) -> NewNodeFormatting {
         let model = &after.model;
-        if new.process.is_some() || !new.is_kraft() || has_format_step(new) && new.formats.is_empty() {
+        if new.process.is_some() || !new.is_kraft() || has_format_step(new) && new.format_calls.is_empty() {
             return NewNodeFormatting::TakenCareOf;
         }
         let formats = new.likely_formats();
@@ -68,7 +68,7 @@ fn shown(path: &str) -> String {
 /// Does it format the machine that it runs on, with a fixed id, and without deleting anything first?
 fn is_for_own_host(format: &FormatCall) -> bool {
     format.host.is_none()
-        && format.removed.is_empty()
+        && format.removed_folders.is_empty()
         && !matches!(format.cluster_id, Some(FormatClusterId::Random(_)))
 }
 
@@ -82,7 +82,7 @@ fn only_formats(script: &ScriptFile, name: &str) -> bool {
     };
     script::is_shell_script(name)
         && !is_unit(script)
-        && script.actions.formats().len() == 1
+        && script.actions.format_calls().len() == 1
         && !script.actions.commands.iter().any(may_harm)
 }
 

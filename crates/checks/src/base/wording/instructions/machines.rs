@@ -167,7 +167,7 @@ impl RolloutInstructions<'_> {
                 deploy_stack(model, &self.after.report.sources, new)
             }
             ConfigForm::Compose
-                if model.stage_of(new.process).is_some_and(|stage| stage.basis == StartEvidence::Plain) =>
+                if model.stage_of(new.process).is_some_and(|stage| stage.evidence == StartEvidence::Plain) =>
             {
                 "if it runs with the default values of its variables, use the command that started it"
                     .to_owned()

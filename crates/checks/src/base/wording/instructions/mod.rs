@@ -111,7 +111,7 @@ impl RolloutInstructions<'_> {
     }
 
     fn ignores(&self, node: &Node, because: NotAppliedReason) -> bool {
-        self.applying.get(&node.at) == Some(&ApplyEffect::Ignores(because))
+        self.applying.get(&node.node_ref) == Some(&ApplyEffect::Ignores(because))
     }
 
     /// The command that applies the objects of a pod.
@@ -153,7 +153,7 @@ impl RolloutInstructions<'_> {
     pub fn are_by_hand(&self, steps: &[RolloutStep<'_>]) -> bool {
         let (model, nodes) = (&self.after.model, nodes_for(RolloutAction::Restart, steps));
         let is_managed = |node: &&Node| {
-            node.member.is_some() || ConfigForm::in_revision(model, node) == ConfigForm::CpAnsible
+            node.operator_member.is_some() || ConfigForm::in_revision(model, node) == ConfigForm::CpAnsible
         };
         !nodes.iter().all(is_managed) && !roll_together(model, &nodes)
     }
@@ -161,7 +161,7 @@ impl RolloutInstructions<'_> {
 
 /// The object that a node is a pod of, if it is a pod.
 fn owner(model: &Model, node: &Node) -> Option<String> {
-    match &node.member {
+    match &node.operator_member {
         Some(member) => Some(format!("the resource for {}", member.pool)),
         None => workload(model, node),
     }

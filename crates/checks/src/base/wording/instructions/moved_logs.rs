@@ -121,7 +121,7 @@ impl<'i> RolloutInstructions<'i> {
     }
 
     fn way_to_old(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
-        if log.old.member.is_some() || !log.old.run_volumes.is_empty() {
+        if log.old.operator_member.is_some() || !log.old.run_volumes.is_empty() {
             return None;
         }
         let model = &self.before.model;
@@ -137,7 +137,7 @@ impl<'i> RolloutInstructions<'i> {
 
     fn way_to_new(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
         let seen = self.before.model.dir_at(log.old, log.to.path);
-        if seen.is_same(&log.to) == Some(true) || !seen.may_last() && !log.to.may_last() {
+        if seen.is_same(&log.to) == Some(true) || !seen.may_be_persistent() && !log.to.may_be_persistent() {
             return self.way_to_old(log);
         }
 

@@ -15,19 +15,19 @@ impl RolloutInstructions<'_> {
         first: &Node,
         steps: &[RolloutStep<'_>],
     ) -> Vec<String> {
-        let (name, pause) = match first.member.as_ref().map(|member| member.operator) {
+        let (name, pause) = match first.operator_member.as_ref().map(|member| member.operator) {
             Some(Operator::Strimzi) => ("Strimzi", "strimzi.io/pause-reconciliation"),
             _ => ("the operator", "platform.confluent.io/block-reconcile"),
         };
 
         let mut lines = vec![self.apply(first)];
-        if cluster.later().any(|node| node.handling.is_on_hold) {
+        if cluster.later().any(|node| node.deploy_effects.is_on_hold) {
             lines.push(format!(
                 "Reconciliation is paused: nothing happens until you remove the annotation {pause}."
             ));
         }
         for node in cluster.later().filter(|node| self.ignores(node, NotAppliedReason::Unnoticed)) {
-            lines.extend(node.member.as_ref().map(|member| self.ask_for_restart(node, member)));
+            lines.extend(node.operator_member.as_ref().map(|member| self.ask_for_restart(node, member)));
         }
         if steps.is_empty() {
             return lines;
@@ -72,7 +72,7 @@ impl RolloutInstructions<'_> {
 fn adds_voter_with_confluent(cluster: ClusterTransition<'_>) -> bool {
     let is_voter = |new: &Node| {
         new.is_controller()
-            && new.member.as_ref().is_some_and(|member| member.operator == Operator::Confluent)
+            && new.operator_member.as_ref().is_some_and(|member| member.operator == Operator::Confluent)
     };
     let mut added = cluster.nodes.iter().filter(|node| node.before.is_none()).filter_map(|node| node.after);
     cluster.earlier().any(Node::is_controller) && added.any(is_voter)

@@ -21,7 +21,7 @@ impl RolloutInstructions<'_> {
             steps.iter().filter(|step| step.action == RolloutAction::Stop).flat_map(|step| &step.nodes);
         let (removed, kept): (Vec<_>, Vec<_>) = stopped.copied().partition(|node| node.after.is_none());
 
-        let mut lines = match &first.member {
+        let mut lines = match &first.operator_member {
             _ if !kept.is_empty() => {
                 let retain = retain_claims(&self.before.model, cluster.earlier());
                 let lift = lift_partition(&self.after.model, cluster.later());
@@ -42,7 +42,7 @@ impl RolloutInstructions<'_> {
     }
 
     fn full_stop(&self, cluster: ClusterTransition<'_>, first: &Node) -> Vec<String> {
-        if first.member.is_some() {
+        if first.operator_member.is_some() {
             return vec![general(self.after, first, ApplyStep::AllAtOnce)];
         }
         let scale = scale_to_zero(&self.before.model, &Vec::from_iter(cluster.earlier()));

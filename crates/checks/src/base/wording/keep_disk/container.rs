@@ -7,7 +7,7 @@ use crate::base::wording::config_form::ConfigForm;
 /// Docker gives a new volume to root unless the image has a folder at its path, and Kafka does not run as
 /// root. So the data goes to the folder that the image provides.
 pub(super) fn in_container(data: &KeptDirectories<'_>, process: &Process) -> Vec<Advice> {
-    let user = data.node.image.facts.data.map(|data| data.user);
+    let user = data.node.image.facts.data_folder.map(|data| data.user);
     let home = data.home();
     let (at_home, is_kept) = (data.at_home(process), data.is_home_kept(process));
     let old = if is_kept { at_home } else { data.meant.and_then(|path| process.mount_at(path)) };

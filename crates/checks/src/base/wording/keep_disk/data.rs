@@ -39,7 +39,7 @@ impl<'a> KeptDirectories<'a> {
 
     /// Where to mount a new volume: at the folder in which the image expects data.
     pub(super) fn home(&self) -> &str {
-        match (self.node.image.facts.data, self.dirs) {
+        match (self.node.image.facts.data_folder, self.dirs) {
             (Some(data), _) => data.folder,
             // It is unknown how this image takes another path.
             (None, [only]) => only,
@@ -85,7 +85,7 @@ impl<'a> KeptDirectories<'a> {
     /// The directories are unknown, so a line to paste could replace a list.
     fn point_to(&self, folder: &str) -> Advice {
         let is_set = ["log.dirs", "log.dir"].iter().any(|key| self.node.settings.get(key).is_some());
-        if is_set || self.node.entry.as_ref().is_none_or(|entry| !entry.complete) {
+        if is_set || self.node.entrypoint.as_ref().is_none_or(|entry| !entry.has_all_variables) {
             return format!("Make sure that {} points to {folder}.", self.node.log_dirs_setting()).into();
         }
         SettingAssignments::one(self.node, "log.dirs", folder).advice()
@@ -104,7 +104,7 @@ impl<'a> KeptDirectories<'a> {
 
     /// If the image has no data folder, only a host folder can have the right owner.
     pub(super) fn needs_host_folder(&self, old: Option<&Mount>) -> bool {
-        let is_absent = self.node.image.facts.data.is_some_and(|data| data.kind == DataKind::Absent);
+        let is_absent = self.node.image.facts.data_folder.is_some_and(|data| data.kind == DataKind::Absent);
         is_absent && !old.is_some_and(|mount| matches!(mount.source, MountSource::Bind(..)))
     }
 

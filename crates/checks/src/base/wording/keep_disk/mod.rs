@@ -99,7 +99,7 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
 pub(crate) fn leaves_files_in_place(cx: &Context<'_>, disk: &KeepDisk) -> bool {
     let Some(data) = KeptDirectories::of(cx, disk) else { return false };
     let Some(process) = cx.process_of(data.node) else { return false };
-    let lasts = |dir: &String| cx.model.dir_at(data.node, dir).lasts();
+    let lasts = |dir: &String| cx.model.dir_at(data.node, dir).is_persistent();
     let has_free_mounts =
         !matches!(data.form, ConfigForm::Strimzi | ConfigForm::ConfluentOperator | ConfigForm::BitnamiValues);
     let keeps_volume = data.carrier(process).is_some() && !needs_own_volume(cx, &data);

@@ -21,9 +21,9 @@ pub(super) fn in_pod(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod) ->
         Some((old, process)) if data.must_leave(old.path()) => move_claim(data, process, old),
         _ => mount_claim(data, &name, old),
     });
-    if !pod.has_fs_group && (needs_claim || !pod.is_prepared) {
+    if !pod.has_fs_group && (needs_claim || !pod.may_change_disk_owner) {
         // Kafka's user joins this group, so any number works.
-        let group = data.node.image.facts.data.map_or(1000, |data| data.user);
+        let group = data.node.image.facts.data_folder.map_or(1000, |data| data.user);
         steps.push(format!("Add `fsGroup: {group}` to the securityContext of the pod.").into());
     }
     if needs_claim && pod.kind == "StatefulSet" {
@@ -49,7 +49,7 @@ fn new_claim(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod, name: &str
         "Add a claim of the size that you need to volumeClaimTemplates: \
          `{{metadata: {{name: {name}}}, {CLAIM_SPEC}}}`."
     );
-    let has_others = pod.fixed.iter().filter_map(|set| set.templates.as_ref()).any(|all| !all.is_empty());
+    let has_others = pod.fixed_spec.iter().filter_map(|set| set.templates.as_ref()).any(|all| !all.is_empty());
     if has_others && data.form == ConfigForm::Overlay {
         return vec![format!("{template} A patch replaces this list, so repeat its other entries.").into()];
     }
@@ -86,7 +86,7 @@ fn mount_claim(data: &KeptDirectories<'_>, name: &str, old: Option<&PodVolume>) 
         if !data.is_below(target) {
             return vec![data.move_below(target, "")];
         }
-        if old.is_part || data.dirs.iter().all(|dir| dir != target) {
+        if old.has_sub_path || data.dirs.iter().all(|dir| dir != target) {
             return Vec::new();
         }
         return vec![format!("Add `subPath: data` to the mount at {target}, to hide lost+found.").into()];
@@ -146,7 +146,7 @@ pub(super) fn in_bitnamis_values(cx: &Context<'_>, data: &KeptDirectories<'_>, p
 
 /// `kafka.controller.persistence.enabled`: with the key of an umbrella chart, and the role of the node.
 fn key_of_role(cx: &Context<'_>, node: &Node, key: &str) -> String {
-    let maker = cx.model.deployment_of(node.process).and_then(Deployment::maker);
+    let maker = cx.model.deployment_of(node.process).and_then(Deployment::generator_name);
     let release = cx.model.bitnami_releases.iter().find(|release| release.folder.as_deref() == maker);
     let parent = release.and_then(|release| release.parent_key.as_deref());
 

@@ -91,7 +91,7 @@ impl Target<'_> {
         };
 
         let broker = self.entrance.node;
-        let has_quorum = broker.is_kraft() && broker.versions.meets(VersionSet::since((3, 3, 0)));
+        let has_quorum = broker.is_kraft() && broker.versions.intersects(VersionSet::since((3, 3, 0)));
         let for_kraft = if has_quorum { FOR_KRAFT.as_slice() } else { &[] };
 
         let mut outputs = Vec::new();
@@ -145,7 +145,7 @@ impl Target<'_> {
     /// Brokers do not know the settings of a dedicated controller.
     fn ask_controllers(&self, preamble: &mut StatePreamble) -> Vec<StateOutput> {
         let (broker, able) = (self.entrance.node, VersionSet::since((3, 7, 0)));
-        if self.controllers.is_empty() || !broker.is_kraft() || !broker.versions.meets(able) {
+        if self.controllers.is_empty() || !broker.is_kraft() || !broker.versions.intersects(able) {
             return Vec::new();
         }
         let ids: Option<Vec<i32>> = self.controllers.iter().map(|node| id_if_open(node, able)).collect();
@@ -181,10 +181,10 @@ fn id_if_open(controller: &Node, releases: VersionSet) -> Option<i32> {
     let listener = *controller.controller_listeners()?.first()?;
     // An older controller may send the tool on to 0.0.0.0.
     let is_wildcard = listener.host().is_some_and(|host| !host.is_empty() && address::is_wildcard(host));
-    if is_wildcard && !controller.versions.within(VersionSet::since((4, 0, 0))) {
+    if is_wildcard && !controller.versions.is_subset_of(VersionSet::since((4, 0, 0))) {
         return None;
     }
 
-    let answers = controller.versions.meets(releases) && is_open(controller, listener.name);
+    let answers = controller.versions.intersects(releases) && is_open(controller, listener.name);
     if answers { controller.id() } else { None }
 }

@@ -91,7 +91,7 @@ impl ToolBroker<'_> {
         };
         let mount = login.map(|file| format!(" -v {file}:{file}:ro")).unwrap_or_default();
         let tag = match self.node.image.versions.newest() {
-            Some(release) if self.node.image.tagged => release.name(),
+            Some(release) if self.node.image.is_version_from_tag => release.name(),
             _ => "latest",
         };
         format!("docker run --rm --network container:{container}{mount} apache/kafka:{tag}")
@@ -154,7 +154,7 @@ impl ToolBroker<'_> {
     }
 
     fn kubectl(&self, preamble: &mut StatePreamble) -> String {
-        let of_resource = self.node.member.as_ref().and_then(|member| member.object.namespace.as_ref());
+        let of_resource = self.node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref());
         let name = of_resource.map(Text::as_str).or_else(|| namespace(self.model, self.node));
         if name.is_none() {
             let variable = preamble.variable("KAFKA_NAMESPACE");
@@ -172,7 +172,7 @@ impl ToolBroker<'_> {
 
     /// The broker's pod, or an object for which `kubectl exec` chooses one.
     fn pod(&self) -> Option<String> {
-        let Some(member) = &self.node.member else {
+        let Some(member) = &self.node.operator_member else {
             let numbered = self.model.process_of(self.node)?.instance.numbered_name();
             return numbered.or_else(|| workload(self.model, self.node));
         };

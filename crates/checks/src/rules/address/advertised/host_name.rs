@@ -25,8 +25,8 @@ impl<'m> Look<'_, 'm> {
                 && !self.cx.model.is_in_workflow(node)
                 && !self.cx.model.is_in_doubt(node, DoubtAspect::Names, host)
         };
-        let host = listener.host().filter(|host| address::is_plain(host) && (is_named || is_only(host)))?;
-        let HostPortTarget::To(published, _) = self.cx.model.through(node, port) else { return None };
+        let host = listener.host().filter(|host| address::is_single_label_host(host) && (is_named || is_only(host)))?;
+        let HostPortTarget::To(published, _) = self.cx.model.host_port_target(node, port) else { return None };
         if self.callers.in_containers(node, listener.name).is_some() {
             return None;
         }
@@ -64,12 +64,12 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Finding> {
         let deployment = node.process?.deployment;
         if node.stack != NetworkStack::Container
-            || !address::is_plain(host)
+            || !address::is_single_label_host(host)
             || !self.in_one_project
-            || !self.cx.model.is_nobodys(deployment, host)
+            || !self.cx.model.is_undefined_host(deployment, host)
             || advertised.setting.origin == SettingOrigin::Image
             || !matches!(
-                self.cx.model.through_to_listeners(node, port, &[advertised.opened]),
+                self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]),
                 HostPortTarget::No
             )
             || self.cx.model.may_forward(deployment, port)
@@ -120,10 +120,10 @@ impl<'m> Look<'_, 'm> {
 
         // A `hostname` may be that of the machine, and so may any name in a cluster of several machines.
         let mut names = service.instance.container_name().into_iter().chain([&service.name]);
-        let is_alone = self.cx.cluster.complete && self.in_one_project && node.host.is_none();
+        let is_alone = self.cx.cluster.is_complete && self.in_one_project && node.host.is_none();
         is_alone
             && names.any(|name| name.as_str() == host)
-            && !project.fragment
+            && !project.is_fragment
             && !model.on_shared_network(node)
             && !model.is_in_doubt(node, DoubtAspect::Names, host)
     }

@@ -4,7 +4,7 @@ use super::Look;
 use crate::base::english::own_address;
 use crate::base::prelude::*;
 use crate::rules::address::{only_exposed, only_inner_published, publish_fix};
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 use kraftlint_model::network::client_connections::on_port;
 use kraftlint_model::network::node_links::LinkBarrier;
 
@@ -27,9 +27,9 @@ impl<'m> Look<'_, 'm> {
         let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
-        let (what, entry) = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
+        let (what, entry) = match self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]) {
             HostPortTarget::To(p, _)
-                if !is_local(p)
+                if !is_loopback_only(p)
                     && matches!(
                         self.blocked_peer(node, between),
                         Some((_, LinkBarrier::PublishedElsewhere(_)))
@@ -40,7 +40,7 @@ impl<'m> Look<'_, 'm> {
             HostPortTarget::To(p, target) if target == own => {
                 // A loopback address needs the port on the host's loopback only.
                 let is_there = to_machine || p.host_ip.as_deref() == Some(host);
-                if is_there || host == "host.docker.internal" || !is_local(p) {
+                if is_there || host == "host.docker.internal" || !is_loopback_only(p) {
                     return None;
                 }
                 (format!("port {port} is published on loopback only"), Some(p))
@@ -160,14 +160,14 @@ impl<'m> Look<'_, 'm> {
             None => publish_fix::how_to_publish(self.cx, process, (port, own), to_machine),
         };
 
-        finding = finding.related_value(advertised.opened.entry, "the listener");
+        finding = finding.related_value(advertised.opened_listener.entry, "the listener");
         if to_machine
             && port == own
             && entry.is_none()
             && let Some(caller) = self.callers.on_host(port)
         {
             finding =
-                finding.related_value(caller.asked, format!("{} connects to this port", caller_of(caller)));
+                finding.related_value(caller.address, format!("{} connects to this port", caller_of(caller)));
         }
         if entry.is_none() && published.is_none() {
             finding = publish_fix::publish(self.cx, node, process, (port, own), to_machine, finding);
@@ -231,7 +231,7 @@ fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: 
 
 /// Is `other` the listener at `port`, with the same advertised address and protocol?
 fn is_twin(node: &Node, own: &AdvertisedListener<'_>, other: &AdvertisedListener<'_>, port: u16) -> bool {
-    other.opened.port() == Some(port)
+    other.opened_listener.port() == Some(port)
         && (other.listener.host(), other.listener.port()) == (own.listener.host(), own.listener.port())
-        && node.protocol_of(other.opened.name) == node.protocol_of(own.opened.name)
+        && node.protocol_of(other.opened_listener.name) == node.protocol_of(own.opened_listener.name)
 }

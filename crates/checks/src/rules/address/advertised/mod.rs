@@ -49,9 +49,9 @@ fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
     let all = &cx.links.to_brokers;
     let direct = all
         .iter()
-        .filter(|link| matches!(link.way, LinkOutcome::Reaches(own, _) if own.port() == link.asked.port()))
+        .filter(|link| matches!(link.outcome, LinkOutcome::Reaches(own, _) if own.port() == link.address.port()))
         .count();
-    let have_own_hosts = || distinct(all.iter().map(|link| link.asked.host())).len() == all.len();
+    let have_own_hosts = || distinct(all.iter().map(|link| link.address.host())).len() == all.len();
     direct < all.len() && 2 * direct >= all.len() && cx.cluster.nodes.len() > 2 && have_own_hosts()
 }
 
@@ -67,7 +67,7 @@ struct Look<'c, 'm> {
 impl<'m> Look<'_, 'm> {
     fn listener(&self, node: &'m Node, advertised: &AdvertisedListener<'m>, between: bool) -> Vec<Finding> {
         let (Some(host), Some(port), Some(own)) =
-            (advertised.listener.host(), advertised.listener.port(), advertised.opened.port())
+            (advertised.listener.host(), advertised.listener.port(), advertised.opened_listener.port())
         else {
             // In a template, the port may be a variable.
             let is_loopback = between && advertised.listener.host().is_some_and(address::is_loopback);

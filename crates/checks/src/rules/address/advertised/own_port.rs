@@ -30,7 +30,7 @@ impl<'m> Look<'_, 'm> {
             Some((peer, LinkBarrier::WrongPort { through: None, .. })) => Some(peer),
             _ => None,
         };
-        let from_host = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
+        let from_host = match self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]) {
             HostPortTarget::To(p, target) if target == own => Some(p),
             HostPortTarget::Unknown
                 if !(between && self.cx.model.platform(node.process).has_flat_network()) =>
@@ -48,7 +48,7 @@ impl<'m> Look<'_, 'm> {
             own_address(node, advertised.listener.entry)
         );
         let finding = Finding::at(Code::KL226, advertised.listener.entry, message)
-            .related_value(advertised.opened.entry, "the listener")
+            .related_value(advertised.opened_listener.entry, "the listener")
             .related_if(from_host.map(|p| &p.text), format!("{port} is only the host port"));
         let host = own_address(node, host);
         Some(match peer {
@@ -77,7 +77,7 @@ pub(super) fn unopened_port(
     (port, own): (u16, u16),
     is_direct: bool,
 ) -> Option<Finding> {
-    let (bound, host) = (advertised.opened.host()?, advertised.listener.host()?);
+    let (bound, host) = (advertised.opened_listener.host()?, advertised.listener.host()?);
     let is_own = || is_direct || address::is_loopback(host) || is_reached_directly(node, advertised);
     let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
     if node.process.is_some() || !is_same_host || !matches!(on_port(node, port), AddressTarget::NoListener(_))
@@ -89,7 +89,7 @@ pub(super) fn unopened_port(
         format!("{} advertises {}, but listens on port {own}", node.title(), own_address(node, entry));
     let finding = Finding::at(Code::KL226, entry, message)
         .label("advertised to clients and other brokers")
-        .related_value(advertised.opened.entry, "the listener")
+        .related_value(advertised.opened_listener.entry, "the listener")
         .help("Clients fail after their first connection, and other brokers cannot replicate from this one.")
         .advise("Advertise the port that the broker listens on.");
     Some(finding)

@@ -48,7 +48,7 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
 
     for node in cx.quorum_users() {
         let written = cx.quorum(node)?;
-        if cx.links.listed_on(node).len() != list::filled(written.value.slice()).count() {
+        if cx.links.listed_on(node).len() != list::non_empty_elements(written.value.slice()).count() {
             return Err(cx.missing(node, written.key()));
         }
     }
@@ -66,7 +66,7 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
 
 /// Whether the link goes to a voter that has no node, and that most nodes do not list. The check of the voters covers that.
 fn is_to_stray_voter(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> bool {
-    let Some(id) = link.asked.id.filter(|_| link.to.is_none()) else { return false };
+    let Some(id) = link.address.id.filter(|_| link.to.is_none()) else { return false };
     let lacks_it = |node: &&Node| node.voter_ids().is_some_and(|ids| !ids.contains(&id));
     2 * cx.kraft_nodes().filter(lacks_it).count() > cx.kraft_nodes().count()
 }
@@ -85,13 +85,13 @@ fn closed_ports(cx: &FoundingContext<'_>) -> Sink {
             && !differs_from_own_entry(link, to)
             && !dynamic_quorum::has_other_port(cx, link)
         {
-            by_controller.entry(to.at).or_insert(link);
+            by_controller.entry(to.node_ref).or_insert(link);
         }
     }
 
     let (mut found, mut in_scripts) = (Sink::new(), Sink::new());
     for link in by_controller.into_values() {
-        let Some((to, port)) = link.to.zip(link.asked.port()) else { continue };
+        let Some((to, port)) = link.to.zip(link.address.port()) else { continue };
         match link.barrier() {
             Some(LinkBarrier::Firewall(wall)) if to.host.is_none() => {
                 in_scripts.push(firewall::before_controller(to, port, wall))
@@ -107,18 +107,18 @@ fn closed_ports(cx: &FoundingContext<'_>) -> Sink {
 
 /// Whether the link uses another port than the controller lists for itself. Then the voter lists differ, and KL116 says which is wrong.
 fn differs_from_own_entry(link: &NodeLink<'_>, to: &Node) -> bool {
-    let Some(own) = link.asked.id.and_then(|id| to.voters()?.1.get(id)) else { return false };
-    own.port() != link.asked.port() && !own.host().is_some_and(address::is_loopback)
+    let Some(own) = link.address.id.and_then(|id| to.voters()?.1.get(id)) else { return false };
+    own.port() != link.address.port() && !own.host().is_some_and(address::is_loopback)
 }
 
 /// Fails with what is missing, unless the files show that the link's port leads to a controller listener.
 fn has_open_port(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> Result<(), Inconclusive> {
-    let NodeLink { from, asked, to, .. } = *link;
+    let NodeLink { from, address: asked, to, .. } = *link;
     let to = to.unwrap_or(from);
     let no_way =
         || format!("the files do not show that port {} reaches a controller listener", asked.address.port);
 
-    Err(match link.way {
+    Err(match link.outcome {
         // The port is right. The check of the voters covers the host.
         LinkOutcome::Reaches(..)
         | LinkOutcome::Unknown(UnknownRoute::SecondAddress(_))

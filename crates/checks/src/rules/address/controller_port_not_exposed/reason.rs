@@ -8,7 +8,7 @@ use kraftlint_model::network::node_links::{LinkOutcome, NodeLink};
 
 pub(super) fn why_open(cx: &FoundingContext<'_>) -> String {
     let links = between_nodes(cx);
-    let numbers = distinct(links.iter().filter_map(|link| link.asked.port()));
+    let numbers = distinct(links.iter().filter_map(|link| link.address.port()));
     let has_one_port = numbers.len() == 1;
     let ports = format!("{} {}", if has_one_port { "port" } else { "ports" }, join_nodes(numbers));
 
@@ -18,7 +18,7 @@ pub(super) fn why_open(cx: &FoundingContext<'_>) -> String {
     if cx.is_single_node() {
         return format!("the node reaches its own controller listener on {ports}");
     }
-    if links.iter().all(|link| matches!(link.way, LinkOutcome::Reaches(_, Some(_)))) {
+    if links.iter().all(|link| matches!(link.outcome, LinkOutcome::Reaches(_, Some(_)))) {
         let who = if has_one_port { "each controller's host publishes" } else { "the controllers publish" };
         return format!("{who} {ports}");
     }
@@ -42,7 +42,7 @@ fn between_nodes<'m>(cx: &FoundingContext<'m>) -> Vec<&'m NodeLink<'m>> {
 
 /// Does the link lead from one container to another by the name of that one?
 fn stays_on_network(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> bool {
-    let resolved = link.asked.host().map(|host| cx.model.resolve(link.from, host));
-    matches!(link.way, LinkOutcome::Reaches(_, None))
+    let resolved = link.address.host().map(|host| cx.model.resolve(link.from, host));
+    matches!(link.outcome, LinkOutcome::Reaches(_, None))
         && matches!(resolved, Some(ResolvedHost::Node(node)) if node.stack == NetworkStack::Container)
 }

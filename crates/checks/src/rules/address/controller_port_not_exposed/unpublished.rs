@@ -7,7 +7,7 @@ use crate::base::lookups::voter_lists::is_on_loopback;
 use crate::base::prelude::*;
 use crate::rules::address::only_exposed;
 use crate::rules::address::publish_fix::publish;
-use kraftlint_model::is_local;
+use kraftlint_model::is_loopback_only;
 use kraftlint_model::network::node_links::{AddressSource, LinkBarrier, NodeLink};
 
 const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
@@ -25,10 +25,10 @@ struct Controller<'m> {
 }
 
 pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Finding> {
-    let (node, host_port) = (link.to?, link.asked.port()?);
+    let (node, host_port) = (link.to?, link.address.port()?);
     let listener = node.controller_listeners().and_then(|listeners| listeners.first().copied());
     let container_port = listener.map_or(Some(host_port), |listener| listener.port())?;
-    let (process, host) = (cx.process_of(node)?, link.asked.address.host);
+    let (process, host) = (cx.process_of(node)?, link.address.address.host);
     // Without an image, the service may only add to one in another file, which has the ports.
     let may_have_base = listener.is_none() && cx.image_of(node).is_none();
     if may_have_base && process.instance.ports.is_empty() {
@@ -36,12 +36,12 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     }
     let is_one_project = in_one_project(cx, cx.cluster);
     let has_one_host = cx.links.listed_on(node).len() > 1
-        && cx.links.listed_on(node).iter().all(|other| other.asked.host() == Some(host.as_str()));
+        && cx.links.listed_on(node).iter().all(|other| other.address.host() == Some(host.as_str()));
     let is_beside_peers = host.known().is_some() && (is_one_project || has_one_host);
     let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
 
     let mapping = match link.barrier()? {
-        LinkBarrier::PublishedElsewhere(entry) if !is_local(entry) => {
+        LinkBarrier::PublishedElsewhere(entry) if !is_loopback_only(entry) => {
             return controller.on_other_address(entry, link);
         }
         LinkBarrier::PublishedElsewhere(entry) => Some(entry),
@@ -75,7 +75,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     {
         finding = finding.advise(remark);
     }
-    let port = PortToOpen { node: node.at, host_port, container_port, replacement };
+    let port = PortToOpen { node: node.node_ref, host_port, container_port, replacement };
     finding = controller.with_holder_of_port(cx, finding.advise(Advice::OpenPort(port)));
 
     // A name server may have the address of the container for a name.
@@ -93,18 +93,18 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     if may_have_base {
         finding = finding.severity(Severity::Warning).assuming("no other compose file adds the port");
     }
-    let reach = if mapping.is_some_and(is_local) { " for other hosts" } else { "" };
+    let reach = if mapping.is_some_and(is_loopback_only) { " for other hosts" } else { "" };
     Some(finding.node(node).keys(KEYS).summary(format!("{node} does not publish port {host_port}{reach}")))
 }
 
 /// The entry in its own voter list is nearest to the line to change.
 fn voter_entry<'m>(link: &NodeLink<'m>, node: &'m Node) -> Option<Slice<'m>> {
-    if link.asked.source == AddressSource::Controller && link.asked.setting.key() == "listeners" {
+    if link.address.source == AddressSource::Controller && link.address.setting.key() == "listeners" {
         return None;
     }
-    match link.asked.id.and_then(|id| node.voters()?.1.get(id)) {
+    match link.address.id.and_then(|id| node.voters()?.1.get(id)) {
         Some(own) if !is_on_loopback(&own) => Some(own.entry),
-        _ => Some(link.asked.entry),
+        _ => Some(link.address.entry),
     }
 }
 
@@ -154,7 +154,7 @@ impl Controller<'_> {
             Finding::at(Code::KL240, entry.text.slice(), message)
         };
 
-        if is_local(entry) {
+        if is_loopback_only(entry) {
             return published(format!("on loopback only, but {}", self.peers()))
                 .label("only this host can connect to it");
         }

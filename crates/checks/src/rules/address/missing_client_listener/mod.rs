@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
             let lacks = |other: &&Node| {
                 let is_other = other.id().is_none() || other.id() != node.id();
-                is_other && !offers(other, name) && cx.model.together(node, other)
+                is_other && !offers(other, name) && cx.model.run_together(node, other)
             };
             let without: Vec<&Node> = brokers.iter().copied().filter(lacks).take(FEW).collect();
             if let Some(sign) = (!without.is_empty()).then(|| sign_of_use(cx, node, &advertised)).flatten() {
@@ -41,7 +41,7 @@ const FEW: usize = 4;
 
 fn has_known_listeners(node: &Node) -> bool {
     node.listeners().is_some_and(|(setting, all)| {
-        !all.incomplete && all.faults.is_empty() && !setting.value.as_str().is_empty()
+        !all.may_have_more && all.invalid_entries.is_empty() && !setting.value.as_str().is_empty()
     })
 }
 
@@ -49,7 +49,7 @@ fn offers(node: &Node, name: &str) -> bool {
     let has = |listener: &Listener<'_>| listener.name == name;
     // In a container, KL247 reports a listener that is open but not advertised.
     let advertised = node.advertised().filter(|(_, all)| {
-        node.process.is_none() && !all.incomplete && all.faults.is_empty() && !all.is_empty()
+        node.process.is_none() && !all.may_have_more && all.invalid_entries.is_empty() && !all.is_empty()
     });
     node.broker_listeners().is_none_or(|all| all.iter().any(has))
         && advertised.is_none_or(|(_, all)| all.iter().any(|listener| has(&listener)))
@@ -64,15 +64,15 @@ fn sign_of_use(
     let mut clients = cx.connections().iter().filter(|connection| connection.call().is_none());
     let client =
         clients.find(|c| c.answer().is_some_and(|answer| answer.listener.name == advertised.listener.name));
-    client.map(|c| (c.asked.span(), format!("{} connects to it", caller_of(c)))).or_else(|| {
+    client.map(|c| (c.address.span(), format!("{} connects to it", caller_of(c)))).or_else(|| {
         if node.process.is_none() {
             let is_remote = advertised
                 .listener
                 .host()
                 .is_some_and(|host| !host.is_empty() && !address::is_loopback(host));
-            return is_remote.then(|| (advertised.opened.entry.span(), "open to other machines".to_owned()));
+            return is_remote.then(|| (advertised.opened_listener.entry.span(), "open to other machines".to_owned()));
         }
-        let (process, own) = (cx.model.process(node.process?)?, advertised.opened.port()?);
+        let (process, own) = (cx.model.process(node.process?)?, advertised.opened_listener.port()?);
         let port =
             process.instance.ports.iter().find(|port| port.protocol == "tcp" && port.target.covers(own))?;
         Some((port.text.span(), "published for clients".to_owned()))

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let between: Vec<_> = brokers().filter_map(Node::inter_broker).collect();
     let mut ids = HashSet::default();
     let together = brokers().filter(|node| {
-        node.id().is_none_or(|id| ids.insert(id)) && (*node == first || cx.model.together(first, node))
+        node.id().is_none_or(|id| ids.insert(id)) && (*node == first || cx.model.run_together(first, node))
     });
     let mut offers = Groups::default();
     for node in together {
@@ -124,21 +124,21 @@ impl Odd<'_> {
 
 fn protocol<'m>((node, own): &Offer<'m>) -> Option<Aspect<'m>> {
     let place =
-        node.settings.get("listener.security.protocol.map").map_or(own.opened.entry, |map| map.place());
-    Some(Aspect { values: vec![node.protocol_of(own.opened.name)?.to_owned()], place })
+        node.settings.get("listener.security.protocol.map").map_or(own.opened_listener.entry, |map| map.place());
+    Some(Aspect { values: vec![node.protocol_of(own.opened_listener.name)?.to_owned()], place })
 }
 
 fn has_login((node, own): &Offer<'_>) -> bool {
-    node.incomplete.is_none()
-        && node.protocol_of(own.opened.name).is_some_and(|protocol| protocol.starts_with("SASL"))
+    node.settings_gap.is_none()
+        && node.protocol_of(own.opened_listener.name).is_some_and(|protocol| protocol.starts_with("SASL"))
 }
 
 fn mechanisms<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
     let (node, own) = Some(offer).filter(|offer| has_login(offer))?;
-    let setting = node.enabled_mechanisms(own.opened.name)?;
-    setting.value.known().filter(|value| !jaas::is_open(value))?;
+    let setting = node.enabled_mechanisms(own.opened_listener.name)?;
+    setting.value.known().filter(|value| !jaas::has_unknown_structure(value))?;
     let mut values: Vec<String> =
-        list::filled(setting.value.slice()).map(|name| name.as_str().to_owned()).collect();
+        list::non_empty_elements(setting.value.slice()).map(|name| name.as_str().to_owned()).collect();
     values.order();
     Some(Aspect { values, place: setting.place() })
 }
@@ -146,14 +146,14 @@ fn mechanisms<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
 /// Each user of PLAIN, with the password in a second line.
 fn users<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
     let (node, own) = Some(offer).filter(|offer| has_login(offer))?;
-    let module = node.module(own.opened.name, "PLAIN")?;
+    let module = node.login_module(own.opened_listener.name, "PLAIN")?;
     let mut values = Vec::new();
     for (key, _) in &module.entry.options {
-        let key = key.as_deref().filter(|key| !jaas::is_open(key))?;
+        let key = key.as_deref().filter(|key| !jaas::has_unknown_structure(key))?;
         let Some(user) = key.strip_prefix("user_") else { continue };
         values.push(format!(
             "{user}\n{}",
-            module.entry.option(key).filter(|password| !jaas::is_open(password))?
+            module.entry.option(key).filter(|password| !jaas::has_unknown_structure(password))?
         ));
     }
     values.order();
@@ -175,7 +175,7 @@ fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>>
         Some(process) if host.is_empty() && process.instance.hostname().is_none() => "containers",
         Some(process) => {
             let host = if host.is_empty() { process.instance.hostname()?.known()? } else { host };
-            if !host.contains('.') && process.is_called(host) { "containers" } else { MACHINES }
+            if !host.contains('.') && process.has_host_name(host) { "containers" } else { MACHINES }
         }
         None => MACHINES,
     };

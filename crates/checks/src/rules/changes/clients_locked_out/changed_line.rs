@@ -12,7 +12,7 @@ pub(super) struct ListenerUsers<'m> {
 
 impl<'m> ListenerUsers<'m> {
     pub(super) fn of(node: &'m Node, listener: &'m str) -> Option<ListenerUsers<'m>> {
-        Some(ListenerUsers { node, listener, module: node.module(listener, "PLAIN")? })
+        Some(ListenerUsers { node, listener, module: node.login_module(listener, "PLAIN")? })
     }
 }
 

@@ -4,7 +4,7 @@ use super::changed_line::{self, ListenerUsers};
 use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
-use kraftlint_model::{HostPortTarget, LoginResult, RejectedLoginPart, SaslLogin, is_local};
+use kraftlint_model::{HostPortTarget, LoginResult, RejectedLoginPart, SaslLogin, is_loopback_only};
 
 pub(super) enum ListenerLoss<'m> {
     Listener,
@@ -52,24 +52,24 @@ pub(super) fn of<'m>(
     old: &AdvertisedListener<'m>,
 ) -> Option<Vec<LocatedLoss<'m>>> {
     let listeners = pair.new.advertised_listeners();
-    if listeners.iter().any(|new| new.opened.port().is_none()) {
+    if listeners.iter().any(|new| new.opened_listener.port().is_none()) {
         return None;
     }
     let Some(new) = listeners.iter().find(|new| has_same_port(cx, pair, old, new)) else {
         return Some(vec![closed(old, &listeners)?]);
     };
 
-    let (old_name, name) = (old.opened.name, new.opened.name);
+    let (old_name, name) = (old.opened_listener.name, new.opened_listener.name);
     let (was, is) = (pair.old.protocol_of(old_name)?, pair.new.protocol_of(name)?);
     let mapped = pair.new.protocols().and_then(|(_, map)| map.get(name));
-    let place = mapped.map_or(new.opened.entry, |mapped| mapped.entry);
+    let place = mapped.map_or(new.opened_listener.entry, |mapped| mapped.entry);
     if was != is {
         return Some(vec![LocatedLoss::at(place, ListenerLoss::Protocol { was, is })]);
     }
 
     let mut losses = Vec::new();
     if old_name != name {
-        losses.push(LocatedLoss::at(new.opened.entry, ListenerLoss::Name(name)));
+        losses.push(LocatedLoss::at(new.opened_listener.entry, ListenerLoss::Name(name)));
     }
     if let (Some(was), Some(is)) = (old.listener.host(), new.listener.host())
         && address::is_loopback(is)
@@ -98,13 +98,13 @@ fn has_same_port(
     new: &AdvertisedListener<'_>,
 ) -> bool {
     if old.listener.port().is_some() && old.listener.port() == new.listener.port() {
-        return old.opened.name == new.opened.name
+        return old.opened_listener.name == new.opened_listener.name
             || old.listener.host() == new.listener.host()
-            || old.opened.port() == new.opened.port();
+            || old.opened_listener.port() == new.opened_listener.port();
     }
-    let Some(port) = old.opened.port() else { return old.opened.name == new.opened.name };
+    let Some(port) = old.opened_listener.port() else { return old.opened_listener.name == new.opened_listener.name };
     let outside = cx.before.model.way_in(pair.old, port).zip(cx.model.way_in(pair.new, port));
-    new.opened.port() == Some(port) && outside.is_none_or(|(was, is)| was.port == is.port)
+    new.opened_listener.port() == Some(port) && outside.is_none_or(|(was, is)| was.port == is.port)
 }
 
 /// The port of the machine to which the listener still sends its clients, although it no longer leads to the container.
@@ -115,16 +115,16 @@ fn unpublished_port(
     new: &AdvertisedListener<'_>,
 ) -> Option<u16> {
     let (host, port) = (new.listener.host.as_str(), new.listener.port()?);
-    let HostPortTarget::To(earlier, _) = cx.before.model.through(pair.old, port) else { return None };
-    let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.is_called(host);
+    let HostPortTarget::To(earlier, _) = cx.before.model.host_port_target(pair.old, port) else { return None };
+    let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.has_host_name(host);
     if old.listener.host.as_str() != host || is_of_container || cx.model.is_forwarded(pair.new, port) {
         return None;
     }
 
-    let is_closed = match cx.model.through(pair.new, port) {
+    let is_closed = match cx.model.host_port_target(pair.new, port) {
         HostPortTarget::No => true,
         HostPortTarget::To(entry, _) => {
-            is_local(entry) && !is_local(earlier) && !address::stays_on_machine(new.listener.host()?)
+            is_loopback_only(entry) && !is_loopback_only(earlier) && !address::stays_on_machine(new.listener.host()?)
         }
         HostPortTarget::Direct | HostPortTarget::Unknown => false,
     };
@@ -132,13 +132,13 @@ fn unpublished_port(
 }
 
 fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]) -> Option<LocatedLoss<'m>> {
-    if let Some(new) = listeners.iter().find(|new| new.opened.name == old.opened.name) {
+    if let Some(new) = listeners.iter().find(|new| new.opened_listener.name == old.opened_listener.name) {
         let loss = ListenerLoss::Port { was: old.listener.port()?, is: new.listener.port()? };
         return Some(LocatedLoss::at(new.listener.entry, loss));
     }
 
     let setting = listeners.first()?.setting;
-    let is_open_list = list::filled(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
+    let is_open_list = list::non_empty_elements(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
     (!is_open_list).then(|| LocatedLoss::at(setting.place(), ListenerLoss::Listener))
 }
 
@@ -176,8 +176,8 @@ fn lost_users<'m>(was: &ListenerUsers<'_>, is: &ListenerUsers<'m>, place: Slice<
             continue;
         }
         let login = SaslLogin { mechanism: "PLAIN", user, password: Some(password) };
-        let LoginResult::Refused(refusal) = is.node.answer(is.listener, &login) else { continue };
-        let (loss, changed) = match refusal.why {
+        let LoginResult::Refused(refusal) = is.node.check_login(is.listener, &login) else { continue };
+        let (loss, changed) = match refusal.rejected_part {
             RejectedLoginPart::User => {
                 (ListenerLoss::User(user.to_owned()), changed_line::of_user(was, is, user))
             }

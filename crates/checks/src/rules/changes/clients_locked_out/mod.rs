@@ -19,12 +19,12 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         pair.old.serves_clients() && pair.new.serves_clients() && is_meant_to_last(&cx.before.model, pair.old)
     });
 
-    let clients = client_connections::of(&cx.before.model, cx.old_cluster);
-    let is_alone = cx.old_cluster.complete && cx.earlier().filter(|old| old.serves_clients()).count() == 1;
+    let clients = client_connections::of_cluster(&cx.before.model, cx.old_cluster);
+    let is_alone = cx.old_cluster.is_complete && cx.earlier().filter(|old| old.serves_clients()).count() == 1;
     let judge = Judge { cx, clients, is_alone };
 
     let listeners = brokers.iter().flat_map(|pair| pair.old.advertised_listeners());
-    for name in distinct(listeners.map(|listener| listener.opened.name)) {
+    for name in distinct(listeners.map(|listener| listener.opened_listener.name)) {
         out.extend(once_per_value(brokers.iter().copied(), |pair| judge.listener(pair, name)));
     }
 }
@@ -41,7 +41,7 @@ impl<'m> Judge<'_, 'm> {
     /// The worst that happens to the clients of an earlier listener.
     fn listener(&self, pair: NodePair<'m>, name: &str) -> Option<NodeFinding<()>> {
         let listeners = pair.old.advertised_listeners();
-        let old = listeners.iter().find(|listener| listener.opened.name == name)?;
+        let old = listeners.iter().find(|listener| listener.opened_listener.name == name)?;
         let is_for_brokers = listeners.len() > 1 && is_inter_broker(pair.old, name) && !is_for_clients(name);
         // Such clients are on the same machine, and get their new settings together with the broker.
         let is_local = self.is_alone && old.listener.host().is_some_and(|host| is_local_name(pair.old, host));
@@ -110,9 +110,9 @@ fn leaves_no_way(NodePair { old, new }: NodePair<'_>, listener: &str, loss: &Lis
         ListenerLoss::Listener => {
             let earlier = old.advertised_listeners();
             let mut kept = new.advertised_listeners();
-            kept.retain(|one| earlier.iter().any(|other| other.opened.name == one.opened.name));
+            kept.retain(|one| earlier.iter().any(|other| other.opened_listener.name == one.opened_listener.name));
             if is_for_clients(listener) {
-                kept.retain(|one| !is_inter_broker(new, one.opened.name));
+                kept.retain(|one| !is_inter_broker(new, one.opened_listener.name));
             }
             kept.is_empty()
         }

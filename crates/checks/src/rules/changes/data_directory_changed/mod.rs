@@ -44,7 +44,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 
     let ChangedDirs { lost, added } = cx.changed_dirs(pair);
     let dirs = cx.model.data_dirs(pair.new);
-    let from = &lost.into_iter().find(DataDir::may_last).or_else(|| left_to_metadata(cx, pair, &dirs))?;
+    let from = &lost.into_iter().find(DataDir::may_be_persistent).or_else(|| left_to_metadata(cx, pair, &dirs))?;
     let successor = match dirs.iter().find(|dir| dir.has_metadata) {
         Some(metadata_dir) if !from.has_partitions => Some(metadata_dir),
         _ => added.iter().find(|dir| dir.has_partitions),
@@ -54,7 +54,7 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
         Some(to) => moved(cx, pair, from, to),
         None => dropped(pair.new, from, dirs.first()?),
     };
-    let mut advice = match cx.before.health.has_any(pair.old.at, &[Code::KL302]) {
+    let mut advice = match cx.before.health.has_any(pair.old.node_ref, &[Code::KL302]) {
         true => undo_or_leave_shared(pair.new).into(),
         false => undo_or_keep(cx, pair, from, successor).then(TO_MOVE),
     };
@@ -82,7 +82,7 @@ fn undo_or_leave_shared(new: &Node) -> String {
 /// Whether `to` goes with its container, so that it cannot have data from before a mistake.
 fn starts_empty(cx: &OneChange<'_>, pair: NodePair<'_>, to: &DataDir<'_>) -> bool {
     to.disk == Disk::Temporary
-        && !to.may_last()
+        && !to.may_be_persistent()
         && unnamed_volume(cx, pair).is_none_or(|kept| kept.path != to.path)
 }
 
@@ -108,7 +108,7 @@ fn moved(
     to: &DataDir<'_>,
 ) -> Finding {
     let content = if from.has_partitions { "data" } else { "metadata log" };
-    let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
+    let remark = if to.is_persistent() { "" } else { ", where files may be lost at a restart" };
     let was_guessed = cx.before.model.has_guessed_name(old, from);
     let guess = if was_guessed || cx.model.has_guessed_name(new, to) { options::GUESS } else { "" };
     let message = format!("the {content} directory of {new} changes from {from} to {to}{remark}{guess}");
@@ -120,7 +120,7 @@ fn moved(
         {
             Finding::at(Code::KL952, name.slice(), message)
         }
-        _ => Finding::new(Code::KL952, to.set.unwrap_or(new.anchor), message),
+        _ => Finding::new(Code::KL952, to.value_span.unwrap_or(new.anchor), message),
     };
 
     let outcome = if starts_empty(cx, NodePair { old, new }, to) {
@@ -162,7 +162,7 @@ fn other_folder_on_host<'m>(
 fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
     outer.disk == inner.disk
         && inner.references.starts_with(&outer.references)
-        && (outer.inside.is_empty() || is_at_or_below(&inner.inside, &outer.inside))
+        && (outer.path_on_disk.is_empty() || is_at_or_below(&inner.path_on_disk, &outer.path_on_disk))
 }
 
 /// The node has one directory less for its partitions.
@@ -172,7 +172,7 @@ fn dropped(new: &Node, dir: &DataDir<'_>, kept: &DataDir<'_>) -> Finding {
         false => "Its partitions are created again, empty, and those without another replica are lost.",
     };
     let message = format!("{dir} is no longer a data directory of {new}");
-    Finding::new(Code::KL952, kept.set.unwrap_or(new.anchor), message)
+    Finding::new(Code::KL952, kept.value_span.unwrap_or(new.anchor), message)
         .label(format!("had {} too", dir.path))
         .help(outcome)
 }

@@ -23,7 +23,7 @@ pub(super) fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> 
         if is_on_host && !later.is_guess() && was.options.env_files == is.options.env_files {
             continue;
         }
-        for mount in before.data_dirs(old).iter().filter(|dir| dir.may_last()).filter_map(|dir| dir.mount) {
+        for mount in before.data_dirs(old).iter().filter(|dir| dir.may_be_persistent()).filter_map(|dir| dir.mount) {
             let key = (service.clone(), mount.path().to_owned());
             if let (Some(from), Some(to)) = (was.disks.get(&key), is.disks.get(&key))
                 && from != to
@@ -65,12 +65,12 @@ fn replaced<'m>(
 }
 
 fn are_comparable(was: &LaunchCommand, is: &LaunchCommand) -> bool {
-    was.is_own && was.options != is.options && was.unread == is.unread
+    was.is_for_this_project && was.options != is.options && was.unread_env_files == is.unread_env_files
 }
 
 fn finding(was: &LaunchCommand, is: &LaunchCommand, message: String) -> Finding {
-    let (label, keep) = match was.written.as_str() {
-        "" => ("had no such options".to_owned(), format!("without `{}`", is.written)),
+    let (label, keep) = match was.written_options.as_str() {
+        "" => ("had no such options".to_owned(), format!("without `{}`", is.written_options)),
         old => (format!("had {old}"), format!("with just `{old}`")),
     };
     Finding::new(Code::KL952, is.place, message)

@@ -22,12 +22,12 @@ pub(super) fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> 
     let key = volume_of_project(before, old)?;
     volume_of_project(cx.model, new)?;
 
-    let deploys = &new.handling.deploys;
+    let deploys = &new.deploy_effects.deploys;
     let all_starts = deploys.iter().flat_map(|deploy| &deploy.starts);
     let still_started: HashSet<Name<'_>> =
         all_starts.filter_map(|start| name(cx.model, new, start)).collect();
     let earlier: HashMap<&str, &[NodeStartCommand]> =
-        old.handling.deploys.iter().map(|one| (one.routine.as_str(), one.starts.as_slice())).collect();
+        old.deploy_effects.deploys.iter().map(|one| (one.routine.as_str(), one.starts.as_slice())).collect();
 
     for deploy in deploys.iter().filter(|deploy| !deploy.is_trial) {
         let old_starts =

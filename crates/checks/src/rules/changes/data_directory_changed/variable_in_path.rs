@@ -19,7 +19,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let differ = |was: &DataDir<'_>, is: &DataDir<'_>| match (&was.disk, &is.disk) {
         // `${DATA}/a` may be on any mount of the container, but it is never `${DATA}/b`.
         (Disk::Unknown, Disk::Unknown) => has_same_mounts && has_other_path(was, is),
-        _ => was.may_last() && was.is_same(is) == Some(false),
+        _ => was.may_be_persistent() && was.is_same(is) == Some(false),
     };
     let is_lost =
         |was: &&DataDir<'_>| was.path.contains([HOLE, '$', '{']) && new_dirs.iter().all(|is| differ(was, is));
@@ -70,5 +70,5 @@ fn has_other_path(was: &DataDir<'_>, is: &DataDir<'_>) -> bool {
 /// If the path is the same, it is the mount that has changed.
 fn place_to_change(from: &DataDir<'_>, to: &DataDir<'_>) -> Option<Span> {
     let source = to.mount.and_then(source_of).filter(|_| to.path == from.path);
-    source.map(Text::span).or(to.set)
+    source.map(Text::span).or(to.value_span)
 }

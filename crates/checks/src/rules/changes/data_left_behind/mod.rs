@@ -50,7 +50,7 @@ fn whole_cluster(
     // One that has all of its data in /tmp is an example.
     lost.retain(|old| cx.before.model.keeps_data(old));
 
-    let is_complete = cx.before.clusters.get(change.before?)?.complete;
+    let is_complete = cx.before.clusters.get(change.before?)?.is_complete;
     let message = if is_complete {
         format!("a cluster is removed, and no node gets the data of {}", names(&lost))
     } else {

@@ -111,7 +111,7 @@ impl<'c, 'm> Successors<'c, 'm> {
         // Another stage has disks of the same names, but not this data.
         let is_stage = model
             .stage_of(old.process)
-            .is_some_and(|stage| !stage.name.is_empty() && stage.basis != StartEvidence::BaseAlone);
+            .is_some_and(|stage| !stage.name.is_empty() && stage.evidence != StartEvidence::BaseAlone);
         let target = only_target(model, old);
         if model.stage_of(old.process).is_some_and(is_for_development)
             && target.as_ref().is_some_and(Target::is_local)

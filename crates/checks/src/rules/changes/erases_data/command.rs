@@ -19,7 +19,7 @@ pub(crate) fn hide_repeats(found: &mut [Finding], of_change: &[Finding]) {
 }
 
 fn judge(NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
-    let (before, after) = (&old.handling, &new.handling);
+    let (before, after) = (&old.deploy_effects, &new.deploy_effects);
     let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;
 
     let message = format!("this change deletes the data directory {}", erasure.dir);
@@ -40,7 +40,7 @@ fn judge(NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
 /// The variable that makes the same scripts run other commands, if only one of theirs has changed.
 fn switch<'h>(before: &DeployEffects, after: &'h DeployEffects) -> Option<(&'h str, &'h Text)> {
     let (old, new) = (&before.read_variables, &after.read_variables);
-    if before.code != after.code || old.keys().any(|name| !new.contains_key(name)) {
+    if before.code_digest != after.code_digest || old.keys().any(|name| !new.contains_key(name)) {
         return None;
     }
     let mut changed =

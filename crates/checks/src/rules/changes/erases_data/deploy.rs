@@ -14,7 +14,7 @@ const CALLS_RESET: &str = "Each deploy then loses messages. It calls a script or
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut found = Vec::new();
     for NodePair { old, new } in cx.pairs_with_data() {
-        let (before, after) = (&old.handling, &new.handling);
+        let (before, after) = (&old.deploy_effects, &new.deploy_effects);
         // `command` reports the scripts that start Kafka itself.
         let is_at_start = |removal: &DataRemoval| {
             after.erasure.as_ref().is_some_and(|one| one.place.contains(removal.place))

@@ -67,7 +67,7 @@ fn may_run_without_disk(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>)
 }
 
 fn has_volume(model: &Model, health: &ProblemCounts, node: &Node) -> bool {
-    model.keeps_data(node) || health.has_any(node.at, &[Code::KL304])
+    model.keeps_data(node) || health.has_any(node.node_ref, &[Code::KL304])
 }
 
 fn leaves_data(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
@@ -105,7 +105,7 @@ fn finding(cx: &OneChange<'_>, erased: &[NodePair<'_>], is_full_stop: bool) -> O
         .advise(format!("Once the data is safe, or if you do not need it, accept this with {ACCEPT}."))
         .key("log.dirs");
     for pair in erased {
-        finding.add_node(pair.new.at);
+        finding.add_node(pair.new.node_ref);
     }
     Some(finding)
 }

@@ -50,7 +50,7 @@ pub(super) fn first_look<'m>(
 /// Returns `None` if the node gets no new metadata directory that can have earlier data.
 pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: NodePair<'m>) -> Option<String> {
     let NodePair { old, new } = pair;
-    let dir = cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_last())?;
+    let dir = cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_be_persistent())?;
     let read = match on_disk::read_ids_in(cx.before, old, &dir) {
         Some(command) => format!(". {command}"),
         None => format!(", {dir}."),
@@ -83,7 +83,7 @@ pub(super) fn look_at_majority<'m>(
 
 /// May the mistake never have reached these disks? The right ids there say nothing about stored voters.
 fn may_fit_already(cx: &OneChange<'_>, repairs: &RepairedNodes, repaired: &[NodePair<'_>]) -> bool {
-    let are_only_ids = repaired.iter().all(|pair| !repairs.stored_voters.contains(&pair.new.at));
+    let are_only_ids = repaired.iter().all(|pair| !repairs.stored_voters.contains(&pair.new.node_ref));
     are_only_ids && repaired.iter().any(|pair| stored_ids(cx, *pair).is_none())
 }
 
@@ -117,7 +117,7 @@ fn unseen_majority<'m>(
     repairs: &RepairedNodes,
     repaired: &[NodePair<'_>],
 ) -> Option<Majority<'m>> {
-    let first = repaired.iter().find(|pair| repairs.cluster_ids.contains(&pair.new.at))?;
+    let first = repaired.iter().find(|pair| repairs.cluster_ids.contains(&pair.new.node_ref))?;
     let cluster_id = known_id(first.new, cx.cluster)?;
 
     let mut keepers = Vec::from_iter(cx.pairs());

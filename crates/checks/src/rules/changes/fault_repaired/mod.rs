@@ -105,7 +105,7 @@ fn loses_majority(cx: &OneChange<'_>, emptied: &[NodePair<'_>]) -> bool {
 /// A static voter whose own id is unique can keep its disk, if the other side of the mismatch is corrected.
 fn other_repair(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<&'static str> {
     let (was, is) = old.voter_ids().zip(new.voter_ids())?;
-    if old.id() != new.id() && !cx.before.health.has_any(old.at, &[Code::KL101, Code::KL608]) {
+    if old.id() != new.id() && !cx.before.health.has_any(old.node_ref, &[Code::KL101, Code::KL608]) {
         return Some(
             "If the nodes have always had the old ids, you can keep all disks: leave the ids, and correct the addresses in the voter lists instead.",
         );
@@ -116,17 +116,17 @@ fn other_repair(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Opti
 
 fn repaired_values(cx: &OneChange<'_>, repairs: &RepairedNodes, new: &Node) -> Vec<Repaired> {
     let mut values = Vec::new();
-    if repairs.node_ids.contains(&new.at)
+    if repairs.node_ids.contains(&new.node_ref)
         && let Some(setting) = new.id_setting()
     {
         values.push(Repaired { what: "node id", key: "node.id", place: setting.value.place() });
     }
-    if repairs.cluster_ids.contains(&new.at)
+    if repairs.cluster_ids.contains(&new.node_ref)
         && let Some(place) = place_of_intended_id(new, cx.cluster)
     {
         values.push(Repaired { what: "cluster id", key: "cluster.id", place });
     }
-    if repairs.stored_voters.contains(&new.at)
+    if repairs.stored_voters.contains(&new.node_ref)
         && let Some((setting, _)) = new.voters()
     {
         values.push(Repaired { what: "voter list", key: VOTERS, place: setting.value.place() });
@@ -195,7 +195,7 @@ fn on_new_disk<'m>(
 /// The way back if the other nodes keep their disks.
 fn for_one<'m>(cx: &OneChange<'m>, repairs: &RepairedNodes, pair: NodePair<'m>) -> Advice {
     // With another cluster id as well, it has never served.
-    let twins = NodesWithOneId::find(cx, pair).filter(|_| !repairs.cluster_ids.contains(&pair.new.at));
+    let twins = NodesWithOneId::find(cx, pair).filter(|_| !repairs.cluster_ids.contains(&pair.new.node_ref));
     let unproven_voter = twins.as_ref().and_then(NodesWithOneId::unproven_voter);
     let mut steps = Vec::from_iter(first_look(cx, repairs, &[pair], unproven_voter));
 
@@ -214,7 +214,7 @@ fn procedure(lead: &str, steps: Vec<Advice>) -> Advice {
 
 /// KL302 takes files with one id for versions of one node, so these are compared here.
 fn had_shared_dir(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
-    if cx.before.health.has_any(old.at, &[Code::KL302]) || cx.health.has_any(new.at, &[Code::KL302]) {
+    if cx.before.health.has_any(old.node_ref, &[Code::KL302]) || cx.health.has_any(new.node_ref, &[Code::KL302]) {
         return true;
     }
     let Some(twin) = cx.earlier().find(|other| *other != old && other.id() == old.id()) else { return false };

@@ -15,7 +15,7 @@ use kraftlint_model::network::node_links::initial_voters;
 
 /// The disks of a dynamic quorum keep the voters that they were formatted with.
 pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Finding> {
-    let nodes = Vec::from_iter(cx.later().filter(|new| repairs.first_voters.contains(&new.at)));
+    let nodes = Vec::from_iter(cx.later().filter(|new| repairs.first_voters.contains(&new.node_ref)));
     let message = format!(
         "this change repairs the initial controllers of {}, but a formatted disk keeps the old ones",
         join_nodes(&nodes)
@@ -42,9 +42,9 @@ fn place_of_voters(node: &Node) -> Span {
 
 /// The node with the wrong list may have the only metadata, so it must not simply be emptied.
 pub(super) fn joined(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Finding> {
-    let pairs = Vec::from_iter(cx.pairs().filter(|pair| repairs.own_quorums.contains(&pair.new.at)));
+    let pairs = Vec::from_iter(cx.pairs().filter(|pair| repairs.own_quorums.contains(&pair.new.node_ref)));
     let NodePair { old, new } = *pairs.first()?;
-    let is_static = old.voters().is_some() && !repairs.first_voters.contains(&new.at);
+    let is_static = old.voters().is_some() && !repairs.first_voters.contains(&new.node_ref);
 
     let what = if is_static { "voter list" } else { "format command" };
     let names = join_nodes(pairs.iter().map(|pair| pair.new));
@@ -59,7 +59,7 @@ pub(super) fn joined(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Find
         )
         .key(VOTERS);
     for pair in &pairs {
-        finding.add_node(pair.new.at);
+        finding.add_node(pair.new.node_ref);
     }
 
     let (otherwise, steps) = way_back(cx, repairs, &pairs, is_static);
@@ -73,7 +73,7 @@ fn way_back<'m>(
     strays: &[NodePair<'m>],
     is_static: bool,
 ) -> (String, Vec<Advice>) {
-    let others = Vec::from_iter(cx.pairs().filter(|pair| !repairs.own_quorums.contains(&pair.new.at)));
+    let others = Vec::from_iter(cx.pairs().filter(|pair| !repairs.own_quorums.contains(&pair.new.node_ref)));
     if others.iter().any(|pair| repairs.has_wrong_disk(pair.new)) {
         return all_empty(cx);
     }

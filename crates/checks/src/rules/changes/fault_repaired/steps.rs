@@ -24,7 +24,7 @@ pub(super) const COPY_BACK: &str = "If you made a copy, copy the topics back. Cr
 /// One node starts empty, and the others keep running.
 pub(super) fn for_one_node(cx: &OneChange<'_>, pair: NodePair<'_>) -> Vec<Advice> {
     let mut steps =
-        vec![check_for_data(cx, pair.old).into(), Advice::Apply(pair.new.at, ApplyStep::StopNode)];
+        vec![check_for_data(cx, pair.old).into(), Advice::Apply(pair.new.node_ref, ApplyStep::StopNode)];
     steps.extend(start_empty(cx, &[pair]));
     steps.extend(vote_again(cx, &[pair]));
     steps
@@ -59,7 +59,7 @@ pub(super) fn for_all_nodes(cx: &OneChange<'_>, on_copies: Option<&'static str>)
 pub(super) fn for_each(cx: &OneChange<'_>, pairs: &[NodePair<'_>], step: ApplyStep) -> Advice {
     let mut pairs = pairs.to_vec();
     pairs.dedup_by(|one, other| cx.model.are_siblings(one.new, other.new));
-    Advice::All(pairs.iter().map(|pair| Advice::Apply(pair.new.at, step)).collect())
+    Advice::All(pairs.iter().map(|pair| Advice::Apply(pair.new.node_ref, step)).collect())
 }
 
 /// What must be true before a node starts empty.
@@ -115,7 +115,7 @@ pub(super) fn format_again(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
 
     // Its own format command would give an empty disk the vote of the old one, or a quorum of its own.
     let may_found_quorum = is_dynamic_voter(new) && is_founder(new) != Some(false);
-    let formats_itself = new.entry.is_some() || (new.process.is_some() && !new.formats.is_empty());
+    let formats_itself = new.entrypoint.is_some() || (new.process.is_some() && !new.format_calls.is_empty());
     (may_found_quorum || !formats_itself)
         .then(|| Advice::from(format!("Format {new} again.")).then(tools.run(task)))
 }

@@ -87,7 +87,7 @@ impl<'c, 'm> NodesWithOneId<'c, 'm> {
     /// The other pods stop too, so the cluster cannot be tried without the copy.
     fn stop_workload(&self) -> Vec<Advice> {
         let check = steps::check_for_messages(self.cx, &[self.copy.old]);
-        let stop = Advice::Apply(self.copy.new.at, ApplyStep::StopNode);
+        let stop = Advice::Apply(self.copy.new.node_ref, ApplyStep::StopNode);
         [self.see_who_serves(), check.into(), stop].into_iter().chain(self.restart_voters()).collect()
     }
 
@@ -101,7 +101,7 @@ impl<'c, 'm> NodesWithOneId<'c, 'm> {
             steps.push(format!("This repair does not work each time, so {COPY_TOPICS}").into());
         }
         steps.push(Advice::from(steps::check_for_data(self.cx, self.copy.old)).then(self.if_never_used()));
-        steps.push(Advice::Apply(self.copy.new.at, ApplyStep::StopNode));
+        steps.push(Advice::Apply(self.copy.new.node_ref, ApplyStep::StopNode));
         steps
     }
 

@@ -75,5 +75,5 @@ pub(super) fn move_voters(cx: &OneChange<'_>, new: &Node) -> Advice {
 }
 
 pub(super) fn may_record_second_listener(node: &Node) -> bool {
-    !node.versions.within(VersionSet::before((4, 0, 0)))
+    !node.versions.is_subset_of(VersionSet::before((4, 0, 0)))
 }

@@ -123,11 +123,11 @@ fn returns_to_listed_port(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_
     let (astray, others): (Vec<_>, Vec<_>) = cx
         .earlier()
         .filter(|node| node.is_controller())
-        .partition(|node| cx.before.health.has_any(node.at, &[Code::KL117]));
+        .partition(|node| cx.before.health.has_any(node.node_ref, &[Code::KL117]));
     let keeps = |key| old.lookup(key).known() == new.lookup(key).known();
     astray == [old]
         && others.len() > 1
-        && !cx.health.has_any(new.at, &[Code::KL117])
+        && !cx.health.has_any(new.node_ref, &[Code::KL117])
         && [SERVERS, "controller.listener.names", "listener.security.protocol.map"].into_iter().all(keeps)
 }
 

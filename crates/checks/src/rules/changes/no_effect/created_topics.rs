@@ -12,7 +12,7 @@ use crate::base::platform::one_node::is_new_in_each_run;
 use crate::base::prelude::*;
 use crate::base::wording::command::{argument, settings_argument};
 use crate::rules::changes::advice::tools_after;
-use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, data_at_stake};
 use kraftlint_model::Topic;
 
 const CONFIG: &str = "--config";
@@ -229,6 +229,6 @@ impl ConfigEdit<'_> {
                 (Some(was), Some(is)) => (0..is).contains(&was),
                 _ => false,
             };
-        stake(self.key) == Some(DataAtStake::Retention) && !keeps_more
+        data_at_stake(self.key) == Some(DataAtStake::Retention) && !keeps_more
     }
 }

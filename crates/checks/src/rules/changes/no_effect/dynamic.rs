@@ -36,7 +36,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 fn overridden(cx: &OneChange<'_>, pair: NodePair<'_>, stored: &DynamicSetting) -> Option<Finding> {
     let key = stored.key.as_str();
     // This has a finding of its own.
-    if key == "min.insync.replicas" && pair.old.versions.within(VersionSet::since((4, 1, 0))) {
+    if key == "min.insync.replicas" && pair.old.versions.is_subset_of(VersionSet::since((4, 1, 0))) {
         return None;
     }
     let (setting, wanted) = (setting(pair.new, key)?, in_files(pair.new, key)?);

@@ -68,7 +68,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 fn min_insync_replicas(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<OldNumber>> {
-    if !pair.old.versions.within(VersionSet::since((4, 1, 0))) {
+    if !pair.old.versions.is_subset_of(VersionSet::since((4, 1, 0))) {
         return None;
     }
     let change = ChangedNumber::of(pair, "min.insync.replicas")?;

@@ -8,7 +8,7 @@ use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{NodeFinding, once_per_value};
 use crate::rules::state::drift::dynamic_values::{describe, let_files_win};
 use crate::rules::state::values::{canonical, in_files, setting};
-use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, data_at_stake};
 use kraftlint_reading::state::{ClusterState, StateValue};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -86,6 +86,6 @@ fn hidden(
         );
     // The files may keep less than the stored value does.
     let finding =
-        if stake(key) == Some(DataAtStake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
+        if data_at_stake(key) == Some(DataAtStake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
     Some(NodeFinding { was: stored.span, finding })
 }

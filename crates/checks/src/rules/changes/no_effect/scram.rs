@@ -67,7 +67,7 @@ fn stored(cx: &OneChange<'_>) -> Vec<Credential> {
     let before = &cx.before.model;
     let mut all = Vec::from_iter(cx.old_cluster.scram_users.iter().map(Credential::of));
     for old in cx.earlier() {
-        all.extend(old.formats.iter().flat_map(formatted_users).map(|user| Credential::of(&user)));
+        all.extend(old.format_calls.iter().flat_map(formatted_users).map(|user| Credential::of(&user)));
         all.extend(OF_BITNAMI.iter().flat_map(|logins| created_by_bitnami(before, old, logins)));
 
         // KL961 reports another password for the same login.
@@ -166,7 +166,7 @@ fn in_format(cx: &OneChange<'_>, pair: NodePair<'_>, reported: &[Credential]) ->
 
 /// Its own format commands, or else those that all nodes share.
 fn formats<'m>(node: &'m Node, cluster: &'m Cluster) -> &'m [FormatCall] {
-    if node.formats.is_empty() { &cluster.formats } else { &node.formats }
+    if node.format_calls.is_empty() { &cluster.formats } else { &node.format_calls }
 }
 
 fn created_by_format(format: &FormatCall) -> Vec<Credential> {

@@ -92,7 +92,7 @@ impl<'m> TopicCommands<'m> {
     pub(super) fn of(model: &'m Model) -> TopicCommands<'m> {
         let mut all = TopicCommands::default();
         for (origin, script) in model.all_scripts() {
-            let open = script.created_topics().into_iter().filter(|topic| topic.open);
+            let open = script.created_topics().into_iter().filter(|topic| topic.has_unknown_argument);
             all.incomplete.extend(open.map(|topic| topic.span));
             for command in &script.commands {
                 if command.value("--replica-assignment").is_some() {

@@ -19,21 +19,21 @@ impl BrokenLinks {
     pub(super) fn of(cluster: ClusterTransition<'_>) -> BrokenLinks {
         let before = cluster.before;
         // A barrier without a finding may rest on a guess, such as what a host name resolves to.
-        let has_finding = |node: &Node| before.health.hindrances.contains_key(&node.at);
+        let has_finding = |node: &Node| before.health.hindrances.contains_key(&node.node_ref);
         let mut broken = BrokenLinks::default();
         let Some(hindered) = cluster.earlier().find(|old| has_finding(old)) else { return broken };
-        let Some(earlier) = before.clusters.iter().find(|one| one.nodes.contains(&hindered.at)) else {
+        let Some(earlier) = before.clusters.iter().find(|one| one.nodes.contains(&hindered.node_ref)) else {
             return broken;
         };
 
-        let links = ClusterLinks::of(&before.model, earlier);
+        let links = ClusterLinks::new(&before.model, earlier);
         for link in links.listed.iter().chain(&links.to_brokers) {
             let Some(to) = blocked_node(link).filter(|to| has_finding(to) || has_finding(link.from)) else {
                 continue;
             };
-            match link.asked.source {
-                AddressSource::Voter => _ = broken.to_voters.entry(link.from.at).or_default().insert(to.at),
-                AddressSource::Broker => _ = broken.to_brokers.insert(to.at),
+            match link.address.source {
+                AddressSource::Voter => _ = broken.to_voters.entry(link.from.node_ref).or_default().insert(to.node_ref),
+                AddressSource::Broker => _ = broken.to_brokers.insert(to.node_ref),
                 // A dynamic quorum has the addresses of its voters in its log.
                 AddressSource::BootstrapServer | AddressSource::Controller => {}
             }
@@ -43,7 +43,7 @@ impl BrokenLinks {
 
     /// Whether `caller` could not reach `server`. Both are nodes of the earlier revision.
     pub(super) fn has(&self, caller: &CallingNode<'_>, server: &CallingNode<'_>) -> bool {
-        let (from, to) = (caller.call.node.at, server.call.node.at);
+        let (from, to) = (caller.call.node.node_ref, server.call.node.node_ref);
         match caller.call.side {
             CalledRole::Brokers => self.to_brokers.contains(&to),
             CalledRole::Controllers => self.to_voters.get(&from).is_some_and(|voters| voters.contains(&to)),
@@ -53,8 +53,8 @@ impl BrokenLinks {
     /// Whether an earlier node is an unreachable broker, or cannot reach some voter.
     pub(super) fn involves(&self, peer: &CallingNode<'_>) -> bool {
         match peer.call.side {
-            CalledRole::Brokers => self.to_brokers.contains(&peer.call.node.at),
-            CalledRole::Controllers => self.to_voters.contains_key(&peer.call.node.at),
+            CalledRole::Brokers => self.to_brokers.contains(&peer.call.node.node_ref),
+            CalledRole::Controllers => self.to_voters.contains_key(&peer.call.node.node_ref),
         }
     }
 }

@@ -42,7 +42,7 @@ impl<'m> ClusterTransition<'m> {
 
         let from = metadata_dir(&self.before.model, old)?;
         let to = metadata_dir(self.model, new)?;
-        let has_disk = from.may_last() || to.may_last();
+        let has_disk = from.may_be_persistent() || to.may_be_persistent();
         if !has_disk || from.is_same(&to) != Some(false) {
             return None;
         }
@@ -70,20 +70,20 @@ impl<'m> ClusterTransition<'m> {
     }
 
     fn special_nodes(self, after: &Revision, moved: &[MovedLog<'_>]) -> SpecialNodes {
-        let with_other_dir: HashSet<NodeRef> = moved.iter().map(|log| log.new.at).collect();
+        let with_other_dir: HashSet<NodeRef> = moved.iter().map(|log| log.new.node_ref).collect();
         let has_other_voters = self.count_voters() > 1;
 
         let mut special = SpecialNodes::default();
         for pair @ NodePair { old, new } in self.pairs() {
-            let regained = after.health.regained(new.at, &self.before.health, old.at);
+            let regained = after.health.regained(new.node_ref, &self.before.health, old.node_ref);
             if !regained.is_empty() {
-                special.repaired.insert(new.at);
+                special.repaired.insert(new.node_ref);
             }
             if regained.contains(&NodeAbility::Replicate) {
-                special.without_replication.insert(new.at);
+                special.without_replication.insert(new.node_ref);
             }
-            if has_other_voters && self.may_lose_vote(pair, with_other_dir.contains(&new.at)) {
-                special.losing_vote.insert(new.at);
+            if has_other_voters && self.may_lose_vote(pair, with_other_dir.contains(&new.node_ref)) {
+                special.losing_vote.insert(new.node_ref);
             }
         }
         special
@@ -97,10 +97,10 @@ impl<'m> ClusterTransition<'m> {
         let is_dynamic = bootstrap_servers(old).is_some();
         if gets_other_dir {
             // From 4.1 on, finalizing an upgrade can make a quorum with a voter list dynamic.
-            return is_dynamic || !old.versions.within(VersionSet::before((4, 1, 0)));
+            return is_dynamic || !old.versions.is_subset_of(VersionSet::before((4, 1, 0)));
         }
         // `--initial-controllers` gives an empty disk the same id at each start.
-        let keeps_id = new.formats.iter().any(|format| format.initial_controllers.is_some());
+        let keeps_id = new.format_calls.iter().any(|format| format.initial_controllers.is_some());
         is_dynamic && !keeps_id && is_erased_by_restart(&self.before.model, old)
     }
 }

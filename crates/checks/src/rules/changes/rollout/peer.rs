@@ -68,7 +68,7 @@ impl<'m> CallingNode<'m> {
         }
 
         let mut all = vec![self.call.listener.as_str()];
-        all.extend(node.advertised_listeners().iter().map(|advertised| advertised.opened.name));
+        all.extend(node.advertised_listeners().iter().map(|advertised| advertised.opened_listener.name));
         all.extend(
             ContainerNetworks::of(self.model, node).into_iter().flat_map(|own| own.keys).map(String::as_str),
         );
@@ -113,7 +113,7 @@ impl<'m> CallingNode<'m> {
         let node = self.call.node;
         if self.call.side == CalledRole::Brokers {
             let listeners = server.advertised_listeners().into_iter();
-            let called = listeners.filter(|one| one.opened.name == self.call.listener);
+            let called = listeners.filter(|one| one.opened_listener.name == self.call.listener);
             return called.filter_map(|one| one.listener.host()).collect();
         }
 
@@ -146,7 +146,7 @@ impl<'m> CallingNode<'m> {
             let opened = listener.port()?;
             let leads_there = |port: &u16| {
                 *port == opened
-                    || matches!(server.model.through(node, *port), HostPortTarget::To(_, to) if to == opened)
+                    || matches!(server.model.host_port_target(node, *port), HostPortTarget::To(_, to) if to == opened)
             };
             if ports.iter().any(leads_there) {
                 return Some(Ok(listener.name.to_owned()));
@@ -222,7 +222,7 @@ impl<'m> CallingNode<'m> {
 
     /// From 4.1 on, a static voter also tells the leader its listeners, and stops if the leader refuses them.
     fn refused_as_voter(&self, leader: &CallingNode<'_>) -> Option<CallFailure> {
-        let is_older = |peer: &CallingNode<'_>| peer.call.node.versions.within(VersionSet::before((4, 1, 0)));
+        let is_older = |peer: &CallingNode<'_>| peer.call.node.versions.is_subset_of(VersionSet::before((4, 1, 0)));
         let is_voter = self.call.side == CalledRole::Controllers && self.call.node.is_controller();
         if !is_voter || is_older(self) || is_older(leader) {
             return None;
@@ -242,9 +242,9 @@ impl<'m> CallingNode<'m> {
 
         let own = self.login.as_ref()?;
         let login = SaslLogin { mechanism, user: &own.user, password: own.password.as_deref() };
-        match node.answer(listener, &login) {
+        match node.check_login(listener, &login) {
             LoginResult::Accepted => None,
-            LoginResult::Refused(refusal) if refusal.why == RejectedLoginPart::User => {
+            LoginResult::Refused(refusal) if refusal.rejected_part == RejectedLoginPart::User => {
                 Some(CallFailure::User)
             }
             LoginResult::Refused(_) => Some(CallFailure::Password),

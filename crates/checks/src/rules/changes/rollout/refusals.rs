@@ -75,7 +75,7 @@ impl<'m> ClusterTransition<'m> {
 
     /// In the order of their steps.
     fn members(self, side: CalledRole, steps: &[RolloutStep<'m>]) -> Vec<Member<'m>> {
-        let refs = |node: &NodeChange<'_>| [node.before, node.after].map(|one| one.map(|node| node.at));
+        let refs = |node: &NodeChange<'_>| [node.before, node.after].map(|one| one.map(|node| node.node_ref));
         let mut step_of = HashMap::default();
         for (number, step) in steps.iter().enumerate() {
             step_of.extend(step.nodes.iter().map(|node| (refs(node), number)));
@@ -130,7 +130,7 @@ fn last_of_each_kind<'a, 'm>(members: &'a [Member<'m>], broken: &BrokenLinks) ->
     for member in members.iter().rev() {
         let Some(old) = &member.old else { continue };
         // A node with a broken link cannot stand for the nodes whose links work.
-        let with_broken_link = broken.involves(old).then_some(old.call.node.at);
+        let with_broken_link = broken.involves(old).then_some(old.call.node.node_ref);
         if kinds.insert((old.likeness(), with_broken_link)) {
             last_ones.push(member);
         }

@@ -5,7 +5,7 @@ pub(crate) mod waits_for_nobody;
 
 use crate::base::platform::kubernetes::service_names::other_namespace;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_model::Networking;
 use kraftlint_model::network::client_connections::{
     AddressTarget, AdvertisedTarget, AnsweringListener, CallerLocation,
@@ -13,7 +13,7 @@ use kraftlint_model::network::client_connections::{
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        if let AddressTarget::Controller(answer) = connection.route
+        if let AddressTarget::Controller(answer) = connection.target
             && !may_answer(connection, answer.node)
         {
             out.push(to_controller(connection, answer));
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut known: HashMap<(Option<*const Client>, &str, &str), usize> = HashMap::default();
     for connection in cx.connections() {
         let task = match connection.call() {
-            Some(call) if connection.client.is_none() => call.task.as_str(),
+            Some(call) if connection.client.is_none() => call.other_arguments.as_str(),
             _ => connection.key,
         };
         let at = *known
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in lists {
         let Some(finding) = to_nobody(cx, &list) else { continue };
         let is_tool = list.iter().all(|connection| connection.client.is_none());
-        let addresses = distinct(list.iter().map(|one| (one.caller, one.asked.as_str())));
+        let addresses = distinct(list.iter().map(|one| (one.caller, one.address.as_str())));
         let earlier = if is_tool {
             let index = *told.entry(addresses).or_insert(out.len());
             out.get_mut(index)
@@ -71,25 +71,25 @@ pub(crate) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
         let is_whole = cx
             .model
             .deployment_of(at)
-            .is_some_and(|p| !p.fragment || p.platform.starts_one_by_one() && is_run);
+            .is_some_and(|p| !p.is_fragment || p.platform.starts_one_by_one() && is_run);
         is_whole && known.contains(&at)
     };
     let connections = cx.connections().iter();
-    let asked = connections.filter(|c| matches!(c.place, CallerLocation::Container(at) if is_known(at)));
+    let asked = connections.filter(|c| matches!(c.location, CallerLocation::Container(at) if is_known(at)));
     out.extend(asked.filter_map(|c| itself(cx, c)));
 }
 
 /// Up to 7.6, the controllers of Confluent Server answer this tool. Apache's has a name with `.sh`.
 fn may_answer(connection: &ClientConnection<'_>, controller: &Node) -> bool {
     connection.call().is_some_and(|call| call.tool == "kafka-metadata-quorum")
-        && controller.versions.meets(VersionSet::before((3, 7, 0)))
+        && controller.versions.intersects(VersionSet::before((3, 7, 0)))
 }
 
 fn to_controller(connection: &ClientConnection<'_>, answer: AnsweringListener<'_>) -> Finding {
     let node = answer.node;
     let message =
         format!("{} connects to the controller listener of {}", caller_of(connection), node.title());
-    let mut finding = Finding::at(Code::KL802, connection.asked, message)
+    let mut finding = Finding::at(Code::KL802, connection.address, message)
         .label("for the controller quorum, not for clients")
         .help(
             "Producers and consumers fail immediately (UnsupportedVersionException), and older admin \
@@ -110,18 +110,18 @@ fn to_controller(connection: &ClientConnection<'_>, answer: AnsweringListener<'_
 /// `list`: the servers in one setting.
 fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Finding> {
     let is_wrong = |c: &&ClientConnection<'_>| {
-        matches!(c.route, AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_) | AddressTarget::Nobody)
+        matches!(c.target, AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_) | AddressTarget::Nobody)
     };
     if !list.iter().all(is_wrong) {
         return None;
     }
 
     let first = list.first()?;
-    let (name, asked) = (caller_of(first), first.asked.as_str());
+    let (name, asked) = (caller_of(first), first.address.as_str());
     if let Some(finding) = itself(cx, first) {
         return Some(finding);
     }
-    if let AddressTarget::OutOfReach(node) = first.route {
+    if let AddressTarget::OutOfReach(node) = first.target {
         return Some(name_of_other_project(cx, first, node).unwrap_or_else(|| out_of_reach(cx, first, node)));
     }
     // A Service in another folder may lead anywhere.
@@ -138,9 +138,9 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Find
     };
     // A name in the wrong namespace has its own finding, with better advice.
     let is_misplaced = || {
-        let host = address::host_port(first.asked).map(|asked| asked.host);
+        let host = address::host_port(first.address).map(|asked| asked.host);
         host.is_some_and(|host| {
-            cx.members().any(|node| node.keeps_settings() && other_namespace(cx, node, host).is_some())
+            cx.members().any(|node| node.has_unchanged_settings() && other_namespace(cx, node, host).is_some())
         })
     };
     let may_exist = |at| {
@@ -150,14 +150,14 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Find
             || cx.model.is_in_doubt(at, DoubtAspect::Names, host)
             || cx.members().any(|node| may_be_there(node) || cx.model.is_in_doubt(node, DoubtAspect::Names, host))
             // An operator may run a cluster of the same name in another namespace.
-            || host.contains('.') && cx.members().any(|node| node.member.is_some())
+            || host.contains('.') && cx.members().any(|node| node.operator_member.is_some())
     };
-    if matches!((first.route, first.place), (AddressTarget::Nobody, CallerLocation::Container(at)) if is_in_pod(at.deployment) && (may_exist(at) || is_misplaced()))
+    if matches!((first.target, first.location), (AddressTarget::Nobody, CallerLocation::Container(at)) if is_in_pod(at.deployment) && (may_exist(at) || is_misplaced()))
     {
         return None;
     }
-    if matches!(first.route, AddressTarget::Nobody)
-        && let Some(other) = cx.model.claimed(host).first().and_then(|at| cx.model.node(*at))
+    if matches!(first.target, AddressTarget::Nobody)
+        && let Some(other) = cx.model.nodes_claiming(host).first().and_then(|at| cx.model.node(*at))
         && let Some(finding) = name_of_other_project(cx, first, other)
     {
         return Some(finding);
@@ -166,14 +166,14 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Find
     let listens_there = |node: &Node| {
         node.listeners().is_some_and(|(_, all)| all.iter().any(|one| one.port_text.as_str() == port))
     };
-    let message = match first.route {
+    let message = match first.target {
         AddressTarget::NoListener(node) if !listens_there(node) => {
             format!("{name} connects to port {port} of {}, which has no listener on that port", node.title())
         }
 
         _ => format!("{name} connects to `{asked}`, but no broker in these files listens there"),
     };
-    let finding = Finding::at(Code::KL801, first.asked, message).key(first.key);
+    let finding = Finding::at(Code::KL801, first.address, message).key(first.key);
 
     let mut finding = finding
         .label("no broker at this address")
@@ -195,13 +195,13 @@ fn name_of_other_project(
     connection: &ClientConnection<'_>,
     other: &Node,
 ) -> Option<Finding> {
-    let CallerLocation::Container(at) = connection.place else { return None };
+    let CallerLocation::Container(at) = connection.location else { return None };
     let is_pod = |at: ProcessRef| cx.model.platform(at).has_flat_network();
     if other.process?.deployment == at.deployment || is_pod(other.process?) || is_pod(at) {
         return None;
     }
 
-    let host = address::host_of(connection.asked.as_str());
+    let host = address::host_of(connection.address.as_str());
     // A program for several clusters, or a project with a shared network, may well mean the other broker.
     let is_closed = cx.model.deployment_of(at)?.networks.iter().all(|network| network.fixed_name.is_none());
     let has_one = connection.client.is_none_or(|client| client.bootstrap.len() == 1);
@@ -214,14 +214,14 @@ fn name_of_other_project(
         "{} connects to the host `{host}`, but no service of its project has this name",
         caller_of(connection)
     );
-    let finding = Finding::at(Code::KL801, connection.asked, message)
+    let finding = Finding::at(Code::KL801, connection.address, message)
         .key(connection.key)
         .label("a service of another Compose project")
         .related_value(entry, "the listener in this project")
         .help(format!(
             "The client cannot resolve the name. To connect to this project's broker, use {address}."
         ))
-        .replacing(connection.asked, &address);
+        .replacing(connection.address, &address);
     Some(finding)
 }
 
@@ -244,7 +244,7 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &ClientConnection<'_>, node: &N
 
     // The node's `network_mode`, if it is `bridge` or `none`.
     let mode = if node.stack == NetworkStack::Container
-        && connection.place != CallerLocation::Host
+        && connection.location != CallerLocation::Host
         && let Some(at) = node.process
         && let Some(process) = cx.model.process(at)
         && let Networking::Bridge(mode) | Networking::Isolated(mode) = process.networking()
@@ -253,7 +253,7 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &ClientConnection<'_>, node: &N
     } else {
         None
     };
-    let (why, help) = match connection.place {
+    let (why, help) = match connection.location {
         CallerLocation::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
         CallerLocation::Container(at) => match cx.model.missing_namespace(at, node, "") {
             Some(space) => (
@@ -276,7 +276,7 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &ClientConnection<'_>, node: &N
     };
     let message =
         format!("{} cannot resolve the host name of {}, because {why}", caller_of(connection), node.title());
-    let finding = Finding::at(Code::KL801, connection.asked, message)
+    let finding = Finding::at(Code::KL801, connection.address, message)
         .key(connection.key)
         .label("does not resolve for this client")
         .help(help);
@@ -288,24 +288,24 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &ClientConnection<'_>, node: &N
 
 /// A program that looks for a broker on `localhost`, which is its own container.
 fn itself(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    let CallerLocation::Container(at) = connection.place else { return None };
-    let asked = connection.asked.as_str();
-    if !matches!(connection.route, AddressTarget::Nobody) || !address::is_loopback(address::host_of(asked)) {
+    let CallerLocation::Container(at) = connection.location else { return None };
+    let asked = connection.address.as_str();
+    if !matches!(connection.target, AddressTarget::Nobody) || !address::is_loopback(address::host_of(asked)) {
         return None;
     }
     let message =
         format!("{} looks for Kafka at `{asked}`, which points to its own container", caller_of(connection));
-    let (label, verb) = match connection.client.is_some_and(|client| client.asks_default) {
+    let (label, verb) = match connection.client.is_some_and(|client| client.uses_default_bootstrap) {
         true => (
             "no bootstrap server is set for Spring, so it uses its default",
             format!("Set {} to", connection.key),
         ),
         false => ("points to the container itself", "Use".to_owned()),
     };
-    let mut finding = Finding::at(Code::KL801, connection.asked, message).key(connection.key).label(label);
+    let mut finding = Finding::at(Code::KL801, connection.address, message).key(connection.key).label(label);
     let variables = cx.model.process(at).into_iter().flat_map(|process| &process.environment);
     let mut unread = variables
-        .filter(|v| connection.client.is_some_and(|c| c.asks_default) && names_servers(v.name.as_str()));
+        .filter(|v| connection.client.is_some_and(|c| c.uses_default_bootstrap) && may_hold_servers(v.name.as_str()));
     if let Some(variable) = unread.next() {
         finding = finding.related_text(&variable.name, "Spring only reads SPRING_KAFKA_BOOTSTRAP_SERVERS");
     }
@@ -345,7 +345,7 @@ fn for_container<'m>(
         node.advertised_listeners().into_iter().find_map(|advertised| {
             let listener = advertised.listener;
             let (host, port) = (listener.host()?, listener.port()?);
-            let is_there = connection.onward(cx.model, node, &listener) == AdvertisedTarget::There;
+            let is_there = connection.advertised_target(cx.model, node, &listener) == AdvertisedTarget::There;
             let is_reached = cx.model.resolve_from(Some(at), host) == ResolvedHost::Node(node);
             (is_there && is_reached).then(|| (listener.entry, format!("{host}:{port}")))
         })

@@ -6,10 +6,10 @@ use kraftlint_knowledge::neighbour::library::ClientLibrary;
 use kraftlint_knowledge::neighbour::{SchemeHandling, variables};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let refuses = |n: &&Neighbour| n.program.scheme == SchemeHandling::Invalid && !n.program.adds_port;
+    let refuses = |n: &&Neighbour| n.program.scheme == SchemeHandling::Invalid && !n.program.has_default_port;
     for neighbour in cx.model.neighbours.iter().filter(refuses) {
         for link in neighbour
-            .links()
+            .connections()
             .filter(|link| matches!(link.servers.origin, SettingOrigin::File | SettingOrigin::Override))
         {
             out.extend(several(neighbour, link.servers));
@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 found.facts.name
             }
         };
-        for (key, value) in client.bootstrap.iter().filter(|(key, _)| !variables::adds_port(key.as_str())) {
+        for (key, value) in client.bootstrap.iter().filter(|(key, _)| !variables::has_default_port(key.as_str())) {
             out.extend(bare(&mention(&client.name), program, key, value));
         }
     }
@@ -57,9 +57,9 @@ fn several(neighbour: &Neighbour, servers: &Setting) -> Option<Finding> {
 /// The first address in a list that has no port.
 fn bare(name: &str, program: &str, key: &Text, value: &Text) -> Option<Finding> {
     let is_host = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
-    let mut entries = list::filled(value.slice());
+    let mut entries = list::non_empty_elements(value.slice());
     let entry = entries
-        .find(|entry| entry.known().is_some_and(|e| e.chars().all(is_host) && !placeholder::is_in(e)))?;
+        .find(|entry| entry.known().is_some_and(|e| e.chars().all(is_host) && !placeholder::has_placeholder(e)))?;
     let host = entry.as_str();
     Some(
         Finding::at(Code::KL804, entry, format!("{name} has a bootstrap server without a port: {host}"))

@@ -103,7 +103,7 @@ struct At<'c> {
 impl<'c> At<'c> {
     /// Is the release one of these?
     fn is_in(&self, releases: VersionSet) -> bool {
-        let (is_in, alike) = (VersionSet::from(self.release).within(releases), self.alike.get());
+        let (is_in, alike) = (VersionSet::from(self.release).is_subset_of(releases), self.alike.get());
         self.alike.set(if is_in { alike.and(releases) } else { alike.without(releases) });
         is_in
     }
@@ -188,12 +188,12 @@ pub(crate) struct ConstructorResult {
 pub(crate) fn judge(client: &Client) -> ConstructorResult {
     let mut judged = ConstructorResult { found: Vec::new(), unknown: VersionSet::NONE };
     match client.kind.scope() {
-        Some(scope) if client.incomplete.is_none() => {
+        Some(scope) if client.settings_gap.is_none() => {
             judge_side(client, Side { settings: &client.settings, scope, inside: false }, &mut judged);
         }
         _ => judged.unknown = client.versions,
     }
-    for (kind, settings) in &client.parts {
+    for (kind, settings) in &client.embedded_clients {
         if let Some(scope) = kind.scope() {
             judge_side(client, Side { settings, scope, inside: true }, &mut judged);
         }

@@ -63,7 +63,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
         return Ok(None);
     }
     let Some(setting) = at.setting("sasl.jaas.config") else {
-        if at.inside && !at.client.is_whole {
+        if at.inside && !at.client.has_all_security_settings {
             return Err(Unknown);
         }
         // The program may get its login from a JAAS file of the JVM.
@@ -87,7 +87,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
     }
     let module = at.class(&entry.module, "login-module");
     if !matches!(module, ClassLookup::Fits | ClassLookup::Unknown) {
-        return match class::meant(entry.module.trim()) {
+        return match class::intended_class(entry.module.trim()) {
             Some(meant) => Ok(Some(Fault::at(
                 place,
                 format!("sasl.jaas.config names a login module that does not exist; {meant} does"),
@@ -152,7 +152,7 @@ fn handlers(at: &At<'_>, entry: &JaasEntry) -> Known<Option<&'static str>> {
     if entry.module != OAUTHBEARER {
         return Ok(None);
     }
-    if at.inside && !at.client.is_whole && !at.is_written("sasl.login.callback.handler.class") {
+    if at.inside && !at.client.has_all_security_settings && !at.is_written("sasl.login.callback.handler.class") {
         return Err(Unknown);
     }
     if login_handler != UNSECURED_LOGIN {

@@ -45,18 +45,18 @@ struct Java<'m> {
 impl<'m> Java<'m> {
     fn of(cx: &OneCluster<'m>, connection: &ClientConnection<'m>) -> Option<Java<'m>> {
         let client =
-            connection.client.filter(|client| client.kind.scope().is_some() && client.incomplete.is_none());
+            connection.client.filter(|client| client.kind.scope().is_some() && client.settings_gap.is_none());
         if let Some(settings) =
-            connection.tool.and_then(ToolInvocation::file).or(client.map(|client| &client.settings))
+            connection.tool.and_then(ToolInvocation::file_settings).or(client.map(|client| &client.settings))
         {
             return Some(Java { name: caller_of(connection), settings, inside: None });
         }
-        let (neighbour, link) = connection.links(cx.model).next()?;
+        let (neighbour, link) = connection.program_connections(cx.model).next()?;
         let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
         let is_known = neighbour.is_complete
             && neighbour.is_started_by_image
             && neighbour.program.parser == PropertiesParser::Java
-            && link.base.is_empty();
+            && link.key_prefix.is_empty();
         // A variable without a value gets it from the shell.
         let has_all = cx.model.process(neighbour.process?)?.environment.iter().all(|v| v.value.is_some());
         (is_known && has_all).then(|| Java {
@@ -78,7 +78,7 @@ impl<'m> Java<'m> {
     /// The key as the user has to write it.
     fn written(&self, key: &str) -> String {
         self.inside.map_or(key.to_owned(), |(neighbour, prefixes)| {
-            neighbour.program.variable(&format!("{}{key}", prefixes.first().unwrap_or(&"")))
+            neighbour.program.variable_for_key(&format!("{}{key}", prefixes.first().unwrap_or(&"")))
         })
     }
 }

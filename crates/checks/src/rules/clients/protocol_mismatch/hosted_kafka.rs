@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn finding(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    let service = hosted::service(connection.asked.as_str())?;
+    let service = hosted::service(connection.address.as_str())?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = match own.protocol.known()?.to_uppercase().as_str() {
         speaks @ ("PLAINTEXT" | "SASL_PLAINTEXT") => without_tls(connection, service, &own, speaks),
@@ -47,9 +47,9 @@ fn without_tls(
     let finding = match &own.protocol {
         LoginPart::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("sets the client's protocol")
-            .related_value(connection.asked, "needs TLS"),
+            .related_value(connection.address, "needs TLS"),
         _ if !trusts_defaults(connection, own) => return None,
-        _ => Finding::at(Code::KL803, connection.asked, message).label("TLS is not enabled for this address"),
+        _ => Finding::at(Code::KL803, connection.address, message).label("TLS is not enabled for this address"),
     };
     Some(finding.help(format!(
         "The provider closes every connection. Enable TLS for {name}: in most clients, set \
@@ -73,9 +73,9 @@ fn without_login(
         format!("{name} does not authenticate to {}, which requires SASL on this port", service.name);
     let finding = Finding::at(Code::KL803, by.setting.place(), message)
         .label("TLS without SASL")
-        .related_value(connection.asked, "requires authentication");
+        .related_value(connection.address, "requires authentication");
     let or_else = service
-        .sibling(|other| other.takes_certificates)
+        .describe_other_ports(|other| other.takes_certificates)
         .map_or_else(String::new, |ports| format!(", or authenticate with a client certificate on {ports}"));
     Some(finding.help(format!(
         "The provider closes every connection. Set the protocol of {name} to SASL_SSL and its mechanism to \
@@ -98,7 +98,7 @@ fn other_mechanism(
         [] => "does not support SASL".to_owned(),
         all => format!("only accepts {}", join_names(all)),
     };
-    let advice = match service.sibling(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
+    let advice = match service.describe_other_ports(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
         Some(ports) => {
             format!("To authenticate with a user name and password, use SCRAM-SHA-512 and {ports}.")
         }
@@ -112,9 +112,9 @@ fn other_mechanism(
     let finding = match &own.mechanism {
         LoginPart::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("sets the client's SASL mechanism")
-            .related_value(connection.asked, "its address"),
+            .related_value(connection.address, "its address"),
         _ if !trusts_defaults(connection, own) => return None,
-        _ => Finding::at(Code::KL803, connection.asked, message)
+        _ => Finding::at(Code::KL803, connection.address, message)
             .label(format!("no mechanism is set: the default is {uses}")),
     };
     Some(finding.help(format!("Authentication always fails. {advice}")))

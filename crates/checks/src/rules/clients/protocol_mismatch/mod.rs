@@ -20,8 +20,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .or_else(|| login(connection, &own, node, listener));
         // The producers and consumers of a Connect worker have logins of their own.
         let found = found.or_else(|| {
-            let mut inner = connection.links(cx.model).filter(|(n, link)| {
-                link.connection.who.is_some()
+            let mut inner = connection.program_connections(cx.model).filter(|(n, link)| {
+                link.connection.component.is_some()
                     && !n.settings.iter().any(|s| s.key().ends_with("er.bootstrap.servers"))
             });
             let finding = inner.find_map(|(worker, link)| {
@@ -68,7 +68,7 @@ fn wrong_user(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<
 /// Does a container ask the same address, from the same place?
 fn is_in_container(cx: &OneCluster<'_>, own: &ClientConnection<'_>) -> bool {
     let is_same = |other: &&ClientConnection<'_>| {
-        other.asked.span() == own.asked.span() && other.client.is_some_and(|c| c.process.is_some())
+        other.address.span() == own.address.span() && other.client.is_some_and(|c| c.process.is_some())
     };
     let speaks = |other: &ClientConnection<'_>| {
         other.credentials(cx.model, cx.cluster).protocol.known().map(str::to_owned)
@@ -89,9 +89,9 @@ fn protocol(
     }
     let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
-    if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
+    if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.has_bootstrap_address(connection.address.as_str()))
         && matches!(
-            connection.place,
+            connection.location,
             kraftlint_model::network::client_connections::CallerLocation::Container(_)
         )
     {
@@ -99,7 +99,7 @@ fn protocol(
     }
     let message = format!(
         "{name} uses {speaks} to connect to {}, but the listener {listener} of {} expects {wanted}",
-        connection.asked,
+        connection.address,
         node.title()
     );
     let label = match own.protocol.setting() {
@@ -115,11 +115,11 @@ fn protocol(
     );
     let how = connection.call().map_or(String::new(), |call| match &call.file {
         Some(file) => format!(" with security.protocol in {file}"),
-        None if !call.properties.is_empty() && !call.is_plain => " with security.protocol".to_owned(),
+        None if !call.properties.is_empty() && !call.has_no_settings => " with security.protocol".to_owned(),
         None => format!(" with a properties file passed to {}", call.file_option),
     });
     let is_in_file =
-        own.protocol.setting().is_some_and(|s| s.place().span().file != connection.asked.span().file);
+        own.protocol.setting().is_some_and(|s| s.place().span().file != connection.address.span().file);
     let switches = switches(cx, connection, is_in_file, &speaks, wanted).unwrap_or_default();
     Some(finding.help(format!(
         "Switch the client to {wanted}{how}{switches}, or connect to a listener that uses {speaks}. The \
@@ -140,7 +140,7 @@ fn switches(
         return Some(" (sarama only authenticates if Net.SASL.Enable is true)".to_owned());
     }
     let program = cx.model.neighbour_of(client.process?)?;
-    let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
+    let link = program.connections().find(|link| link.servers.value.span().contains(connection.address.span()))?;
     let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
     let keys = match &link.connection.login {
         login::LoginKeys::Kafka(prefixes) => {
@@ -154,13 +154,13 @@ fn switches(
         }
         login::LoginKeys::Own(own) => {
             let needed =
-                [(own.switch, "SASL"), (own.tls_switch, "SSL")].into_iter().filter(|(_, part)| differs(part));
+                [(own.sasl_switch, "SASL"), (own.tls_switch, "SSL")].into_iter().filter(|(_, part)| differs(part));
             needed.map(|(key, _)| (!key.is_empty()).then(|| key.to_owned())).collect::<Option<_>>()?
         }
         login::LoginKeys::Elsewhere(_) => return None,
     };
     let names: Vec<String> =
-        keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.base))).collect();
+        keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.key_prefix))).collect();
     Some(format!(" with {}", join_names(&names)))
 }
 
@@ -177,7 +177,7 @@ fn login(
     let mechanism = own.mechanism.known()?;
     let user = own.user.known();
     let login = SaslLogin { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
-    let LoginResult::Refused(LoginRefusal { why, place, .. }) = node.answer(listener, &login) else {
+    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, .. }) = node.check_login(listener, &login) else {
         return None;
     };
     let (name, broker) = (caller_of(connection), node.title());
@@ -244,10 +244,10 @@ fn at(
 ) -> Finding {
     // A login that lacks a part is where that part belongs.
     let setting = own.setting().or_else(|| connection.client?.login.iter().next());
-    let finding = Finding::at(code, setting.map_or(connection.asked, |s| s.place()), message);
+    let finding = Finding::at(code, setting.map_or(connection.address, |s| s.place()), message);
     let finding = finding.key(setting.map_or(connection.key, |s| s.key()));
     // A file may be used in another place than its address suggests.
-    let is_certain = matches!(connection.place, CallerLocation::Container(_))
-        || !address::is_loopback(address::host_of(connection.asked.as_str()));
+    let is_certain = matches!(connection.location, CallerLocation::Container(_))
+        || !address::is_loopback(address::host_of(connection.address.as_str()));
     finding.severity(if is_certain { Severity::Error } else { Severity::Warning })
 }

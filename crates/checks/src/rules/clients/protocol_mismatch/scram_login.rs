@@ -35,7 +35,7 @@ fn refused(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Fin
     };
     let message =
         format!("{} authenticates as {user}, but that user is created {fault}", caller_of(connection));
-    let place = used.setting().map_or(connection.asked, |setting| setting.name.slice());
+    let place = used.setting().map_or(connection.address, |setting| setting.name.slice());
     let finding = Finding::at(Code::KL807, place, message)
         .label("the client's credentials")
         .related(command, "creates the user");

@@ -14,7 +14,7 @@ pub(super) fn check(
     };
 
     // A tool has the address that its file lacks.
-    let tools = cx.cluster.tools.iter().filter_map(|at| cx.model.tools.get(*at)?.file());
+    let tools = cx.cluster.tools.iter().filter_map(|at| cx.model.tools.get(*at)?.file_settings());
     let of_tools: HashSet<FileId> = tools.flat_map(KafkaSettings::iter).map(|own| own.name.file()).collect();
 
     let mut found = Vec::new();
@@ -32,7 +32,7 @@ pub(super) fn check(
 fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<Vec<ClientConnection<'m>>> {
     let protocol = client.settings.get("security.protocol")?;
     let login = client.settings.get("sasl.jaas.config")?;
-    if placeholder::is_in(login.value.as_str()) || by_name::is_sample(cx.sources.name(client.anchor.file)) {
+    if placeholder::has_placeholder(login.value.as_str()) || by_name::is_sample(cx.sources.name(client.anchor.file)) {
         return None;
     }
 
@@ -41,7 +41,7 @@ fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<V
 
     let mut all = Vec::new();
     for node in [broker].into_iter().chain(controller) {
-        let (_, listeners) = node.listeners().filter(|(_, listeners)| !listeners.incomplete)?;
+        let (_, listeners) = node.listeners().filter(|(_, listeners)| !listeners.may_have_more)?;
         for listener in listeners.iter() {
             let speaks = node.protocol_of(listener.name).unwrap_or_default();
             if speaks.eq_ignore_ascii_case(protocol.value.as_str().trim()) {
@@ -49,10 +49,10 @@ fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<V
                     caller: &client.name,
                     client: Some(client),
                     tool: None,
-                    place: CallerLocation::Unknown,
+                    location: CallerLocation::Unknown,
                     key: login.key(),
-                    asked: protocol.place(),
-                    route: AddressTarget::Broker(AnsweringListener { node, listener }),
+                    address: protocol.place(),
+                    target: AddressTarget::Broker(AnsweringListener { node, listener }),
                 });
             }
         }

@@ -90,7 +90,7 @@ fn closed_port(
 
     // Other ports than the usual ones of Kafka may be those of another program, such as JMX.
     let is_usual = (9092..=9094).contains(&(port % 10_000)) || (port == ZOOKEEPER && node.is_kraft());
-    let may_be_other = process.names_number(port) || !is_usual;
+    let may_be_other = process.mentions_number(port) || !is_usual;
     if tool(command).is_none() && may_be_other && published.is_none_or(|entry| entry.target.covers(port)) {
         return None;
     }
@@ -152,7 +152,7 @@ pub(crate) fn only_on_host<'n>(
         return None;
     }
 
-    let own = node.advertised_listeners().into_iter().find(|a| a.opened.port() == Some(asked.port))?.listener;
+    let own = node.advertised_listeners().into_iter().find(|a| a.opened_listener.port() == Some(asked.port))?.listener;
     let is_dead = |advertised: Listener<'_>| {
         advertised.host().is_some_and(address::is_loopback)
             && advertised
@@ -176,7 +176,7 @@ fn controller(
         return None;
     }
 
-    let advice = if node.versions.within(VersionSet::since((3, 7, 0))) {
+    let advice = if node.versions.is_subset_of(VersionSet::since((3, 7, 0))) {
         let path = command.words.first()?.text.as_str().replace(tool, "kafka-metadata-quorum");
         let right = format!("{path} --bootstrap-controller {}:{port} describe --status", asked.host);
         format!("Use `{right}` instead, or connect to a client listener.").into()
@@ -200,7 +200,7 @@ fn unknown_host(
 ) -> Option<Finding> {
     let deployment = checked.node.process?.deployment;
     let is_unknown = |asked: &HealthCheckTarget<'_>| match cx.model.resolve(checked.node, asked.host) {
-        ResolvedHost::Outside(host) => !host.contains(['.', ':']) && cx.model.is_nobodys(deployment, &host),
+        ResolvedHost::Outside(host) => !host.contains(['.', ':']) && cx.model.is_undefined_host(deployment, &host),
         _ => false,
     };
     if !asked.iter().all(is_unknown) {
@@ -226,7 +226,7 @@ fn other_container(
 ) -> Option<Finding> {
     let (node, &[HealthCheckTarget { place, host, port }]) = (checked.node, asked) else { return None };
     let at = cx.model.process_at(node.process?.deployment, host)?;
-    if Some(at) == node.process || !cx.model.has_own_container(at) || cx.model.is_joined(at) {
+    if Some(at) == node.process || !cx.model.has_own_container(at) || cx.model.shares_localhost(at) {
         return None;
     }
 
@@ -302,7 +302,7 @@ pub(super) fn not_on_loopback(checked: &CheckedNode<'_>, test: &CommandWords) ->
     let node = checked.node;
     let image = node.image.facts;
     let overriding = image.binds_own_address_without?;
-    if node.entry.as_ref().is_none_or(|entry| !entry.complete || !entry.pristine)
+    if node.entrypoint.as_ref().is_none_or(|entry| !entry.has_all_variables || !entry.is_unmodified)
         || overriding.iter().any(|name| node.variable(name).is_some())
     {
         return None;

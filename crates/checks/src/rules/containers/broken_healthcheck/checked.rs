@@ -44,7 +44,7 @@ impl CheckedNode<'_> {
     }
 
     pub(super) fn change(&self, change: ProbeChange) -> Advice {
-        Advice::Probe(NewProbe { node: self.node.at, kind: self.check.kind, change })
+        Advice::Probe(NewProbe { node: self.node.node_ref, kind: self.check.kind, change })
     }
 
     /// The advice to only see that a listener is open: that at `port`, or else the one that it asks now.

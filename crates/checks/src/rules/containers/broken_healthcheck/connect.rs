@@ -6,7 +6,7 @@ use super::waiting;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    if cx.deployment.fragment {
+    if cx.deployment.is_fragment {
         return;
     }
 
@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 /// The start script gives the port a default, but a health check only has the variables of the container.
 fn without_port(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process, host: &Text) -> Option<Finding> {
     const PORT: &str = "CONNECT_REST_PORT";
-    if process.environment_incomplete.is_some() || process.variable(PORT).is_some() {
+    if process.environment_gap.is_some() || process.variable(PORT).is_some() {
         return None;
     }
     let name = process.name.as_str();
@@ -63,7 +63,7 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
     let get = |name: &str| process.variable(name)?.value.as_ref();
     let value =
         get(NAME).filter(|value| value.known().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
-    if process.environment_incomplete.is_some()
+    if process.environment_gap.is_some()
         || get("CONNECT_LISTENERS").is_some_and(|all| all.known().is_none_or(|all| all.contains("https")))
     {
         return None;
@@ -87,7 +87,7 @@ pub(crate) fn rest_host(process: &Process) -> Option<&Text> {
     let mut variables = process.environment.iter();
     let host = variables.find(|v| v.name.as_str() == "CONNECT_REST_ADVERTISED_HOST_NAME")?.value.as_ref()?;
     let image = ImageReference::parse(process.image.as_ref()?.as_str());
-    let is_connect = image.space == "confluentinc" && image.name.starts_with("cp-kafka-connect");
+    let is_connect = image.namespace == "confluentinc" && image.name.starts_with("cp-kafka-connect");
     let has_own =
         is_connect && process.build.is_none() && !process.health_is_off && process.health_test.is_none();
     has_own.then_some(host)

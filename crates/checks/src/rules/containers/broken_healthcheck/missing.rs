@@ -26,7 +26,7 @@ pub(super) fn program(checked: &CheckedNode<'_>, command: &Command) -> Option<Fi
     }
 
     let contents = checked.contents()?;
-    if contents.lacks(program, node.versions) {
+    if contents.lacks_tool(program, node.versions) {
         return Some(
             finding("not in this image").help(checked.consequence()).advise(checked.open_port(None)),
         );
@@ -34,7 +34,7 @@ pub(super) fn program(checked: &CheckedNode<'_>, command: &Command) -> Option<Fi
 
     let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
     let is_latest = ImageReference::parse(image.known()?).is_latest();
-    if !is_latest || !contents.lacks(program, VersionSet::since(node.versions.newest()?.parts())) {
+    if !is_latest || !contents.lacks_tool(program, VersionSet::since(node.versions.newest()?.parts())) {
         return None;
     }
     let finding = finding("not in the newest release of this image");

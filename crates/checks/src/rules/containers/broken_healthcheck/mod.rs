@@ -97,7 +97,7 @@ fn in_script(cx: &Context<'_>, checked: &CheckedNode<'_>, words: &CommandWords) 
     let mut targets = process.mounts.iter().map(|mount| mount.target.as_str());
     let is_changed = cx.model.stock_image(node).is_none()
         || targets.any(|path| path != file.as_str() && replaces_scripts(path));
-    if is_changed || !node.entry.as_ref()?.complete || checked.contents().is_none() {
+    if is_changed || !node.entrypoint.as_ref()?.has_all_variables || checked.contents().is_none() {
         return None;
     }
     missing::program(checked, only).or_else(|| connection(cx, checked, only))

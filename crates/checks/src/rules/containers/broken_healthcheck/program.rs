@@ -8,7 +8,7 @@ use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::contents::{self, ProbeTool};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
+    for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.is_fragment && !s.workload().is_template)
     {
         let (Some(test), Some(image)) = (process.health_words(), &process.image) else { continue };
         let is_tool =
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 /// The image only has the server (ozangunalp/kafka-native `Dockerfile.native-micro`).
 fn without_tools(process: &Process, image: &Text) -> Option<Finding> {
     let reference = ImageReference::parse(image.as_str());
-    if (reference.space, reference.name) != ("ogunalp", "kafka-native") {
+    if (reference.namespace, reference.name) != ("ogunalp", "kafka-native") {
         return None;
     }
     let script = process.health_script()?;
@@ -57,13 +57,13 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &CommandWords) -> Opt
     let script = process.health_script()?;
     let command = deciding(test, script)?;
     let word = &command.words.first()?.text;
-    let probe = contents::instead_of(word.as_str(), &ImageReference::parse(image.as_str()))?;
+    let probe = contents::replacement_for(word.as_str(), &ImageReference::parse(image.as_str()))?;
     let words = || command.texts();
     // The advice asks the program itself, so the port of another host is of no use.
     let in_address = |word: &str| {
         let (url, rest) = word.rsplit_once(':')?;
         let host = url.rsplit('/').next()?;
-        if !address::is_loopback(host) && !address::is_wildcard(host) && !process.is_called(host) {
+        if !address::is_loopback(host) && !address::is_wildcard(host) && !process.has_host_name(host) {
             return None;
         }
 

@@ -37,9 +37,9 @@ impl<'m> HealthCheckCertainty<'m> {
     fn in_pod(pod: &Pod, checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
         let CheckedNode { node, process, check } = checked;
         let mut trust =
-            HealthCheckCertainty { listeners: !pod.may_change(node), ..HealthCheckCertainty::default() };
+            HealthCheckCertainty { listeners: !pod.may_change_settings(node), ..HealthCheckCertainty::default() };
         let HealthTest::Run(words, script) = check.test else { return trust };
-        trust.variables = script.commands.iter().find(|command| !command.delegates);
+        trust.variables = script.commands.iter().find(|command| !command.only_starts_commands);
         trust.duration = only(script);
 
         let is_official =
@@ -59,7 +59,7 @@ impl<'m> HealthCheckCertainty<'m> {
     fn in_container(checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
         let mut trust = HealthCheckCertainty::default();
         let HealthTest::Run(words, script) = checked.check.test else { return trust };
-        let Some(entry) = &checked.node.entry else {
+        let Some(entry) = &checked.node.entrypoint else {
             if only_starts_kafka(checked) && is_one_command(words) {
                 trust.program = script.commands.first().filter(|command| tool(command).is_none());
             }
@@ -68,10 +68,10 @@ impl<'m> HealthCheckCertainty<'m> {
 
         // A `RUN` may have installed any program.
         let has_other_programs = checked.node.has_extended_image();
-        if entry.pristine && !has_other_programs {
+        if entry.is_unmodified && !has_other_programs {
             trust.shell = checked.contents();
         }
-        if entry.pristine && entry.complete {
+        if entry.is_unmodified && entry.has_all_variables {
             trust.listeners = true;
         }
         let deciding_command = deciding(words, script).filter(|_| trust.listeners);

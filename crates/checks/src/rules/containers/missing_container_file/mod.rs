@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.image.facts.contents(image, node.versions).is_none() {
         return;
     }
-    if !node.copied_files().iter().any(|copy| certificate::is_store(copy.path())) {
+    if !node.copied_files().iter().any(|copy| certificate::is_certificate_path(copy.path())) {
         out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
         out.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
     }
@@ -57,7 +57,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_in_command = |file: &str| process.started().script.mentions(path::file_name(file));
     let needed = needed.filter(|file| {
         !may_be_copied(node, file.path.as_str())
-            && (node.entry.is_some() || !is_in_command(file.path.as_str()))
+            && (node.entrypoint.is_some() || !is_in_command(file.path.as_str()))
     });
     let (secrets, others): (Vec<_>, Vec<_>) =
         needed.partition(|file| names_secrets && file.path.as_str().starts_with("/etc/kafka/secrets/"));
@@ -76,7 +76,7 @@ fn may_be_copied(node: &Node, file: &str) -> bool {
 }
 
 fn shows_all_mounts(process: &Process) -> bool {
-    !process.is_prepared
+    !process.has_pre_start
         && !process.switches.places_secrets
         && process.needs.is_empty()
         && !process.has_unknown_mount()
@@ -127,7 +127,7 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
         let name = name.trim_start_matches('/');
         let inside = path::join(mount.target.as_str(), name);
         let has_own = process.mount_at(&inside).is_some_and(|own| own.path() != mount.path());
-        has_own || cx.model.paths.has(&path::join(source, name))
+        has_own || cx.model.paths.contains(&path::join(source, name))
     };
     let known =
         |name: &str| node.variable(name).and_then(|(name, value)| Some((name, value, value.known()?.trim())));
@@ -156,7 +156,7 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<F
         let Some(mount) = process.mount_at(&inside) else { return false };
         let below = path::relative(&inside, mount.target.as_str().trim_end_matches('/'));
         !below.contains('/')
-            || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.paths.has(&path::join(source, &below)))
+            || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.paths.contains(&path::join(source, &below)))
     };
     let (name, value) = SECRETS
         .iter()
@@ -200,11 +200,11 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
         let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
         let is_there = |name: &&&str| {
             let own = process.mount_at(&path::child(mount.path(), name));
-            own.is_some_and(|own| own.path() != mount.path()) || cx.model.paths.has(&path::join(source, name))
+            own.is_some_and(|own| own.path() != mount.path()) || cx.model.paths.contains(&path::join(source, name))
         };
         let missing = names.iter().find(|name| !is_there(name))?;
         // Otherwise, the files may be created later.
-        let has_others = cx.model.paths.below(source).any(|file| path::parent(file) == source.as_str());
+        let has_others = cx.model.paths.files_below(source).any(|file| path::parent(file) == source.as_str());
         let is_folder = FOLDERS.contains(&mount.target.as_str().trim_end_matches('/'));
         let message = format!("the container of {node} has no {missing}, which the image needs for TLS");
         return (has_others && is_folder).then(|| {
@@ -337,7 +337,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &NeededFi
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let on_host = mount.on_host(file)?;
     let beside = |f: &&String| path::parent(f) == path::parent(&on_host) && f.ends_with(&format!(".{kind}"));
-    let mut others: Vec<&String> = cx.model.paths.below(source).filter(beside).collect();
+    let mut others: Vec<&String> = cx.model.paths.files_below(source).filter(beside).collect();
     // A key store and a trust store mostly come together.
     if others.len() == 2 {
         others.retain(|other| {
@@ -347,7 +347,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &NeededFi
     let [other] = others.as_slice() else { return None };
     let there = path::file_name(other);
     let may_come = || {
-        cx.model.scripts.created.has(&on_host)
+        cx.model.scripts.created.may_create(&on_host)
             || cx.model.is_path_in_doubt(cx.sources.name(process.file), DoubtAspect::Files, file)
     };
     (**other != on_host && !may_come()).then(|| {

@@ -2,7 +2,7 @@
 
 use super::{NeededFile, by_options, lacking, shows_all_files};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::fits;
+use kraftlint_knowledge::neighbour::matches;
 use kraftlint_knowledge::neighbour::login::LoginKeys;
 use kraftlint_model::ToolInvocation;
 
@@ -30,9 +30,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let is_confluents = process
             .image
             .as_ref()
-            .is_some_and(|image| ImageReference::parse(image.as_str()).space == "confluentinc");
+            .is_some_and(|image| ImageReference::parse(image.as_str()).namespace == "confluentinc");
         let is_read =
-            |name: &str| is_confluents && !process.has_command() && name == neighbour.program.java_options;
+            |name: &str| is_confluents && !process.has_command() && name == neighbour.program.java_options_variable;
         let options = process
             .environment
             .iter()
@@ -55,7 +55,7 @@ fn of_tools(cx: &WholeRun<'_>, tools: &[ToolInvocation]) -> Vec<Finding> {
         return Vec::new();
     };
     let needed = tools.iter().filter_map(|ToolInvocation { call, .. }| {
-        if call.is_written {
+        if call.is_file_written_by_script {
             return None;
         }
 
@@ -82,7 +82,7 @@ fn stores(neighbour: &Neighbour) -> Vec<(&Setting, &'static str)> {
     };
     let own = |key: &str| {
         neighbour.program.connections.iter().any(|connection| match &connection.login {
-            LoginKeys::Own(own) => own.tls.iter().any(|mark| !mark.ends_with('.') && fits(key, mark)),
+            LoginKeys::Own(own) => own.tls.iter().any(|mark| !mark.ends_with('.') && matches(key, mark)),
             _ => false,
         })
     };
@@ -107,7 +107,7 @@ fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setti
         let kinds = [".jks", ".p12", ".pfx", ".pem", ".crt", ".keystore", ".truststore"];
         path::parent(file) == source && kinds.iter().any(|kind| file.ends_with(kind))
     };
-    let inside = model.paths.below(source).find(is_store)?;
+    let inside = model.paths.files_below(source).find(is_store)?;
     let message = format!("{} of {} points to a directory, not a file", store.name, neighbour.title());
     let finding = Finding::at(Code::KL617, store.place(), message)
         .label("a mounted folder")

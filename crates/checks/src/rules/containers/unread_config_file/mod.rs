@@ -50,10 +50,10 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
     let node = cx.node;
     let process = cx.process_of(node)?;
     cx.model.stock_image(node).filter(|image| edits_mounted_file(&ImageReference::parse(image.as_str())))?;
-    let entry = node.entry.as_ref().filter(|e| e.pristine)?;
+    let entry = node.entrypoint.as_ref().filter(|e| e.is_unmodified)?;
     let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN && m.read_only)?;
     // If the image reads another mounted file, this one may have another purpose.
-    if entry.file.is_some_and(|file| file != mount.target.span()) {
+    if entry.mounted_config.is_some_and(|file| file != mount.target.span()) {
         return None;
     }
     Some(read_only(node, mount).help(HELP))

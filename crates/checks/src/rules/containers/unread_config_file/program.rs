@@ -39,7 +39,7 @@ fn old_folder(process: &Process) -> Option<Finding> {
         || process.build.is_some()
         || process.environment.iter().any(has_settings)
         || process.mounts.iter().any(|m| path::is_below(m.target.as_str(), "/debezium/config"));
-    if (image.space, image.name) != ("debezium", "server") || major.is_none_or(|major| major < 3) || is_told {
+    if (image.namespace, image.name) != ("debezium", "server") || major.is_none_or(|major| major < 3) || is_told {
         return None;
     }
     let target = mount.target.as_str();
@@ -58,7 +58,7 @@ fn old_folder(process: &Process) -> Option<Finding> {
 fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let program = neighbour.program;
     let is_there =
-        program.name == AKHQ || program.demands.iter().any(|demand| demand.or_file == "config.filepath");
+        program.name == AKHQ || program.required_variables.iter().any(|demand| demand.alternative_key == "config.filepath");
     if !is_there {
         return None;
     }
@@ -83,24 +83,24 @@ fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
 fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     const KEY: &str = "config.filepath";
     let program = neighbour.program;
-    let may_name = program.demands.iter().any(|demand| demand.or_file == KEY);
+    let may_name = program.required_variables.iter().any(|demand| demand.alternative_key == KEY);
     // Its own image has no such file.
     let is_mounted = |file: &str| !file.starts_with('/') || process.mount_at(file).is_some();
-    let named = neighbour.get(KEY);
+    let named = neighbour.non_blank_setting(KEY);
     if !may_name || named.is_some_and(|s| s.value.known().is_none_or(is_mounted)) || process.has_command() {
         return None;
     }
     let is_only_there =
-        neighbour.links().next().is_some_and(|link| link.servers.origin == SettingOrigin::File);
+        neighbour.connections().next().is_some_and(|link| link.servers.origin == SettingOrigin::File);
     if !is_only_there {
         return None;
     }
 
-    let is_its = |m: &&Mount| program.formats.iter().any(|format| m.target.as_str().ends_with(format));
+    let is_its = |m: &&Mount| program.file_extensions.iter().any(|format| m.target.as_str().ends_with(format));
     let mounts: Vec<&Mount> = process.mounts.iter().filter(is_its).collect();
     let [mount] = mounts.as_slice() else { return None };
 
-    let (target, name) = (mount.target.as_str(), program.variable(KEY));
+    let (target, name) = (mount.target.as_str(), program.variable_for_key(KEY));
     let message =
         format!("{} does not read {target}, because {name} does not point to it", neighbour.title());
     let finding = Finding::at(Code::KL620, mount.target.slice(), message)
@@ -121,15 +121,15 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         return None;
     }
 
-    let first = program.files.first()?;
+    let first = program.config_paths.first()?;
     let is_read = |m: &Mount| {
-        program.files.iter().any(|file| path::is_below(file, m.target.as_str().trim_end_matches('/')))
+        program.config_paths.iter().any(|file| path::is_below(file, m.target.as_str().trim_end_matches('/')))
     };
     if process.mounts.iter().any(is_read) {
         return None;
     }
     // The file has the address of a broker, so it is meant for this program.
-    neighbour.links().find(|link| link.servers.origin == SettingOrigin::File)?;
+    neighbour.connections().find(|link| link.servers.origin == SettingOrigin::File)?;
     let is_named = |m: &Mount| {
         let mut values = process.values();
         values.any(|value| value.as_str().contains(m.target.as_str()))
@@ -139,7 +139,7 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         // Folders such as `telegraf.d` are read as a whole, and Spring finds its file in several places.
         let is_elsewhere = path::parent(target).ends_with(".d")
             || path::file_name(target).starts_with("application") && program.name != AKHQ;
-        program.formats.iter().any(|format| target.ends_with(format))
+        program.file_extensions.iter().any(|format| target.ends_with(format))
             && matches!(m.source, MountSource::Bind(..) | MountSource::Content(_))
             && !is_elsewhere
             && !is_named(m)
@@ -153,7 +153,7 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         .label("its settings have no effect")
         .help(format!(
             "Without a command, the image reads {}. Mount the file at {first}, or name it in the command.",
-            join_names(program.files)
+            join_names(program.config_paths)
         ))
         .key(target);
     Some(finding)

@@ -95,7 +95,7 @@ fn without_zookeeper(cx: &Context<'_>, unit: &ScriptFile) -> Option<Finding> {
 
 /// A container that empties a lasting disk before it starts Kafka.
 fn erases_data(node: &Node) -> Option<Finding> {
-    let erasure = node.handling.erasure_at_start.as_ref()?;
+    let erasure = node.deploy_effects.erasure_at_start.as_ref()?;
     let message = format!("{node} deletes its data in {} every time it starts", erasure.dir);
     let finding = Finding::new(Code::KL017, erasure.place, message)
         .label("empties the data directory")
@@ -139,7 +139,7 @@ fn ends_soon(command: &Command) -> bool {
         "" | "chmod" | "chown" | "echo" | "exit" | "mkdir" | "printf" | "touch" | "true" => true,
         "kafka-acls" | "kafka-configs" | "kafka-topics" => true,
         "sleep" => command.texts().skip(1).all(|seconds| seconds.parse::<u8>().is_ok()),
-        _ => command.delegates,
+        _ => command.only_starts_commands,
     };
     is_short && !command.is_repeated
 }

@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::dockerfile::BuiltImage;
-use kraftlint_knowledge::script::{ScriptLaunch, fits};
+use kraftlint_knowledge::script::{ScriptLaunch, may_expand_to};
 use kraftlint_model::deployments::start_commands::StartScriptCall;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -57,7 +57,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
         });
     };
     Some(match cx.model.node_of(at) {
-        Some(node) => finding.harm(ClusterDamage::Stops(vec![node.at])),
+        Some(node) => finding.harm(ClusterDamage::Stops(vec![node.node_ref])),
         None => finding,
     })
 }
@@ -85,7 +85,7 @@ fn mounted(
 
 fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &BuiltImage) -> Option<Finding> {
     let has_mode = |path: &str| {
-        built.with_mode.iter().any(|copy| path::is_below(path, copy.as_str()) || fits(copy.as_str(), path))
+        built.chmod_targets.iter().any(|copy| path::is_below(path, copy.as_str()) || may_expand_to(copy.as_str(), path))
     };
     let (name, script) = direct_calls(cx.model.process(at)?)
         .filter(|call| call.is_copied && !has_mode(&call.path))

@@ -49,7 +49,7 @@ fn emptied(edit: &ScriptEdit) -> Option<Finding> {
 }
 
 fn in_unit(command: &Command) -> Option<Finding> {
-    let sign = command.shell_sign.as_ref()?;
+    let sign = command.shell_syntax.as_ref()?;
     command.words.iter().find(|word| word.text.as_str().contains("kafka"))?;
     let (what, advice) = match sign.as_str() {
         "$(" | "`" => (

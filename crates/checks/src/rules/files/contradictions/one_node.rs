@@ -47,7 +47,7 @@ fn other_port(Excerpt { node, may_forward, .. }: &Excerpt) -> Option<Finding> {
 
     let is_itself = |voter: &Voter<'_>| voter.id.zip(node.id()).is_none_or(|(listed, id)| listed == id);
     let candidates = Vec::from_iter(voters.iter().filter(is_itself));
-    let has_unknown = voters.iter().count() < list::filled(setting.value.slice()).count();
+    let has_unknown = voters.iter().count() < list::non_empty_elements(setting.value.slice()).count();
     if *may_forward
         || has_unknown
         || candidates.iter().any(|voter| voter.port().is_none_or(|port| port == own))

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let programs: HashSet<ProcessRef> = cx.model.programs().map(|(at, _)| at).collect();
     for ((at, deployment), nodes) in cx.model.deployments.entries().zip(&nodes) {
         // A fragment's paths may be relative to another folder, and projects without Kafka are out of scope.
-        if deployment.fragment || nodes.is_empty() {
+        if deployment.is_fragment || nodes.is_empty() {
             continue;
         }
         let first = nodes.first().and_then(|n| cx.cluster_of(n));
@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
         for problem in &deployment.problems {
             let ComposeProblem::MissingReference { span, path, what } = problem else { continue };
-            if cx.model.paths.absent.get(path).is_some_and(|a| a.written || a.is_started_there) {
+            if cx.model.paths.absent.get(path).is_some_and(|a| a.is_created_by_script || a.is_started_there) {
                 continue;
             }
             // Env files often exist on one machine only. Only those of services that Kafka needs are in scope.
@@ -43,14 +43,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
             let mut finding = reference(cx, deployment, *span, path, what);
             finding.cluster = cluster;
-            finding.nodes = nodes.iter().map(|n| n.at).collect();
+            finding.nodes = nodes.iter().map(|n| n.node_ref).collect();
             put(&mut found, &mut index, (path, what), finding);
         }
         for node in nodes {
             let Some(process) = node.process.and_then(|at| deployment.processes.get(at.process)) else {
                 continue;
             };
-            let read = node.incomplete.as_ref().map(|gap| gap.span);
+            let read = node.settings_gap.as_ref().map(|gap| gap.span);
             for (source, mut finding) in mounts(cx, process, read, needed_jaas_file(node, process)) {
                 cx.blame(node, &mut finding);
                 put(&mut found, &mut index, (source, "mount"), finding);
@@ -115,7 +115,7 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
             .help("If the service's profile is active, Compose rejects the whole project.")
             .advise(advice);
     } else if is_local(&absent)
-        || env_file && (!absent.repository || path::file_name(path).starts_with(".env"))
+        || env_file && (!absent.is_in_repository || path::file_name(path).starts_with(".env"))
     {
         finding = finding.severity(Severity::Info);
     }
@@ -134,16 +134,16 @@ fn asking(deployment: &Deployment, span: Span) -> impl Iterator<Item = &Process>
     deployment
         .processes
         .iter()
-        .filter(move |s| s.environment_incomplete.as_ref().is_some_and(|o| o.span == span))
+        .filter(move |s| s.environment_gap.as_ref().is_some_and(|o| o.span == span))
 }
 
 /// True for a file that is kept out of the repository on purpose, so that every user has to create it.
 fn is_local(absent: &MissingFileFacts) -> bool {
-    absent.ignored || absent.sample.is_some()
+    absent.is_git_ignored || absent.sample.is_some()
 }
 
 fn advice(absent: &MissingFileFacts, file: &str, env_file: bool) -> String {
-    match (&absent.sample, absent.ignored) {
+    match (&absent.sample, absent.is_git_ignored) {
         (Some(sample), _) => {
             format!("Copy {} to {} and fill it in.", path::file_name(sample), path::file_name(file))
         }
@@ -169,7 +169,7 @@ fn mounts<'m>(
     let mut found = Vec::new();
     for mount in &process.mounts {
         let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
-        let Some(absent) = cx.model.paths.absent.get(source).filter(|a| !a.written) else { continue };
+        let Some(absent) = cx.model.paths.absent.get(source).filter(|a| !a.is_created_by_script) else { continue };
         let target = mount.target.as_str();
         // The command looks whether the file is there.
         let looks = |command: &Command| {
@@ -180,17 +180,17 @@ fn mounts<'m>(
             continue;
         }
         let read = read.is_some_and(|place| place == mount.target.span()) || jaas_file == Some(target);
-        let then = match (&absent.sample, absent.ignored) {
+        let then = match (&absent.sample, absent.is_git_ignored) {
             (Some(sample), _) => {
                 format!(
                     "Before you start the project, copy {} to {source} and fill it in.",
                     path::file_name(sample)
                 )
             }
-            (None, _) if absent.elsewhere.is_some() => {
+            (None, _) if absent.namesake.is_some() => {
                 format!(
                     "There is a file with this name at {}. If that is the right file, mount it instead.",
-                    absent.elsewhere.as_deref().unwrap_or_default()
+                    absent.namesake.as_deref().unwrap_or_default()
                 )
             }
             (None, true) => {
@@ -219,7 +219,7 @@ fn mounts<'m>(
             _ if is_local(absent) || absent.is_outside => Severity::Info,
             // Only the server of Kerberos can make one.
             _ if source.ends_with(".keytab") => Severity::Info,
-            true if absent.repository => Severity::Error,
+            true if absent.is_in_repository => Severity::Error,
             _ => Severity::Warning,
         };
         let message = format!("{source} does not exist, but is mounted as a file at {target}");

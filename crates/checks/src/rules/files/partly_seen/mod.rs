@@ -21,13 +21,13 @@ type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Unseen input only matters in projects with a node that depends on it, unless it may hide one.
-    let open = cx.model.nodes.iter().filter(|node| !node.is_finished);
+    let open = cx.model.nodes.iter().filter(|node| !node.is_completed_by_snapshot);
     let open: HashSet<DeploymentRef> = open.filter_map(|node| node.process).map(|at| at.deployment).collect();
     let deployments =
         || cx.model.deployments.entries().filter(|(at, _)| open.contains(at)).map(|(_, one)| one);
 
     // KL009 already reports missing files, if only as a hint. With `--strict` they count here too.
-    let problems = deployments().filter(|one| !one.fragment).flat_map(|one| &one.problems);
+    let problems = deployments().filter(|one| !one.is_fragment).flat_map(|one| &one.problems);
     let mut reported: HashSet<Span> = problems.filter_map(missing_file).collect();
     reported.retain(|place| !cx.settings_in(place.file).strict);
 
@@ -66,7 +66,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 images.add((cx.sources.text(image), settings), (at, node, image));
             }
 
-            let Some(gap) = node.owners_gap() else { continue };
+            let Some(gap) = node.gap_unless_installer() else { continue };
             if gap_kinds::has_operator_defaults(cx, node) || !reported.insert(gap.span) {
                 continue;
             }

@@ -35,7 +35,7 @@ impl ReportedLines {
 
 /// The holes that the findings about a node cover, although they may point elsewhere.
 fn explained_holes(node: &Node) -> impl Iterator<Item = Span> {
-    let has_open_file = node.is_written_by_script || node.owners_gap().is_some();
+    let has_open_file = node.is_written_by_script || node.gap_unless_installer().is_some();
     let is_in_file = move |own: &&Setting| {
         has_open_file && matches!(own.origin, SettingOrigin::File | SettingOrigin::Image)
     };

@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 use kraftlint_model::snapshots::nodes::SnapshotDifference;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for SnapshotDifference { node, key, written, saved } in &cx.model.finished.differences {
+    for SnapshotDifference { node, key, written, saved } in &cx.model.snapshots.differences {
         let Some(node) = cx.model.node(*node) else { continue };
         let finding = Finding::new(
             Code::KL903,

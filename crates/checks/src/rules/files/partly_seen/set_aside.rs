@@ -90,13 +90,13 @@ fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {
                 format!(
                     "this file was not checked because it is {}, but it may define a voter that is missing \
                      from the cluster",
-                    file.what
+                    file.description
                 ),
             ));
         } else if file.is_guess {
             out.push(finding(
                 file,
-                format!("this file was not checked, because it looks like {}", file.what),
+                format!("this file was not checked, because it looks like {}", file.description),
             ));
         }
     }
@@ -105,7 +105,7 @@ fn check_files(cx: &WholeRun<'_>) -> Vec<Finding> {
 
 /// A controller with a wrong id also leaves its cluster incomplete, but then no file is missing.
 fn lacks_controller<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    if cluster.complete {
+    if cluster.is_complete {
         return false;
     }
     let controllers = cx.nodes(cluster).filter(|node| node.is_meant_as_controller()).count();

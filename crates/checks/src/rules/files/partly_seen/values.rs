@@ -14,7 +14,7 @@ pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
     let is_strict = cx.settings_of(node).strict;
 
     // A gap in the file of the node explains the holes in that file.
-    if script.is_some() || node.owners_gap().is_some() {
+    if script.is_some() || node.gap_unless_installer().is_some() {
         settings.retain(|setting| {
             is_strict && !matches!(setting.origin, SettingOrigin::File | SettingOrigin::Image)
         });
@@ -69,7 +69,7 @@ fn common_kind(kinds: impl Iterator<Item = GapKind>) -> GapKind {
 
 /// The unknown values in a file that a script writes. Secrets are meant to come from elsewhere.
 fn left_to_script(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    if !node.is_written_by_script || node.incomplete.is_some() {
+    if !node.is_written_by_script || node.settings_gap.is_some() {
         return None;
     }
     let unknown = || node.settings.iter().filter(|s| s.value.slice().has_hole() && !is_secret_key(s.key()));

@@ -8,7 +8,7 @@ use crate::rules::identity::cluster_ids::{comparable, configured, effective};
 use kraftlint_knowledge::kafka::cluster_id::NodeClusterId;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
-    if cx.members().all(|node| node.metas.is_empty()) {
+    if cx.members().all(|node| node.meta_properties.is_empty()) {
         return None;
     }
     let in_files = given::all(cx, configured);

@@ -13,7 +13,7 @@ pub(super) fn beside_other(cx: &Context<'_>, ids: &[GivenClusterId<'_>]) -> Opti
     let only_user = only_user(cx, node, drawn.id.span);
     let (other, given) = of_nodes().find(|(other, given)| {
         let differs = is_fixed(given) || only_user.is_some_and(|format| cannot_learn(other, given, format));
-        differs && cx.model.together(node, other)
+        differs && cx.model.run_together(node, other)
     })?;
 
     let theirs = if is_fixed(given) { "has a fixed one" } else { "takes its id from elsewhere" };
@@ -48,7 +48,7 @@ fn only_user<'m>(cx: &Context<'_>, node: &'m Node, draw: Span) -> Option<&'m For
     if commands.iter().any(|command| draw.contains(command.span) && !command.has_word("random-uuid")) {
         return None;
     }
-    node.formats.iter().find(|format| format.span.contains(draw))
+    node.format_calls.iter().find(|format| format.span.contains(draw))
 }
 
 /// `other` could only get the id that `format` draws from the formatted disk.
@@ -63,5 +63,5 @@ fn cannot_learn(other: &Node, given: &GivenClusterId<'_>, format: &FormatCall) -
 
     // Further nodes join such a controller later, with the id that it runs with.
     let starts_alone = format.standalone.is_some() && theirs.file != own.file;
-    !starts_alone && !format.looks_for_meta && !other.formats.iter().any(|format| format.looks_for_meta)
+    !starts_alone && !format.looks_for_meta && !other.format_calls.iter().any(|format| format.looks_for_meta)
 }

@@ -8,7 +8,7 @@ use super::likeness::where_ids_differ;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{as_stored, effective, source};
 use crate::rules::identity::missing_cluster_id::variable;
-use kraftlint_knowledge::kafka::cluster_id::{IdValue, OTHER_VARIABLES};
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, MISTAKEN_VARIABLES};
 use kraftlint_knowledge::kafka::placeholder;
 
 const WHY: &str =
@@ -49,7 +49,7 @@ fn against_id_in_effect(
 
     let differs = |value: &str| value != id && as_stored(value, versions) != id;
     let odd = all.iter().find(|one| {
-        effective(one.node).is_none() && differs(one.value.as_str()) && cx.model.together(one.node, other)
+        effective(one.node).is_none() && differs(one.value.as_str()) && cx.model.run_together(one.node, other)
     })?;
 
     let message = format!("{} and {other} have different cluster ids, {} and {id}", odd.node, odd.value);
@@ -73,7 +73,7 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     let usual = all.iter().rev().max_by_key(|one| counts.get(one.value.as_str()))?;
     let odd = all
         .iter()
-        .find(|one| one.value.as_str() != usual.value.as_str() && cx.model.together(one.node, usual.node))?;
+        .find(|one| one.value.as_str() != usual.value.as_str() && cx.model.run_together(one.node, usual.node))?;
 
     let (right, wrong): (Vec<_>, Vec<_>) =
         all.iter().partition(|one| one.value.as_str() == usual.value.as_str());
@@ -101,16 +101,16 @@ fn why(odd: &Written<'_>, usual: &str) -> String {
 
 /// The image formats the disk, with the id from another variable.
 fn is_ignored_by_image(node: &Node) -> bool {
-    node.entry.is_some() && node.image_known && node.formats.is_empty()
+    node.entrypoint.is_some() && node.is_image_known && node.format_calls.is_empty()
 }
 
 fn written(node: &Node) -> Option<Written<'_>> {
     let line = node.settings.get("cluster.id").map(|setting| (&setting.name, &setting.value));
-    let variables = OTHER_VARIABLES.iter().chain(&["CLUSTER_ID"]).filter_map(|name| node.variable(name));
+    let variables = MISTAKEN_VARIABLES.iter().chain(&["CLUSTER_ID"]).filter_map(|name| node.variable(name));
     let (name, value) = line.into_iter().chain(variables).find(|(_, value)| !is_read(node, value))?;
 
     let id = value.known()?.trim();
-    if id.is_empty() || placeholder::is_in(id) || placeholder::is_blanked(id) || !node.is_kraft() {
+    if id.is_empty() || placeholder::has_placeholder(id) || placeholder::is_redacted(id) || !node.is_kraft() {
         return None;
     }
     Some(Written { node, name, value: value.slice().trim() })

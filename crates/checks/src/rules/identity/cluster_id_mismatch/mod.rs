@@ -21,7 +21,7 @@ use crate::base::founding_rule::{
 use crate::base::prelude::*;
 use crate::base::wording::gap_kinds;
 use given::GivenClusterId;
-use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, releases_requiring_uuid};
 use kraftlint_model::files::selection::OverlookedReason;
 
 /// Many users keep the cluster id in a secret store, so `--strict` does not require it to be in the files.
@@ -93,7 +93,7 @@ fn second_spelling(ids: &[GivenClusterId<'_>], shared: &str) -> Option<Span> {
 fn with_two_spellings(cx: &FoundingContext<'_>, place: Span) -> FoundingResult {
     let what =
         "the id is spelt in two ways, which Kafka treats as the same id up to 3.6, but as different ids from 3.7 on".to_owned();
-    if cx.versions().without(checking_releases()).is_empty() {
+    if cx.versions().without(releases_requiring_uuid()).is_empty() {
         return Ok(FoundingOutcome::Holds(what));
     }
     Err(Inconclusive::beyond_files(what, place, GapKind::TwoSpellings))
@@ -156,14 +156,14 @@ fn not_known(cx: &FoundingContext<'_>, node: &Node, given: &GivenClusterId<'_>) 
 
 /// Explains why the files show no cluster id for `node`, and what would supply it.
 fn not_formatted(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
-    if !node.image_known {
+    if !node.is_image_known {
         return in_unknown_image(cx, node);
     }
     if let Some(place) = format_for_windows(cx, node) {
         let what = format!("{node} may be formatted by a Windows script, which kraftlint does not read");
         return Inconclusive::beyond_files(what, place, GapKind::WindowsScript);
     }
-    let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
+    let is_plain_file = node.process.is_none() && node.host.is_none() && node.settings_gap.is_none();
     if is_plain_file && let Some(count) = ignored::count_if_all_agree(cx) {
         let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
         let what = format!(

@@ -74,7 +74,7 @@ impl Occurrence<'_> {
 
     /// It is the default of the image that an unknown one is taken for.
     fn is_assumed(&self) -> bool {
-        self.id.source == IdSource::Image && self.node.is_some_and(|node| !node.image_known)
+        self.id.source == IdSource::Image && self.node.is_some_and(|node| !node.is_image_known)
     }
 
     /// A dynamic quorum has the id of the controller that was formatted first, whatever the others say.
@@ -125,7 +125,7 @@ fn message(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrenc
     let [right, wrong] =
         [expected, deviating].map(|all| Vec::from_iter(all.iter().filter_map(|one| one.node)));
     let mut nodes = Vec::from_iter(right.iter().chain(&wrong));
-    nodes.order_by_key(|node| node.at);
+    nodes.order_by_key(|node| node.node_ref);
     nodes.dedup();
 
     if right.is_empty() || nodes.len() < right.len() + deviating.len() {

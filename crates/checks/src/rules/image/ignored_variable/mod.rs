@@ -16,7 +16,7 @@ use own_start::OwnStart;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(beside_start(cx, node));
-    let Some(entry) = node.entry.as_deref() else { return };
+    let Some(entry) = node.entrypoint.as_deref() else { return };
     out.extend(trust_store(node));
     out.extend(node.settings.iter().filter_map(cut_twice));
     out.extend(
@@ -66,9 +66,9 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let process = cx.process_of(node)?;
     let OwnStart { word: start, script } = own_start::find(cx, process)?;
     let image = node.image.facts;
-    let style = if image.is_file_only() { style::usual() } else { image };
+    let style = if image.is_file_only() { style::default_convention() } else { image };
     let is_server = |v: &&Variable| {
-        variable::names_server(v.name.as_str()) && style.property(v.name.as_str(), node.versions).is_some()
+        variable::is_server_variable(v.name.as_str()) && style.key_for_variable(v.name.as_str(), node.versions).is_some()
     };
     let unused = || process.environment.iter().filter(|v| !script.expands(v.name.as_str()));
     let lost: Vec<&Variable> = unused().filter(is_server).collect();
@@ -84,7 +84,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     };
     let message = format!("{what}: the command of {node} starts Kafka directly");
 
-    let all = unused().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
+    let all = unused().filter_map(|v| Some((v, style.key_for_variable(v.name.as_str(), node.versions)?)));
     let finding = Finding::at(Code::KL602, first.name.slice(), message)
         .severity(severity(node, &all.collect::<Vec<_>>()))
         .label("ignored")
@@ -129,16 +129,16 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 /// Variables next to a mounted file, where the node reads only the file.
 fn beside_file(cx: &Context<'_>, node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
     let image = node.image.facts;
-    let file = entry.file?;
+    let file = entry.mounted_config?;
     if !image.file_replaces_variables {
         return None;
     }
 
     let has_variables = !image.is_file_only();
     let styles: &[&ImageFacts] =
-        if has_variables { &[image] } else { &[of_family(Family::Bitnami), style::usual()] };
+        if has_variables { &[image] } else { &[of_family(Family::Bitnami), style::default_convention()] };
     let key = |v: &Variable| {
-        let keys = styles.iter().filter_map(|style| style.property(v.name.as_str(), node.versions));
+        let keys = styles.iter().filter_map(|style| style.key_for_variable(v.name.as_str(), node.versions));
         keys.into_iter().find(|k| !catalog::defs(ConfigScope::Server, k).is_empty())
     };
     // A variable that agrees with the file does no harm.
@@ -150,7 +150,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &ImageEntrypoint) -> Option
         })
     };
     let lost: Vec<(&Variable, String)> =
-        entry.rest.iter().filter_map(|v| key(v).map(|k| (v, k))).filter(|(v, k)| differs(k, v)).collect();
+        entry.unused_variables.iter().filter_map(|v| key(v).map(|k| (v, k))).filter(|(v, k)| differs(k, v)).collect();
     let ((first, key), more) = lost.split_first()?;
 
     let name = first.name.as_str();
@@ -219,10 +219,10 @@ fn means_same(key: &str, file: &str, variable: &str) -> bool {
 fn wrong_id(cx: &OneNode<'_>, entry: &ImageEntrypoint) -> Option<Finding> {
     let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
-    if !node.image.facts.has_built_in_id || !default || !entry.complete {
+    if !node.image.facts.has_built_in_id || !default || !entry.has_all_variables {
         return None;
     }
-    let (name, value) = cluster_id::OTHER_VARIABLES.iter().find_map(|n| node.variable(n))?;
+    let (name, value) = cluster_id::MISTAKEN_VARIABLES.iter().find_map(|n| node.variable(n))?;
     if is_blank(value) {
         return None;
     }

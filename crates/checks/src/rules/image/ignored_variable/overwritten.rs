@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if node.image.family() != Family::Debezium
-        || !node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine)
+        || !node.entrypoint.as_ref().is_some_and(|entry| entry.has_all_variables && entry.is_unmodified)
     {
         return;
     }

@@ -13,12 +13,12 @@ pub(super) struct OwnStart<'m> {
 pub(super) fn find<'m>(cx: &'m OneNode<'_>, process: &'m Process) -> Option<OwnStart<'m>> {
     // Kafka's own provider reads variables: `${env:NAME}`.
     let node = cx.node;
-    if node.entry.is_some() || node.settings.get("config.providers").is_some() {
+    if node.entrypoint.is_some() || node.settings.get("config.providers").is_some() {
         return None;
     }
     // The entrypoint of an unknown image may read the variables before it runs the command.
-    if !node.image_known
-        || node.settings.iter().any(|setting| setting.mapped.is_some())
+    if !node.is_image_known
+        || node.settings.iter().any(|setting| setting.mapped_key.is_some())
         || process.has_unknown_word()
     {
         return None;

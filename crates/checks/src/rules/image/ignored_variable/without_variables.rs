@@ -7,7 +7,7 @@ use kraftlint_knowledge::image::variable;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let plain = |s: &&Process| {
-        !cx.deployment.fragment && !s.workload().is_template && s.build.is_none() && !s.has_command()
+        !cx.deployment.is_fragment && !s.workload().is_template && s.build.is_none() && !s.has_command()
     };
     out.extend(cx.deployment.processes.iter().filter(plain).filter_map(judge));
 }
@@ -15,15 +15,15 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 fn judge(process: &Process) -> Option<Finding> {
     let image = process.image.as_ref()?;
     let reference = ImageReference::parse(image.as_str());
-    if !matches!(reference.space, "strimzi" | "ubuntu") {
+    if !matches!(reference.namespace, "strimzi" | "ubuntu") {
         return None;
     }
     let (first, more) = {
-        let mut lost = process.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
+        let mut lost = process.environment.iter().filter(|v| variable::is_server_variable(v.name.as_str()));
         (lost.next()?, lost.count())
     };
     let name = process.name.as_str();
-    if (reference.space, reference.name) == ("strimzi", "kafka") {
+    if (reference.namespace, reference.name) == ("strimzi", "kafka") {
         let message = format!(
             "the container of {name} exits immediately, because strimzi/kafka has no default command"
         );
@@ -38,7 +38,7 @@ fn judge(process: &Process) -> Option<Finding> {
         return Some(finding);
     }
     let is_old =
-        reference.numbers().first() == Some(&3) && (reference.space, reference.name) == ("ubuntu", "kafka");
+        reference.version_numbers().first() == Some(&3) && (reference.namespace, reference.name) == ("ubuntu", "kafka");
     let has_file = process.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
     (is_old && !has_file).then(|| {
         let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name);

@@ -13,13 +13,13 @@ const DEFAULT_HEAP: u64 = 1024 * MEBIBYTE;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let all = brokers(cx, cx.cluster);
-    out.extend(all.iter().find_map(|node| judge(node, all.len() as u64, cx.cluster.complete)));
+    out.extend(all.iter().find_map(|node| judge(node, all.len() as u64, cx.cluster.is_complete)));
 }
 
 fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Finding> {
     let setting = node.settings.get(KEY)?;
     let affected = VersionSet::parse("4.0.0");
-    if !node.versions.meets(affected) || !node.versions.within(VersionSet::minor(4, 0)) {
+    if !node.versions.intersects(affected) || !node.versions.is_subset_of(VersionSet::minor(4, 0)) {
         return None;
     }
     let number = |key: &str| node.lookup(key).known()?.parse::<u64>().ok();
@@ -35,7 +35,7 @@ fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Finding> {
         if known.is_some() { "its" } else { "the default" },
         shown(heap)
     );
-    let is_sure = known.is_some() && are_all && node.versions.within(affected);
+    let is_sure = known.is_some() && are_all && node.versions.is_subset_of(affected);
     let finding = Finding::at(Code::KL613, setting.place(), message)
         .label("each buffer can grow to this size (bug KAFKA-19427)")
         .help(

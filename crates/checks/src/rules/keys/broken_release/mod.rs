@@ -30,7 +30,7 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
         format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
     let finding = Finding::at(Code::KL613, setting.place(), message)
         .label("affected by bug KAFKA-19760")
-        .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
+        .severity(if node.versions.is_subset_of(affected) { Severity::Warning } else { Severity::Info })
         .help(
             "Remove the setting, or upgrade to 4.0.2, 4.1.1 or later. In the current release, the broker \
              builds compressed batches that are too large, so offset commits fail with \
@@ -43,7 +43,7 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
 /// KAFKA-19584, which was still open when 4.2.0 was the newest release (apache/kafka#22023).
 fn native_login(node: &Node) -> Option<Finding> {
     if node.image.family() != Family::ApacheNative
-        || !node.versions.within(VersionSet::between((4, 0, 0), (4, 2, 1)))
+        || !node.versions.is_subset_of(VersionSet::between((4, 0, 0), (4, 2, 1)))
     {
         return None;
     }

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     let worker =
         cx.model.neighbour_of(connector.worker?).filter(|w| w.is_complete && w.is_started_by_image)?;
-    let listed = worker.get(PROVIDERS);
+    let listed = worker.non_blank_setting(PROVIDERS);
     if listed.is_some_and(|list| list.value.known().is_none())
         || cx.may_get(worker, PROVIDERS)
         || cx.model.process(connector.worker?)?.build_scripts().any(|script| script.mentions(PROVIDERS))
@@ -23,17 +23,17 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     }
     // Unlike Kafka's own settings, a worker allows blanks in the list.
     let resolves = |name: &str| {
-        listed.is_some_and(|list| list::filled(list.value.slice()).any(|own| own.as_str() == name))
-            && worker.get(&format!("{PROVIDERS}.{name}.class")).is_some()
+        listed.is_some_and(|list| list::non_empty_elements(list.value.slice()).any(|own| own.as_str() == name))
+            && worker.non_blank_setting(&format!("{PROVIDERS}.{name}.class")).is_some()
     };
     let (key, name) =
-        connector.providers.iter().find(|(_, name)| provider::is_usual(name) && !resolves(name))?;
+        connector.providers.iter().find(|(_, name)| provider::is_common_name(name) && !resolves(name))?;
 
     // The name of a variable becomes a key in lower case.
     let lower = name.to_lowercase();
     let rename = if lower == *name { String::new() } else { format!(" Write {lower} here, too.") };
     let message = format!("{} does not resolve ${{{name}:…}} in {key}", worker.title());
-    let variable = |key: &str| worker.program.variable(key);
+    let variable = |key: &str| worker.program.variable_for_key(key);
     let finding = Finding::at(Code::KL509, key.slice(), message)
         .label("its value is taken literally")
         .related(
@@ -45,7 +45,7 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
              worker's {}, and set {} to {}.{rename}",
             variable(PROVIDERS),
             variable(&format!("{PROVIDERS}.{lower}.class")),
-            provider::usual_class(name)
+            provider::suggested_class(name)
         ));
     Some(finding.key(key.as_str()))
 }

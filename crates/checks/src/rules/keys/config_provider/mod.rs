@@ -23,8 +23,8 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Find
     let providers = owner.settings.get("config.providers");
     // If none is configured, `${host:9092}` is a template that Spring, Maven or a shell fills in before Kafka sees it.
     let mut found = provider::references(setting.value.slice())
-        .filter(|(name, _)| !provider::resolves(owner.settings, name));
-    let (name, range) = found.find(|(name, _)| providers.is_some() || provider::is_usual(name))?;
+        .filter(|(name, _)| !provider::is_configured(owner.settings, name));
+    let (name, range) = found.find(|(name, _)| providers.is_some() || provider::is_common_name(name))?;
     let slice = setting.value.slice().range(range);
     let listed = match providers {
         Some(list) if list.value.as_str().has_hole() => return None,
@@ -46,7 +46,7 @@ pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Find
         Finding::at(Code::KL509, slice, message).key(setting.key()).label("taken literally").help(format!(
             "Kafka uses the unresolved placeholder as the value. Name the provider in config.providers \
              and set {class} to {}; or write the value here.",
-            provider::usual_class(name)
+            provider::suggested_class(name)
         ));
     if listed {
         return Some(finding);

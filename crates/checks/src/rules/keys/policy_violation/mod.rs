@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_knowledge::kafka::role::Roles;
-use kraftlint_knowledge::kubernetes::is_dropped;
+use kraftlint_knowledge::kubernetes::is_dropped_by_strimzi;
 use value::PolicyValue;
 
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
@@ -19,7 +19,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
             SettingLookup::Unknown(_)
-                if of_strimzi.is_some_and(|o| o.is_final) && !is_dropped(key, node.versions) =>
+                if of_strimzi.is_some_and(|o| o.is_unpatched) && !is_dropped_by_strimzi(key, node.versions) =>
             {
                 SettingLookup::default_of(ConfigScope::Server, key, node.versions)
             }
@@ -61,7 +61,7 @@ fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
     for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
         let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
         // A program may set more in its code.
-        let is_whole = client.kind == kind && client.incomplete.is_none();
+        let is_whole = client.kind == kind && client.settings_gap.is_none();
 
         for settings in client.settings_as(kind) {
             let found = match settings.get(key) {
@@ -69,7 +69,7 @@ fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
                 None if is_whole => SettingLookup::default_of(scope, key, client.releases()),
                 None => continue,
             };
-            if !client.is_to_fill(key)
+            if !client.is_left_to_fill_in(key)
                 && let Some(value) = PolicyValue::of(key, found)
             {
                 out.extend(judge(policy, &mention(&client.name), client.anchor, value));
@@ -91,7 +91,7 @@ fn has(scope: ConfigScope, key: &str) -> bool {
 fn key_of_nodes(key: &str) -> Option<&str> {
     match ConfigScope::ALL.into_iter().find(|scope| has(*scope, key)) {
         None | Some(ConfigScope::Server) => Some(key),
-        Some(ConfigScope::Topic) => catalog::broker_default(key),
+        Some(ConfigScope::Topic) => catalog::server_key_for_topic_key(key),
         Some(_) => None,
     }
 }

@@ -1,7 +1,7 @@
 //! The value that a policy judges: what Kafka works with, even if another key sets it.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::listener::upper;
+use kraftlint_knowledge::kafka::listener::to_upper_case;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_model::InterBroker;
 
@@ -48,7 +48,7 @@ pub(super) fn effective<'m>(
         let text = other.text.clone();
         from(other, text)
     };
-    if let Some((group, unit)) = synonyms::of(key) {
+    if let Some((group, unit)) = synonyms::group_of(key) {
         // If `key` itself is set, it is judged even though unseen input may overrule it.
         let is_set = |key: &str| lookup(key).set().is_some();
         let set = group
@@ -107,7 +107,7 @@ pub(super) fn protocols<'m>(node: &'m Node, key: &str) -> Option<Vec<PolicyValue
     }
 
     let value = |(name, place): (&str, Option<Slice<'m>>)| {
-        let name = upper(name);
+        let name = to_upper_case(name);
         let protocol = node.protocol_of(&name)?;
         let mapped = if is_map { node.protocols().and_then(|(_, map)| map.get(&name)) } else { None };
         let origin = Some(format!("the protocol of the listener {name} is {protocol}"));

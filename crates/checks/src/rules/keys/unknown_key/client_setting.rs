@@ -3,15 +3,15 @@
 use crate::base::lookups::ignored_setting_cost;
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_knowledge::neighbour::{PropertiesParser, SPRING, base};
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
+use kraftlint_knowledge::neighbour::{PropertiesParser, SPRING, matched_prefix};
 use kraftlint_knowledge::spelling;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // The keys of other property files are checked with those of Kafka's own clients.
         if neighbour.process.is_some() || neighbour.program.parser == PropertiesParser::Framework {
-            let keys = Vec::from_iter(neighbour.program.main_keys.iter().map(|key| (*key, bare(key))));
+            let keys = Vec::from_iter(neighbour.program.main_keys.iter().map(|key| (*key, relaxed_name(key))));
             let judge = |setting| {
                 unread(neighbour, setting)
                     .or_else(|| misspelt(cx, neighbour, &keys, setting))
@@ -24,14 +24,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The program itself has another name for it.
 fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
-    let (right, why) = neighbour.program.unread.iter().find_map(|(wrong, right, why)| {
+    let (right, why) = neighbour.program.ineffective_keys.iter().find_map(|(wrong, right, why)| {
         let right = match wrong.contains('*') {
-            true => format!("{}{right}", base(wrong, setting.key())?),
+            true => format!("{}{right}", matched_prefix(wrong, setting.key())?),
             false => format!("{right}{}", setting.key().strip_prefix(wrong)?),
         };
         Some((right, why))
     })?;
-    if neighbour.get(&right).is_some() {
+    if neighbour.non_blank_setting(&right).is_some() {
         return None;
     }
     let right = neighbour.written_like(setting, &right);
@@ -52,7 +52,7 @@ fn misspelt(
     keys: &[(&str, String)],
     setting: &Setting,
 ) -> Option<Finding> {
-    let wanted = bare(setting.key());
+    let wanted = relaxed_name(setting.key());
     // `spring.kafka.bootstrap`, unless the program's own code takes it.
     let is_cut_off = |key: &str| {
         key.strip_suffix("-servers") == Some(setting.key())
@@ -62,7 +62,7 @@ fn misspelt(
         return None;
     }
     let near = keys.iter().find(|(key, bare)| spelling::is_near(bare, &wanted) || is_cut_off(key));
-    let (right, _) = near.filter(|(right, _)| neighbour.get(right).is_none())?;
+    let (right, _) = near.filter(|(right, _)| neighbour.non_blank_setting(right).is_none())?;
     let name = setting.name.as_str();
     let advice = match right.ends_with("deserializer") && setting.value.as_str().ends_with("Serializer") {
         true => "Remove it, or correct the name and use a Deserializer as its value.",
@@ -95,13 +95,13 @@ fn is_springs_default(neighbour: &Neighbour, key: &str, value: &str) -> bool {
         && (key.ends_with("serializer") && is_for_strings
             || key.ends_with("-servers")
                 && value
-                    == neighbour.links().next().map_or("localhost:9092", |link| link.servers.value.as_str()))
+                    == neighbour.connections().next().map_or("localhost:9092", |link| link.servers.value.as_str()))
 }
 
 fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     let passed_on = neighbour.program.clients.iter().filter(|clients| !clients.is_renamed());
     let found =
-        passed_on.filter_map(|clients| Some((clients.key(setting.key(), "")?, clients.kinds))).next_back();
+        passed_on.filter_map(|clients| Some((clients.kafka_key(setting.key(), "")?, clients.kinds))).next_back();
     let (key, kinds) = found?;
     if ConfigScope::ALL.iter().any(|scope| !catalog::defs(*scope, key).is_empty()) {
         return None;
@@ -130,7 +130,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     };
     let is_costly = !is_default && ignored_setting_cost::matters(right);
     let right = format!("{start}{right}");
-    if neighbour.get(&right).is_some() {
+    if neighbour.non_blank_setting(&right).is_some() {
         return None;
     }
     let right = neighbour.written_like(setting, &right);

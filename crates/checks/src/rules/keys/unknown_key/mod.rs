@@ -50,8 +50,8 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
     let help = "Correct the name, or remove the setting. Kafka silently ignores unknown keys.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.
     if let Some(node) = owner.node.filter(|n| n.image.family() != Family::Bitnami)
-        && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.image_known)
-        && setting.mapped.is_some()
+        && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.is_image_known)
+        && setting.mapped_key.is_some()
     {
         let message =
             format!("{} is specific to Bitnami's image and has no effect on {node}", shown(setting));
@@ -59,9 +59,9 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
         let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
         return Some(finding.severity(Severity::Info));
     }
-    if let Some(node) = owner.node.filter(|n| n.image_known && n.image.family() != Family::Wurstmeister)
+    if let Some(node) = owner.node.filter(|n| n.is_image_known && n.image.family() != Family::Wurstmeister)
         && key == "create.topics"
-        && setting.mapped.is_some()
+        && setting.mapped_key.is_some()
     {
         let message =
             format!("{} is specific to wurstmeister/kafka and has no effect on {node}", setting.name);
@@ -80,7 +80,7 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
         // Confluent Server has its own keys, and the entrypoint of an unknown image may read any variable.
         let others = owner.node.is_some_and(|n| {
             let unknown_image = n.image.facts.is_unknown() && n.process.is_some();
-            unknown_image || n.image.facts.has_own_keys
+            unknown_image || n.image.facts.accepts_vendor_keys
         });
         // An env file often has the variables of applications, too.
         let is_shared = setting.origin == SettingOrigin::EnvFile
@@ -88,7 +88,7 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
         if others || is_shared || !is_own_space(key) || owner.node.is_none() {
             return None;
         }
-        let in_other_unit = catalog::units::convertible(key, owner.versions.bits());
+        let in_other_unit = catalog::units::key_with_other_unit(key, owner.versions.bits());
         let help = match &in_other_unit {
             Some((real, unit)) => format!(
                 "Convert the value to {unit}, and set {real} instead. Kafka silently ignores unknown keys."
@@ -110,7 +110,7 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
     };
     let here = owner.scopes.contains(&near.scope);
     let right = owner.settings.get(near.key).filter(|s| s.origin != SettingOrigin::Image);
-    let message = if near.only_case {
+    let message = if near.differs_only_in_case {
         format!(
             "{} differs from {} only in upper and lower case, but Kafka's keys are case-sensitive",
             shown(setting),
@@ -147,7 +147,7 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
         && let Some(edit) = rename(owner, setting, near.key)
     {
         finding = finding.help(help_to_rename(&edit));
-        let safety = if near.only_case { Safety::Safe } else { Safety::Unsafe };
+        let safety = if near.differs_only_in_case { Safety::Safe } else { Safety::Unsafe };
         finding =
             finding.fix(Fix { safety, message: format!("rename it to {}", near.key), edits: vec![edit] });
     }
@@ -157,9 +157,9 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
 /// Most settings of topics are called `log.…` on a broker, but `segment.ms` is `log.roll.ms` there.
 fn of_topic_name(owner: &SettingsOwner<'_>, key: &str) -> Option<NearestKey> {
     let (Some(_), Some(topic_key)) = (owner.node, key.strip_prefix("log.")) else { return None };
-    let key = catalog::broker_default(topic_key)?;
+    let key = catalog::server_key_for_topic_key(topic_key)?;
     let is_known = catalog::known_in(ConfigScope::Server, key) & owner.versions.bits() != 0;
-    is_known.then_some(NearestKey { key, scope: ConfigScope::Server, only_case: false })
+    is_known.then_some(NearestKey { key, scope: ConfigScope::Server, differs_only_in_case: false })
 }
 
 /// Would Kafka accept the value under the right name? If not, renaming alone only makes things worse.

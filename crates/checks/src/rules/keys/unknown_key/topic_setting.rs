@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
             let near = catalog::nearest(&[ConfigScope::Topic], name, catalog::all_releases());
             // So may a fork of Kafka.
-            let is_other = |node: &Node| node.process.is_some() && !node.image_known;
+            let is_other = |node: &Node| node.process.is_some() && !node.is_image_known;
             if near.is_none()
                 && catalog::known_in(ConfigScope::Server, name) == 0
                 && cx.nodes_near(key.file()).any(is_other)

@@ -11,13 +11,13 @@ use kraftlint_knowledge::version_number::leading_numbers;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let kafka_4 = VersionSet::since((4, 0, 0));
     let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
-    if brokers.peek().is_none() || !brokers.all(|node| node.versions.within(kafka_4)) {
+    if brokers.peek().is_none() || !brokers.all(|node| node.versions.is_subset_of(kafka_4)) {
         return;
     }
     for neighbour in beside(cx) {
         if let Some(finding) = old_release(cx, neighbour) {
             out.push(finding);
-        } else if let Some(version) = &neighbour.program.protocol {
+        } else if let Some(version) = &neighbour.program.protocol_version {
             out.append(&mut protocol(neighbour, version));
         }
     }
@@ -27,21 +27,21 @@ const EFFECT: &str = "Since Kafka 4.0, brokers close the connection when they re
 
 fn protocol(neighbour: &Neighbour, protocol: &ProtocolVersionKey) -> Vec<Finding> {
     let mut found = Vec::new();
-    let links: Vec<_> = neighbour.links().collect();
+    let links: Vec<_> = neighbour.connections().collect();
     for link in &links {
         let set: Vec<&Setting> = protocol
             .keys
             .iter()
             .flat_map(|key| match key.contains('*') {
-                true => neighbour.all(key).collect::<Vec<_>>(),
-                false => neighbour.get(&format!("{}{key}", link.base)).into_iter().collect(),
+                true => neighbour.settings_matching(key).collect::<Vec<_>>(),
+                false => neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).into_iter().collect(),
             })
             .collect();
         // With keys for one connection, the first one wins; a pattern has one key for each profile.
         let is_pattern = protocol.keys.iter().any(|key| key.contains('*'));
         for setting in set.iter().take(if is_pattern { set.len() } else { 1 }) {
             let Some(version) = setting.value.known().map(str::trim) else { continue };
-            if is_since(&leading_numbers(version), protocol.lowest) == Some(false) {
+            if is_since(&leading_numbers(version), protocol.lowest_supported) == Some(false) {
                 found.push(
                     finding(neighbour, protocol, version, setting)
                         .label("Kafka 4 does not support this version"),
@@ -49,7 +49,7 @@ fn protocol(neighbour: &Neighbour, protocol: &ProtocolVersionKey) -> Vec<Finding
             }
         }
         if let ([], Some((default, releases))) = (set.as_slice(), protocol.default)
-            && releases.has(&neighbour.release) == Some(true)
+            && releases.contains(&neighbour.release) == Some(true)
             && !neighbour.has_other_files
         {
             found.push(
@@ -79,7 +79,7 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
         return None;
     }
     let first = neighbour.program.connections.first()?;
-    neighbour.links().find(|link| std::ptr::eq(link.connection, first))?;
+    neighbour.connections().find(|link| std::ptr::eq(link.connection, first))?;
     let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();

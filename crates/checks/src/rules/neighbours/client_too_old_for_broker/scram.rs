@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     let answer =
-        connection.answer().filter(|answer| answer.node.versions.within(VersionSet::since((4, 0, 0))))?;
+        connection.answer().filter(|answer| answer.node.versions.is_subset_of(VersionSet::since((4, 0, 0))))?;
     answer.node.protocol_of(answer.listener.name).filter(|protocol| protocol.starts_with("SASL_"))?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-"))?;
@@ -23,7 +23,7 @@ fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Findi
         "{} cannot authenticate to Kafka 4 with {mechanism}, because its {name} is too old",
         caller_of(connection)
     );
-    let place = own.mechanism.setting().map_or(connection.asked, |setting| setting.place());
+    let place = own.mechanism.setting().map_or(connection.address, |setting| setting.place());
     let finding = Finding::at(Code::KL816, release.slice(), message)
         .label("has a librdkafka before 2.6.1")
         .related_value(place, "authenticates with SCRAM")
@@ -54,7 +54,7 @@ fn of_kcat<'m>(cx: &OneCluster<'m>, connection: &ClientConnection<'_>) -> Option
     let process = cx.model.process(connection.tool?.process()?).filter(|process| process.build.is_none())?;
     let image = process.image.as_ref()?;
     let reference = ImageReference::parse(image.as_str());
-    let is_old = reference.space == "edenhill"
+    let is_old = reference.namespace == "edenhill"
         && is_since(&leading_numbers(reference.tag?), &[1, 7, 2]) == Some(false);
     is_old.then_some((
         "kcat",

@@ -10,12 +10,12 @@ const NAME: &str = "sasl_kerberos_service_name";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for logstash in cx.model.neighbours.iter().filter(|n| n.program.name == LOGSTASH) {
-        out.extend(logstash.links().find_map(|plugin| judge(logstash, &plugin)));
+        out.extend(logstash.connections().find_map(|plugin| judge(logstash, &plugin)));
     }
 }
 
 fn judge(logstash: &Neighbour, plugin: &NeighbourConnection<'_>) -> Option<Finding> {
-    let get = |key: &str| logstash.get(&format!("{}{key}", plugin.base));
+    let get = |key: &str| logstash.non_blank_setting(&format!("{}{key}", plugin.key_prefix));
     let protocol =
         get("security.protocol").filter(|protocol| protocol.value.as_str().starts_with("SASL_"))?;
     let mechanism = get("sasl.mechanism");

@@ -6,7 +6,7 @@ pub(crate) mod kerberos;
 use crate::base::prelude::*;
 use crate::base::wording::container::wording;
 use kraftlint_knowledge::neighbour::release::ReleaseRange;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_knowledge::neighbour::{self, CONDUKTOR, RequiredVariables, WithoutVariable, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(at) = neighbour.process else { continue };
         let deployment = cx.model.deployment_of(at);
         let is_fragment = deployment.is_none_or(|deployment| {
-            deployment.fragment
+            deployment.is_fragment
                 && !deployment.platform.starts_one_by_one()
                 && !deployment.platform.has_flat_network()
         });
@@ -49,11 +49,11 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Finding> {
     const TOPICS: [&str; 3] = ["config.storage.topic", "offset.storage.topic", "status.storage.topic"];
     let is_worker = neighbour.process.is_none() && neighbour.program.name == connect::CONNECT.name;
     // A file without servers is only a part of the settings.
-    if !is_worker || neighbour.links().next().is_none() {
+    if !is_worker || neighbour.connections().next().is_none() {
         return None;
     }
 
-    let has = |key: &&str| neighbour.get(key).is_some();
+    let has = |key: &&str| neighbour.non_blank_setting(key).is_some();
     let is_distributed = TOPICS.iter().any(has);
     let own: &[&str] = match is_distributed {
         true => &["group.id", "config.storage.topic", "offset.storage.topic", "status.storage.topic"],
@@ -82,29 +82,29 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
         let is_needed = demand.if_set.is_none_or(|(name, part)| {
             variable(neighbour, name).is_some_and(|s| s.value.as_str().contains(part))
         });
-        let may_be_in_file = !demand.or_file.is_empty()
+        let may_be_in_file = !demand.alternative_key.is_empty()
             && (neighbour.has_other_files
                 || variable(neighbour, neighbour.program.writes_file_with).is_some()
-                || neighbour.get(demand.or_file).is_some()
-                || neighbour.links().next().is_some());
+                || neighbour.non_blank_setting(demand.alternative_key).is_some()
+                || neighbour.connections().next().is_some());
         // KL823 reports the old name.
-        let has_old_name = neighbour.program.renamed.iter().any(|renamed| {
+        let has_old_name = neighbour.program.renamed_variables.iter().any(|renamed| {
             let is_it = demand.variables.contains(&renamed.to) && variable(neighbour, renamed.from).is_some();
-            is_it && renamed.releases.has(&neighbour.release) == Some(true)
+            is_it && renamed.releases.contains(&neighbour.release) == Some(true)
         });
         is_needed
             && !may_be_in_file
             && !has_old_name
-            && is_harmful(model, at, demand.without)
-            && demand.releases.has(&neighbour.release) == Some(true)
+            && is_harmful(model, at, demand.if_missing)
+            && demand.releases.contains(&neighbour.release) == Some(true)
             && !demand.variables.iter().any(|name| is_set(neighbour, name))
     };
-    let mut demands: Vec<&RequiredVariables> = neighbour.program.demands.iter().filter(lacks).collect();
+    let mut demands: Vec<&RequiredVariables> = neighbour.program.required_variables.iter().filter(lacks).collect();
     demands.dedup_by_key(|demand| demand.variables);
     let lacking: Vec<&str> = demands.iter().filter_map(|d| d.variables.first().copied()).collect();
     let first = lacking.first()?;
     let (fails, why) = match demands.as_slice() {
-        [RequiredVariables { without: WithoutVariable::Asks(address), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::Asks(address), .. }] => {
             let host = address::host_of(address);
             let whose = match address::is_loopback(host) || host == "0.0.0.0" {
                 true => "which points to its own container".to_owned(),
@@ -112,10 +112,10 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             };
             ("does not find Kafka", format!("It then connects to {address}, {whose}."))
         }
-        [RequiredVariables { without: WithoutVariable::Says(says), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::Says(says), .. }] => {
             ("does not start", format!("It exits with the message `{says}`."))
         }
-        [RequiredVariables { without: WithoutVariable::Ignores(why), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::Ignores(why), .. }] => {
             ("does not use Kafka", (*why).to_owned())
         }
         _ => {
@@ -128,7 +128,7 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
     // Other images have the same variables with or without a prefix.
     for name in &lacking {
         let is_demanded =
-            |other: &str| neighbour.program.demands.iter().any(|d| d.variables.contains(&other));
+            |other: &str| neighbour.program.required_variables.iter().any(|d| d.variables.contains(&other));
         let is_meant = |v: &&Variable| {
             let other = v.name.as_str();
             is_longer(name, other) || is_longer(other, name) || ends_like(name, other) && !is_demanded(other)
@@ -167,12 +167,12 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
 
     let mut demands = neighbour
         .program
-        .demands
+        .required_variables
         .iter()
-        .filter(|demand| demand.releases.has(&neighbour.release) != Some(false));
+        .filter(|demand| demand.releases.contains(&neighbour.release) != Some(false));
     demands.find_map(|demand| {
         let (Some((other, _)), WithoutVariable::Says(says), [option]) =
-            (demand.if_set, demand.without, demand.variables)
+            (demand.if_set, demand.if_missing, demand.variables)
         else {
             return None;
         };
@@ -193,7 +193,7 @@ fn is_harmful(model: &Model, at: ProcessRef, without: WithoutVariable) -> bool {
     match model.resolve_from(Some(at), host) {
         _ if !model.has_own_container(at) => false,
         ResolvedHost::Own => true,
-        ResolvedHost::Outside(host) => host == "0.0.0.0" || model.is_nobodys(at.deployment, &host),
+        ResolvedHost::Outside(host) => host == "0.0.0.0" || model.is_undefined_host(at.deployment, &host),
         _ => false,
     }
 }
@@ -216,21 +216,21 @@ fn variable<'n>(neighbour: &'n Neighbour, name: &str) -> Option<&'n Setting> {
 
 /// Up to 8.0, the script of Confluent's images treats an empty variable as missing.
 fn is_set(neighbour: &Neighbour, name: &str) -> bool {
-    let counts_empty = ReleaseRange::before(&[8, 1]).has(&neighbour.release) != Some(true);
+    let counts_empty = ReleaseRange::before(&[8, 1]).contains(&neighbour.release) != Some(true);
     variable(neighbour, name).is_some_and(|s| counts_empty || !s.value.as_str().is_empty())
 }
 
 fn refused(neighbour: &Neighbour) -> Vec<Finding> {
     let counts = |setting: &&Setting| {
-        neighbour.program.takes_options || neighbour.is_started_by_image && setting.mapped.is_some()
+        neighbour.program.takes_options || neighbour.is_started_by_image && setting.mapped_key.is_some()
     };
     let refusals = neighbour
         .program
-        .refusals
+        .refused_settings
         .iter()
-        .filter(|refusal| refusal.releases.has(&neighbour.release) == Some(true))
+        .filter(|refusal| refusal.releases.contains(&neighbour.release) == Some(true))
         .filter_map(|refusal| {
-            let setting = neighbour.get(refusal.key).filter(counts)?;
+            let setting = neighbour.non_blank_setting(refusal.key).filter(counts)?;
             let value = setting.value.known().unwrap_or_default().trim();
             let is_refused = refusal.values.is_empty()
                 || refusal.values.iter().any(|refused| {
@@ -248,7 +248,7 @@ fn refused(neighbour: &Neighbour) -> Vec<Finding> {
                     format!("{} does not start with {what}", neighbour.title()),
                 )
                 .label("refused")
-                .help(format!("It exits with the message `{}`. {}", refusal.says, refusal.instead))
+                .help(format!("It exits with the message `{}`. {}", refusal.error_message, refusal.remedy))
                 .key(setting.name.as_str())
             })
         });
@@ -260,7 +260,7 @@ fn switch_with_value(neighbour: &Neighbour) -> Option<Finding> {
     let is_written = |s: &&Setting| {
         !s.value.span().contains(s.name.span()) && matches!(s.value.as_str(), "true" | "false")
     };
-    let setting = neighbour.program.switches.iter().filter_map(|key| neighbour.get(key)).find(is_written)?;
+    let setting = neighbour.program.switches.iter().filter_map(|key| neighbour.non_blank_setting(key)).find(is_written)?;
     let (name, value) = (setting.name.as_str(), setting.value.as_str());
     let instead = if value == "true" { name.to_owned() } else { name.replacen("--", "--no-", 1) };
     Some(
@@ -280,12 +280,12 @@ fn without_id(neighbour: &Neighbour) -> Option<Finding> {
     if neighbour.program.name != CONDUKTOR || !neighbour.is_complete {
         return None;
     }
-    neighbour.links().find_map(|link| {
-        let key = |name: &str| format!("{}{name}", link.base);
+    neighbour.connections().find_map(|link| {
+        let key = |name: &str| format!("{}{name}", link.key_prefix);
         let lacking: Vec<String> = ["id", "name"]
             .into_iter()
-            .filter(|name| neighbour.get(&key(name)).is_none())
-            .map(|name| neighbour.program.variable(&key(name)))
+            .filter(|name| neighbour.non_blank_setting(&key(name)).is_none())
+            .map(|name| neighbour.program.variable_for_key(&key(name)))
             .collect();
         let message = format!("{} needs {} as well as the address", neighbour.title(), join_names(&lacking));
         (!lacking.is_empty()).then(|| {
@@ -307,7 +307,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
         return None;
     }
 
-    let (start, _) = neighbour.program.names_each.split_once('*')?;
+    let (start, _) = neighbour.program.cluster_name_key.split_once('*')?;
     let of_list = |s: &&Setting| s.key().starts_with(start) && s.origin != SettingOrigin::File;
     let number = |s: &Setting| s.key().get(start.len()..)?.split('.').next()?.parse::<u32>().ok();
     let numbers: HashSet<u32> = neighbour.settings.iter().filter(of_list).filter_map(number).collect();
@@ -332,7 +332,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
             "belongs to no cluster".to_owned(),
         ),
     };
-    let example = neighbour.program.variable(&format!("{start}0.name"));
+    let example = neighbour.program.variable_for_key(&format!("{start}0.name"));
     let zero = if first.key().get(start.len()..).is_some_and(|rest| rest.starts_with("o.")) {
         " Write a zero for the letter O."
     } else {
@@ -353,19 +353,19 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
     }
 
     let program = neighbour.program;
-    let (_, key) = program.connections.first()?.servers.rsplit_once("*.")?;
+    let (_, key) = program.connections.first()?.servers_key.rsplit_once("*.")?;
     let (name, base) =
         neighbour.settings.iter().filter(|s| s.origin != SettingOrigin::File).find_map(|name| {
             // `without_number` reports the others.
-            let base = neighbour::base(program.names_each, name.key())
+            let base = neighbour::matched_prefix(program.cluster_name_key, name.key())
                 .filter(|base| base.contains(|c: char| c.is_ascii_digit()))?;
-            let is_address = |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| bare(rest) == key);
+            let is_address = |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| relaxed_name(rest) == key);
             (!neighbour.settings.iter().any(is_address)).then_some((name, base))
         })?;
-    let variable = program.variable(&format!("{base}{key}"));
+    let variable = program.variable_for_key(&format!("{base}{key}"));
     // Its value may come from the shell, and Spring takes many spellings.
     let process = cx.model.process(neighbour.process?)?;
-    if process.environment.iter().any(|v| bare(v.name.as_str()) == bare(&variable)) {
+    if process.environment.iter().any(|v| relaxed_name(v.name.as_str()) == relaxed_name(&variable)) {
         return None;
     }
 
@@ -384,21 +384,21 @@ fn without_name(neighbour: &Neighbour) -> Option<Finding> {
         return None;
     }
 
-    let pattern = neighbour.program.names_each;
+    let pattern = neighbour.program.cluster_name_key;
     let (_, key) = pattern.rsplit_once('.')?;
     let mut named: Vec<&Setting> = Vec::new();
-    let links: Vec<_> = neighbour.links().collect();
+    let links: Vec<_> = neighbour.connections().collect();
     if links.len() < 2 {
         return None;
     }
     for link in links {
-        let Some(name) = neighbour.get(&format!("{}{key}", link.base)) else {
+        let Some(name) = neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)) else {
             let message = format!("{} does not start: one of its clusters has no name", neighbour.title());
             let finding = Finding::at(Code::KL810, link.servers.place(), message)
                 .label("the cluster without a name")
                 .help(format!(
                     "With several clusters, each needs a name. Set {}.",
-                    neighbour.program.variable(&format!("{}{key}", link.base))
+                    neighbour.program.variable_for_key(&format!("{}{key}", link.key_prefix))
                 ))
                 .key(link.servers.name.as_str());
             return Some(finding);
@@ -414,7 +414,7 @@ fn without_name(neighbour: &Neighbour) -> Option<Finding> {
                 .key(name.name.as_str());
             return Some(finding);
         }
-        debug_assert!(neighbour::base(pattern, name.key()).is_some());
+        debug_assert!(neighbour::matched_prefix(pattern, name.key()).is_some());
         named.push(name);
     }
     None

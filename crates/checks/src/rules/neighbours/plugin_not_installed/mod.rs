@@ -6,14 +6,14 @@ pub(crate) mod of_kafka;
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::kafka::class::is_name;
+use kraftlint_knowledge::kafka::class::is_qualified_name;
 use kraftlint_knowledge::neighbour::connect::CONVERTERS;
 use kraftlint_knowledge::spelling::is_near;
 use kraftlint_model::uncertainty::doubts::Doubt;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for worker in &cx.model.neighbours {
-        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| worker.get(key));
+        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| worker.non_blank_setting(key));
         let severity = if worker.is_started_by_image { Severity::Error } else { Severity::Warning };
         out.extend(
             own.filter_map(|class| no_converter(&class.value)).map(|finding| finding.severity(severity)),
@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !cx.model.process(at).is_some_and(|process| is_untouched(neighbour, process)) {
             continue;
         }
-        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| neighbour.get(key));
+        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| neighbour.non_blank_setting(key));
         let own: Vec<&Text> = own.map(|setting| &setting.value).collect();
         out.extend(own.iter().find(|class| lacks(neighbour, class)).map(|class| {
             finding(neighbour, class, "does not start")
@@ -57,7 +57,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     let class = ["key.converter", "value.converter"]
         .iter()
-        .filter_map(|key| worker.get(key))
+        .filter_map(|key| worker.non_blank_setting(key))
         .find(|class| class.value.as_str().trim().starts_with("io.confluent.connect.avro."))?;
     let file = worker.process.is_none().then_some(worker.anchor.file)?;
     let mut readers =
@@ -68,11 +68,11 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
     let reference = ImageReference::parse(name.as_str());
     let facts = image::identify(name, &cx.settings_of_process(process).images);
     let is_stock = reference.is_official() && facts.has_only_kafkas_connectors
-        || (reference.space, reference.name) == ("strimzi", "kafka");
+        || (reference.namespace, reference.name) == ("strimzi", "kafka");
     let is_copied_in = |doubt: &Doubt| doubt.subject.as_ref().is_none_or(|path| path.contains('/'));
     let is_plain = is_stock
         && process.build.is_none()
-        && !process.is_prepared
+        && !process.has_pre_start
         && process.needs.is_empty()
         && !cx.model.doubts_about(at, DoubtAspect::Files).any(is_copied_in)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
@@ -89,7 +89,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
 
 /// One of the usual converters with a typo, or in the wrong one of Kafka's packages; or a serializer. No image has such a converter.
 fn no_converter(class: &Text) -> Option<Finding> {
-    let name = class.known().map(str::trim).filter(|name| is_name(name) && !CONVERTERS.contains(name))?;
+    let name = class.known().map(str::trim).filter(|name| is_qualified_name(name) && !CONVERTERS.contains(name))?;
     let is_known = starts_with_any(name, &["org.apache.kafka.", "io.confluent.kafka."]);
     if is_known
         && let Some(format) = ["Serializer", "Deserializer"].iter().find_map(|end| name.strip_suffix(end))
@@ -134,7 +134,7 @@ fn finding(neighbour: &Neighbour, class: &Text, effect: &str) -> Finding {
 /// Is the image used as it is, without files that may be plugins?
 pub(super) fn is_untouched(neighbour: &Neighbour, process: &Process) -> bool {
     const PARTS: [&str; 7] = ["plugin", "connect", "java", "jar", "lib", "component", "/kafka"];
-    let folders = neighbour.get("plugin.path").map_or("", |s| s.value.as_str());
+    let folders = neighbour.non_blank_setting("plugin.path").map_or("", |s| s.value.as_str());
     let may_hold = |mount: &Mount| {
         let target = mount.target.as_str();
         if folders.split(',').any(|folder| !folder.trim().is_empty() && path::is_below(target, folder.trim()))
@@ -146,16 +146,16 @@ pub(super) fn is_untouched(neighbour: &Neighbour, process: &Process) -> bool {
     process.build.is_none()
         && process.command.is_none()
         && process.entrypoint.is_none()
-        && !process.is_prepared
+        && !process.has_pre_start
         && !process.mounts.iter().any(may_hold)
 }
 
 fn lacks(neighbour: &Neighbour, class: &Text) -> bool {
-    let plugins = neighbour.program.plugins;
+    let plugins = neighbour.program.bundled_plugins;
     let has = |class: &str| {
         plugins
             .iter()
-            .any(|(start, of)| class.starts_with(start) && of.has(&neighbour.release) != Some(false))
+            .any(|(start, of)| class.starts_with(start) && of.contains(&neighbour.release) != Some(false))
     };
     // `JsonConverter` alone is enough for Kafka's own classes.
     !plugins.is_empty()

@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn of_confluent<'m>(cx: &WholeRun<'m>, neighbour: &Neighbour) -> Option<&'m str> {
     let process = cx.model.process(neighbour.process?).filter(|process| is_untouched(neighbour, process))?;
     let image = ImageReference::parse(process.image.as_ref()?.as_str());
-    (image.space == "confluentinc" && image.name.starts_with("cp-")).then_some(image.name)
+    (image.namespace == "confluentinc" && image.name.starts_with("cp-")).then_some(image.name)
 }
 
 /// Confluent's platform has no interceptors for monitoring from 8.0 on; the image of ksqlDB lost them in 7.9.
@@ -31,7 +31,7 @@ fn interceptor(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
             && s.value.as_str().contains("io.confluent.monitoring.clients.interceptor.")
     });
     let first = settings.next()?;
-    let is_gone = ReleaseRange::since(&[8]).has(&neighbour.release) == Some(true)
+    let is_gone = ReleaseRange::since(&[8]).contains(&neighbour.release) == Some(true)
         || neighbour.program.name == KSQLDB && matches!(neighbour.release.as_slice(), [7, 9, 0..=2]);
     if of_confluent(cx, neighbour).is_none() || !is_gone {
         return None;
@@ -59,11 +59,11 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     let connector =
         cx.model.connectors.iter().find(|c| c.worker == worker.process && is_for_files(&c.class))?;
     of_confluent(cx, worker)?;
-    if !worker.is_complete || ReleaseRange::since(&[7, 2]).has(&worker.release) != Some(true) {
+    if !worker.is_complete || ReleaseRange::since(&[7, 2]).contains(&worker.release) != Some(true) {
         return None;
     }
 
-    let folders = worker.get("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
+    let folders = worker.non_blank_setting("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
     let has =
         |folder: &str| !folder.is_empty() && (path::is_below(FOLDER, folder) || folder.starts_with(FOLDER));
     let is_class_path = |v: &Variable| {
@@ -75,7 +75,7 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     {
         return None;
     }
-    let advice = match worker.get("plugin.path") {
+    let advice = match worker.non_blank_setting("plugin.path") {
         Some(setting) => format!("Add {FOLDER} to {}.", setting.name),
         None => format!(
             "Set CONNECT_PLUGIN_PATH to /usr/share/java,/usr/share/confluent-hub-components,{FOLDER}."
@@ -87,7 +87,7 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
 /// A script gives the files of the worker and of a connector to `connect-standalone.sh`. Without one, they are only Kafka's samples.
 fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     const TOOL: &str = "connect-standalone.sh";
-    if worker.process.is_some() || worker.get("plugin.path").is_some() {
+    if worker.process.is_some() || worker.non_blank_setting("plugin.path").is_some() {
         return None;
     }
     let name = |file: FileId| path::file_name(cx.sources.name(file));
@@ -107,7 +107,7 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
         })
     })?;
     let mut nodes = cx.nodes_near(worker.anchor.file).peekable();
-    let is_recent = nodes.peek().is_some() && nodes.all(|node| node.is_kraft() && !node.is_early());
+    let is_recent = nodes.peek().is_some() && nodes.all(|node| node.is_kraft() && !node.is_before_3_0());
     is_recent.then(|| {
         not_found(
             worker,

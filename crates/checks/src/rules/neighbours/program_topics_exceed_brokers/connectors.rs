@@ -51,7 +51,7 @@ const TOPICS: [Topics; 4] = [
 ];
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
-    let workers = beside(cx).filter(|worker| worker.links().any(|link| leads_to(cx, worker, &link)));
+    let workers = beside(cx).filter(|worker| worker.connections().any(|link| leads_to(cx, worker, &link)));
     for worker in workers.take_while(|_| !cx.model.connectors.is_empty()) {
         for connector in
             cx.model.connectors.iter().filter(|c| c.worker.is_some() && c.worker == worker.process)

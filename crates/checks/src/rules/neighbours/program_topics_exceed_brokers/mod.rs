@@ -82,7 +82,7 @@ fn finding(
 pub(super) fn name_of(neighbour: &Neighbour, topic: &ProgramTopic, setting: Option<&Setting>) -> String {
     match setting {
         Some(setting) => setting.name.as_str().to_owned(),
-        None if neighbour.process.is_some() => neighbour.program.variable(topic.key),
+        None if neighbour.process.is_some() => neighbour.program.variable_for_key(topic.key),
         None => topic.key.to_owned(),
     }
 }

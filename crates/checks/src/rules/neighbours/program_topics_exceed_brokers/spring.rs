@@ -5,13 +5,13 @@
 use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
     for application in beside(cx) {
-        let Some(replicas) = &application.code.replicas else { continue };
+        let Some(replicas) = &application.code.replication_factors else { continue };
         let mut too_high =
             replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
         let Some(first) = too_high.next() else { continue };
@@ -22,13 +22,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         let is_answered = |link: NeighbourConnection<'_>| {
             cx.connections()
                 .iter()
-                .any(|c| link.servers.value.span().contains(c.asked.span()) && c.answer().is_some())
+                .any(|c| link.servers.value.span().contains(c.address.span()) && c.answer().is_some())
         };
         let stays = |n: &Neighbour| {
-            n.links().all(is_answered)
-                && !n.settings.iter().any(|s| bare(s.key()).ends_with("adminautocreate"))
+            n.connections().all(is_answered)
+                && !n.settings.iter().any(|s| relaxed_name(s.key()).ends_with("adminautocreate"))
         };
-        if application.links().next().is_none() || !profiles.all(stays) {
+        if application.connections().next().is_none() || !profiles.all(stays) {
             continue;
         }
 

@@ -6,7 +6,7 @@
 use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use crate::rules::neighbours::groups::run_together;
-use kraftlint_knowledge::neighbour::base;
+use kraftlint_knowledge::neighbour::matched_prefix;
 
 /// The addresses of a reader, the key of its group beside them, and the default.
 const GROUPS: [(&str, &str, &str); 2] = [
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn shared((a, first): &(&Neighbour, Reader), (b, second): &(&Neighbour, Reader)) -> Option<Finding> {
-    let (ours, theirs) = (a.get(&first.brokers)?, b.get(&second.brokers)?);
+    let (ours, theirs) = (a.non_blank_setting(&first.brokers)?, b.non_blank_setting(&second.brokers)?);
     // One file for several containers is meant to share the work.
     if ours.value.file() == theirs.value.file() || ours.value.as_str() != theirs.value.as_str() {
         return None;
@@ -57,7 +57,7 @@ struct Reader {
 fn reader(neighbour: &Neighbour) -> Option<Reader> {
     neighbour.settings.iter().find_map(|setting| {
         GROUPS.iter().find_map(|(servers, key, default)| {
-            let base = base(servers, setting.key())?;
+            let base = matched_prefix(servers, setting.key())?;
             if neighbour.settings.get(&format!("{base}{key}")).is_some() {
                 return None;
             }

@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
     let workers: Vec<Member<'_>> = beside(cx)
         .filter_map(|n| Some((n, n.program.group.as_ref()?)))
-        .filter(|(_, group)| group.what == kraftlint_knowledge::neighbour::connect::CLUSTER)
+        .filter(|(_, group)| group.description == kraftlint_knowledge::neighbour::connect::CLUSTER)
         .collect();
     cx.clients().find_map(|client| {
         let mut groups =
@@ -43,7 +43,7 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
                      group.id.",
                 )
                 .key(setting.key());
-            Some(match worker.get(group.id.0) {
+            Some(match worker.non_blank_setting(group.id.0) {
                 Some(other) => finding.related_value(other.place(), "the workers' group"),
                 None => finding.related(worker.anchor, "the worker"),
             })
@@ -73,7 +73,7 @@ fn judge(cx: &Context<'_>, a: Member<'_>, b: Member<'_>) -> Option<Finding> {
             let difference = difference(cx, a, b)?;
             (
                 a.1.id.0,
-                format!("{one} and {other} have the same group {id}, so they are {}", a.1.what),
+                format!("{one} and {other} have the same group {id}, so they are {}", a.1.description),
                 format!(
                     "But {difference}, so work for one of them can reach the other, and fails there. Give each its own {}.",
                     keys(a)
@@ -95,7 +95,7 @@ fn judge(cx: &Context<'_>, a: Member<'_>, b: Member<'_>) -> Option<Finding> {
         ),
         (false, _, None) => return None,
     };
-    let (place, other_place) = (a.0.get(key), b.0.get(key));
+    let (place, other_place) = (a.0.non_blank_setting(key), b.0.non_blank_setting(key));
     let finding = match place {
         Some(setting) => Finding::at(Code::KL813, setting.place(), message).key(setting.name.as_str()),
         None => Finding::new(Code::KL813, a.0.anchor, message).key(key),
@@ -118,7 +118,7 @@ fn judge(cx: &Context<'_>, a: Member<'_>, b: Member<'_>) -> Option<Finding> {
 fn keys((neighbour, group): Member<'_>) -> String {
     let keys = std::iter::once(group.id.0).chain(group.topics.iter().map(|(key, _)| *key));
     let names = keys.map(|key| match neighbour.process.is_some() {
-        true => neighbour.program.variable(key),
+        true => neighbour.program.variable_for_key(key),
         false => key.to_owned(),
     });
     join_names(&names.collect::<Vec<_>>())
@@ -130,13 +130,13 @@ fn difference(cx: &Context<'_>, (a, group): Member<'_>, (b, other): Member<'_>) 
         return Some("they are different applications");
     }
     let differs = |key: &str| {
-        let (x, y) = (a.get(key), b.get(key));
+        let (x, y) = (a.non_blank_setting(key), b.non_blank_setting(key));
         x.zip(y).is_some_and(|(x, y)| x.value.as_str() != y.value.as_str())
     };
-    if group.differs.iter().any(|key| differs(key)) {
+    if group.distinguishing_keys.iter().any(|key| differs(key)) {
         return Some("they run different queries");
     }
-    if group.plugins.is_empty() {
+    if group.plugin_folders.is_empty() {
         return None;
     }
     (plugins(cx, a, group)? != plugins(cx, b, other)?).then_some("they have different plugins")
@@ -145,12 +145,12 @@ fn difference(cx: &Context<'_>, (a, group): Member<'_>, (b, other): Member<'_>) 
 /// What decides which plugins a worker has: its image, what is mounted into its plugin folders, and what its command installs.
 fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &WorkerGroup) -> Option<Vec<String>> {
     let process = cx.model.process(neighbour.process?)?;
-    let path = neighbour.get("plugin.path").map_or("", |s| s.value.as_str());
+    let path = neighbour.non_blank_setting("plugin.path").map_or("", |s| s.value.as_str());
     let folders: Vec<&str> = path
         .split(',')
         .map(str::trim)
         .filter(|f| !f.is_empty())
-        .chain(group.plugins.iter().copied())
+        .chain(group.plugin_folders.iter().copied())
         .collect();
     let mut found: Vec<String> = Vec::new();
     for mount in &process.mounts {

@@ -10,7 +10,7 @@ const KEY: &str = "dedicated.mode.enable.internal.rest";
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
     let by_file: HashMap<FileId, &Neighbour> =
-        mirrors.filter(|n| n.is_complete && n.get(KEY).is_none()).map(|n| (n.anchor.file, n)).collect();
+        mirrors.filter(|n| n.is_complete && n.non_blank_setting(KEY).is_none()).map(|n| (n.anchor.file, n)).collect();
     if by_file.is_empty() {
         return;
     }

@@ -37,21 +37,21 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let process = cx.model.process(neighbour.process?).filter(|process| !process.has_command())?;
     let replicas = process.workload().count.as_ref()?;
     // Swarm may give each replica its own group: `{{.Task.Slot}}`.
-    if let Some(id) = neighbour.get(group.id.0)
+    if let Some(id) = neighbour.non_blank_setting(group.id.0)
         && id.value.known().is_none_or(|id| id.contains("{{"))
     {
         return None;
     }
 
     let count = replicas.number::<u32>().filter(|count| *count > 1)?;
-    let setting = neighbour.get(group.host)?;
+    let setting = neighbour.non_blank_setting(group.advertised_host_key)?;
     let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
     let name = setting.name.as_str();
     let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
     let message = format!("{all} replicas of {} advertise the same address, {host}", neighbour.title());
     let help = format!(
         "{} Give each its own address in {name}: {}.",
-        group.unreachable,
+        group.unreachable_effect,
         cx.wording(neighbour.process).own_addresses
     );
     let finding = Finding::at(Code::KL814, setting.place(), message).label("the same for all of them");
@@ -60,7 +60,7 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
 
 /// Both say that they are reached at one address, so the others never reach one of them.
 fn same_address(a: &Neighbour, b: &Neighbour, group: &WorkerGroup) -> Option<Finding> {
-    let host = |n: &'_ Neighbour| Some(n.get(group.host)?.value.known()?.trim().to_lowercase());
+    let host = |n: &'_ Neighbour| Some(n.non_blank_setting(group.advertised_host_key)?.value.known()?.trim().to_lowercase());
     let shared =
         host(a).filter(|shared| !is_loopback(host_in(shared)) && host(b).as_ref() == Some(shared))?;
     // Projects with a service of the same name are usually alternatives.
@@ -76,12 +76,12 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &WorkerGroup) -> Option<Fin
     if ports(a) != ports(b) {
         return None;
     }
-    let (first, second) = (a.get(group.host)?, b.get(group.host)?);
+    let (first, second) = (a.non_blank_setting(group.advertised_host_key)?, b.non_blank_setting(group.advertised_host_key)?);
     let message = format!("{a} and {b} both advertise {shared} to their group");
     let finding = Finding::at(Code::KL814, second.place(), message)
         .label("also the address of another member")
         .related_value(first.place(), format!("the address of {a}"))
-        .help(format!("{} Give each its own address in {}.", group.unreachable, second.name));
+        .help(format!("{} Give each its own address in {}.", group.unreachable_effect, second.name));
     Some(finding.key(second.name.as_str()))
 }
 
@@ -92,24 +92,24 @@ fn host_in(address: &str) -> &str {
 
 /// `to` cannot resolve the name that `from` gives it.
 fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &WorkerGroup) -> Option<Finding> {
-    if group.host.is_empty() {
+    if group.advertised_host_key.is_empty() {
         return None;
     }
 
-    let setting: &Setting = from.get(group.host)?;
+    let setting: &Setting = from.non_blank_setting(group.advertised_host_key)?;
     let whole = setting.value.known()?.trim().to_lowercase();
     let host = host_in(&whole);
     let (own, other) = (from.process?, to.process?);
     let label = match cx.model.resolve_from(Some(other), host) {
         // Seen with `RestServer.advertisedUrl` of 4.3.1.
-        _ if host.contains('_') && group.what == connect::CLUSTER => {
+        _ if host.contains('_') && group.description == connect::CLUSTER => {
             "Java rejects an underscore in the host of a URL"
         }
         ResolvedHost::Own if is_loopback(host) => "this is each container itself",
         ResolvedHost::Outside(name)
             if !name.contains(['.', ':'])
-                && cx.model.is_nobodys(own.deployment, &name)
-                && cx.model.is_nobodys(other.deployment, &name) =>
+                && cx.model.is_undefined_host(own.deployment, &name)
+                && cx.model.is_undefined_host(other.deployment, &name) =>
         {
             "no container has this name"
         }
@@ -136,7 +136,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Worke
     );
     let finding = Finding::at(Code::KL814, setting.place(), message)
         .label(label)
-        .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
+        .help(format!("{} Set {} to {process}.", group.unreachable_effect, setting.name))
         .fix_if(fix)
         .key(setting.name.as_str());
     Some(finding)

@@ -26,7 +26,7 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Finding> {
     let worker = beside.find(|n| connect::is_worker(n.program))?;
 
     let name = cx.model.process(worker.process?)?.name.as_str();
-    let variable = server.program.variable("ksql.connect.url");
+    let variable = server.program.variable_for_key("ksql.connect.url");
     let message =
         format!("{} looks for Connect at localhost:8083, which points to its own container", server.title());
     let finding = Finding::new(Code::KL820, server.anchor, message)
@@ -39,11 +39,11 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Finding> {
 
 /// AKHQ knows several Connect clusters from release 0.12 on.
 fn without_list(akhq: &Neighbour) -> Option<Finding> {
-    if ReleaseRange::since(&[0, 12]).has(&akhq.release) != Some(true) {
+    if ReleaseRange::since(&[0, 12]).contains(&akhq.release) != Some(true) {
         return None;
     }
 
-    let url = akhq.all("akhq.connections.*.connect.url").next()?;
+    let url = akhq.settings_matching("akhq.connections.*.connect.url").next()?;
     Some(
         Finding::at(
             Code::KL820,
@@ -69,7 +69,7 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
         || connect::is_worker(worker.program)
             && worker.is_started_by_image
             && !worker.program.has_image("cp-server-connect");
-    let is_old = ReleaseRange::since(&[7, 1]).has(&center.release) != Some(true);
+    let is_old = ReleaseRange::since(&[7, 1]).contains(&center.release) != Some(true);
     let has_endpoint = center.settings.iter().any(|s| s.name.as_str() == ENDPOINT);
     if !is_plain || is_old || has_endpoint || !center.is_complete {
         return None;

@@ -21,7 +21,7 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
     let old = old_port(web.neighbour);
     let is_for_web = |port: u16| match FOR_WEB.contains(&port) {
         _ if old.is_some_and(|old| old.value.as_str().parse() == Ok(port)) => true,
-        true => !process.names_number(port),
+        true => !process.mentions_number(port),
         false => (8000..9100).contains(&port) && process.instance.ports.len() == 1 && web.lacks(port),
     };
     let port = process.instance.ports.iter().find(|p| is_for_web(p.target.start))?;
@@ -47,7 +47,7 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
 /// It accepts connections from its own container only.
 pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
     // Karapace has its host alone.
-    let Some(setting) = web.neighbour.get("listeners").or_else(|| web.neighbour.get("host")) else {
+    let Some(setting) = web.neighbour.non_blank_setting("listeners").or_else(|| web.neighbour.non_blank_setting("host")) else {
         return by_default(web);
     };
     let host = |entry: &'_ str| -> Option<String> {
@@ -78,7 +78,7 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
 
 /// The same, because nothing says otherwise.
 fn by_default(web: &Web<'_>) -> Option<Finding> {
-    let (variable, host) = web.neighbour.program.own_host?;
+    let (variable, host) = web.neighbour.program.listen_host_variable?;
     let may_be_set = web.process.environment.iter().any(|v| v.name.as_str().ends_with("_HOST"));
     (web.neighbour.is_complete && !may_be_set).then(|| {
         let message =
@@ -102,7 +102,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
     let test = web.process.health_words()?;
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let (host, port) = url.known()?.rsplit_once(':')?;
-    let is_own_host = address::is_loopback(host) || web.process.is_called(host);
+    let is_own_host = address::is_loopback(host) || web.process.has_host_name(host);
     if !is_own_host || !web.lacks(port.parse().ok()?) {
         return None;
     }
@@ -126,7 +126,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
 
 /// KL609: it listens on the address of its container alone, but its health check asks `localhost`.
 pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Finding> {
-    let (test, setting) = (web.process.health_words()?, web.neighbour.get("listeners")?);
+    let (test, setting) = (web.process.health_words()?, web.neighbour.non_blank_setting("listeners")?);
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let [(_, own)] = urls(&setting.value).try_into().ok()?;
     let ((asked, port), (host, own_port)) = (url.known()?.rsplit_once(':')?, own.known()?.rsplit_once(':')?);
@@ -134,7 +134,7 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Finding> {
         test.words.iter().any(|word| word.as_str().replace("|| exit 1", "").contains(['|', ';']));
     (address::is_loopback(asked)
         && port == own_port
-        && web.process.is_called(host)
+        && web.process.has_host_name(host)
         && !address::is_loopback(host)
         && !has_fallback)
         .then(|| {
@@ -154,7 +154,7 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Finding> {
 
 /// KL609: the same for a probe that connects from outside.
 pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
-    if web.neighbour.program.parser != PropertiesParser::Java || model.is_joined(web.at) {
+    if web.neighbour.program.parser != PropertiesParser::Java || model.shares_localhost(web.at) {
         return None;
     }
     let port = model.health_checks(web.at).iter().find_map(|check| match check.test {
@@ -183,7 +183,7 @@ pub(super) fn only_https(registry: &Neighbour) -> Option<Finding> {
         return None;
     }
 
-    let listeners = registry.get("listeners")?;
+    let listeners = registry.non_blank_setting("listeners")?;
     let is_chosen = registry.settings.iter().any(|s| s.key().contains("inter.instance"));
     if is_chosen || !listeners.value.known()?.split(',').all(|entry| entry.trim().starts_with("https://")) {
         return None;

@@ -8,8 +8,8 @@ mod services;
 use crate::base::prelude::*;
 use kraftlint_knowledge::certificate;
 use kraftlint_knowledge::neighbour::connect::CONNECT;
-use kraftlint_knowledge::neighbour::library::is_line;
-use kraftlint_knowledge::neighbour::login::is_on;
+use kraftlint_knowledge::neighbour::library::is_outside_comment;
+use kraftlint_knowledge::neighbour::login::is_true;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_knowledge::spelling::is_near;
 use kraftlint_model::ScriptFile;
@@ -103,14 +103,14 @@ impl Web<'_> {
             && !self.ports.contains(&port)
             && port != JOLOKIA
             && !OF_ISTIO.contains(&port)
-            && !process.names_number(port)
+            && !process.mentions_number(port)
     }
 }
 
 /// Is this the path of something that neither configures a program nor adds to it?
 fn has_no_settings(target: &str) -> bool {
     const PARTS: [&str; 6] = ["data", "localtime", "log", "logs", "secrets", "timezone"];
-    certificate::is_store(target)
+    certificate::is_certificate_path(target)
         || !target.contains('.') && target.split('/').any(|part| PARTS.contains(&part))
 }
 
@@ -194,7 +194,7 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
         .filter(move |(_, request)| !model.scripts.get(request.url.file()).is_some_and(is_for_both));
     of_connectors.chain(requests.filter_map(|(at, request)| Some((at?, "command", &request.url)))).chain(
         cx.model.processes().flat_map(|(at, process)| {
-            process.outgoing.registries.iter().map(move |(key, url)| (at, key.as_str(), url))
+            process.outgoing.registry_urls.iter().map(move |(key, url)| (at, key.as_str(), url))
         }),
     )
 }
@@ -202,7 +202,7 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
 /// A console tool that runs in this container, and asks Schema Registry.
 fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &BrokerToolCall) -> Option<Finding> {
     let url = call.registry.as_ref()?;
-    let is_default = !call.task.contains(REGISTRY_URL);
+    let is_default = !call.other_arguments.contains(REGISTRY_URL);
     // The addresses in its own command are looked at anyway.
     let is_seen = !is_default
         && cx.model.process(at)?.actions().operands().any(|word| word.span().contains(url.span()));
@@ -251,26 +251,26 @@ fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
 fn old_port(neighbour: &Neighbour) -> Option<&Setting> {
     let is_removed =
         neighbour.program.name == CONNECT.name && neighbour.release.first().is_some_and(|major| *major >= 7);
-    if is_removed { neighbour.get("rest.port") } else { None }
+    if is_removed { neighbour.non_blank_setting("rest.port") } else { None }
 }
 
 fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
-    if let Some(listeners) = neighbour.get("listeners") {
+    if let Some(listeners) = neighbour.non_blank_setting("listeners") {
         return Some(listeners);
     }
-    if let Some(port) = neighbour.get("rest.port")
+    if let Some(port) = neighbour.non_blank_setting("rest.port")
         && old_port(neighbour).is_none()
     {
         return Some(port);
     }
-    neighbour.get("port")
+    neighbour.non_blank_setting("port")
 }
 
 fn is_in_browser(process: &Process) -> bool {
     let name = process.image.as_ref().map_or("", |image| ImageReference::parse(image.as_str()).name);
     PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
         let proxy = process.variable("PROXY");
-        !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_on))
+        !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_true))
     })
 }
 
@@ -281,7 +281,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
     let is_bystander =
         process.build.is_none() && (cx.model.node_of(at).is_some() || starts_with_any(image, &SERVERS));
     // Only Confluent Server asks the registry.
-    let is_plain = |node: &Node| node.image_known && node.image.family() != Family::ConfluentServer;
+    let is_plain = |node: &Node| node.is_image_known && node.image.family() != Family::ConfluentServer;
     // Kafka's own converters need no registry.
     let is_for_plain_converter = |name: &str| {
         let converter = name.strip_suffix("_SCHEMA_REGISTRY_URL").filter(|name| name.ends_with("_CONVERTER"));
@@ -307,7 +307,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
         let overrides = |s: &Process| {
             s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
         };
-        cx.model.deployment_of(at).is_some_and(|p| p.processes.iter().any(overrides) && p.shares(v))
+        cx.model.deployment_of(at).is_some_and(|p| p.processes.iter().any(overrides) && p.is_from_shared_env_file(v))
     };
     let has_url = |v: &&Variable| {
         v.value.as_ref().is_some_and(|value| value.as_str().contains("://")) && !is_for_host(v)
@@ -348,7 +348,7 @@ fn urls<'t>(value: &'t Text) -> Vec<Url<'t>> {
     };
     text.match_indices("http://")
         .chain(text.match_indices("https://"))
-        .filter(|(start, _)| is_line(text, *start))
+        .filter(|(start, _)| is_outside_comment(text, *start))
         .filter_map(after)
         .collect()
 }

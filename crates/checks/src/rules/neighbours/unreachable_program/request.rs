@@ -3,8 +3,8 @@
 use super::{JOLOKIA, REGISTRY_URL, Web, services};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::PropertiesParser;
-use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_knowledge::spelling::is_slip;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
+use kraftlint_knowledge::spelling::is_host_typo;
 
 /// A request, with the programs that it may be for.
 struct Request<'r> {
@@ -35,7 +35,7 @@ pub(super) fn astray(
         request.for_moved_port().or_else(|| request.for_own_container())
     } else {
         services::astray(cx, here, caller.name.as_str(), url, (host, port)).or_else(|| {
-            match here.iter().find(|web| web.process.is_called(host)) {
+            match here.iter().find(|web| web.process.has_host_name(host)) {
                 Some(web) => request.for_wrong_port(web),
                 None => request.for_unknown_name(),
             }
@@ -51,7 +51,7 @@ impl Request<'_> {
         let has_moved =
             |web: &&&Web<'_>| web.at == at && web.neighbour.program.web_port == Some(port) && web.lacks(port);
         let own = self.here.iter().find(has_moved)?;
-        if self.name != REGISTRY_URL || self.cx.model.is_joined(at) {
+        if self.name != REGISTRY_URL || self.cx.model.shares_localhost(at) {
             return None;
         }
 
@@ -105,9 +105,9 @@ impl Request<'_> {
     fn meant_registry(&self) -> Option<&Web<'_>> {
         let model = self.cx.model;
         let is_registry = |n: &Neighbour| n.program.name.ends_with("Schema Registry");
-        let asks_registry = bare(self.name).ends_with("schemaregistryurl")
+        let asks_registry = relaxed_name(self.name).ends_with("schemaregistryurl")
             && model.neighbour_of(self.at).is_some_and(|n| n.is_started_by_image && !is_registry(n))
-            && !model.is_joined(self.at);
+            && !model.shares_localhost(self.at);
         self.here.iter().copied().find(|web| asks_registry && web.at != self.at && is_registry(web.neighbour))
     }
 
@@ -120,10 +120,10 @@ impl Request<'_> {
         let is_numbered = host.ends_with(|c: char| matches!(c, '1'..='9'));
         let web = self.here.iter().find(|web| {
             let name = web.process.name.as_str();
-            bare(name) == bare(host) || is_meant(web) && (!is_numbered || is_slip(name, host))
+            relaxed_name(name) == relaxed_name(host) || is_meant(web) && (!is_numbered || is_host_typo(name, host))
         })?;
         let ResolvedHost::Outside(name) = cx.model.resolve_from(Some(at), host) else { return None };
-        if !cx.model.is_nobodys(at.deployment, &name) {
+        if !cx.model.is_undefined_host(at.deployment, &name) {
             return None;
         }
 
@@ -188,8 +188,8 @@ pub(super) fn other_scheme(
     url: Slice<'_>,
 ) -> Option<Finding> {
     let (host, port) = url.known()?.rsplit_once(':')?;
-    let neighbour = here.iter().find(|web| web.process.is_called(host))?.neighbour;
-    let setting = neighbour.get("listeners");
+    let neighbour = here.iter().find(|web| web.process.has_host_name(host))?.neighbour;
+    let setting = neighbour.non_blank_setting("listeners");
     let right = match setting {
         Some(setting) => {
             let listener = setting
@@ -223,7 +223,7 @@ pub(super) fn without_port(
     host: Slice<'_>,
 ) -> Option<Finding> {
     let port = if scheme == "http://" { 80 } else { 443 };
-    let web = here.iter().find(|web| web.process.is_called(host.as_str()) && web.lacks(port))?;
+    let web = here.iter().find(|web| web.process.has_host_name(host.as_str()) && web.lacks(port))?;
     let is_known =
         here.iter().any(|other| other.at != web.at && other.process.name.span() == caller.name.span());
     if !is_known {

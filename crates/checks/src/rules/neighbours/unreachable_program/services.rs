@@ -11,7 +11,7 @@ fn services<'m>(
     web: &Web<'_>,
 ) -> impl Iterator<Item = &'m KubernetesService> + Clone + use<'m> {
     let all = cx.model.pod_of(web.at).into_iter().flat_map(|pod| &pod.services).map(|service| &**service);
-    all.filter(|service| service.is_final && service.has_all_ports && !service.is_for_one_pod())
+    all.filter(|service| service.is_unpatched && service.has_all_ports && !service.is_for_one_pod())
 }
 
 /// The ports at which pods reach the program under the name of this Service. Without an address of its own, it leads straight to the pod.
@@ -45,7 +45,7 @@ pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Finding
         .label("nothing listens on this port")
         .related(web.neighbour.anchor, "the application that it should reach")
         .help(format!("Connections to this Service are refused. Set targetPort to {own}."));
-    (!service.is_headless && !cx.model.is_joined(web.at)).then(|| finding.key("targetPort"))
+    (!service.is_headless && !cx.model.shares_localhost(web.at)).then(|| finding.key("targetPort"))
 }
 
 /// A pod asks a port that the Service does not have, or a name that no Service has.

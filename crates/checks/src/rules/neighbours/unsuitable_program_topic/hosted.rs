@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let service = hosted::service(servers(neighbour)?.split(',').next()?)?;
-    let allowed = service.replicas?;
+    let allowed = service.replication_factor?;
     let topics = neighbour.program.topics.iter();
     let mut refused: Vec<_> = topics
         .filter_map(|topic| Some((topic, factor(cx, neighbour, topic).filter(|(own, _)| *own != allowed)?)))

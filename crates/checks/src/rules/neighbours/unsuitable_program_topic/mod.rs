@@ -26,8 +26,8 @@ pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
         let set: Vec<_> = keys
-            .filter_map(|(key, _)| neighbour.get(key))
-            .filter(|s| s.value.known().is_some_and(|name| !placeholder::is_in(name)))
+            .filter_map(|(key, _)| neighbour.non_blank_setting(key))
+            .filter(|s| s.value.known().is_some_and(|name| !placeholder::has_placeholder(name)))
             .collect();
         let mut pairs = set.iter().enumerate().flat_map(|(i, a)| set.iter().skip(i + 1).map(move |b| (a, b)));
         let Some((first, second)) = pairs.find(|(a, b)| a.value.as_str() == b.value.as_str()) else {
@@ -47,8 +47,8 @@ pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
 /// Apicurio keeps every change in its journal, and from 3.1.3 on checks that Kafka does as well (`KafkaSqlRegistryStorage`).
 fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     const TOPIC: &str = "apicurio.kafkasql.topic";
-    let name = neighbour.get(TOPIC).map_or("kafkasql-journal", |s| s.value.as_str());
-    let is_new = ReleaseRange::since(&[3, 1, 3]).has(&neighbour.release) == Some(true);
+    let name = neighbour.non_blank_setting(TOPIC).map_or("kafkasql-journal", |s| s.value.as_str());
+    let is_new = ReleaseRange::since(&[3, 1, 3]).contains(&neighbour.release) == Some(true);
     if neighbour.program.name != APICURIO || !is_new || topic.name.known() != Some(name) {
         return None;
     }
@@ -74,7 +74,7 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
 fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Finding> {
     let name = topic.name.known()?;
     let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
-    let is_it = |(key, default): &&(&str, Option<&str>)| match neighbour.get(key) {
+    let is_it = |(key, default): &&(&str, Option<&str>)| match neighbour.non_blank_setting(key) {
         Some(setting) => setting.value.known().map(str::trim) == Some(name),
         None => *default == Some(name) && neighbour.is_complete,
     };
@@ -83,7 +83,7 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     let finding = |place, message: String, label: &'static str, help: String| {
         let finding =
             Finding::at(Code::KL822, place, message).severity(Severity::Error).label(label).help(help);
-        Some(match neighbour.get(key) {
+        Some(match neighbour.non_blank_setting(key) {
             Some(setting) => finding.related_value(setting.place(), "the application's topic"),
             None => finding.related(neighbour.anchor, "the application"),
         })

@@ -12,7 +12,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let (alias, name) = (node.alias.as_ref()?, node.host.as_ref()?.name.as_str());
     // A full name, or the short form of the alias, probably resolves too.
     let may_resolve = name.contains(['.', ':']) || alias.known()?.split('.').next() == Some(name);
-    if may_resolve || name == "localhost" || node.versions.within(VersionSet::since((4, 4, 0))) {
+    if may_resolve || name == "localhost" || node.versions.is_subset_of(VersionSet::since((4, 4, 0))) {
         return None;
     }
     let (_, voters) = node.voters()?;

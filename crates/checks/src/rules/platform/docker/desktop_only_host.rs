@@ -23,12 +23,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .links
         .listed
         .iter()
-        .filter(|link| link.asked.host().is_some_and(|host| is_gateway(cx, link.from, host)));
+        .filter(|link| link.address.host().is_some_and(|host| is_gateway(cx, link.from, host)));
     out.extend(links.find_map(|link| {
-        on_loopback(cx, link.to?, &link.asked.setting.value, link.asked.host()?, link.asked.port()?)
+        on_loopback(cx, link.to?, &link.address.setting.value, link.address.host()?, link.address.port()?)
     }));
     let sent = cx.connections().iter().filter_map(|connection| {
-        let (CallerLocation::Container(at), answer) = (connection.place, connection.answer()?) else {
+        let (CallerLocation::Container(at), answer) = (connection.location, connection.answer()?) else {
             return None;
         };
         let (setting, advertised) = answer.node.advertised()?;
@@ -124,7 +124,7 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
         .help(format!("If Kafka runs in {place}, use {}. Otherwise add {entry}.", cx.wording(at).own_name))
         .key("extra_hosts");
     match cx.model.node_of(at) {
-        Some(node) if node.name == name => finding.add_node(node.at),
+        Some(node) if node.name == name => finding.add_node(node.node_ref),
         _ => finding.program = Some(name.to_owned()),
     }
     Some(finding)

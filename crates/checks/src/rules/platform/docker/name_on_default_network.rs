@@ -54,7 +54,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// A client that a script starts without `--network`, and that asks for the broker's container.
 pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        let (CallerLocation::Container(at), Some(answer)) = (connection.place, connection.answer()) else {
+        let (CallerLocation::Container(at), Some(answer)) = (connection.location, connection.answer()) else {
             continue;
         };
         if !cx.model.platform(at).starts_one_by_one() {
@@ -62,7 +62,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         let Some((own, broker)) = cx.model.process(at).zip(cx.process_of(answer.node)) else { continue };
         let name = broker.name.as_str();
-        let is_by_name = connection.asked.as_str().rsplit_once(':').is_some_and(|(host, _)| host == name);
+        let is_by_name = connection.address.as_str().rsplit_once(':').is_some_and(|(host, _)| host == name);
         let is_default =
             own.instance.networks.iter().all(|n| n == "bridge") && own.instance.extra_hosts.is_empty();
         if !is_by_name
@@ -78,7 +78,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
             "{} looks for Kafka at {name}, which does not resolve on Docker's default network",
             caller_of(connection)
         );
-        let finding = Finding::at(Code::KL249, connection.asked, message)
+        let finding = Finding::at(Code::KL249, connection.address, message)
                 .label("containers cannot resolve this host")
                 .severity(Severity::Warning)
                 .effect(Effect::Misbehaves, None)

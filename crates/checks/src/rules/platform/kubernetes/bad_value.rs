@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     }
 }
 
-fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
+fn finding(BadValue { title, value, reason: fault, .. }: &BadValue) -> Finding {
     let (what, label, advice) = match fault {
         BadValueReason::LongPortName(longest) => (
             format!("the port name {value} has more than {longest} characters"),

@@ -39,7 +39,7 @@ struct End<'m> {
 
 impl<'m> End<'m> {
     fn of(cx: &Context<'m>, node: &'m Node) -> End<'m> {
-        let namespace = match &node.member {
+        let namespace = match &node.operator_member {
             Some(member) => member.object.namespace.as_ref().and_then(Text::known),
             None => node.process.and_then(|at| cx.model.namespace(at)),
         };
@@ -92,10 +92,10 @@ impl<'m> Isolation<'m> {
             let is_beside = || beside.iter().any(|own| std::ptr::eq(own, *policy));
             selects(cx, policy, node).is_some()
                 && (policy.namespace == end.namespace.unwrap_or("")
-                    || (policy.namespace.is_empty() && !policy.is_for_all()))
-                && (end.namespace.is_some() || !policy.is_for_all() || is_beside())
+                    || (policy.namespace.is_empty() && !policy.selects_all_pods()))
+                && (end.namespace.is_some() || !policy.selects_all_pods() || is_beside())
         };
-        let nearest = policies.iter().copied().filter(is_certain).min_by_key(|policy| policy.is_for_all())?;
+        let nearest = policies.iter().copied().filter(is_certain).min_by_key(|policy| policy.selects_all_pods())?;
         Some(Isolation { direction, end, policies, nearest })
     }
 
@@ -114,11 +114,11 @@ impl<'m> Isolation<'m> {
         let message =
             format!("{} connects to port {port} of {node}, but no NetworkPolicy allows {what}", caller.name);
         let place = match pod_selector(self.end) {
-            Some(pods) if self.nearest.is_for_all() && self.direction == Direction::Egress => {
+            Some(pods) if self.nearest.selects_all_pods() && self.direction == Direction::Egress => {
                 // Without the types, it would close all ports of these pods, too.
                 format!("Add a policy with {pods}, `policyTypes: [Egress]` and this entry in `{key}`")
             }
-            Some(pods) if self.nearest.is_for_all() => {
+            Some(pods) if self.nearest.selects_all_pods() => {
                 format!("Add a policy with {pods} and this entry in `{key}`")
             }
             _ => format!("Add this entry to `{key}` of the policy"),
@@ -159,7 +159,7 @@ impl<'m> Isolation<'m> {
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let outgoing: HashMap<NodeRef, Isolation<'_>> = cx
         .members()
-        .filter_map(|node| Some((node.at, Isolation::of(cx, node, Direction::Egress)?)))
+        .filter_map(|node| Some((node.node_ref, Isolation::of(cx, node, Direction::Egress)?)))
         .collect();
 
     for node in cx.members() {
@@ -265,7 +265,7 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
     let mut seen = HashSet::default();
     let mut callers = Vec::new();
     for other in others {
-        let name = if node.member.is_some() || cx.model.are_siblings(other, node) {
+        let name = if node.operator_member.is_some() || cx.model.are_siblings(other, node) {
             "each other pod"
         } else {
             cx.model.workload_name(other)
@@ -277,7 +277,7 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
                     name: mention(name),
                     place: other.anchor,
                     end: End::of(cx, other),
-                    node: Some(other.at),
+                    node: Some(other.node_ref),
                     listener,
                 });
             }
@@ -296,14 +296,14 @@ fn clients<'m>(
         .iter()
         .filter_map(|connection| {
             let (CallerLocation::Container(at), answer) =
-                (connection.place, connection.answer().filter(|answer| answer.node == node)?)
+                (connection.location, connection.answer().filter(|answer| answer.node == node)?)
             else {
                 return None;
             };
             let labels = Some(cx.model.pod_of(at)?.labels.as_slice()).filter(|labels| !labels.is_empty());
             let caller = Caller {
                 name: caller_of(connection),
-                place: connection.asked.span(),
+                place: connection.address.span(),
                 end: End { labels, namespace: cx.model.namespace(at) },
                 node: None,
                 listener: answer.listener,

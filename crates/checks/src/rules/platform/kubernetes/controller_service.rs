@@ -48,7 +48,7 @@ fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &KubernetesSer
 
     let is_name_of_pod = |pod: &kraftlint_model::Pod| {
         pod.hostname.as_ref().is_some_and(|own| may_be(own, name))
-            || pod.set.as_ref().is_some_and(|set| set.ordinal_in(name).is_some())
+            || pod.stateful_set.as_ref().is_some_and(|set| set.ordinal_in(name).is_some())
     };
     if caller == cx.node {
         return !is_name_of_pod(pod);
@@ -60,7 +60,7 @@ fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &KubernetesSer
         [_, second] => second == namespace.unwrap_or("default"),
         _ => false,
     };
-    is_service && !pod.is_called(host)
+    is_service && !pod.has_host_name(host)
 }
 
 fn finding(node: &Node, caller: &Node, asked: &LinkAddress<'_>, service: &KubernetesService) -> Finding {

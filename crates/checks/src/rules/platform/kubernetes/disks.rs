@@ -24,18 +24,18 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> {
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
-    let user = node.image.facts.data?.user;
+    let user = node.image.facts.data_folder?.user;
 
     // A volume of the image inside the disk hides it.
     let visible =
-        dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), DirectoryBacking::Image));
+        dirs.iter().filter(|dir| !matches!(node.backing_of(process, dir.path), DirectoryBacking::Image));
     let used: HashSet<&str> =
         visible.filter_map(|dir| pod.volume_at(dir.path)).map(PodVolume::path).collect();
     let mut volumes = pod.volumes.iter().filter(|volume| used.contains(volume.path()));
     if let Some(volume) = volumes.clone().find(|volume| volume.new_folder.is_some()) {
         return new_host_path(cx, volume, user);
     }
-    if pod.is_prepared {
+    if pod.may_change_disk_owner {
         return None;
     }
 
@@ -60,7 +60,7 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> 
 fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Finding> {
     let (node, process, folder) = (cx.node, cx.process_of(cx.node)?, volume.new_folder.as_ref()?);
     let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, DoubtAspect::Owners, path.as_str());
-    let may_be_root = process.init_may_change_rights() || process.user.is_some() || node.image.early;
+    let may_be_root = process.init_may_change_rights() || process.user.is_some() || node.image.is_before_3_0;
     if may_be_root || may_change_owner(folder) || may_change_owner(&volume.target) {
         return None;
     }
@@ -111,7 +111,7 @@ fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Findin
 }
 
 fn is_whole_disk(volume: &PodVolume) -> bool {
-    volume.claim.is_some() && !volume.is_part && !has_class(volume, &OPEN_FOLDERS)
+    volume.claim.is_some() && !volume.has_sub_path && !has_class(volume, &OPEN_FOLDERS)
 }
 
 fn has_class(volume: &PodVolume, words: &[&str]) -> bool {
@@ -126,6 +126,6 @@ fn severity_on(cx: &OneNode<'_>, disk: &PodVolume) -> Severity {
     let is_alone = count.is_none_or(|count| count.as_str() == "1")
         && cx.node.voters().is_none_or(|(_, voters)| voters.len() < 2);
     let is_default = disk.class().is_none_or(|class| class == "standard");
-    let is_by_hand = disk.claim.as_ref().is_some_and(|claim| claim.is_by_hand);
+    let is_by_hand = disk.claim.as_ref().is_some_and(|claim| claim.is_provisioned_by_hand);
     if is_by_hand || (is_default && (is_local || is_alone)) { Severity::Info } else { Severity::Warning }
 }

@@ -37,7 +37,7 @@ fn voters_of_controller(node: &Node) -> Option<VoterList<'_>> {
 /// Newer brokers open their ports once they have reached an elected controller.
 fn opens_after_election(node: &Node, port: Option<u16>) -> bool {
     let is_of_broker = port.is_some_and(|port| matches!(on_port(node, port), AddressTarget::Broker(_)));
-    is_of_broker && node.versions.within(VersionSet::since((3, 6, 0)))
+    is_of_broker && node.versions.is_subset_of(VersionSet::since((3, 6, 0)))
 }
 
 /// Whether the node's readiness probe only succeeds once its broker has reached an elected controller.
@@ -67,9 +67,9 @@ fn waits_for_broker(cx: &Context<'_>, node: &Node) -> bool {
 /// Whether `host` is the full name of the only voter's pod, which that pod has in its hosts file.
 fn is_only_voter(pod: &Pod, voters: &VoterList<'_>, host: &str) -> bool {
     let is_own = pod
-        .set
+        .stateful_set
         .as_ref()
-        .is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
+        .is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first_ordinal, set.service)));
     is_own && host.contains(".svc.") && voters.iter().count() == 1
 }
 
@@ -210,7 +210,7 @@ fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m KubernetesServ
     };
     let mut services = cx.model.pod(target)?.services.iter();
     let service = services.find(|service| is_name_of_service(host, service.name.as_str()))?;
-    (service.is_final && service.is_ready_only && waits_for_broker(cx, target)).then_some(&**service)
+    (service.is_unpatched && service.is_ready_only && waits_for_broker(cx, target)).then_some(&**service)
 }
 
 /// A tool in the readiness probe that asks the Service of its own pods, or is sent there.
@@ -219,11 +219,11 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let HealthTest::Run(words, script) = readiness_test(cx, node)? else { return None };
     let command = deciding(words, script)?;
     let [asked] = asked(command)?.try_into().ok()?;
-    let goes_on = tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change(node);
+    let goes_on = tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change_settings(node);
     let sent = node
         .advertised_listeners()
         .into_iter()
-        .find(|a| goes_on && a.opened.port() == Some(asked.port))
+        .find(|a| goes_on && a.opened_listener.port() == Some(asked.port))
         .map(|a| a.listener);
     let host = sent.map_or(Some(asked.host), |listener| listener.host())?;
     let service =
@@ -242,7 +242,7 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
         .label(if sent.is_some() { "advertises the Service to the probe" } else { "refuses connections" })
         .related_text(&service.name, "only routes to pods that are ready")
         .help("The pod never becomes ready.")
-        .advise(Advice::Probe(NewProbe { node: node.at, kind: CheckKind::Readiness, change }))
+        .advise(Advice::Probe(NewProbe { node: node.node_ref, kind: CheckKind::Readiness, change }))
         .related_if(sent.map(|listener| listener.entry), "the advertised address");
     Some(finding)
 }
@@ -250,7 +250,7 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
 /// A pod with this host name finds itself without the Service.
 fn knows_itself(cx: &OneNode<'_>, pod: &Pod, host: &str) -> bool {
     let mut aliases = cx.process_of(cx.node).into_iter().flat_map(|process| &process.instance.extra_hosts);
-    pod.is_called(host) || aliases.any(|(alias, _)| alias.as_str() == host)
+    pod.has_host_name(host) || aliases.any(|(alias, _)| alias.as_str() == host)
 }
 
 /// A StatefulSet starts no further pods until the first one is ready.

@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     };
 
-    let help = match pod.set {
+    let help = match pod.stateful_set {
         Some(_) => {
             "Use the pod's number, which starts at 0, here and in the voter list: \
              valueFrom.fieldRef.fieldPath: metadata.labels['apps.kubernetes.io/pod-index']."

@@ -22,11 +22,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let own = pods().map(|(node, _)| node).find(|node| node.is_broker());
     // Pods that name no broker correctly may belong to no cluster.
     let broker = |connection: &ClientConnection<'_>| {
-        let CallerLocation::Container(at) = connection.place else { return None };
+        let CallerLocation::Container(at) = connection.location else { return None };
         let deployment = cx.model.deployment_of(at).filter(|deployment| deployment.is_kubernetes())?;
         let found =
             if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
-        found.filter(|broker| broker.keeps_settings() && broker.process != Some(at))
+        found.filter(|broker| broker.has_unchanged_settings() && broker.process != Some(at))
     };
     // One good server in a list is enough. Several pods may get theirs from one ConfigMap.
     let mut seen = HashSet::default();
@@ -68,7 +68,7 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// The name of a pod alone is only known in that pod.
 fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
-    let set = pod.set.as_ref()?;
+    let set = pod.stateful_set.as_ref()?;
     if !node.is_broker() || cx.model.replicas(node)? <= 1 {
         return None;
     }
@@ -98,14 +98,14 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
 
 /// Reports an address such as `$(POD_NAME).kafka:9092` if the Service is not the StatefulSet's, or the pod does not open the port.
 fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
-    let set = pod.set.as_ref()?;
+    let set = pod.stateful_set.as_ref()?;
     if !pod.starts_as_usual(node) {
         return None;
     }
 
     let (right, own) = (set.service.known()?, cx.process_of(node)?.instance.numbered_name());
 
-    node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened }| {
+    node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened_listener: opened }| {
         let (first, rest) = listener.host.split_once(b'.')?;
         if !first.has_hole() && Some(first.as_str()) != own.as_deref() {
             return None;
@@ -128,7 +128,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
 
         let finding = if name == right {
             // Another container of the pod may open the port.
-            if cx.model.is_joined(node.process?) {
+            if cx.model.shares_localhost(node.process?) {
                 return None;
             }
             let (port, own) = (listener.port()?, opened.port()?);
@@ -175,7 +175,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
     }
 
     let workload = cx.process_of(node)?.name.as_str();
-    let of_set = pod.set.as_ref().and_then(|set| set.service.known());
+    let of_set = pod.stateful_set.as_ref().and_then(|set| set.service.known());
     let (host, name) = listeners.iter().find_map(|listener| {
         let host = listener.host.as_str();
         let is_inside = |name: &str| {
@@ -228,7 +228,7 @@ fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let right = names(cx, node).find(|name| cx.model.has_service(name))?;
     let process = cx.process_of(node)?;
-    if !node.keeps_settings() || matches!(process.networking(), Networking::Host(_)) {
+    if !node.has_unchanged_settings() || matches!(process.networking(), Networking::Host(_)) {
         return None;
     }
 
@@ -240,7 +240,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
                 && !address::is_loopback(host)
                 && !host.starts_with(workload)
                 && !may_exist(cx, at, host)
-                && !cx.model.pod(node).is_some_and(|pod| pod.is_called(host))
+                && !cx.model.pod(node).is_some_and(|pod| pod.has_host_name(host))
         })
     };
 
@@ -280,11 +280,11 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &ClientConnection<'_>) -> 
     let (
         CallerLocation::Container(at),
         AddressTarget::Broker(_) | AddressTarget::Unknown | AddressTarget::Nobody,
-    ) = (connection.place, connection.route)
+    ) = (connection.location, connection.target)
     else {
         return None;
     };
-    let (caller, host) = (caller_of(connection), address::host_port(connection.asked)?.host);
+    let (caller, host) = (caller_of(connection), address::host_port(connection.address)?.host);
     if let Some(found) = other_namespace(cx, broker, host)
         && connection.answer().is_none()
     {
@@ -292,7 +292,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &ClientConnection<'_>) -> 
             wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),
         );
     }
-    if matches!(connection.route, AddressTarget::Nobody) {
+    if matches!(connection.target, AddressTarget::Nobody) {
         return None;
     }
 
@@ -339,7 +339,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &ClientConnection<'_>) -> 
 
 /// `kafka-3.kafka`: a pod of the brokers and one of their Services, which do not go together.
 fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> bool {
-    let is_of_set = cx.model.pod(broker).and_then(|own| own.set.as_ref()?.ordinal_in(pod)).is_some();
+    let is_of_set = cx.model.pod(broker).and_then(|own| own.stateful_set.as_ref()?.ordinal_in(pod)).is_some();
     let has =
         |wanted: &str| cx.model.siblings(broker).iter().any(|one| names(cx, one).any(|name| name == wanted));
     is_of_set

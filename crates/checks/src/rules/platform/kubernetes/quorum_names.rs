@@ -24,7 +24,7 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
     // Brokers alone may be for controllers whose files are elsewhere.
     let mut beside = [node].into_iter().chain(cx.model.nodes_of(node.process?.deployment));
     let controller = beside.find(|other| other.is_controller())?;
-    let set = cx.model.pod(controller)?.set.as_ref()?;
+    let set = cx.model.pod(controller)?.stateful_set.as_ref()?;
 
     let mut first = None;
     for entry in setting.value.slice().split(b',') {
@@ -37,7 +37,7 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
     }
 
     let (host, key) = (first?, setting.key());
-    let right = format!("{}-{}.{}", set.name.known()?, set.first, set.service.known()?);
+    let right = format!("{}-{}.{}", set.name.known()?, set.first_ordinal, set.service.known()?);
     let message =
         format!("{host} does not resolve in Kubernetes, and no other name in {key} points to a controller");
     let finding = Finding::at(Code::KL119, host, message)
@@ -81,5 +81,5 @@ fn is_missing(cx: &Context<'_>, node: &Node, set: &StatefulSet, host: &str) -> O
 
 fn is_in_set(cx: &Context<'_>, node: &Node, name: &str) -> bool {
     let Some(pod) = cx.model.pod(node) else { return false };
-    pod.is_called(name) || pod.set.as_ref().is_some_and(|set| set.ordinal_in(name).is_some())
+    pod.has_host_name(name) || pod.stateful_set.as_ref().is_some_and(|set| set.ordinal_in(name).is_some())
 }

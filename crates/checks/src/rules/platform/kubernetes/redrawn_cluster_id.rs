@@ -8,7 +8,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// All pods get the same id, but another one after each upgrade.
 fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Finding> {
-    let redrawn = &cx.model.resources_of(node)?.redrawn;
+    let redrawn = &cx.model.resources_of(node)?.random_values;
     let id = node
         .cluster_ids
         .iter()

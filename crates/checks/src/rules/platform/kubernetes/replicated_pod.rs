@@ -11,7 +11,7 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     let pod = cx.model.pod(node)?;
     let is_shared = match cx.model.ordinal(node) {
         Some(_) => cx.model.siblings(node).iter().all(|other| other.id() == node.id()),
-        None => !pod.may_change(node),
+        None => !pod.may_change_settings(node),
     };
     if !is_shared {
         return None;

@@ -38,7 +38,7 @@ fn nodes_by_image(cx: &Context<'_>) -> HashMap<Span, Vec<NodeRef>> {
     let mut all: HashMap<_, Vec<_>> = HashMap::default();
     for node in &cx.model.nodes {
         if let Some(image) = cx.image_of(node) {
-            all.entry(image.span()).or_default().push(node.at);
+            all.entry(image.span()).or_default().push(node.node_ref);
         }
     }
     all

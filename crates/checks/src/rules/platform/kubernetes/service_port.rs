@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A Service has the port of a listener, and sends it to a port that no listener has.
 fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> Option<Finding> {
-    let is_alone = node.keeps_settings() && cx.model.alone_in_stack(node) && way.node_port.is_none();
+    let is_alone = node.has_unchanged_settings() && cx.model.alone_in_stack(node) && way.node_port.is_none();
     let listener = node.broker_listeners()?.into_iter().find(|l| is_alone && l.port() == Some(way.port))?;
     let (name, port) = (service.name.as_str(), way.port);
     let message = format!(
@@ -74,7 +74,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let ways: Vec<Way<'_>> = pod.service_ports().collect();
     // The pods of a StatefulSet may have Services with their own names.
     let is_pod = |name: &str| {
-        pod.set.is_some() && name.rsplit('-').next().is_some_and(|end| end.parse::<u8>().is_ok())
+        pod.stateful_set.is_some() && name.rsplit('-').next().is_some_and(|end| end.parse::<u8>().is_ok())
     };
     let ways_to = |host: &str| -> Vec<Way<'_>> {
         let is_it = |name: &str| address::is_name_of_service(host, name) && !is_pod(name);
@@ -107,7 +107,7 @@ fn not_in_service(
     let node = cx.node;
     let port = advertised.listener.port()?;
     // A port that differs from the listener's already has a finding.
-    if advertised.opened.port() != Some(port) {
+    if advertised.opened_listener.port() != Some(port) {
         return None;
     }
     let (service, _) = ways.first()?;
@@ -122,7 +122,7 @@ fn not_in_service(
         advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
     // A patch, a template or another variant of the Service may have the port.
     let may_have_it = |other: &KubernetesService| {
-        !other.is_final || !other.has_all_ports || other.ports.iter().any(|own| own.port == port)
+        !other.is_unpatched || !other.has_all_ports || other.ports.iter().any(|own| own.port == port)
     };
     if !is_inner
         || cx.model.has_machine_port(port)
@@ -157,9 +157,9 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
         is_for_pods(host) || ways.iter().any(|(service, _)| host == service.name.as_str())
     };
     let advertised = node.advertised_listeners();
-    let reached = advertised.iter().filter(is_inner).find(|a| a.opened.port() == Some(target))?;
+    let reached = advertised.iter().filter(is_inner).find(|a| a.opened_listener.port() == Some(target))?;
     let meant = advertised.iter().find(|a| !is_inner(a) && a.listener.port() == Some(way.port))?;
-    let right = meant.opened.port()?;
+    let right = meant.opened_listener.port()?;
 
     // A name for the port may be that of the right one.
     let may_lead_there =
@@ -172,17 +172,17 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
 
     let message = format!(
         "the Service {} forwards port {} to targetPort {target}, but the listener {} is on port {right}",
-        service.name, way.port, meant.opened.name
+        service.name, way.port, meant.opened_listener.name
     );
     let finding = Finding::at(Code::KL226, way.target.slice(), message)
-        .label(format!("the port of the listener {}", reached.opened.name))
+        .label(format!("the port of the listener {}", reached.opened_listener.name))
         .related_value(meant.listener.entry, "meant for external clients")
         .related_value(reached.listener.entry, "advertised to them instead");
     let is_for_both = reached.listener.host.as_str().split('.').next() == Some(service.name.as_str());
     let advice = match is_for_both {
         true => format!(
             "Pods need this port, so add port {right} to the Service, and advertise that port for {}.",
-            meant.opened.name
+            meant.opened_listener.name
         ),
         false => format!("Set targetPort to {right}."),
     };
@@ -203,9 +203,9 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
     let (outer, target) = (way.node_port.as_ref()?, way.number()?);
     let port = outer.as_str().parse::<u16>().ok()?;
     let (setting, listeners) =
-        node.listeners().filter(|(_, all)| !all.incomplete && all.iter().all(|l| l.port().is_some()))?;
+        node.listeners().filter(|(_, all)| !all.may_have_more && all.iter().all(|l| l.port().is_some()))?;
     let advertised = node.advertised_listeners();
-    let meant = advertised.iter().find(|a| a.listener.port() == Some(port)).map(|a| a.opened);
+    let meant = advertised.iter().find(|a| a.listener.port() == Some(port)).map(|a| a.opened_listener);
     let reached = listeners.iter().find(|l| l.port() == Some(target));
     let meant = meant.or_else(|| {
         listeners.iter().find(|l| reached.is_none() && target == port && l.port() == Some(way.port))
@@ -236,10 +236,10 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
             .key(setting.key());
         return Some(finding);
     }
-    let told = advertised.iter().find(|a| a.opened.port() == Some(target))?;
+    let told = advertised.iter().find(|a| a.opened_listener.port() == Some(target))?;
     let host = told.listener.host.as_str();
     // By a Service in another folder, by kind, or by a patch.
-    let is_opened = |port: u16| cx.model.has_machine_port(port) || !own.is_final;
+    let is_opened = |port: u16| cx.model.has_machine_port(port) || !own.is_unpatched;
     if let Some(other) = told.listener.port().filter(|other| {
         is_only && NODE_PORTS.contains(other) && !address::is_loopback(host) && !is_opened(*other)
     }) {

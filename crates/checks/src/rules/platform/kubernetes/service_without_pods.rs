@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let services = cx.model.resources_of(node).into_iter().flat_map(|resources| &resources.services);
         for service in services.filter(|service| !service.stray_labels.is_empty()) {
             let name = service.name.as_str();
-            let is_its = pod.set.as_ref().is_some_and(|set| set.service.as_str() == name)
+            let is_its = pod.stateful_set.as_ref().is_some_and(|set| set.service.as_str() == name)
                 || service.ports.iter().any(|port| has_port(&port.port));
             // A key that the pod does not have is one that Kubernetes or an operator adds, or is for other pods.
             let own = |key: &String| pod.labels.iter().find(|(own, _)| own == key).map(|(_, value)| value);

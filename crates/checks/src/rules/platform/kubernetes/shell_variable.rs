@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (node, pod) in cx.model.pods() {
         let Some((span, written)) = pod.shell_variables.first() else { continue };
-        if pod.may_change(node) {
+        if pod.may_change_settings(node) {
             continue;
         }
         let mut finding = finding(&node.to_string(), *span, written);

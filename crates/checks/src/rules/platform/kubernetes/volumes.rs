@@ -25,7 +25,7 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
     let spans_pods = || {
         cx.cluster_of(node).and_then(|at| cx.cluster_at(at)).is_some_and(|own| cx.model.spans_machines(own))
     };
-    if pod.set.is_none() && !spans_pods() {
+    if pod.stateful_set.is_none() && !spans_pods() {
         return None;
     }
 
@@ -40,7 +40,7 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
 }
 
 fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {
-    let (node, file) = (cx.node, cx.model.pod(cx.node)?.plain_file.as_ref()?);
+    let (node, file) = (cx.node, cx.model.pod(cx.node)?.non_executable_file.as_ref()?);
     let message = format!("{node} cannot start {file}, because files from a ConfigMap are not executable");
     let finding = Finding::at(Code::KL017, file.slice(), message)
         .label("permission denied")

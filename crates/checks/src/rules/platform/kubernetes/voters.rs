@@ -12,7 +12,7 @@ use kraftlint_model::{Pod, StatefulSet};
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some(pod) = cx.model.pod(list.node) else { continue };
-        let Some(set) = &pod.set else { continue };
+        let Some(set) = &pod.stateful_set else { continue };
         out.extend(
             name(list, pod, set)
                 .or_else(|| former_name(cx, list, set))
@@ -37,7 +37,7 @@ fn wrong_port(
 
     let prefix = format!("{}-", set.name.as_str());
     let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == ResolvedHost::Own;
-    let mut own = cx.links.listed_on(node).iter().filter(|link| link.asked.host().is_some_and(is_own));
+    let mut own = cx.links.listed_on(node).iter().filter(|link| link.address.host().is_some_and(is_own));
     own.find_map(|link| voter_address::finding(&[link]))
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// A broker has the voters on other hosts, and still `localhost` from Kafka's sample file as its bootstrap server.
 fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
-    let is_read = !node.is_controller() && !node.versions.within(VersionSet::before((3, 9, 0)));
+    let is_read = !node.is_controller() && !node.versions.is_subset_of(VersionSet::before((3, 9, 0)));
     let setting =
         node.settings.get(KEY).filter(|setting| is_read && setting.origin != SettingOrigin::Image)?;
     let servers = voter::bootstrap_servers(setting.value.slice());
@@ -71,7 +71,7 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 
 /// What is at the address of a link, if that is for this rule to report.
 fn wrong_end(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<String> {
-    link.asked.host()?;
+    link.address.host()?;
     let what = match link.barrier()? {
         LinkBarrier::UnknownName => "not the name of any container in its project",
         LinkBarrier::NoSharedNetwork => "on a network that it is not attached to",
@@ -100,7 +100,7 @@ fn may_be_unseen_controller(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
     let Some(to) = link.to else { return true };
     let theirs = cx.links.listed_on(to);
     let may_list = theirs.is_empty()
-        || theirs.iter().any(|other| other.asked.port().is_none_or(|port| Some(port) == link.asked.port()));
+        || theirs.iter().any(|other| other.address.port().is_none_or(|port| Some(port) == link.address.port()));
     to.stack != NetworkStack::Container && may_list
 }
 
@@ -108,11 +108,11 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let wrong =
         Vec::from_iter(cx.links.listed_on(node).iter().filter_map(|link| Some((link, wrong_end(cx, link)?))));
     let (first, what) = wrong.first()?;
-    let all = wrong.len() == list::filled(first.asked.setting.value.slice()).count();
-    let entries: Vec<&str> = wrong.iter().map(|(link, _)| link.asked.entry.as_str()).collect();
+    let all = wrong.len() == list::non_empty_elements(first.address.setting.value.slice()).count();
+    let entries: Vec<&str> = wrong.iter().map(|(link, _)| link.address.entry.as_str()).collect();
     let message =
         format!("{} looks for the controllers at {}, which is {what}", node.title(), join_names(&entries));
-    let finding = Finding::at(Code::KL124, first.asked.entry, message).label("not a controller listener");
+    let finding = Finding::at(Code::KL124, first.address.entry, message).label("not a controller listener");
     let finding = if founders::is_founder(node) == Some(true) {
         founders::outlived(finding).help(
             "The initial voters find the leader without this list, but any node that joins later needs it.",

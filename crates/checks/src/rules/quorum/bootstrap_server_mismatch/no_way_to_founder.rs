@@ -6,7 +6,7 @@ use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let own_entries = cx.links.initial.iter().filter(|link| link.asked.id == link.from.id());
+    let own_entries = cx.links.initial.iter().filter(|link| link.address.id == link.from.id());
     if own_entries.count() == cx.members().filter(|node| node.is_controller()).count() {
         return;
     }
@@ -20,31 +20,31 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             || links.is_empty()
             || links.iter().any(|link| !link.is_identified || link.barrier().is_some())
     };
-    let knowing = cx.members().filter(is_open).chain(founders.iter().copied()).map(|node| node.at);
+    let knowing = cx.members().filter(is_open).chain(founders.iter().copied()).map(|node| node.node_ref);
     let joined = founders::spread(
         knowing,
-        cx.links.listed.iter().filter_map(|link| Some((link.from.at, link.to?.at))),
+        cx.links.listed.iter().filter_map(|link| Some((link.from.node_ref, link.to?.node_ref))),
     );
 
-    let lost = cx.members().filter(|node| !joined.contains(&node.at));
+    let lost = cx.members().filter(|node| !joined.contains(&node.node_ref));
     let found = lost.filter_map(|node| finding(cx, node, founders.first()?)).collect();
     out.extend(formats::name_assumption(cx.model, found));
 }
 
 fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> {
     let setting = bootstrap_servers(node)?;
-    let format = founder.likely_formats().iter().find(|format| format.makes_voters())?;
+    let format = founder.likely_formats().iter().find(|format| format.names_initial_voters())?;
     let advice = match cx
         .links
         .listed_on(founder)
         .iter()
         .find(|link| link.to == Some(founder) && link.is_identified)
     {
-        Some(own) if own.asked.host().is_some_and(|host| !address::is_loopback(host)) => {
+        Some(own) if own.address.host().is_some_and(|host| !address::is_loopback(host)) => {
             let new = SettingAssignments::one(
                 node,
                 SERVERS,
-                format!("{},{}", own.asked.entry, setting.value.as_str().trim()),
+                format!("{},{}", own.address.entry, setting.value.as_str().trim()),
             );
             Some((new.advice(), new.fix(cx)))
         }

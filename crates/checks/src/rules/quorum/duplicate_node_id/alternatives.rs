@@ -13,9 +13,9 @@ pub(super) fn clashing<'m>(cx: &OneCluster<'_>, nodes: &[&'m Node]) -> Vec<&'m N
 
 /// Makes sure that a node with 0 replicas only stands in for the running one. At another address, it may be a further node.
 pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Result<(), Inconclusive> {
-    let Some(running) = nodes.iter().find(|node| !cx.model.is_parked(node)) else { return Ok(()) };
+    let Some(running) = nodes.iter().find(|node| !cx.model.is_scaled_to_zero(node)) else { return Ok(()) };
     let is_elsewhere = |node: &Node| advertised(node).zip(advertised(running)).is_some_and(|(a, b)| a != b);
-    let Some(parked) = nodes.iter().find(|node| cx.model.is_parked(node) && is_elsewhere(node)) else {
+    let Some(parked) = nodes.iter().find(|node| cx.model.is_scaled_to_zero(node) && is_elsewhere(node)) else {
         return Ok(());
     };
 
@@ -26,7 +26,7 @@ pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Resul
 
 /// Says why these nodes may share their id.
 pub(super) fn describe(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> String {
-    let why = match nodes.iter().find(|node| cx.model.is_parked(node)) {
+    let why = match nodes.iter().find(|node| cx.model.is_scaled_to_zero(node)) {
         Some(parked) => format!("{parked} has 0 replicas"),
         None if nodes.iter().all(|node| !profiles(cx, node).is_empty()) => {
             "are in different profiles".to_owned()
@@ -37,10 +37,10 @@ pub(super) fn describe(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> String {
 }
 
 fn clash(cx: &OneCluster<'_>, a: &Node, b: &Node) -> bool {
-    if cx.model.together(a, b) {
+    if cx.model.run_together(a, b) {
         return true;
     }
-    cx.model.is_parked(a) == cx.model.is_parked(b)
+    cx.model.is_scaled_to_zero(a) == cx.model.is_scaled_to_zero(b)
         && (needs_profile_of(cx, a, b) || needs_profile_of(cx, b, a))
 }
 

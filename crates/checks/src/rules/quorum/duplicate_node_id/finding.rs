@@ -17,9 +17,9 @@ pub(super) fn report_duplicates(
     meant_ids: &HashMap<NodeRef, String>,
 ) -> Option<Finding> {
     let known = node_to_change(cx, id, duplicates)?;
-    let node = duplicates.iter().copied().find(|node| meant_ids.contains_key(&node.at)).unwrap_or(known);
+    let node = duplicates.iter().copied().find(|node| meant_ids.contains_key(&node.node_ref)).unwrap_or(known);
     let mut finding = match shared_mount(cx, node, duplicates) {
-        Some(mount) => at_mount(id, node, duplicates, mount, meant_ids.get(&node.at)),
+        Some(mount) => at_mount(id, node, duplicates, mount, meant_ids.get(&node.node_ref)),
         None => at_id(cx, id, node, duplicates),
     };
 
@@ -49,11 +49,11 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
     };
 
     let runs_with_voter =
-        |node: &Node| cx.members().any(|other| other.may_be_controller() && cx.model.together(other, node));
+        |node: &Node| cx.members().any(|other| other.may_be_controller() && cx.model.run_together(other, node));
 
-    let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
+    let holder = holder(cx, id, duplicates).map(|(node, _)| node.node_ref);
     let keeper = duplicates.iter().min_by_key(|node| {
-        (holder != Some(node.at), !is_voter(node), is_copy(node), !runs_with_voter(node))
+        (holder != Some(node.node_ref), !is_voter(node), is_copy(node), !runs_with_voter(node))
     })?;
     duplicates.iter().copied().find(|node| node != keeper)
 }
@@ -164,7 +164,7 @@ fn lacks_entry_for(cx: &OneCluster<'_>, node: &Node) -> bool {
     let has_other_id = |voter: &Voter<'_>| voter.id != node.id() && is_own_address(cx.model, node, voter);
     let controllers = cx.members().filter(|node| node.is_meant_as_controller()).count();
     for list in listed(cx.members()) {
-        if list.voters.incomplete
+        if list.voters.may_have_more
             || list.voters().count() >= controllers
             || list.voters().any(|voter| is_on_loopback(&voter) || has_other_id(&voter))
         {

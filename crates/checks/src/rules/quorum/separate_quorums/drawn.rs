@@ -10,7 +10,7 @@ const DRAW_ONCE: &str = "Run `random-uuid` once for each controller, and write t
 
 pub(super) fn directory_ids(nodes: &[&Node]) -> Option<Finding> {
     let all = Vec::from_iter(
-        nodes.iter().filter_map(|node| Some((*node, node.scripted.drawn_directories.as_ref()?))),
+        nodes.iter().filter_map(|node| Some((*node, node.machine_setup.random_directories.as_ref()?))),
     );
     let [(_, first), _, ..] = all.as_slice() else { return None };
 

@@ -84,7 +84,7 @@ fn grouped<'m>(formatted: &[(&'m Node, &'m Text)]) -> Vec<List<'m>> {
     }
 
     let mut lists = Vec::from_iter(by_entries.into_values());
-    lists.order_by_key(|list| list.nodes.first().map(|node| node.at));
+    lists.order_by_key(|list| list.nodes.first().map(|node| node.node_ref));
     lists
 }
 

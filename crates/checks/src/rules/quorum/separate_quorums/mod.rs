@@ -43,8 +43,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
     let is_standalone = |n: &&&Node| {
         n.image.family() == Family::Debezium
-            && n.versions.within(VersionSet::since((4, 0, 0)))
-            && n.entry.as_ref().is_some_and(|e| e.pristine)
+            && n.versions.is_subset_of(VersionSet::since((4, 0, 0)))
+            && n.entrypoint.as_ref().is_some_and(|e| e.is_unmodified)
     };
     let alone: Vec<&Node> = controllers.iter().filter(is_standalone).copied().collect();
     let [first, _, ..] = alone.as_slice() else { return None };
@@ -59,7 +59,7 @@ fn by_debezium(controllers: &[&Node]) -> Option<Finding> {
         .severity(Severity::Warning)
         .key("controller.quorum.voters");
     for node in &alone {
-        finding.add_node(node.at);
+        finding.add_node(node.node_ref);
     }
     Some(finding)
 }
@@ -80,7 +80,7 @@ fn careless_releases() -> VersionSet {
 
 /// KL126: the entrypoint formats without any initial voters.
 fn never_formatted(node: &Node) -> Option<Finding> {
-    if node.entry.is_none() || !image_needs_voters(node) || node.has_static_voters() != Some(false) {
+    if node.entrypoint.is_none() || !image_needs_voters(node) || node.has_static_voters() != Some(false) {
         return None;
     }
     let servers = node.settings.get("controller.quorum.bootstrap.servers")?;
@@ -100,7 +100,7 @@ fn never_formatted(node: &Node) -> Option<Finding> {
 /// KL127: some releases accept this, then follow the initial voters and ignore the static ones.
 fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
     if node.has_static_voters() != Some(true)
-        || !node.versions.within(careless_releases())
+        || !node.versions.is_subset_of(careless_releases())
         || has_open_choice(node)
     {
         return None;
@@ -137,7 +137,7 @@ fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
 
 /// Whether the node may run a release with dynamic quorums.
 fn runs_dynamic(node: &Node) -> bool {
-    node.versions.meets(dynamic_releases())
+    node.versions.intersects(dynamic_releases())
 }
 
 /// KL128.
@@ -198,9 +198,9 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let all = nodes.iter().all(|n| {
         !n.likely_formats().is_empty()
             && n.likely_formats().iter().all(waits)
-            && n.versions.within(dynamic_releases())
+            && n.versions.is_subset_of(dynamic_releases())
     });
-    if !all || !(cx.cluster.complete || cx.cluster.declared) {
+    if !all || !(cx.cluster.is_complete || cx.cluster.is_declared) {
         return None;
     }
     let span = first.likely_formats().first()?.no_initial_controllers?;

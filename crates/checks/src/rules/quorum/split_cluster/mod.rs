@@ -29,14 +29,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     let reported: HashSet<&NodeRef> = out.iter().skip(start).flat_map(|finding| &finding.nodes).collect();
     let mut alone = single_nodes(cx);
-    alone.retain(|node| is_own_quorum(node) && !reported.contains(&node.at));
+    alone.retain(|node| is_own_quorum(node) && !reported.contains(&node.node_ref));
     siblings(cx, alone, out);
 }
 
 /// The nodes that are a cluster by themselves, or that only a guess has joined to others.
 fn single_nodes<'m>(cx: &WholeRun<'m>) -> Vec<&'m Node> {
     let mut found = Vec::new();
-    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared) {
+    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.is_declared) {
         for part in cx.model.parts_joined_by_guess(cluster) {
             if let [only] = part.as_slice() {
                 found.extend(cx.model.node(*only));
@@ -68,7 +68,7 @@ impl Kinship {
         match self {
             Kinship::Series => Some(series::key(cx, node)),
             Kinship::Nodes => {
-                let (name, file) = (NodeNameParts::of(&node.name), NodeNameParts::of(file));
+                let (name, file) = (NodeNameParts::of_path(&node.name), NodeNameParts::of_path(file));
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
             }
             Kinship::Numbers => Some(by_name::series(&[file, &node.name].concat())),
@@ -117,11 +117,11 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
                 Kinship::Place | Kinship::Folders => are_many && need_peers,
             };
             if is_meant {
-                reported.extend(nodes.iter().map(|node| node.at));
+                reported.extend(nodes.iter().map(|node| node.node_ref));
                 out.extend(meant_as_one(cx, &nodes, has_one_id));
             }
         }
-        alone.retain(|node| !reported.contains(&node.at));
+        alone.retain(|node| !reported.contains(&node.node_ref));
     }
 }
 
@@ -137,7 +137,7 @@ fn are_hosts(nodes: &[&Node]) -> bool {
 fn could_be_one(cx: &Context<'_>, nodes: &[&Node], kinship: Kinship) -> bool {
     let [first, _, ..] = nodes else { return false };
     let cluster_ids: HashSet<&str> = nodes.iter().filter_map(|node| node.written_cluster_id()).collect();
-    if cluster_ids.len() > 1 || !nodes.iter().all(|node| cx.model.together(first, node)) {
+    if cluster_ids.len() > 1 || !nodes.iter().all(|node| cx.model.run_together(first, node)) {
         return false;
     }
     match kinship {
@@ -285,7 +285,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
     for server in &listed {
         let found = match cx.model.resolve_from(client.process, server.address?.host.known()?) {
             ResolvedHost::Node(node) => Some(node),
-            ResolvedHost::Outside(host) => match cx.model.claimed(&host) {
+            ResolvedHost::Outside(host) => match cx.model.nodes_claiming(&host) {
                 [only] => cx.model.node(*only),
                 _ => None,
             },
@@ -317,7 +317,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
 fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut alike = Groups::default();
     for (_, cluster) in cx.clusters() {
-        if cluster.declared {
+        if cluster.is_declared {
             continue;
         }
         let mut nodes = cx.nodes(cluster);
@@ -431,7 +431,7 @@ fn likeness(cx: &Context<'_>, node: &Node, names_host: fn(&str) -> bool) -> Opti
 /// Is this a controller that lists only itself as a voter?
 fn is_own_quorum(node: &Node) -> bool {
     let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
-    node.is_meant_as_controller() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
+    node.is_meant_as_controller() && !voters.may_have_more && voters.iter().map(|voter| voter.id).eq([Some(own)])
 }
 
 /// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.

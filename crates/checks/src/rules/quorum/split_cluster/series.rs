@@ -21,7 +21,7 @@ pub(super) fn drop_unrelated_original(cx: &Context<'_>, nodes: &mut Vec<&Node>) 
 
 /// Whether the names are usual for the nodes of one cluster, as `kafka2` is. `dc2` may be a cluster of its own.
 pub(super) fn is_named_as_nodes(cx: &Context<'_>, nodes: &[&Node]) -> bool {
-    nodes.iter().any(|node| NodeNameParts::of(own_name(cx, node)).is_numbered())
+    nodes.iter().any(|node| NodeNameParts::of_path(own_name(cx, node)).is_numbered())
 }
 
 /// Whether each node has a number in the name of its service or property file, or in the folder of that file.
@@ -101,10 +101,10 @@ fn are_shards(cx: &Context<'_>, nodes: &[&Node]) -> bool {
         if let ResolvedHost::Node(node) = cx.model.resolve_from(client.process, host)
             && node.process != client.process
         {
-            served.insert(node.at);
+            served.insert(node.node_ref);
         }
     }
-    nodes.iter().all(|node| served.contains(&node.at))
+    nodes.iter().all(|node| served.contains(&node.node_ref))
 }
 
 /// Is the node of no use alone, because it is not a broker or asks for several replicas?

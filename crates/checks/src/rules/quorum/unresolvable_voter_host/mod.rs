@@ -110,7 +110,7 @@ impl<'m> Owners<'m> {
 /// The host in lower case, if the node that lists it cannot resolve it.
 fn unresolvable(link: &NodeLink<'_>) -> Option<String> {
     match link.barrier()? {
-        LinkBarrier::UnknownName | LinkBarrier::NoSharedNetwork => Some(link.asked.host()?.to_lowercase()),
+        LinkBarrier::UnknownName | LinkBarrier::NoSharedNetwork => Some(link.address.host()?.to_lowercase()),
         _ => None,
     }
 }

@@ -14,7 +14,7 @@ pub(super) struct OtherUse<'m> {
 /// The listeners of `owner` that use `host`, and the bootstrap addresses of those listeners in the containers next to it.
 pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<OtherUse<'m>> {
     let mut uses = Vec::new();
-    for AdvertisedListener { setting, listener, opened } in owner.advertised_listeners() {
+    for AdvertisedListener { setting, listener, opened_listener: opened } in owner.advertised_listeners() {
         let Some(port) = listener.port().filter(|port| opened.port() == Some(*port)) else { continue };
         // Clients outside Docker may resolve the name to the machine that publishes the port.
         if !is_named(listener.host, host) || is_published(cx, owner, port) {

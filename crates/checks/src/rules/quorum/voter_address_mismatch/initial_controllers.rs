@@ -12,7 +12,7 @@ const ONLY_AT_FIRST: &str = "The list only takes effect when an empty directory 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The entry in a controller's own list is nearest to its settings.
     let mut links = Vec::from_iter(&cx.links.initial);
-    links.order_by_key(|link| (link.to.map(|to| to.at), link.to != Some(link.from)));
+    links.order_by_key(|link| (link.to.map(|to| to.node_ref), link.to != Some(link.from)));
 
     let can_elect = cx.links.initial.chunk_by(|one, next| one.from == next.from).any(may_win);
     let severity = if can_elect { Severity::Warning } else { Severity::Error };
@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             && let Some(finding) = wrong_id(link, node)
         {
             (node, blocking(finding))
-        } else if let Some(node) = link.to.filter(|node| link.is_identified && !reported.contains(&node.at))
+        } else if let Some(node) = link.to.filter(|node| link.is_identified && !reported.contains(&node.node_ref))
             && let Some(finding) = wrong_address(cx, link, node)
         {
             // Once there is a leader, the voters tell it their real addresses.
@@ -35,7 +35,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         };
 
-        if reported.insert(node.at) {
+        if reported.insert(node.node_ref) {
             let finding = finding.node(node).key("listeners");
             found.push(if can_elect {
                 finding.advise(ONLY_AT_FIRST)
@@ -50,21 +50,21 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Can the node with this list ask a majority for their votes?
 fn may_win(list: &[NodeLink<'_>]) -> bool {
     let may_vote = |link: &&NodeLink<'_>| {
-        let has_id = link.to.and_then(Node::id).is_none_or(|id| Some(id) == link.asked.id);
+        let has_id = link.to.and_then(Node::id).is_none_or(|id| Some(id) == link.address.id);
         let is_blocked = link.barrier().is_some_and(|barrier| {
             !matches!(
                 barrier,
                 LinkBarrier::Firewall(_) | LinkBarrier::AtOtherAddress(_) | LinkBarrier::BoundElsewhere(_)
             )
         });
-        link.asked.id == link.from.id() || has_id && !is_blocked
+        link.address.id == link.from.id() || has_id && !is_blocked
     };
     list.len() == 1 || 2 * list.iter().filter(may_vote).count() > list.len()
 }
 
 fn wrong_address(cx: &OneCluster<'_>, link: &NodeLink<'_>, node: &Node) -> Option<Finding> {
     let listener = *node.controller_listeners()?.first()?;
-    let (host, port, right) = (link.asked.host()?, link.asked.port()?, listener.port()?);
+    let (host, port, right) = (link.address.host()?, link.address.port()?, listener.port()?);
     let at = |why: String| format!("at {host}, but {why}");
 
     let barrier = link.barrier()?;
@@ -96,7 +96,7 @@ fn wrong_address(cx: &OneCluster<'_>, link: &NodeLink<'_>, node: &Node) -> Optio
     };
 
     let finding =
-        Finding::at(code, link.asked.entry, format!("--initial-controllers lists {} {wrong}", node.title()))
+        Finding::at(code, link.address.entry, format!("--initial-controllers lists {} {wrong}", node.title()))
             .label("where the other controllers look for it")
             .related_value(listener.entry, "the controller listener")
             .help("In the first election, the other controllers cannot request this controller's vote.")
@@ -108,12 +108,12 @@ fn is_reached(cx: &OneCluster<'_>, node: &Node) -> bool {
     cx.links
         .listed_on(node)
         .iter()
-        .any(|link| link.to == Some(node) && matches!(link.way, LinkOutcome::Reaches(..)))
+        .any(|link| link.to == Some(node) && matches!(link.outcome, LinkOutcome::Reaches(..)))
 }
 
 /// The node that has the list, if only this entry has the host and the port of its controller listener.
 fn at_own_address<'m>(cx: &OneCluster<'m>, link: &NodeLink<'m>) -> Option<&'m Node> {
-    let (node, host) = (link.from, link.asked.host()?);
+    let (node, host) = (link.from, link.address.host()?);
     let is_on_host =
         !matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown | NetworkStack::Of(_));
     let has_host = match cx.model.resolve(node, host) {
@@ -122,12 +122,12 @@ fn at_own_address<'m>(cx: &OneCluster<'m>, link: &NodeLink<'m>) -> Option<&'m No
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
     if !has_host
-        || link.asked.id == node.id()
-        || node.controller_listeners()?.first()?.port() != link.asked.port()
+        || link.address.id == node.id()
+        || node.controller_listeners()?.first()?.port() != link.address.port()
     {
         return None;
     }
-    let has_right_entry = list_of(cx, node).any(|own| own.asked.id == node.id() && own.barrier().is_none());
+    let has_right_entry = list_of(cx, node).any(|own| own.address.id == node.id() && own.barrier().is_none());
     let is_stray_localhost = has_right_entry && address::is_loopback(host);
     (!is_stray_localhost && !is_listed_twice(cx, link)).then_some(node)
 }
@@ -137,16 +137,16 @@ fn list_of<'c, 'm>(cx: &'c OneCluster<'m>, node: &'c Node) -> impl Iterator<Item
 }
 
 fn is_listed_twice(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
-    let address = (link.asked.host(), link.asked.port());
-    list_of(cx, link.from).filter(|other| (other.asked.host(), other.asked.port()) == address).count() > 1
+    let address = (link.address.host(), link.address.port());
+    list_of(cx, link.from).filter(|other| (other.address.host(), other.address.port()) == address).count() > 1
 }
 
 fn wrong_id(link: &NodeLink<'_>, node: &Node) -> Option<Finding> {
-    let (id, listed) = node.id().zip(link.asked.id).filter(|(id, listed)| id != listed)?;
-    let (host, port) = link.asked.host().zip(link.asked.port())?;
+    let (id, listed) = node.id().zip(link.address.id).filter(|(id, listed)| id != listed)?;
+    let (host, port) = link.address.host().zip(link.address.port())?;
     let message =
         format!("--initial-controllers lists node {listed} at {host}:{port}, but that is {}", node.title());
-    let finding = Finding::at(Code::KL117, link.asked.entry, message)
+    let finding = Finding::at(Code::KL117, link.address.entry, message)
         .label(format!("where the other controllers look for node {listed}"))
         .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
         .help("With a wrong id, the quorum runs without this voter, or may not form at all.")

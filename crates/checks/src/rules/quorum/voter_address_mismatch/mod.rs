@@ -24,12 +24,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let mut nodes_with_id: HashMap<Option<i32>, usize> = HashMap::default();
     let misnumbered = outliers::meant_ids(cx);
-    for node in cx.members().filter(|node| !misnumbered.contains_key(&node.at)) {
+    for node in cx.members().filter(|node| !misnumbered.contains_key(&node.node_ref)) {
         *nodes_with_id.entry(node.id()).or_default() += 1;
     }
     let mut by_id = Groups::default();
     for link in cx.links.listed.iter().filter(|link| is_in_effect(link)) {
-        by_id.add(link.asked.id, link);
+        by_id.add(link.address.id, link);
     }
     for (id, entries) in by_id {
         if nodes_with_id.get(&id) <= Some(&1) {
@@ -43,8 +43,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// If a list has an id twice, the last entry counts.
 fn is_in_effect(link: &NodeLink<'_>) -> bool {
-    let last = link.asked.id.and_then(|id| link.from.voters()?.1.get(id));
-    last.is_some_and(|last| last.entry.bounds() == link.asked.entry.bounds())
+    let last = link.address.id.and_then(|id| link.from.voters()?.1.get(id));
+    last.is_some_and(|last| last.entry.bounds() == link.address.entry.bounds())
 }
 
 /// The entries to judge. One that is wrong in another way does not make the usual one right.
@@ -52,18 +52,18 @@ fn agreed<'l, 'm>(mut entries: Vec<&'l NodeLink<'m>>) -> Vec<&'l NodeLink<'m>> {
     if agree(&entries) {
         return entries;
     }
-    let usual = Majority::among(entries.iter().map(|link| (link.from, link.asked.entry.as_str())));
+    let usual = Majority::among(entries.iter().map(|link| (link.from, link.address.entry.as_str())));
     let are_all_wrong = entries.iter().all(|link| link.barrier().is_some());
     entries.retain(|link| {
-        are_all_wrong && usual.as_ref().is_some_and(|most| most.value == link.asked.entry.as_str())
+        are_all_wrong && usual.as_ref().is_some_and(|most| most.value == link.address.entry.as_str())
     });
     entries
 }
 
 /// Do all lists have the same address for a voter?
 fn agree(entries: &[&NodeLink<'_>]) -> bool {
-    let Some(first) = entries.first().map(|link| link.asked.address) else { return false };
-    let mut all = entries.iter().map(|link| link.asked.address);
+    let Some(first) = entries.first().map(|link| link.address.address) else { return false };
+    let mut all = entries.iter().map(|link| link.address.address);
     all.all(|one| {
         one.port.same(first.port, false) != Equality::No && one.host.same(first.host, true) != Equality::No
     })
@@ -74,11 +74,11 @@ fn of_voter(entries: &[&NodeLink<'_>], misnumbered: &HashMap<NodeRef, String>) -
     // The right id would not cure a wrong port.
     let is_meant = |node: &Node| {
         matches!(first.barrier(), Some(LinkBarrier::WrongPort { .. }))
-            && misnumbered.get(&node.at).is_some_and(|id| id.parse().ok() == first.asked.id)
+            && misnumbered.get(&node.node_ref).is_some_and(|id| id.parse().ok() == first.address.id)
     };
     let owner = first
         .to
-        .filter(|node| (node.id() == first.asked.id || is_meant(node)) && node.is_meant_as_controller())?;
+        .filter(|node| (node.id() == first.address.id || is_meant(node)) && node.is_meant_as_controller())?;
 
     // If its own list does not name it, another rule reports that.
     let has_list = owner.voters().is_some_and(|(_, voters)| !voters.is_empty());
@@ -92,10 +92,10 @@ fn of_voter(entries: &[&NodeLink<'_>], misnumbered: &HashMap<NodeRef, String>) -
 fn of_template(list: &[NodeLink<'_>]) -> Option<Finding> {
     let first = list.first()?;
     let LinkBarrier::WrongPort { listener: Some(other), .. } = first.barrier()? else { return None };
-    let (node, port) = (first.from, first.asked.port()?);
+    let (node, port) = (first.from, first.address.port()?);
     if !node.is_for_each_voter()
         || first.to != Some(node)
-        || list.iter().any(|link| link.asked.port() != Some(port))
+        || list.iter().any(|link| link.address.port() != Some(port))
     {
         return None;
     }
@@ -105,7 +105,7 @@ fn of_template(list: &[NodeLink<'_>]) -> Option<Finding> {
         "the voter list of {node} uses port {port}, which belongs to the broker listener {}",
         other.name
     );
-    let finding = Finding::at(Code::KL117, first.asked.entry, message)
+    let finding = Finding::at(Code::KL117, first.address.entry, message)
         .label("no controller listens on this port")
         .related_value(own.entry, "the controller listener")
         .help(format!("The controllers never elect a leader. Use port {} for every voter.", own.port()?));
@@ -116,13 +116,13 @@ fn of_template(list: &[NodeLink<'_>]) -> Option<Finding> {
 /// bootstrap servers.
 fn advertised(link: &NodeLink<'_>) -> Option<Finding> {
     let (node, barrier) = (link.to?, link.barrier()?);
-    let is_advertised = link.asked.setting.key() == "advertised.listeners";
-    if !is_advertised || node.voters().is_some() || !node.versions.meets(VersionSet::since((3, 9, 0))) {
+    let is_advertised = link.address.setting.key() == "advertised.listeners";
+    if !is_advertised || node.voters().is_some() || !node.versions.intersects(VersionSet::since((3, 9, 0))) {
         return None;
     }
 
     let own = *node.controller_listeners()?.first()?;
-    let (host, port) = (link.asked.address.host, link.asked.address.port);
+    let (host, port) = (link.address.address.host, link.address.address.port);
     let (wrong, advice) = match barrier {
         LinkBarrier::WrongPort { through: None, .. } => (
             format!("on port {port}, but listens on {}", own.port_text),
@@ -143,7 +143,7 @@ fn advertised(link: &NodeLink<'_>) -> Option<Finding> {
     };
 
     let message = format!("{} advertises its controller listener {wrong}", node.title());
-    let finding = Finding::at(Code::KL117, link.asked.entry, message)
+    let finding = Finding::at(Code::KL117, link.address.entry, message)
         .label("the brokers will use this address")
         .related_value(own.entry, "the controller listener")
         .help(

@@ -5,7 +5,7 @@ use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 pub(super) fn finding(link: &NodeLink<'_>) -> Option<Finding> {
     let LinkBarrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };
-    let (node, id, port) = (link.from, link.asked.id?, link.asked.port()?);
+    let (node, id, port) = (link.from, link.address.id?, link.address.port()?);
     if link.to != Some(node) || node.id() != Some(id) {
         return None;
     }
@@ -17,13 +17,13 @@ pub(super) fn finding(link: &NodeLink<'_>) -> Option<Finding> {
     }
 
     let (setting, listeners) = node.listeners()?;
-    if setting.origin == SettingOrigin::Image || !listeners.faults.is_empty() {
+    if setting.origin == SettingOrigin::Image || !listeners.invalid_entries.is_empty() {
         return None;
     }
 
     let message =
         format!("the voter list has node {id} on port {port}, but {node} does not listen on that port");
-    let finding = Finding::at(Code::KL117, link.asked.entry, message)
+    let finding = Finding::at(Code::KL117, link.address.entry, message)
         .severity(Severity::Warning)
         .label(format!("where other nodes look for node {id}"))
         .related_value(setting.place(), "its listeners")

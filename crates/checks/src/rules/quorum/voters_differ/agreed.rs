@@ -77,15 +77,15 @@ fn listed_controllers(cx: &FoundingContext<'_>, first: &Node) -> Result<String, 
 }
 
 fn has_right_host(link: &NodeLink<'_>) -> Result<(), Inconclusive> {
-    let (Some(to), listed) = (link.to, link.asked.address.host) else { return Ok(()) };
-    match link.way {
+    let (Some(to), listed) = (link.to, link.address.address.host) else { return Ok(()) };
+    match link.outcome {
         LinkOutcome::Unknown(UnknownRoute::SecondAddress(own)) => {
             let what = format!("the voter list has {listed} for {to}, but its own address is {own}");
-            Err(Inconclusive::to_supply(what, link.asked.entry.span(), GapKind::OtherAddress))
+            Err(Inconclusive::to_supply(what, link.address.entry.span(), GapKind::OtherAddress))
         }
         LinkOutcome::Blocked(barrier) if barrier.is_about_host() => Err(Inconclusive::undecided(
             format!("{listed} does not resolve to {to}"),
-            link.asked.entry.span(),
+            link.address.entry.span(),
         )),
         _ => Ok(()),
     }

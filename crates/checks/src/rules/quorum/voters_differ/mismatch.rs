@@ -90,7 +90,7 @@ impl<'m> VoterMismatch<'m> {
         let other = match leads_to(cx.model, node, &voter) {
             ResolvedHost::Node(other) => other,
             ResolvedHost::Outside(host) => {
-                let [only] = cx.model.claimed(&host) else { return None };
+                let [only] = cx.model.nodes_claiming(&host) else { return None };
                 cx.model.node(*only)?
             }
             _ => return None,
@@ -129,7 +129,7 @@ fn may_be_alias(cx: &Context<'_>, from: &Node, difference: &VoterListDifference<
         ResolvedHost::Own => may_be_voter(from) || is_on_loopback(voter),
         ResolvedHost::Node(node) => may_be_voter(node),
         ResolvedHost::Outside(host) => {
-            let claims = cx.model.claimed(&host);
+            let claims = cx.model.nodes_claiming(&host);
             claims.is_empty() || claims.iter().any(|at| cx.model.node(*at).is_none_or(may_be_voter))
         }
         ResolvedHost::OtherService | ResolvedHost::Unknown => true,

@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         by_folder.entry(home.folder).or_default().push(home);
     }
 
-    for joined in homes.iter().filter(|home| !home.cluster.declared) {
+    for joined in homes.iter().filter(|home| !home.cluster.is_declared) {
         for node in cx.nodes(joined.cluster) {
             let mut own_folders =
                 path::upwards(&node.folder).take_while(|folder| !path::is_below(joined.folder, folder));
@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn home<'m>(cx: &WholeRun<'m>, at: ClusterRef, cluster: &'m Cluster) -> Option<Home<'m>> {
-    if !cluster.complete {
+    if !cluster.is_complete {
         return None;
     }
 

@@ -48,7 +48,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     // Other machines may have more.
-    let all = if cx.cluster.complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
+    let all = if cx.cluster.is_complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
     for pair in &PAIRS {
         let mut alike: Vec<(Relation, Vec<Broker<'_>>)> = Vec::new();
         for node in &brokers {
@@ -133,8 +133,8 @@ enum Relation {
 impl Relation {
     fn of(factor: i64, in_sync: i64, versions: VersionSet) -> Option<Relation> {
         Some(match (factor, in_sync) {
-            _ if in_sync > factor && versions.within(strict()) => Relation::Fails,
-            _ if in_sync > factor && versions.meets(strict()) => Relation::MayFail,
+            _ if in_sync > factor && versions.is_subset_of(strict()) => Relation::Fails,
+            _ if in_sync > factor && versions.intersects(strict()) => Relation::MayFail,
             (1, 2..) => Relation::Pointless,
             (2.., _) if in_sync >= factor => Relation::All,
             (3.., 1) => Relation::One,
@@ -374,7 +374,7 @@ fn inherited(finding: Finding, relation: Relation, in_sync: i64, brokers: &[&Nod
 }
 
 fn raise_stored_value(cx: &OneCluster<'_>, node: &Node) -> Advice {
-    if node.versions.within(VersionSet::before((4, 1, 0))) {
+    if node.versions.is_subset_of(VersionSet::before((4, 1, 0))) {
         return Advice::All(Vec::new());
     }
 

@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if brokers.iter().any(|node| node.versions.and(strict).is_empty()) {
         return;
     }
-    let (severity, topics) = match brokers.iter().all(|node| node.versions.within(strict)) {
+    let (severity, topics) = match brokers.iter().all(|node| node.versions.is_subset_of(strict)) {
         true => (Severity::Error, "The topics"),
         false => (Severity::Info, "In Kafka 3.6 and earlier, these topics"),
     };

@@ -102,7 +102,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
                 .nodes
                 .iter()
                 .any(|n| deployment.is_some() && n.process.map(|at| at.deployment) == deployment);
-            let is_sure = is_ours || topic.owner.is_some() || cx.cluster.declared;
+            let is_sure = is_ours || topic.owner.is_some() || cx.cluster.is_declared;
             out.push(if is_sure { finding } else { finding.severity(Severity::Warning) });
         }
     }
@@ -120,12 +120,12 @@ fn has_share_consumer(cx: &OneCluster<'_>) -> bool {
 /// Does anybody use, manage or set up share groups?
 fn has_share_groups(cx: &OneCluster<'_>) -> bool {
     let sets_up = |node: &Node| {
-        let mut features = node.formats.iter().flat_map(|format| &format.features);
+        let mut features = node.format_calls.iter().flat_map(|format| &format.features);
         node.settings.iter().any(|setting| setting.key().starts_with("group.share."))
             || features.any(|feature| feature.as_str().starts_with("share.version"))
     };
     has_share_consumer(cx)
-        || calls(cx).any(|call| call.tool.contains("share-groups") || call.task.contains("share.version"))
+        || calls(cx).any(|call| call.tool.contains("share-groups") || call.other_arguments.contains("share.version"))
         || cx.members().any(sets_up)
 }
 
@@ -143,7 +143,7 @@ fn factor<'m>(node: &'m Node, key: &str) -> Option<NumericSetting<'m>> {
         };
     }
     // Share groups are a preview up to 4.1.
-    if key == SHARE && !node.versions.within(VersionSet::since((4, 2, 0))) {
+    if key == SHARE && !node.versions.is_subset_of(VersionSet::since((4, 2, 0))) {
         return None;
     }
     // Kafka's sample file sets these factors to 1.

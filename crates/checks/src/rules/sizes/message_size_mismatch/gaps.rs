@@ -155,7 +155,7 @@ fn why_unsure(reason: ProducerDoubt) -> &'static str {
 
 /// Limits whose value or owner is not known only matter if they may not fit. Returns the highest.
 pub(super) fn of_nearby_producers(limits: &ClusterLimits<'_>) -> Result<i64, Inconclusive> {
-    let Some(LooseLimit { place, bytes }) = limits.nearby.most_sent else { return Ok(0) };
+    let Some(LooseLimit { place, bytes }) = limits.nearby.highest_producer_limit else { return Ok(0) };
     let (what, kind) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
         Some(bytes) => (
@@ -192,7 +192,7 @@ pub(super) fn of_other_limits(
         return Err(Inconclusive::beyond_files(what, span, GapKind::LimitNotApplied));
     }
 
-    let Some(LooseLimit { place, bytes }) = limits.nearby.least_accepted else { return Ok(()) };
+    let Some(LooseLimit { place, bytes }) = limits.nearby.lowest_accepting_limit else { return Ok(()) };
     let (what, kind) = match bytes {
         Some(bytes) if bytes >= sent => return Ok(()),
         Some(bytes) => (

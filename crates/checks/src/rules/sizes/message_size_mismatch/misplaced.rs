@@ -161,7 +161,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &IgnoredLimits<'_>) -> Option<(Fi
     let ignored = if accepted.setting.key() == MAX_MESSAGE_BYTES { "both keys" } else { MAX_REQUEST_SIZE };
     let too_high = misplaced.of_producers.iter().filter(|own| own.bytes > accepted.bytes);
     let too_low = real.iter().chain(&misplaced.of_topics).filter(|own| own.bytes < sent.bytes);
-    let is_lower_odd = distinct(too_low.map(|own| own.node.at)).len() < too_high.count();
+    let is_lower_odd = distinct(too_low.map(|own| own.node.node_ref)).len() < too_high.count();
 
     let message = if is_lower_odd {
         format!("{accepted} on {} is below {sent}, and brokers ignore {ignored}", accepted.node)
@@ -181,7 +181,7 @@ fn among_brokers(brokers: &[&Node], misplaced: &IgnoredLimits<'_>) -> Option<(Fi
 fn blame_lower(lower: &WrittenLimit<'_>) -> Blame {
     let place = lower.setting.place().span();
     let label = Label { span: place, message: "the lower limit".into() };
-    Blame { causes: vec![place], nodes: vec![lower.node.at], labels: vec![label] }
+    Blame { causes: vec![place], nodes: vec![lower.node.node_ref], labels: vec![label] }
 }
 
 fn below_producer(

@@ -61,7 +61,7 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
         producers_keep_default::gap(cx, &brokers)?;
     }
     let sent = producers.known.iter().map(|producer| producer.bytes).max();
-    if sent.is_none() && limits.nearby.most_sent.is_none() {
+    if sent.is_none() && limits.nearby.highest_producer_limit.is_none() {
         return without_producers(cx, &brokers, &limits, &misplaced);
     }
 

@@ -28,7 +28,7 @@ pub(super) fn check(
     }
     let setting = lowest.set_by_user()?;
 
-    let guests = cx.cluster.guests.iter().filter_map(|guest| cx.model.clients.get(guest.client));
+    let guests = cx.cluster.foreign_bootstraps.iter().filter_map(|guest| cx.model.clients.get(guest.client));
     let clients: Vec<&Client> = cx.clients().chain(guests).collect();
 
     if brokers.iter().any(|broker| {
@@ -59,7 +59,7 @@ pub(super) fn check(
 /// Someone wants larger messages, but has only told the brokers. For a cluster whose producers set no limit.
 pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Inconclusive> {
     let Some(ignored) = brokers.iter().find_map(|node| Ignored::on(cx, node)) else { return Ok(()) };
-    let in_code = cx.model.size_limits.with_default.get(&cx.at).map(|producer| &producer.name);
+    let in_code = cx.model.size_limits.default_producers.get(&cx.at).map(|producer| &producer.name);
     let mut clients = cx.clients().filter(|client| may_send_large_messages(cx, client));
     let in_settings = clients.find(|client| client.producer_settings().next().is_some());
     let Some(name) = in_code.or(in_settings.map(|client| &client.name)) else { return Ok(()) };
@@ -82,7 +82,7 @@ fn has_producer_limit(settings: &KafkaSettings) -> bool {
 fn may_send_large_messages(cx: &Context<'_>, client: &Client) -> bool {
     let neighbour = client.process.and_then(|at| cx.model.neighbour_of(at));
     matches!(client.kind, ClientKind::Producer | ClientKind::Service)
-        && neighbour.is_none_or(|neighbour| neighbour.program.carries_data)
+        && neighbour.is_none_or(|neighbour| neighbour.program.produces_user_messages)
 }
 
 /// The producers' key is raised on a broker. That shows that large messages are meant to be sent.
@@ -152,17 +152,17 @@ struct Producer<'m> {
 /// A producer whose settings are all in the files.
 fn fully_known_producer<'m>(cx: &'m OneCluster<'_>, clients: &[&'m Client]) -> Option<Producer<'m>> {
     if let Some(worker) = cx.neighbours().find(|program| is_worker_with_default_limit(cx, program)) {
-        let key = worker.written_like(worker.get("bootstrap.servers")?, WORKER_KEY);
+        let key = worker.written_like(worker.non_blank_setting("bootstrap.servers")?, WORKER_KEY);
         return Some(Producer { name: &worker.name, anchor: worker.anchor, key });
     }
 
     let client =
-        clients.iter().find(|client| client.kind == ClientKind::Producer && client.incomplete.is_none())?;
+        clients.iter().find(|client| client.kind == ClientKind::Producer && client.settings_gap.is_none())?;
     Some(Producer { name: &client.name, anchor: client.anchor, key: MAX_REQUEST_SIZE.to_owned() })
 }
 
 fn in_code<'m>(cx: &OneCluster<'m>) -> Option<Producer<'m>> {
-    let found = cx.model.size_limits.with_default.get(&cx.at).filter(|found| found.is_whole)?;
+    let found = cx.model.size_limits.default_producers.get(&cx.at).filter(|found| found.has_all_settings)?;
     Some(Producer { name: &found.name, anchor: found.place, key: found.key.to_owned() })
 }
 

@@ -124,7 +124,7 @@ fn listeners_for_brokers<'n>(cx: &OneCluster<'_>, node: &'n Node) -> Vec<&'n str
     let can_log_in = node.settings.get("sasl.mechanism.inter.broker.protocol").is_some();
 
     let (mut names, mut local) = (Vec::new(), Vec::new());
-    for AdvertisedListener { listener, opened, .. } in node.advertised_listeners() {
+    for AdvertisedListener { listener, opened_listener: opened, .. } in node.advertised_listeners() {
         let protocol = node.protocol_of(listener.name).unwrap_or(listener.name);
         let needs_login = matches!(protocol, "SASL_PLAINTEXT" | "SASL_SSL");
         if listener.name.has_hole() || needs_login && !can_log_in {
@@ -141,7 +141,7 @@ fn listeners_for_brokers<'n>(cx: &OneCluster<'_>, node: &'n Node) -> Vec<&'n str
 
 /// Such a broker only has to reach itself.
 fn is_only_broker(cx: &OneCluster<'_>, node: &Node) -> bool {
-    cx.cluster.complete
+    cx.cluster.is_complete
         && cx.model.copies(node) == Some(1)
         && cx.members().all(|other| other == node || !other.is_broker())
 }

@@ -114,10 +114,10 @@ fn compare<'m>(cx: &FoundingContext<'m>, node: &'m Node) -> Result<Compared, Inc
     }
 
     match inter_broker {
-        InterBroker::Default if !node.image_known && has_default_listener(node) => {
+        InterBroker::Default if !node.is_image_known && has_default_listener(node) => {
             Ok(Compared::DifferByDefault)
         }
-        InterBroker::Default if !node.image_known => Err(cx.missing(node, BY_NAME)),
+        InterBroker::Default if !node.is_image_known => Err(cx.missing(node, BY_NAME)),
         _ => Ok(Compared::Differ),
     }
 }
@@ -146,7 +146,7 @@ fn has_default_listener(node: &Node) -> bool {
 /// Whether Kafka validates the inter-broker listener of a node that is only a controller. It does from 4.0 on, if the listener is
 /// chosen by name.
 fn minds_name_as_controller(node: &Node) -> bool {
-    node.settings.get(BY_NAME).is_some() && node.versions.meets(VersionSet::since((4, 0, 0)))
+    node.settings.get(BY_NAME).is_some() && node.versions.intersects(VersionSet::since((4, 0, 0)))
 }
 
 /// KL210: the node names no controller listener.
@@ -210,5 +210,5 @@ fn starts_on_3_0(node: &Node, name: &str) -> bool {
     let Some(offered) = advertised.named(name) else { return !advertised.names_known() };
 
     let opened = node.listeners().and_then(|(_, all)| all.named(name));
-    opened.is_none_or(|own| own.host.as_str() != offered.host.as_str() || own.number() != offered.number())
+    opened.is_none_or(|own| own.host.as_str() != offered.host.as_str() || own.port_as_int() != offered.port_as_int())
 }

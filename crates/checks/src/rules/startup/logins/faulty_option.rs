@@ -60,7 +60,7 @@ fn describe(name: &str, value: &str, rest: &str) -> FaultyOption {
     let up_to_next_option = rest.split(['=', ';']).next().unwrap_or_default();
     let (what, advice) = if value.is_empty() || is_next_option {
         ("no value", "Add the value, in double quotes.")
-    } else if !value.starts_with(char::is_alphanumeric) && placeholder::is_in(up_to_next_option) {
+    } else if !value.starts_with(char::is_alphanumeric) && placeholder::has_placeholder(up_to_next_option) {
         ("a placeholder as the value", "Replace each placeholder with the real value, in double quotes.")
     } else {
         ("an invalid unquoted value", "Put the whole value in double quotes.")

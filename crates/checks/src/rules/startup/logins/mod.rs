@@ -50,7 +50,7 @@ fn wanted<'n>(channel: &Channel<'n>) -> Option<Vec<Wanted<'n>>> {
         match channel.setting(ENABLED) {
             Some(by) => {
                 known(channel.node, by)?;
-                let listed = list::filled(by.value.slice()).map(|m| m.as_str());
+                let listed = list::non_empty_elements(by.value.slice()).map(|m| m.as_str());
                 out.extend(listed.map(|mechanism| Wanted { mechanism, by: Some(by), key: ENABLED }));
             }
             None => out.push(Wanted { mechanism: "GSSAPI", by: None, key: ENABLED }),
@@ -264,7 +264,7 @@ fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> 
 /// A login that Kafka cannot read, or whose module does not exist.
 fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
     let node = channel.node;
-    let text = known(node, setting).or(Some(setting.value.as_str()).filter(|text| !jaas::is_open(text)))?;
+    let text = known(node, setting).or(Some(setting.value.as_str()).filter(|text| !jaas::has_unknown_structure(text)))?;
     let (refusing, fault) = match jaas::parse(text) {
         Err(fault) => (VersionSet::all(), fault),
         Ok(entry) => {
@@ -294,7 +294,7 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
     let Ok(entry) = jaas::parse(login.value.as_str()) else { return false };
     let (node, module) = (cx.node, entry.module.as_str());
     let is_kafkas = || catalog::classes().any(|class| class.rsplit('.').next() == Some(module));
-    if !class::is_name(&format!("own.{module}")) || module.contains('.') || is_kafkas() {
+    if !class::is_qualified_name(&format!("own.{module}")) || module.contains('.') || is_kafkas() {
         return false;
     }
     let may_have_jars = |mount: &Mount| {
@@ -302,9 +302,9 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
             && !mount.target.as_str().starts_with("/var/")
     };
     let Some(process) = cx.process_of(node) else { return true };
-    let may_add_jars = |built: &BuiltImage| built.is_changed || built.files.iter().any(may_have_jars);
+    let may_add_jars = |built: &BuiltImage| built.has_run_instruction || built.files.iter().any(may_have_jars);
     process.build.is_some() && node.built.as_deref().is_none_or(may_add_jars)
-        || !node.image_known
+        || !node.is_image_known
         || process.variable("CLASSPATH").is_some()
         || process.mounts.iter().any(may_have_jars)
 }
@@ -324,12 +324,12 @@ fn given(node: &Node) -> Given {
     if node.jaas.is_some() {
         return Given::Likely;
     }
-    let Some(entry) = node.entry.as_deref() else {
+    let Some(entry) = node.entrypoint.as_deref() else {
         return if node.process.is_none() { Given::Perhaps } else { Given::Likely };
     };
     let plain = node.image.facts.writes_no_jaas_file;
-    let unmapped = entry.rest.iter().filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
-    let mapped = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| (s.name.as_str(), &s.value));
+    let unmapped = entry.unused_variables.iter().filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
+    let mapped = node.settings.iter().filter(|s| s.mapped_key.is_some()).map(|s| (s.name.as_str(), &s.value));
     let by_option = unmapped.chain(mapped).any(|(name, value)| is_option(name) && may_name_file(value));
     if plain && !by_option { Given::No } else { Given::Likely }
 }

@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         for mechanism in
             ["OAUTHBEARER", "GSSAPI"].iter().filter(|m| enabled.split(',').any(|e| e.trim() == **m))
         {
-            let Some(module) = node.module(channel.name, mechanism) else { continue };
+            let Some(module) = node.login_module(channel.name, mechanism) else { continue };
             let lack =
                 if *mechanism == "GSSAPI" { kerberos(channel, &module) } else { oauth(channel, &module) };
             out.extend(lack.and_then(|lack| finding(channel, &module, mechanism, lack)));

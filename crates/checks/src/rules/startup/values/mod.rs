@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cluster) {
         let providers = node.settings.get("config.providers").is_some();
         // Kafka 2.x had classes that 3.0 removed.
-        let judged = node.settings.iter().filter(|s| !node.is_early() || !names_a_class(s.key()));
+        let judged = node.settings.iter().filter(|s| !node.is_before_3_0() || !names_a_class(s.key()));
         for setting in judged {
             let found = judge(cx, ConfigScope::Server, node.versions, setting, providers);
             let judged = found.as_ref().map_or(VersionSet::NONE, |(refusing, _)| *refusing);
@@ -63,7 +63,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     for i in &cluster.clients {
         let Some(client) = cx.model.clients.get(*i) else { continue };
-        let parts = client.parts.iter().map(|(kind, settings)| (*kind, settings));
+        let parts = client.embedded_clients.iter().map(|(kind, settings)| (*kind, settings));
         for (kind, settings) in parts.chain([(client.kind, &client.settings)]) {
             if let Some(scope) = kind.scope() {
                 of_client(cx, *i, client, scope, settings, out);
@@ -82,7 +82,7 @@ pub(crate) fn of_topics(cx: &WholeRun<'_>, out: &mut Sink) {
 fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
     let (key, text) = (key.known()?.trim(), value.known()?.trim());
     // kafka-configs takes a list in brackets.
-    if text.is_empty() || text.contains(['$', '{', '[', '%']) || placeholder::is_in(text) {
+    if text.is_empty() || text.contains(['$', '{', '[', '%']) || placeholder::has_placeholder(text) {
         return None;
     }
     let judgement = accepted_values::judge(ConfigScope::Topic, key, text, VersionSet::all());
@@ -90,7 +90,7 @@ fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
         return None;
     }
 
-    let (def, reason) = judgement.why?;
+    let (def, reason) = judgement.rejection?;
     let message = format!("the value `{text}` of {key} {reason}");
     let finding = Finding::at(Code::KL505, value.slice(), message)
         .label("the topic is neither created nor changed")
@@ -119,7 +119,7 @@ fn of_client(
             // Whoever names a class that only newer releases have runs one of them.
             let has_it = client.releases().without(refusing);
             finding.assessment.quiet |=
-                setting.key().ends_with(".class") && has_it.meets(VersionSet::since((4, 0, 0)));
+                setting.key().ends_with(".class") && has_it.intersects(VersionSet::since((4, 0, 0)));
             out.extend(refusal_of_client(index, client, refusing, finding));
         }
     }
@@ -142,7 +142,7 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
             let releases = VersionSet::from_bits(catalog::known_in(ConfigScope::Server, key));
             open = open.or(if key.starts_with("listener.name.") { VersionSet::all() } else { releases });
         } else if !JUDGED_ELSEWHERE.contains(&key) {
-            open = open.or(accepted_values::judge(ConfigScope::Server, key, value, node.versions).open);
+            open = open.or(accepted_values::judge(ConfigScope::Server, key, value, node.versions).undecided);
             if let Some(instances) = Instances::of(key) {
                 let unknown = |name: Slice<'_>| instances.judge(name.as_str()).1.and(instances.asked());
                 open = instances.names_in(setting.value.slice()).map(unknown).fold(open, VersionSet::or);
@@ -155,8 +155,8 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
 /// If a command starts Kafka with a file, the image does not matter.
 pub(crate) fn shows_all_settings(node: &Node) -> bool {
     let has_own_file =
-        || node.entry.is_none() && node.settings.iter().any(|s| s.origin == SettingOrigin::File);
-    node.is_complete() || node.incomplete.is_none() && has_own_file()
+        || node.entrypoint.is_none() && node.settings.iter().any(|s| s.origin == SettingOrigin::File);
+    node.is_complete() || node.settings_gap.is_none() && has_own_file()
 }
 
 /// The releases that refuse a value, and why. Their reasons may differ; the finding has one.
@@ -173,7 +173,7 @@ fn judge(
     if is_open || JUDGED_ELSEWHERE.contains(&key) {
         return None;
     }
-    let ValueAcceptance { refusing, why, .. } = accepted_values::judge(scope, key, value, versions);
+    let ValueAcceptance { rejecting: refusing, rejection: why, .. } = accepted_values::judge(scope, key, value, versions);
     let (def, reason) = why?;
     if value.trim().is_empty() && EMPTY_ELSEWHERE.contains(&key) {
         return None;
@@ -186,10 +186,10 @@ fn judge(
         let comma =
             if text.ends_with(',') { text.rfind(',') } else { text.find(",,").or_else(|| text.find(',')) };
         let place = comma.map_or(place, |at| slice.range(at..at + 1));
-        let without_gaps = Vec::from_iter(list::filled(slice).map(Slice::as_str));
+        let without_gaps = Vec::from_iter(list::non_empty_elements(slice).map(Slice::as_str));
         let finding = Finding::at(Code::KL202, place, format!("the list {key} has an empty element"))
             .label("remove this comma")
-            .help(if refusing.within(VersionSet::since((4, 2, 0))) {
+            .help(if refusing.is_subset_of(VersionSet::since((4, 2, 0))) {
                 "Kafka 4.2 and later refuse to start if a list has an empty element; earlier releases ignore it. Remove the extra comma."
             } else {
                 "Kafka refuses to start if this list has an empty element. Remove the extra comma."
@@ -223,11 +223,11 @@ fn judge(
 fn provider(node: &Node, setting: &Setting) -> Option<(VersionSet, Finding)> {
     let name = setting.key().strip_prefix("config.providers.")?.strip_suffix(".class")?;
     let providers = node.settings.get("config.providers")?;
-    list::filled(providers.value.slice()).find(|p| p.as_str() == name)?;
+    list::non_empty_elements(providers.value.slice()).find(|p| p.as_str() == name)?;
     let text = setting.value.known()?.trim();
     let class = catalog::class(text)?;
     let having =
-        if class.is("config-provider") { VersionSet::from_bits(class.releases) } else { VersionSet::NONE };
+        if class.is_of_kind("config-provider") { VersionSet::from_bits(class.releases) } else { VersionSet::NONE };
     let message =
         format!("the value `{text}` of {} is not a configuration provider of this release", setting.key());
     let finding = Finding::at(Code::KL505, setting.place(), message)
@@ -253,7 +253,7 @@ struct Special {
 fn special(setting: &Setting) -> Vec<Special> {
     let value = setting.value.slice();
     let Some(text) = setting.value.known().map(str::trim) else { return Vec::new() };
-    let elements = || list::filled(value).map(|e| e.as_str().to_owned()).collect::<Vec<_>>();
+    let elements = || list::non_empty_elements(value).map(|e| e.as_str().to_owned()).collect::<Vec<_>>();
     let mut out = Vec::new();
     let mut say = |refusing, why: String, help| out.push(Special { refusing, why, help });
     match setting.key() {
@@ -336,7 +336,7 @@ fn special(setting: &Setting) -> Vec<Special> {
         "principal.builder.class" => {
             // A class of Java itself exists, but does not implement it.
             let own = text.starts_with("java.");
-            let serde = !own && catalog::class(text).is_none_or(|class| class.is("principal-serde"));
+            let serde = !own && catalog::class(text).is_none_or(|class| class.is_of_kind("principal-serde"));
             if !serde {
                 let why = "is a class that does not implement KafkaPrincipalSerde".to_owned();
                 say(
@@ -365,12 +365,12 @@ fn special(setting: &Setting) -> Vec<Special> {
 /// Why Kafka refuses a value of `max.connections.per.ip.overrides`: `CoreUtils.parseCsvMap`, `Integer.parseInt`,
 /// `Utils.validHostPattern`.
 fn connection_overrides(value: &Text) -> Option<String> {
-    let map = ReadProtocolMap::of(value);
-    let map = map.over(value);
-    if map.incomplete {
+    let map = ReadProtocolMap::parse(value);
+    let map = map.view(value);
+    if map.may_have_more {
         return None;
     }
-    if let Some(fault) = map.faults.iter().next() {
+    if let Some(fault) = map.invalid_entries.iter().next() {
         return Some(format!("has an entry without a colon: `{fault}`"));
     }
     let host_of = |entry: Slice<'_>| {
@@ -457,8 +457,8 @@ impl Instances {
             return (VersionSet::since(*since), VersionSet::NONE);
         }
         match catalog::class(name) {
-            Some(class) if class.is(self.kind) => (VersionSet::from_bits(class.releases), VersionSet::NONE),
-            None if class::is_name(name) => (VersionSet::NONE, VersionSet::all()),
+            Some(class) if class.is_of_kind(self.kind) => (VersionSet::from_bits(class.releases), VersionSet::NONE),
+            None if class::is_qualified_name(name) => (VersionSet::NONE, VersionSet::all()),
             _ => (VersionSet::NONE, VersionSet::NONE),
         }
     }
@@ -505,11 +505,11 @@ fn form(ty: ConfigType, validator: &str, default: Option<&str>) -> String {
 /// The releases whose `ConfigDef` refuses `value` for `key`, and why.
 pub(super) fn refusing(key: &str, value: &str, versions: VersionSet) -> Option<(VersionSet, String)> {
     let judgement = accepted_values::judge(ConfigScope::Server, key, value, versions);
-    judgement.why.map(|(_, why)| (judgement.refusing, why))
+    judgement.rejection.map(|(_, why)| (judgement.rejecting, why))
 }
 
 /// The releases whose `ConfigDef` refuses the value of `key`. They never get to compare it with other values.
 pub(super) fn unsound(node: &Node, key: &str) -> VersionSet {
     let Some(setting) = node.settings.get(key) else { return VersionSet::NONE };
-    accepted_values::judge(ConfigScope::Server, key, setting.value.as_str(), node.versions).refusing
+    accepted_values::judge(ConfigScope::Server, key, setting.value.as_str(), node.versions).rejecting
 }

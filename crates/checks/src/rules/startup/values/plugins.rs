@@ -34,12 +34,12 @@ const OF_OTHERS: [(&str, &str); 8] = [
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if node.is_early() || !(node.is_broker() || node.is_controller()) {
+    if node.is_before_3_0() || !(node.is_broker() || node.is_controller()) {
         return;
     }
     for (key, kind) in KEYS {
         let Some(setting) = node.settings.get(key) else { continue };
-        for name in list::filled(setting.value.slice()) {
+        for name in list::non_empty_elements(setting.value.slice()) {
             out.extend(name.known().and_then(|text| look(node, setting, kind, name, text)));
         }
     }
@@ -67,7 +67,7 @@ fn look(node: &Node, setting: &Setting, kind: &str, name: Slice<'_>, text: &str)
 /// Whether a class that we know is of this kind.
 fn is(name: &str, kind: &str) -> bool {
     match catalog::class(name) {
-        Some(class) => class.is(kind),
+        Some(class) => class.is_of_kind(kind),
         None => OF_OTHERS.contains(&(name, kind)),
     }
 }

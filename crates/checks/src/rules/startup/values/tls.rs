@@ -90,7 +90,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
 fn of_client(index: usize, client: &Client, setting: &Setting) -> Finding {
     let mut finding = identification(setting).effect(Effect::Misbehaves, None);
     finding.client = Some(index);
-    finding.assessment.quiet |= client.is_to_fill(setting.key());
+    finding.assessment.quiet |= client.is_left_to_fill_in(setting.key());
     finding
 }
 
@@ -127,7 +127,7 @@ fn fault(setting: &Setting) -> Option<Fault<'_>> {
     let value = setting.value.slice().trim();
     value.known().filter(|v| !v.contains("${"))?;
     let key = setting.key();
-    let element = |is_wrong: fn(&str) -> bool| list::filled(value).find(|e| is_wrong(e.as_str()));
+    let element = |is_wrong: fn(&str) -> bool| list::non_empty_elements(value).find(|e| is_wrong(e.as_str()));
     let (place, help, in_handshake) = if key.ends_with(RULES) {
         let help = "Kafka refuses to start. Each rule is DEFAULT or RULE:pattern/replacement/, with a slash at the end, as in \
                     RULE:^CN=(.*?),.*$/$1/.";

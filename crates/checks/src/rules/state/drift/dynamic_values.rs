@@ -9,7 +9,7 @@ use crate::base::platform::operators::operator_updates;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{canonical, in_files, quotable, setting};
-use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, data_at_stake};
 use kraftlint_reading::state::{ClusterState, StateValue};
 
 /// One dynamic value that wins on one broker.
@@ -60,7 +60,7 @@ impl<'m> Override<'m> {
 
     /// A key that the files leave out may be managed with `kafka-configs` on purpose.
     fn severity(&self, cx: &Context<'_>) -> Option<Severity> {
-        if self.written.is_some() || stake(self.key).is_some() {
+        if self.written.is_some() || data_at_stake(self.key).is_some() {
             return Some(settings_differ::severity(cx, self.node, self.key));
         }
         ignored_setting_cost::matters(self.key).then_some(Severity::Info)
@@ -83,7 +83,7 @@ fn finding(cx: &OneState<'_>, all: &[Override<'_>]) -> Option<Finding> {
     for one in all {
         finding = finding.node(one.node).related_if(one.written, "here too");
     }
-    if stake(key) == Some(DataAtStake::Retention) {
+    if data_at_stake(key) == Some(DataAtStake::Retention) {
         finding = finding.precaution(CHECK_RETENTION);
     }
     let finding = finding.related(stored.span, "stored in the cluster").severity(first.severity(cx)?);

@@ -10,7 +10,7 @@ use crate::rules::state::values::{
     dynamic_setting, family, in_files, in_state, quotable, real_setting, setting,
 };
 use kraftlint_knowledge::image::samples::is_general_line;
-use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, data_at_stake};
 use kraftlint_reading::state::{BrokerState, StateValue};
 
 /// One key of one node.
@@ -96,8 +96,8 @@ impl<'m> Difference<'m> {
 
 /// Something that was not read may set the value on purpose.
 pub(super) fn severity(cx: &Context<'_>, node: &Node, key: &str) -> Severity {
-    let is_certain = node.image_known
-        && node.owners_gap().is_none()
+    let is_certain = node.is_image_known
+        && node.gap_unless_installer().is_none()
         && !cx.model.is_in_doubt(node, DoubtAspect::Settings, key);
     if is_certain { Severity::Warning } else { Severity::Info }
 }
@@ -115,7 +115,7 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     for one in all {
         finding = finding.node(one.node).related_if(one.written, "here too");
     }
-    if matches!(stake(first.key), Some(DataAtStake::Directory | DataAtStake::Retention)) {
+    if matches!(data_at_stake(first.key), Some(DataAtStake::Directory | DataAtStake::Retention)) {
         finding = finding
             .precaution("If other nodes share this line or file, keep their values, or they may lose data.");
     }
@@ -160,7 +160,7 @@ fn real_text<'m>(cx: &Context<'_>, one: &Difference<'m>) -> Option<&'m str> {
 }
 
 fn danger(key: &str) -> String {
-    let result = match stake(key) {
+    let result = match data_at_stake(key) {
         Some(DataAtStake::Directory) => {
             "With these files, the node no longer finds the data in a directory that they lack."
         }

@@ -47,10 +47,10 @@ struct Fault<'m> {
 
 fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     // Early releases of the images run Kafka as root.
-    if node.image.early {
+    if node.image.is_before_3_0 {
         return None;
     }
-    let process = cx.process_of(node).filter(|s| !s.is_prepared && !s.has_unknown_mount())?;
+    let process = cx.process_of(node).filter(|s| !s.has_pre_start && !s.has_unknown_mount())?;
     let deployment = cx.model.deployment_of(node.process)?;
     let image = cx.model.stock_image(node)?;
     let contents = node.image.facts.contents(image.as_str(), node.versions)?;
@@ -60,18 +60,18 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     // Java does not start without the folder for its own log files (`bin/kafka-run-class.sh`).
     let is_mounted = |path: &&str| process.mount_at(path).is_some_and(|mount| mount.path() == *path);
     let config =
-        contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
-    let config = config.map(|path| StorageDir { path, set: None, setting: None });
+        contents.config_folder.map(|config| config.folder).filter(|path| node.entrypoint.is_some() && is_mounted(path));
+    let config = config.map(|path| StorageDir { path, value_span: None, setting: None });
     let own_logs = node
         .image
         .facts
         .java
         .log_folder
         .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
-        .map(|path| StorageDir { path, set: None, setting: None });
+        .map(|path| StorageDir { path, value_span: None, setting: None });
     node.data_dirs().unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
         // The image's own volume has the right owner, and hides that part of a volume at a folder above.
-        if matches!(node.keeper(process, dir.path), DirectoryBacking::Image) {
+        if matches!(node.backing_of(process, dir.path), DirectoryBacking::Image) {
             return None;
         }
 
@@ -105,7 +105,7 @@ fn tmpfs_of_root(process: &Process, node: &Node, contents: &ImageContents, mount
     let target = mount.path();
     !node.image.facts.is_in_root_group
         && target != "/tmp"
-        && contents.gives_volume(target) == Some(true)
+        && contents.can_write_to_new_volume(target) == Some(true)
         && !process.switches.gives_tmpfs
 }
 
@@ -131,7 +131,7 @@ fn kind(
     mount: Option<&Mount>,
 ) -> Option<Kind> {
     let Some(mount) = mount else {
-        return contents.denies_folder(dir.path).then_some(Kind::Container);
+        return contents.cannot_create_folder(dir.path).then_some(Kind::Container);
     };
     if !matches!(mount.kind, MountKind::Volume(_)) || mount.read_only {
         return None;
@@ -144,7 +144,7 @@ fn kind(
         others.flat_map(|s| &s.mounts).any(|m| same(&m.source))
     };
     let target = mount.path();
-    let is_root_owned = contents.gives_volume(target) == Some(false);
+    let is_root_owned = contents.can_write_to_new_volume(target) == Some(false);
     match &mount.source {
         MountSource::Anonymous => is_root_owned.then_some(Kind::Volume),
         MountSource::Volume(name) => {
@@ -219,7 +219,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
             format!("This image runs Kafka as user {user}, so Kafka exits with `AccessDeniedException`."),
         ),
     };
-    let span = first.mount.map(place).or(first.dir.set).unwrap_or(first.node.anchor);
+    let span = first.mount.map(place).or(first.dir.value_span).unwrap_or(first.node.anchor);
     let mut finding = Finding::new(Code::KL306, span, message).label(label).help(why).advise(advice(
         first,
         target,
@@ -228,11 +228,11 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
     if first.kind == Kind::Folder {
         finding = finding.severity(Severity::Info);
     }
-    if let Some(set) = first.dir.set.filter(|set| *set != span) {
+    if let Some(set) = first.dir.value_span.filter(|set| *set != span) {
         finding = finding.related(set, "the data is written here");
     }
     for fault in same {
-        finding.add_node(fault.node.at);
+        finding.add_node(fault.node.node_ref);
     }
     for fault in same.iter().skip(1) {
         if let Some(mount) = fault.mount {
@@ -253,7 +253,7 @@ fn further_hosts(same: &[Fault<'_>]) -> Vec<NodeRef> {
     }
     let has_own_file =
         |fault: &&Fault<'_>| fault.mount.is_some_and(|mount| users.get(&place(mount).file) == Some(&1));
-    same.iter().skip(1).filter(has_own_file).map(|fault| fault.node.at).collect()
+    same.iter().skip(1).filter(has_own_file).map(|fault| fault.node.node_ref).collect()
 }
 
 /// The part of a mount that has the wrong owner: its host folder, or else its path in the container.
@@ -279,12 +279,12 @@ fn if_only_on_host(deployment: &Deployment) -> String {
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let user = fault.contents.user;
-    let has_data_folder = fault.contents.data.is_some() && fault.node.image.facts.data.is_some();
+    let has_data_folder = fault.contents.data_folder.is_some() && fault.node.image.facts.data_folder.is_some();
 
     Advice::from(match fault.kind {
         Kind::Tmpfs => format!("Set the owner in the tmpfs entry: {target}:uid={user},gid={user}."),
         Kind::NewFolder | Kind::Folder => {
-            let takes_volume = fault.contents.gives_volume(target) == Some(true);
+            let takes_volume = fault.contents.can_write_to_new_volume(target) == Some(true);
             let or = if takes_volume { ", or use a named volume" } else { "" };
             let prepare = explained(format!(
                 "Before starting Kafka, run `mkdir -p {source} && sudo chown {user} {source}` on the host{or}."

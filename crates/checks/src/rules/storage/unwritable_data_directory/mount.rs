@@ -45,7 +45,7 @@ fn folder_of_root(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> 
     let contents = known.facts.contents(image.as_str(), known.versions)?;
 
     let script = &process.started().script;
-    let written = script.commands.iter().filter(|c| !c.delegates).flat_map(|c| &c.writes);
+    let written = script.commands.iter().filter(|c| !c.only_starts_commands).flat_map(|c| &c.writes);
     written.filter(|file| file.known().is_some()).find_map(|file| {
         let mount = process.mount_at(file.as_str())?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };

@@ -68,7 +68,7 @@ impl<'s> Index<'s> {
             outliers.iter().map(|outlier| outlier.changes.iter().flat_map(kept_voters).collect()).collect();
         let mut index = Index { sources, kept, by_line: HashMap::default(), by_node: HashMap::default() };
         for (position, outlier) in outliers.iter().enumerate() {
-            let node = outlier.node.at;
+            let node = outlier.node.node_ref;
             for change in &outlier.changes {
                 let with = |tie| Match { outlier: position, node, mistake: change.mistake, tie };
                 if let Some(written) = change.written {
@@ -134,7 +134,7 @@ fn kept_voters(change: &IntendedPart<'_>) -> Vec<Span> {
     let meant = HashSet::from_iter(change.meant.split(',').map(str::trim));
 
     let mut places = Vec::new();
-    for voter in list::filled(written).filter(|voter| meant.contains(voter.as_str())) {
+    for voter in list::non_empty_elements(written).filter(|voter| meant.contains(voter.as_str())) {
         places.push(voter.span());
         places.extend(voter.uses().map(|usage| usage.span));
     }

@@ -60,8 +60,8 @@ pub(super) fn assign(
 /// The id that each node had in the earlier revision, unless a rule reported that id as wrong.
 fn earlier_ids(before: &Revision, cx: &Context<'_>) -> EarlierIds {
     const WRONG_ID: [Code; 5] = [Code::KL101, Code::KL114, Code::KL115, Code::KL117, Code::KL608];
-    let mut pairs = change::pair(&before.model, cx.model);
-    pairs.retain(|_, old| !before.health.has_any(old.at, &WRONG_ID));
+    let mut pairs = change::pair_nodes(&before.model, cx.model);
+    pairs.retain(|_, old| !before.health.has_any(old.node_ref, &WRONG_ID));
     pairs.into_iter().filter_map(|(new, old)| Some((new, old.id()?))).collect()
 }
 
@@ -110,7 +110,7 @@ fn blame(finding: &mut Finding, repairs: &[&OutlierRepair<'_>]) {
     finding.impact.summary.get_or_insert_with(|| summary(first.outlier));
     finding.assessment.blame = Some(Box::new(Blame {
         causes: repairs.iter().map(|repair| repair.cause()).collect(),
-        nodes: repairs.iter().map(|repair| repair.outlier.node.at).collect(),
+        nodes: repairs.iter().map(|repair| repair.outlier.node.node_ref).collect(),
         labels: repairs.iter().flat_map(|repair| repair.labels.iter().cloned()).collect(),
     }));
 }

@@ -266,7 +266,7 @@ impl SharedLines {
             for change in &outlier.changes {
                 let Some(span) = change.written.map(Slice::span) else { continue };
                 let on_line = wishes.entry((change.key, cx.sources.line(span))).or_default();
-                on_line.entry(span).or_default().insert(outlier.node.at, &change.meant);
+                on_line.entry(span).or_default().insert(outlier.node.node_ref, &change.meant);
             }
         }
 
@@ -276,7 +276,7 @@ impl SharedLines {
                 for used in setting.value.slice().spans() {
                     for (span, wanted) in wishes.get(&(key, cx.sources.line(used))).into_iter().flatten() {
                         let is_used = used.start < span.end && span.start < used.end;
-                        if is_used && wanted.get(&node.at) != wanted.values().next() {
+                        if is_used && wanted.get(&node.node_ref) != wanted.values().next() {
                             shared.insert((key, *span));
                         }
                     }

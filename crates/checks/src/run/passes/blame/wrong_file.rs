@@ -33,7 +33,7 @@ impl<'c, 'm> FileAssignment<'c, 'm> {
         cluster: &'m Cluster,
         outliers: &[Outlier<'_>],
     ) -> FileAssignment<'c, 'm> {
-        let wrong = HashSet::from_iter(outliers.iter().map(|outlier| (outlier.node.at, outlier.key())));
+        let wrong = HashSet::from_iter(outliers.iter().map(|outlier| (outlier.node.node_ref, outlier.key())));
         let keys = distinct(outliers.iter().map(Outlier::key));
         let mut files = FileAssignment {
             cx,
@@ -45,7 +45,7 @@ impl<'c, 'm> FileAssignment<'c, 'm> {
             for file in distinct(node.settings.iter().map(|setting| setting.value.span().file)) {
                 files.readers.entry(file).or_default().push(node);
             }
-            for key in keys.iter().filter(|key| !wrong.contains(&(node.at, **key))) {
+            for key in keys.iter().filter(|key| !wrong.contains(&(node.node_ref, **key))) {
                 files
                     .keepers
                     .extend(written(node, key).map(|setting| ((*key, setting.value.as_str()), node)));

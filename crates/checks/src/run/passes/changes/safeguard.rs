@@ -36,9 +36,9 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
     let mut safeguard = Safeguard {
         cx,
         erased: erased_by_restart(cx),
-        leaves_disk: cx.pairs().any(|pair| cx.changed_dirs(pair).lost.iter().any(DataDir::lasts)),
+        leaves_disk: cx.pairs().any(|pair| cx.changed_dirs(pair).lost.iter().any(DataDir::is_persistent)),
         broken: cx.pairs().filter(breaks).map(|pair| pair.new).collect(),
-        pairs: cx.pairs().map(|pair| (pair.new.at, pair)).collect(),
+        pairs: cx.pairs().map(|pair| (pair.new.node_ref, pair)).collect(),
     };
 
     let (repairs, others): (Vec<_>, Vec<_>) =
@@ -47,7 +47,7 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
         finding.advice = safeguard.help(&finding.advice);
     }
     // A disk with the old id is just what these steps cure.
-    safeguard.broken.retain(|new| !cx.health.has_error(new.at, &[Code::KL134]));
+    safeguard.broken.retain(|new| !cx.health.has_error(new.node_ref, &[Code::KL134]));
     for finding in repairs {
         finding.advice = safeguard.help(&finding.advice);
     }

@@ -26,7 +26,7 @@ enum HasRun {
 
 /// Drops the findings about repairs, and makes warnings of the errors that are not proven.
 pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
-    let earlier: HashMap<NodeRef, &Node> = cx.pairs().map(|pair| (pair.new.at, pair.old)).collect();
+    let earlier: HashMap<NodeRef, &Node> = cx.pairs().map(|pair| (pair.new.node_ref, pair.old)).collect();
 
     found.retain_mut(|finding| {
         // The later rules are about connections, or about objects that exist whether Kafka starts or not.
@@ -52,6 +52,6 @@ fn has_run(cx: &OneChange<'_>, old: &Node, key: &str) -> HasRun {
         return HasRun::Never;
     }
 
-    let was_wrong = health.fails(&old.name) || keys.iter().any(|key| health.is_wrong(old.at, key));
+    let was_wrong = health.fails(&old.name) || keys.iter().any(|key| health.is_wrong(old.node_ref, key));
     if was_wrong || !cx.before.model.keeps_data(old) { HasRun::Maybe } else { HasRun::Certainly }
 }

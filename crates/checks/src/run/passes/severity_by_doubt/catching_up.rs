@@ -10,7 +10,7 @@ use kraftlint_reading::state::ClusterState;
 /// The state may be older than the earlier files, so each finding only goes down by one step.
 pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
     let Some(state) = cx.state() else { return };
-    let pairs: HashMap<NodeRef, NodePair<'_>> = cx.pairs().map(|pair| (pair.new.at, pair)).collect();
+    let pairs: HashMap<NodeRef, NodePair<'_>> = cx.pairs().map(|pair| (pair.new.node_ref, pair)).collect();
 
     for finding in found {
         let shown = |node| already_runs(state, finding.code, finding.keys.first()?, *pairs.get(node)?);

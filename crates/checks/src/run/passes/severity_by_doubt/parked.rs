@@ -5,14 +5,14 @@ use crate::base::prelude::*;
 /// Makes hints of their refusals. A cluster that is scaled to zero as a whole is meant to come back as it is.
 pub(crate) fn lower(found: &mut [Finding], cx: &Context<'_>) {
     let (parked, running): (Vec<&Node>, Vec<&Node>) =
-        cx.model.nodes.iter().partition(|node| cx.model.is_parked(node));
+        cx.model.nodes.iter().partition(|node| cx.model.is_scaled_to_zero(node));
     if parked.is_empty() {
         return;
     }
 
     let in_use: HashSet<_> = running.iter().map(|node| cx.cluster_of(node)).collect();
     let left_out = parked.iter().filter(|node| in_use.contains(&cx.cluster_of(node)));
-    let left_out: HashSet<NodeRef> = left_out.map(|node| node.at).collect();
+    let left_out: HashSet<NodeRef> = left_out.map(|node| node.node_ref).collect();
 
     for finding in found.iter_mut().filter(|finding| finding.is_serious()) {
         let is_theirs = !finding.nodes.is_empty() && finding.nodes.iter().all(|at| left_out.contains(at));

@@ -33,14 +33,14 @@ pub(crate) fn keep_own_faults(found: &mut Vec<Finding>, cx: &Context<'_>) -> Vec
 }
 
 pub(crate) fn is_of_plain_start(cx: &Context<'_>, finding: &Finding) -> bool {
-    stage_of(cx, finding).is_some_and(|stage| stage.basis == StartEvidence::Plain)
+    stage_of(cx, finding).is_some_and(|stage| stage.evidence == StartEvidence::Plain)
 }
 
 /// Whether a cluster is that of such a start.
 pub(crate) fn is_plain_start(model: &Model, cluster: ClusterRef) -> bool {
     let stages = &model.compose.stages;
     let stage = stages.of_clusters.get(&cluster).and_then(|project| stages.all.get(project));
-    stage.is_some_and(|stage| stage.basis == StartEvidence::Plain)
+    stage.is_some_and(|stage| stage.evidence == StartEvidence::Plain)
 }
 
 fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {

@@ -102,10 +102,10 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
 fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { return false };
     let is_assumed =
-        |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != StartEvidence::StageName;
+        |stage: &Stage| stage.kind == StageKind::Assumed && stage.evidence != StartEvidence::StageName;
     model.stage_of(node.process).is_some_and(is_assumed)
         && finding.impact.effect == Effect::RefusesStart
-        && unset::is_needed(finding, DoubtedProgram::Node(node.at), model)
+        && unset::is_needed(finding, DoubtedProgram::Node(node.node_ref), model)
 }
 
 /// Whether an assumed stage only consists of a file such as `compose.base.yml`, which is probably written for its overlays.
@@ -125,7 +125,7 @@ fn has_plain_host(model: &Model, cluster: &kraftlint_model::Cluster) -> bool {
 /// That of its least certain host.
 fn basis(model: &Model, cluster: &kraftlint_model::Cluster) -> StartEvidence {
     let stages = cluster.nodes.iter().filter_map(|at| model.stage_of(model.node(*at)?.process));
-    stages.map(|stage| stage.basis).max().unwrap_or_default()
+    stages.map(|stage| stage.evidence).max().unwrap_or_default()
 }
 
 /// The files of its clients, topics and tools that no container runs. These may be meant for any stage.

@@ -15,7 +15,7 @@ pub(super) fn is_needed(finding: &Finding, program: DoubtedProgram, model: &Mode
 /// A doubt about a key that one of its nodes lacks, as an assumption.
 pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
     let node = cx.model.node(*finding.nodes.first()?)?;
-    let own = cx.model.doubts.about(DoubtTarget::Node(node.at));
+    let own = cx.model.doubts.about(DoubtTarget::Node(node.node_ref));
     for doubt in cx
         .model
         .doubts_of(node)
@@ -23,7 +23,7 @@ pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
         .filter(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Settings))
     {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
-        let program = DoubtedProgram::Node(node.at);
+        let program = DoubtedProgram::Node(node.node_ref);
         if lacks(program, key, cx.model) {
             let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));
             let text = format!("kraftlint assumes that {key} stays unset, but {file} may set it.");
@@ -54,7 +54,7 @@ fn lacks(program: DoubtedProgram, key: &str, model: &Model) -> bool {
 
 fn node_lacks(node: &Node, key: &str) -> bool {
     match key {
-        "cluster.id" => node.cluster_ids.is_empty() && node.metas.is_empty(),
+        "cluster.id" => node.cluster_ids.is_empty() && node.meta_properties.is_empty(),
         "node.id" | "broker.id" => node.id_setting().is_none(),
         _ => catalog::known_in(ConfigScope::Server, key) != 0 && node.settings.get(key).is_none(),
     }
@@ -66,13 +66,13 @@ fn client_lacks(client: &Client, key: &str) -> bool {
         .any(|scope| catalog::known_in(scope, key) != 0);
     let is_set = client.all_settings().chain([&client.login]).any(|settings| settings.get(key).is_some());
     let is_its_address =
-        !client.asks_default && client.bootstrap.iter().any(|(name, _)| name.as_str() == key);
+        !client.uses_default_bootstrap && client.bootstrap.iter().any(|(name, _)| name.as_str() == key);
     is_its_key && !is_set && !is_its_address
 }
 
 /// Its findings name keys or variables.
 fn neighbour_lacks(neighbour: &Neighbour, name: &str) -> bool {
-    match neighbour.program.key(name) {
+    match neighbour.program.key_for_variable(name) {
         Some(key) => neighbour.settings.get(&key).is_none(),
         None => name.contains('.') && neighbour.settings.get(name).is_none(),
     }

@@ -95,7 +95,7 @@ pub(crate) fn all<'m>(
         }
         let stage = stage_of(cx, finding).filter(|_| !finding.code.is_about_change());
         // Files saved from running nodes are copies, so editing them would change no node.
-        let saved = &cx.model.finished.files;
+        let saved = &cx.model.snapshots.files;
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| !saved.contains(&edit.span.file)));
         for label in [&mut finding.primary].into_iter().chain(&mut finding.related) {
             // Kafka's sample file is in none of the user's files, so a label points at its path, and must say why.

@@ -53,7 +53,7 @@ pub(super) fn for_all_copies(model: &Model, fault: &mut MergedFindings, node: &N
 }
 
 fn is_whole_workload(model: &Model, node: &Node, pods: usize) -> bool {
-    if node.member.is_some() {
+    if node.operator_member.is_some() {
         return pods > 1;
     }
     // The name of a host says more than that of its template.

@@ -185,8 +185,8 @@ impl<'m> Families<'m> {
     fn new(model: &'m Model) -> Families<'m> {
         let mut names: HashMap<_, Vec<_>> = HashMap::default();
         // It only has the findings that no other stage has.
-        for stage in model.compose.stages.all.values().filter(|stage| stage.basis != StartEvidence::Plain) {
-            names.entry(stage.first).or_default().push(stage.name.as_str());
+        for stage in model.compose.stages.all.values().filter(|stage| stage.evidence != StartEvidence::Plain) {
+            names.entry(stage.first_project).or_default().push(stage.name.as_str());
         }
         Families(names)
     }
@@ -194,7 +194,7 @@ impl<'m> Families<'m> {
     /// Are their nodes started in no other way than in these `stages`?
     fn have_only(&self, stages: &[&Stage]) -> bool {
         let given = HashSet::from_iter(stages.iter().map(|stage| stage.name.as_str()));
-        let firsts = distinct(stages.iter().map(|stage| stage.first));
+        let firsts = distinct(stages.iter().map(|stage| stage.first_project));
         firsts.iter().filter_map(|first| self.0.get(first)).flatten().all(|name| given.contains(name))
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn stage_names(
 
 /// Whether the stage is a plain `docker compose up` that a script or the user runs.
 pub(super) fn is_proven_plain_start(stage: &Stage) -> bool {
-    is_plain_start(stored_name(stage)) && stage.basis <= StartEvidence::Command
+    is_plain_start(stored_name(stage)) && stage.evidence <= StartEvidence::Command
 }
 
 /// The projects with a stage that older baselines do not cover, each by its first stage.
@@ -38,7 +38,7 @@ pub(super) struct ProjectsWithAddedStages(HashSet<DeploymentRef>);
 impl ProjectsWithAddedStages {
     pub(super) fn new(cx: &Context<'_>) -> ProjectsWithAddedStages {
         let added = cx.model.compose.stages.all.values().filter(|stage| is_added(cx, stage));
-        ProjectsWithAddedStages(added.map(|stage| stage.first).collect())
+        ProjectsWithAddedStages(added.map(|stage| stage.first_project).collect())
     }
 
     pub(super) fn for_finding_in(&self, cx: &Context<'_>, stage: &Stage) -> AddedStages {
@@ -46,7 +46,7 @@ impl ProjectsWithAddedStages {
         AddedStages {
             names: BTreeSet::from_iter(is_added(cx, stage).then(|| stored_name(stage).to_owned())),
             is_in_assumed: stage.kind == StageKind::Assumed,
-            has_any: has_assumed || self.0.contains(&stage.first),
+            has_any: has_assumed || self.0.contains(&stage.first_project),
             has_assumed,
         }
     }
@@ -54,11 +54,11 @@ impl ProjectsWithAddedStages {
 
 /// Older baselines cover neither an assumed stage, nor one whose overlay is in a sibling folder and in no command.
 fn is_added(cx: &Context<'_>, stage: &Stage) -> bool {
-    stage.kind == StageKind::Assumed || stage.basis.is_guess() && has_overlay_in_sibling_folder(cx, stage)
+    stage.kind == StageKind::Assumed || stage.evidence.is_guess() && has_overlay_in_sibling_folder(cx, stage)
 }
 
 fn has_overlay_in_sibling_folder(cx: &Context<'_>, stage: &Stage) -> bool {
-    let Some((overlay, base)) = stage.own_file.zip(cx.model.deployments.get(stage.first)) else {
+    let Some((overlay, base)) = stage.own_file.zip(cx.model.deployments.get(stage.first_project)) else {
         return false;
     };
     let folder = path::parent(cx.sources.name(overlay));

@@ -99,7 +99,7 @@ fn of_advice(cx: &Context<'_>, new: &NewValues) -> Option<Vec<ValueChange>> {
             None => SampleEntry::of_node(cx, node)?.name,
         };
         let setting = NewSetting {
-            node: node.at,
+            node: node.node_ref,
             key: key.clone(),
             spelling: KeySpelling::of(cx, node, key),
             is_added: own.is_none(),

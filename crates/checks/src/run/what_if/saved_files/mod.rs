@@ -47,7 +47,7 @@ pub(crate) fn judge(loaded: &mut LoadedModel, settings: &Settings, found: &mut S
         }
     }
 
-    if !loaded.model.finished.successors.is_empty() {
+    if !loaded.model.snapshots.successors.is_empty() {
         give_to_successors(found, &Context::new(loaded, settings));
     }
     shown
@@ -64,7 +64,7 @@ fn passed(source: &LoadedModel, judgements: &[FoundingResults]) -> ShownBySource
 
 /// A fault in a template is one of the cluster that was made from it.
 fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
-    let successors = &cx.model.finished.successors;
+    let successors = &cx.model.snapshots.successors;
     for finding in found.iter_mut().filter(|finding| finding.cluster.is_none() && finding.nodes.is_empty()) {
         if finding.client.is_some() || finding.program.is_none() && !finding.is_founding() {
             continue;
@@ -96,7 +96,7 @@ fn keep_faults(found: &mut Sink, view: SnapshotView, cx: &Context<'_>, clusters:
 
 /// Old listeners need not fit today's ports and names. But a limit still applies to today's producers.
 fn is_in_saved_files(finding: &Finding, model: &Model) -> bool {
-    let saved = &model.finished.files;
+    let saved = &model.snapshots.files;
     let mut files = finding.labels().map(|(label, _)| label.span.file);
     match finding.code {
         Code::KL101 | Code::KL115 | Code::KL401 => files.any(|file| saved.contains(&file)),
@@ -110,7 +110,7 @@ fn misses_host(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool
         return false;
     };
     let deployments = distinct(cx.nodes(cluster).map(|node| node.process.map(|at| at.deployment)));
-    !matches!(deployments.as_slice(), [Some(_)]) || cluster.declared
+    !matches!(deployments.as_slice(), [Some(_)]) || cluster.is_declared
 }
 
 /// Of two findings of one rule on one line, the more severe one stays, or else the one that was `found` first.

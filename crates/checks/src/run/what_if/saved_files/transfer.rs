@@ -51,7 +51,7 @@ impl<'m> Transfer<'m> {
             from,
             sources,
             files: HashMap::default(),
-            nodes: model.nodes.iter().map(|node| (node.name.as_str(), node.at)).collect(),
+            nodes: model.nodes.iter().map(|node| (node.name.as_str(), node.node_ref)).collect(),
             clusters: members.collect(),
         };
 

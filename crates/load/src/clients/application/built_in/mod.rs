@@ -64,7 +64,7 @@ pub(super) fn find(
         if let Some(name) = container_name(model, unknown, process_ref)
             && let Some(client) = client_for_process(model, process_ref, name, bootstrap)
         {
-            connections.clients.push(Client { asks_default, ..client });
+            connections.clients.push(Client { uses_default_bootstrap: asks_default, ..client });
         }
     }
     connections

@@ -5,7 +5,7 @@ use super::variables::ImageVariable;
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
 use crate::shared::programs::program::ProgramEntry;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 
 pub(super) const SPRING_PROFILE_VARIABLE: &str = "SPRING_PROFILES_ACTIVE";
 
@@ -42,7 +42,7 @@ fn read_dotnet_environment(reader: &mut Reader<'_>, file: &str) -> Option<Vec<Pr
     }
 
     let entries = read_entries(reader, file);
-    entries.iter().any(|entry| names_servers(entry.key.as_str())).then_some(entries)
+    entries.iter().any(|entry| may_hold_servers(entry.key.as_str())).then_some(entries)
 }
 
 /// Returns the entries of a Spring profile, from its own file or from a YAML document for it. Returns `None` if they are unknown.

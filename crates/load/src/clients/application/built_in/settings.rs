@@ -14,7 +14,7 @@ use crate::clients::application::setting_names::is_ignored_by_spring;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::ProgramEntry;
 use crate::shared::search::addresses::addresses;
-use kraftlint_knowledge::neighbour::variables::{names_servers, without_index};
+use kraftlint_knowledge::neighbour::variables::{may_hold_servers, without_index};
 
 /// The prefixes of variables that may give an application further settings.
 const SETTINGS_VARIABLE_PREFIXES: [&str; 12] = [
@@ -64,8 +64,8 @@ impl ImageSettings {
 
     /// Adds the entries of a profile. Its broker and registry addresses replace those of the main file.
     fn apply_profile(&mut self, profile_entries: Vec<ProgramEntry>) {
-        if profile_entries.iter().any(|entry| names_servers(entry.key.as_str())) {
-            self.entries.retain(|entry| !names_servers(entry.key.as_str()));
+        if profile_entries.iter().any(|entry| may_hold_servers(entry.key.as_str())) {
+            self.entries.retain(|entry| !may_hold_servers(entry.key.as_str()));
         } else {
             // Like a variable, a key of the profile may fill a placeholder in the main file: `${kafka.host:localhost:9092}`.
             for entry in &profile_entries {
@@ -100,7 +100,7 @@ impl ImageSettings {
     pub(super) fn broker_addresses(&self, model: &Model, container: ProcessRef) -> Vec<NamedAddress> {
         let mut brokers = Vec::new();
         for ProgramEntry { key, value } in &self.entries {
-            if names_servers(key.as_str())
+            if may_hold_servers(key.as_str())
                 && is_meant_for_known_brokers(model, container, value)
                 && !self.is_overridden_by_variable(key.as_str(), value.as_str())
             {
@@ -120,7 +120,7 @@ impl ImageSettings {
         self.variables.iter().any(|ImageVariable { name, .. }| {
             normalise(without_index(name)) == key
                 || has_placeholder_for(value, name)
-                || (is_general_spring_key && name.starts_with("SPRING_KAFKA") && names_servers(name))
+                || (is_general_spring_key && name.starts_with("SPRING_KAFKA") && may_hold_servers(name))
         })
     }
 

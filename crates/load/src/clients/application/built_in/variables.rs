@@ -20,7 +20,7 @@ pub(super) fn read_variables(reader: &mut Reader<'_>, process: &Process) -> Opti
     // Such an image only shares its build context with the application that has the settings file.
     let is_other_program =
         matches!(ImageReference::parse(image.base.as_str()).name, "node" | "python" | "postgres" | "mysql");
-    if is_other_program || process.environment_incomplete.is_some() {
+    if is_other_program || process.environment_gap.is_some() {
         return None;
     }
 

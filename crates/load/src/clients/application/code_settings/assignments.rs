@@ -56,10 +56,10 @@ impl CodeAssignment {
         };
         Setting {
             name: code.slice().range(self.name_range.clone()).to_text(),
-            mapped: Some(self.key.into()),
+            mapped_key: Some(self.key.into()),
             value,
             origin: SettingOrigin::File,
-            overrides: Vec::new(),
+            overridden: Vec::new(),
         }
     }
 }

@@ -19,10 +19,10 @@ impl ImpliedProtocol {
         let span = code.slice().range(self.range.clone()).span();
         Setting {
             name: Text::decoded(PROTOCOL, span),
-            mapped: None,
+            mapped_key: None,
             value: Text::decoded(self.name, span),
             origin: SettingOrigin::File,
-            overrides: Vec::new(),
+            overridden: Vec::new(),
         }
     }
 }

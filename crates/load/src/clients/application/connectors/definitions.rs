@@ -28,7 +28,7 @@ impl ConnectorFile {
             let mut providers = Vec::new();
             for (key, value) in &mut settings.members {
                 let written = self.code.slice().range(value.span().range());
-                if edits.iter().any(|edit| edit.speaks_of(key.as_str(), written.as_str())) {
+                if edits.iter().any(|edit| edit.may_change(key.as_str(), written.as_str())) {
                     *value = Text::hole(value.span());
                 } else if self.is_json {
                     // In a script, `${file:…}` may be expanded by the shell rather than by a configuration provider.
@@ -43,7 +43,7 @@ impl ConnectorFile {
                     settings.members.push((key.to_text(), Text::hole(key.span())));
                 }
             }
-            connectors.push(Connector { class, settings, worker, providers, envelope });
+            connectors.push(Connector { class, settings, worker, providers, json_shape: envelope });
         }
         connectors
     }

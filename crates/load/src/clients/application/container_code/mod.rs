@@ -70,7 +70,7 @@ fn find_bootstrap(
 ) -> Option<NamedAddress> {
     let (process, deployment) = (model.process(process_ref)?, model.deployment_of(process_ref)?);
     // An unknown variable or argument may override the address in the code.
-    if process.environment_incomplete.is_some()
+    if process.environment_gap.is_some()
         || !model.has_own_container(process_ref)
         || process.has_unknown_word()
     {

@@ -90,7 +90,7 @@ fn read_login(
     }
 
     let mut parts = Vec::new();
-    if client.parts.is_empty() {
+    if client.embedded_clients.is_empty() {
         parts = compared_settings_by_kind(&code_settings);
         if parts.is_empty()
             && let Some(producer) = mounted_producer_settings(files, model, client)

@@ -115,7 +115,7 @@ impl<'m> OtherLoginSearch<'m> {
 fn may_get_login_at_start(process: &Process) -> bool {
     let mentions_login =
         |word: &Text| has_login_keyword(&comments::blank(comments::ANY_FORMAT, word.as_str()));
-    process.environment_incomplete.is_some()
+    process.environment_gap.is_some()
         || process.environment.iter().any(is_other_login_variable)
         || process.actions().operands().any(mentions_login)
 }

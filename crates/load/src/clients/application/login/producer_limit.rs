@@ -51,10 +51,10 @@ fn find_limit(file: &Text) -> Option<Setting> {
 
     Some(Setting {
         name: file.slice().range(key_start..key_end).to_text(),
-        mapped: Some("max.request.size".into()),
+        mapped_key: Some("max.request.size".into()),
         value: file.slice().range(number).to_text(),
         origin: SettingOrigin::File,
-        overrides: Vec::new(),
+        overridden: Vec::new(),
     })
 }
 

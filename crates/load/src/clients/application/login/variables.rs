@@ -44,10 +44,10 @@ pub(super) fn login_from_variables(model: &Model, client: &Client) -> KafkaSetti
         if is_usable {
             login.set(Setting {
                 name: variable.name.clone(),
-                mapped: Some(key.into()),
+                mapped_key: Some(key.into()),
                 value: value.clone(),
                 origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
-                overrides: Vec::new(),
+                overridden: Vec::new(),
             });
         }
     }

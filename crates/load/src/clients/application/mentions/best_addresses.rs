@@ -20,7 +20,7 @@ use crate::clients::application::setting_names::{
 };
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::{host_and_port, is_local};
-use kraftlint_knowledge::neighbour::variables::{is_servers_option, names_servers};
+use kraftlint_knowledge::neighbour::variables::{is_servers_option, may_hold_servers};
 use kraftlint_model::ResolvedHost;
 
 /// The last four digits of the ports that brokers commonly use, such as 9094 and 29092.
@@ -153,7 +153,7 @@ impl Container<'_> {
         in_mounts: &[NamedAddress],
     ) -> Vec<NamedAddress> {
         // A variable that is itself named like that key was considered when the container was first read.
-        let in_process = in_process.iter().filter(|(name, _)| !names_servers(name.as_str()));
+        let in_process = in_process.iter().filter(|(name, _)| !may_hold_servers(name.as_str()));
 
         // If a variable overrides a file, `localhost` in the file is for running on the host.
         let files_take_effect = !self.may_override_files();
@@ -171,7 +171,7 @@ impl Container<'_> {
 
     /// Returns `true` if a variable may override the broker address in the container's files.
     fn may_override_files(&self) -> bool {
-        self.process.environment_incomplete.is_some()
+        self.process.environment_gap.is_some()
             || self.process.variable_names().any(is_probably_for_brokers)
     }
 

@@ -84,7 +84,7 @@ fn is_from_shared_env_file(deployment: &Deployment, process: &Process, variable:
     // Compose's own `.env` also has the variables for programs on the host.
     let is_compose_env = deployment.env_files.contains(&variable.name.span().file);
     let is_unrelated_service = process.build.is_none() && process.depends_on.is_empty();
-    (is_compose_env && is_unrelated_service) || deployment.shares(variable)
+    (is_compose_env && is_unrelated_service) || deployment.is_from_shared_env_file(variable)
 }
 
 /// Returns the addresses that are split over two variables, such as `KAFKA_HOST` and `KAFKA_PORT`, each with the host's variable.

@@ -11,7 +11,7 @@ pub(super) fn configured_addresses(model: &Model, process_ref: ProcessRef) -> Ve
     let Some(neighbour) = model.neighbour_of(process_ref).filter(|neighbour| neighbour.is_complete) else {
         return Vec::new();
     };
-    let own_links = neighbour.links().filter(|link| link.connection.who.is_none());
+    let own_links = neighbour.connections().filter(|link| link.connection.component.is_none());
     own_links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect()
 }
 
@@ -22,15 +22,15 @@ pub(super) fn default_address(
     process: &Process,
 ) -> Option<NamedAddress> {
     let neighbour = model.neighbour_of(process_ref)?;
-    if !neighbour.is_started_by_image || neighbour.links().next().is_some() {
+    if !neighbour.is_started_by_image || neighbour.connections().next().is_some() {
         return None;
     }
 
     // The default is not written anywhere, so findings point at the name of the service.
     let span = process.name.span();
-    for demand in neighbour.program.demands.iter() {
-        if demand.releases.has(&neighbour.release) == Some(true)
-            && let WithoutVariable::Asks(address) = demand.without
+    for demand in neighbour.program.required_variables.iter() {
+        if demand.releases.contains(&neighbour.release) == Some(true)
+            && let WithoutVariable::Asks(address) = demand.if_missing
             && let Some(variable) = demand.variables.first()
         {
             let address = Text::decoded(address, span);

@@ -100,7 +100,7 @@ fn find_bootstrap(
 /// Returns `true` if the container has a command, and that command only prints messages and runs [`FILE_PROGRAMS`].
 fn only_prepares_files(process: &Process) -> bool {
     let script = process.actions();
-    let commands = script.commands.iter().filter(|command| !command.delegates);
+    let commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     let mut programs = commands.filter_map(|command| command.words.first()).peekable();
 
     let has_command = programs.peek().is_some() || !script.messages.is_empty();

@@ -4,7 +4,7 @@ use super::location::StandaloneScript;
 use crate::clients::application::clients::NamedAddress;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::is_local;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::script::BrokerToolCall;
 
 /// Interpreters and build tools that can start an application.
@@ -24,7 +24,7 @@ pub(super) fn address_used_on_host(
     for call in calls {
         // Kafka's own tools might run in a broker's container, but no broker image has kcat, whose file option is `-F`.
         let is_on_host = script.starts_containers || call.file_option == "-F";
-        if is_on_host && call.goes_on && call.is_plain && is_local(&call.servers) {
+        if is_on_host && call.follows_advertised_addresses && call.has_no_settings && is_local(&call.servers) {
             return Some((Text::decoded(call.option, call.servers.span()), call.servers.clone()));
         }
     }
@@ -59,7 +59,7 @@ fn localhost_variable<'c>(command: &'c Command, exports: &[&'c Command]) -> Opti
     let mut seen_names = HashSet::default();
     latest_first
         .flat_map(|command| &command.assignments)
-        .filter(|(name, _)| names_servers(name.as_str()) && seen_names.insert(name.as_str()))
+        .filter(|(name, _)| may_hold_servers(name.as_str()) && seen_names.insert(name.as_str()))
         .find(|(_, value)| is_local(value))
 }
 

@@ -85,7 +85,7 @@ impl ToolSettingsFiles<'_> {
     fn settings_for(&mut self, reader: &mut Reader<'_>, call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
         let file = call.file.as_ref()?.as_str();
         let settings = self.settings_by_path.entry(file.to_owned()).or_insert_with(|| {
-            let content = if call.is_written {
+            let content = if call.is_file_written_by_script {
                 tool_settings::written(reader, &[], call)?
             } else if file.starts_with(['/', '~']) {
                 return None;

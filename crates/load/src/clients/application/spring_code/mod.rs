@@ -131,7 +131,7 @@ impl<'m> Applications<'m> {
         let own_files = source_files.iter().filter(|file| file.module() == Some(module));
         Some(OwnCode {
             listeners: own_files.flat_map(|file| find_incomplete_listeners(&file.code, provided)).collect(),
-            without_registry: if provided.schema_registry {
+            serializer_without_registry: if provided.schema_registry {
                 None
             } else {
                 serializer_needing_registry(neighbour)

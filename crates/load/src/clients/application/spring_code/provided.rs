@@ -1,7 +1,7 @@
 //! Detects which consumer and serializer settings a Spring application gets from its configuration, its code or its container.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_reading::comments;
 
 /// The [`bare`] form of `group-id`.
@@ -37,7 +37,7 @@ pub(super) struct ProvidedSettings {
 
 impl ProvidedSettings {
     pub(super) fn in_settings(spring: &Neighbour) -> Self {
-        let keys: Vec<String> = spring.settings.iter().map(|setting| bare(setting.key())).collect();
+        let keys: Vec<String> = spring.settings.iter().map(|setting| relaxed_name(setting.key())).collect();
         let has_key_with = |key_part: &str| keys.iter().any(|key| key.contains(key_part));
         Self {
             external_settings: EXTERNAL_SETTINGS.into_iter().any(has_key_with),
@@ -71,6 +71,6 @@ impl ProvidedSettings {
 pub(super) fn passes_spring_setting(process: &Process, key_part: &str) -> bool {
     process.actions().operands().chain(process.values()).any(|text| {
         text.as_str().contains("spring")
-            && bare(&comments::blank(comments::ANY_FORMAT, text.as_str())).contains(key_part)
+            && relaxed_name(&comments::blank(comments::ANY_FORMAT, text.as_str())).contains(key_part)
     })
 }

@@ -32,13 +32,13 @@ impl LimitCollector<'_> {
         let limit = Some(mention.to_loose_limit());
         let mut limits = NearbyLimits::default();
         if mention.owner == LimitOwner::Unclear {
-            limits.most_sent = limit;
+            limits.highest_producer_limit = limit;
         }
         // Brokers and clients both use names such as `message.max.bytes`.
         let may_be_cluster_limit =
             mention.name.is_shared() && !self.known_lines.is_client_file(mention.place.file);
         if mention.owner == LimitOwner::Cluster || may_be_cluster_limit {
-            limits.least_accepted = limit;
+            limits.lowest_accepting_limit = limit;
         }
 
         let program = self.programs.describe(mention, None);

@@ -29,7 +29,7 @@ impl<'m> LimitCollector<'m> {
             // Without a size or without clusters, there is nothing to compare.
             (_, targets) => {
                 let limits = NearbyLimits {
-                    most_sent: Some(mention.to_loose_limit()),
+                    highest_producer_limit: Some(mention.to_loose_limit()),
                     has_producer: true,
                     ..NearbyLimits::default()
                 };

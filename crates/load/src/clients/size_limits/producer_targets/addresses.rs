@@ -79,7 +79,7 @@ fn is_only_reachable_locally(model: &Model, node: &Node, addresses: &[BrokerAddr
     let is_local = |host: &str| {
         address::stays_on_machine(host)
             || address::is_docker_host(host)
-            || (container.is_some_and(|process| process.is_called(host)) && !is_first_label(host))
+            || (container.is_some_and(|process| process.has_host_name(host)) && !is_first_label(host))
     };
     listeners.iter().all(|listener| listener.host().is_some_and(is_local))
 }
@@ -94,7 +94,7 @@ pub(super) fn evidence_for_node(
         return evidence_for_local_port(model, node, *port);
     }
 
-    let names_container = model.process_of(node).is_some_and(|process| process.is_called(host))
+    let names_container = model.process_of(node).is_some_and(|process| process.has_host_name(host))
         && may_listen_on(node, *port)
         && !advertises_localhost(node, *port);
     let is_named = model.claims(node, host) || is_behind_service(model, node, host) || names_container;

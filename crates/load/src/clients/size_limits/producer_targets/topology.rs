@@ -18,7 +18,7 @@ impl<'m> ClusterTopology<'m> {
 
     /// Returns the clusters that contain any of the `nodes`, sorted and without duplicates.
     pub(super) fn clusters_with(&self, nodes: impl Iterator<Item = &'m Node>) -> Vec<ClusterRef> {
-        distinct(nodes.filter_map(|node| *self.cluster_by_node.get(node.at)?))
+        distinct(nodes.filter_map(|node| *self.cluster_by_node.get(node.node_ref)?))
     }
 
     pub(super) fn nodes(&self, cluster: ClusterRef) -> impl Iterator<Item = &'m Node> + use<'m> {

@@ -12,7 +12,7 @@ use super::files;
 use super::mention::{LimitMention, MAX_REQUEST_SIZE};
 use super::outline::FileOutline;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::clients::size_limits::ProducerDoubt;
 use kraftlint_model::{ClusterRef, DeploymentRef};
 use kraftlint_reading::comments;
@@ -112,7 +112,7 @@ impl<'m> LimitedPrograms<'m> {
         let Some(process) = self.model.process(container) else { return };
         let folder = self.application_folder(process.file);
         self.client_variables
-            .extend(process.environment.iter().map(|variable| (folder, bare(variable.name.as_str()))));
+            .extend(process.environment.iter().map(|variable| (folder, relaxed_name(variable.name.as_str()))));
     }
 
     fn application_folder(&self, file: FileId) -> &'m str {
@@ -227,7 +227,7 @@ impl<'m> LimitedPrograms<'m> {
         let is_overridden = !by_name::is_program(path)
             && mention.default_of.is_none()
             && (is_set_by_variable(mention.full_key.clone())
-                || is_set_by_variable(bare(&mention.name.written)));
+                || is_set_by_variable(relaxed_name(&mention.name.written)));
 
         if is_overridden
             || by_name::is_spare(path)

@@ -9,7 +9,7 @@ use crate::clients::size_limits::mention::MAX_REQUEST_SIZE;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::has_limit;
 use crate::shared::programs::program::{self, ProgramEntry};
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{KnownProgram, SPRING};
 use kraftlint_model::ClientKind;
 use kraftlint_model::clients::size_limits::LimitUse;
@@ -243,7 +243,7 @@ impl SpringApplication {
     pub(crate) fn address_clues(&self, run: &SpringRun) -> OwnerClues {
         let settings = self.settings(run, None);
         let is_producer_address = |entry: &&ProgramEntry| {
-            names_servers(entry.key.as_str()) && !entry.key.as_str().contains("consumer")
+            may_hold_servers(entry.key.as_str()) && !entry.key.as_str().contains("consumer")
         };
 
         let mut clues = OwnerClues::default();

@@ -8,7 +8,7 @@ use crate::clients::size_limits::owner::LimitOwner;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{LimitName, REQUEST};
 use crate::shared::programs::program::ProgramEntry;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::clients::size_limits::ForeignKey;
 
 /// Whether anything reads a key in the files or variables of a Spring application.
@@ -90,7 +90,7 @@ impl<'m> SpringKeyReaders<'m> {
         };
 
         let key = entry.key.as_str();
-        if !bare(key).contains(REQUEST)
+        if !relaxed_name(key).contains(REQUEST)
             || self.may_be_read(folder, key)
             || is_used_in_placeholder(application, key)
         {
@@ -117,8 +117,8 @@ impl<'m> SpringKeyReaders<'m> {
         let folder = *self.folders_by_container.get(&container)?;
         let application = self.applications.get(folder)?;
         let run = application.runs.iter().find(|run| run.container == container)?;
-        let name = bare(&mention.name.written);
-        let entry = run.launch.entries.iter().find(|entry| bare(entry.key.as_str()) == name)?;
+        let name = relaxed_name(&mention.name.written);
+        let entry = run.launch.entries.iter().find(|entry| relaxed_name(entry.key.as_str()) == name)?;
         Some(ApplicationEntry { folder, application, entry })
     }
 
@@ -168,7 +168,7 @@ fn all_entries(application: &SpringApplication) -> impl Iterator<Item = &Program
 
 /// Returns `true` if a setting of the application refers to `key` as `${key}` or `${key:default}`.
 fn is_used_in_placeholder(application: &SpringApplication, key: &str) -> bool {
-    let key = bare(key);
+    let key = relaxed_name(key);
     let placeholders = all_entries(application).flat_map(|entry| entry.value.as_str().split("${").skip(1));
-    placeholders.filter_map(|rest| rest.split([':', '}']).next()).any(|name| bare(name) == key)
+    placeholders.filter_map(|rest| rest.split([':', '}']).next()).any(|name| relaxed_name(name) == key)
 }

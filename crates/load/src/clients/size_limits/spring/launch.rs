@@ -3,7 +3,7 @@
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::ProgramEntry;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_reading::compose::{ComposeStart, ComposeStarts, ServiceBuild};
 
 const ACTIVE_PROFILES: &str = "spring.profiles.active";
@@ -51,7 +51,7 @@ impl SpringLaunchSettings {
         let profiles = last_entry(&entries, ACTIVE_PROFILES);
         SpringLaunchSettings {
             has_fixed_profiles: profiles.is_some_and(|entry| has_fixed_value(&reader.sources, entry, starts)),
-            has_unread_input: image.is_none() || runs_script || process.environment_incomplete.is_some(),
+            has_unread_input: image.is_none() || runs_script || process.environment_gap.is_some(),
             has_external_config: entries.iter().any(loads_external_config)
                 || process.mounts.iter().any(may_mount_config),
             entries,
@@ -167,8 +167,8 @@ pub(super) fn last_value<'e>(entries: &'e [ProgramEntry], key: &str) -> Option<&
 }
 
 fn last_entry<'e>(entries: &'e [ProgramEntry], key: &str) -> Option<&'e ProgramEntry> {
-    let key = bare(key);
-    entries.iter().rfind(|entry| bare(entry.key.as_str()) == key)
+    let key = relaxed_name(key);
+    entries.iter().rfind(|entry| relaxed_name(entry.key.as_str()) == key)
 }
 
 /// Returns an entry for each variable of the container. A variable without a value takes it from the shell, so its value is a hole.

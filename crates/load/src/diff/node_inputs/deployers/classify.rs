@@ -176,7 +176,7 @@ fn deployment_tool(command: &Command) -> Option<&'static str> {
     const LEADING_WORDS: usize = 3;
 
     // The command that `ssh` or `bash -c` runs is classified separately.
-    if command.delegates {
+    if command.only_starts_commands {
         return None;
     }
     let leading_words = BareCommand::of(command).texts().into_iter().take(LEADING_WORDS).map(path::file_name);

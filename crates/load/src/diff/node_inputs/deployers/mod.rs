@@ -57,7 +57,7 @@ fn add_services_without_image(model: &Model, parts_by_path: &mut BTreeMap<String
 
 /// Returns the files that define a node, a topic or a user, including those that could not be read.
 fn files_defining_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects) -> HashSet<FileId> {
-    let mut files = Vec::from_iter(model.unread.iter().map(|unread| unread.span.file));
+    let mut files = Vec::from_iter(model.unread_deployments.iter().map(|unread| unread.span.file));
     for node in &model.nodes {
         files.push(node.anchor.file);
         files.extend(&node.files);

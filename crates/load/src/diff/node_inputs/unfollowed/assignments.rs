@@ -45,7 +45,7 @@ impl<'a> VariableAssignments<'a> {
             {
                 node_project_folders.insert(project.folder.as_str());
                 for name in used_variables(sources, process) {
-                    Arc::make_mut(nodes_by_variable.entry(name).or_default()).push(node.at);
+                    Arc::make_mut(nodes_by_variable.entry(name).or_default()).push(node.node_ref);
                 }
             }
         }

@@ -47,7 +47,7 @@ struct Owners {
 
 impl Owners {
     fn add(&mut self, node: &Node, specificity: Specificity) {
-        Arc::make_mut(&mut self.nodes).push(node.at);
+        Arc::make_mut(&mut self.nodes).push(node.node_ref);
         self.specificity = self.specificity.max(specificity);
     }
 }
@@ -109,13 +109,13 @@ impl DataNames {
             path::normalise(dir.path),
             Specificity::distinctive_if(mentions_kafka(dir.path) && is_compound(dir.path)),
         );
-        if !matches!(dir.disk, Disk::Machine | Disk::Temporary) || dir.inside.is_empty() {
+        if !matches!(dir.disk, Disk::Machine | Disk::Temporary) || dir.path_on_disk.is_empty() {
             return;
         }
 
         let host_path = match dir.mount.map(|mount| &mount.source) {
             Some(MountSource::Bind(source, _)) => path::join(source.as_str(), dir.below_mount()),
-            _ => dir.inside.clone(),
+            _ => dir.path_on_disk.clone(),
         };
         let host_path = strip_base_folder(&host_path);
         add(host_path.to_owned(), Specificity::distinctive_if(is_compound(host_path)));

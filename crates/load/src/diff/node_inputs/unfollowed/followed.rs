@@ -98,7 +98,7 @@ fn node_files(sources: &Sources, model: &Model) -> HashSet<FileId> {
     let mut files = HashSet::default();
     for node in &model.nodes {
         files.insert(sources.template_of(node.anchor.file));
-        files.extend(node.handling.scripts.iter().map(|script| sources.template_of(script.file)));
+        files.extend(node.deploy_effects.scripts.iter().map(|script| sources.template_of(script.file)));
         if let Some(project) = model.deployment_of(node.process)
             && !project.is_kubernetes()
         {

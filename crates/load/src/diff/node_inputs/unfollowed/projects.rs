@@ -40,20 +40,20 @@ impl<'p> CallableProjects<'p> {
         };
         for (project_ref, project) in model.deployments.entries() {
             if matches!(project.platform, Platform::Compose) {
-                projects.add(project, &Vec::from_iter(model.nodes_of(project_ref).map(|node| node.at)));
+                projects.add(project, &Vec::from_iter(model.nodes_of(project_ref).map(|node| node.node_ref)));
             }
         }
         projects
     }
 
     fn add(&mut self, project: &'p Deployment, nodes: &[NodeRef]) {
-        let folder = project.home.as_ref().unwrap_or(&project.folder);
+        let folder = project.start_folder.as_ref().unwrap_or(&project.folder);
         let service_files = project.processes.iter().map(|service| service.file);
         for file in distinct(project.files.iter().copied().chain(service_files)) {
             let file = self.reader.sources.name(file);
             add_nodes(&mut self.by_file, file, nodes);
             add_nodes(&mut self.by_name, path::file_name(file), nodes);
-            if is_default_file(path::file_name(file)) || project.home.is_some() {
+            if is_default_file(path::file_name(file)) || project.start_folder.is_some() {
                 add_nodes(&mut self.by_folder, folder, nodes);
             }
         }

@@ -48,7 +48,7 @@ impl<'s> UnfollowedSearch<'s> {
             data_names,
             projects: CallableProjects::new(reader, model),
             followed: FollowedLines::new(reader, model, objects),
-            all_nodes: ConcernedNodes::new(model.nodes.iter().map(|node| node.at).collect()),
+            all_nodes: ConcernedNodes::new(model.nodes.iter().map(|node| node.node_ref).collect()),
             assignments: VariableAssignments::new(reader, model),
         }
     }

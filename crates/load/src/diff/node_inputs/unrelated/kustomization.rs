@@ -150,7 +150,7 @@ impl<'u> UnrelatedParts<'u> {
 /// Returns the operators' resources, and the objects that contain a node, a Bitnami release or unread input other than an overlay.
 fn possible_node_objects<'o>(model: &Model, objects: &'o KubernetesObjects) -> Vec<&'o KubernetesObject> {
     let unread =
-        model.unread.iter().filter(|unread| unread.form != UnreadKind::Overlay).map(|unread| unread.span);
+        model.unread_deployments.iter().filter(|unread| unread.kind != UnreadKind::Overlay).map(|unread| unread.span);
     let releases = model.bitnami_releases.iter().map(|release| release.place);
     let spans: HashSet<Span> =
         model.nodes.iter().map(|node| node.anchor).chain(unread).chain(releases).collect();

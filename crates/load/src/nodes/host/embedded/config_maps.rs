@@ -13,7 +13,7 @@ use kraftlint_reading::properties;
 
 /// Adds a node for each server property file in a generated ConfigMap, unless the pods of that chart or overlay define a node.
 pub(crate) fn add_nodes(reader: &Reader<'_>, model: &mut Model, objects: &KubernetesObjects) {
-    let generator_folders = model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.maker());
+    let generator_folders = model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.generator_name());
     let folders_with_nodes: HashSet<String> = generator_folders.map(str::to_owned).collect();
 
     // Overlays often generate identical files, which define only one node.
@@ -42,7 +42,7 @@ fn add_node(reader: &Reader<'_>, model: &mut Model, generated: &GeneratedObjects
     let versions = reader.options_in(file).versions();
     let mut node =
         standalone::node(file, reader.names.below_root(&name), &generated.folder, &parsed, versions, false);
-    node.incomplete.get_or_insert_with(|| texts::pod_start_script_gap(node.anchor));
+    node.settings_gap.get_or_insert_with(|| texts::pod_start_script_gap(node.anchor));
 
     let commands = generated.objects.iter().flat_map(|object| object.root.texts_with(".properties"));
     let possible_edits =
@@ -50,5 +50,5 @@ fn add_node(reader: &Reader<'_>, model: &mut Model, generated: &GeneratedObjects
     edits::apply_to_unknown_path(&mut node, &Vec::from_iter(possible_edits));
 
     let node = model.add(node);
-    model.documents.push(PropertyFile::of_node(file, Arc::new(parsed), node));
+    model.property_files.push(PropertyFile::of_node(file, Arc::new(parsed), node));
 }

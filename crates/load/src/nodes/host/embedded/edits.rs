@@ -20,7 +20,7 @@ impl SurroundingCommands {
         let starts = scripts.iter().flat_map(Script::server_starts);
         let starts_with_overrides = starts.filter(|start| !start.overrides.is_empty()).collect();
         let only_formats = !scripts.iter().flat_map(|script| &script.commands).any(copies_file)
-            && scripts.iter().any(|script| !script.formats().is_empty() && script.server_starts().is_empty());
+            && scripts.iter().any(|script| !script.format_calls().is_empty() && script.server_starts().is_empty());
         SurroundingCommands { edits, starts_with_overrides, only_formats }
     }
 
@@ -44,7 +44,7 @@ impl SurroundingCommands {
 /// Marks the settings of `node` as unknown that `edits` may change, when the path of the node's file is not known.
 pub(super) fn apply_to_unknown_path(node: &mut Node, edits: &[ScriptEdit]) {
     let server_edits = edits.iter().filter(|edit| may_change_server_config(edit));
-    node.mark_edited_unknown(&PossibleEdits::about_path("*.properties", server_edits));
+    node.mark_edited_unknown(&PossibleEdits::for_path("*.properties", server_edits));
 }
 
 /// Returns `true` if `command` copies or moves a file, as in `sudo cp` or `docker cp`.
@@ -61,7 +61,7 @@ fn writes_document(edit: &ScriptEdit, document: &Text) -> bool {
     };
     let is_on_opening_line =
         document.place().contains(edit.file.place()) && !document.place().contains(document.span());
-    edit.is_evident && (has_document_text || is_on_opening_line)
+    edit.certainly_writes && (has_document_text || is_on_opening_line)
 }
 
 /// Returns `true` if `edit` overwrites its file with the configuration of a server.

@@ -72,7 +72,7 @@ impl ClaimedTexts {
             model
                 .nodes
                 .iter()
-                .flat_map(|node| node.settings.iter().map(|setting| (setting.name.span(), node.at)))
+                .flat_map(|node| node.settings.iter().map(|setting| (setting.name.span(), node.node_ref)))
                 .collect()
         });
         let (setting, node) = nodes_by_setting.range(Span { end: text.start, ..text }..).next()?;
@@ -113,7 +113,7 @@ impl OuterFile<'_> {
             };
             // The node exists already, but the lines of the text still have to be checked.
             if model.node(node).is_some_and(|node| node.process.is_none()) {
-                model.documents.push(PropertyFile::of_node(self.file, Arc::new(piece.parsed), node));
+                model.property_files.push(PropertyFile::of_node(self.file, Arc::new(piece.parsed), node));
             }
         }
         unclaimed
@@ -149,7 +149,7 @@ impl OuterFile<'_> {
             let node = model.add(self.build_node(reader, &name, &pieces));
             for parsed in std::iter::once(pieces.first.parsed).chain(pieces.appended) {
                 reader.log.comments.extend(&parsed.comments);
-                model.documents.push(PropertyFile::of_node(self.file, Arc::new(parsed), node));
+                model.property_files.push(PropertyFile::of_node(self.file, Arc::new(parsed), node));
             }
         }
         reader.log.note(&self.candidate.path, true, "server properties inside");
@@ -160,8 +160,8 @@ impl OuterFile<'_> {
         let folder = path::parent(reader.sources.name(self.file));
         let versions = reader.options_in(self.file).versions();
         let mut node = standalone::node(self.file, name, folder, parsed, versions, false);
-        if node.incomplete.is_none() {
-            node.incomplete =
+        if node.settings_gap.is_none() {
+            node.settings_gap =
                 self.incomplete.clone().or_else(|| partial_text_gap(&pieces.first, node.anchor));
         }
 
@@ -169,7 +169,7 @@ impl OuterFile<'_> {
         self.commands.apply(&mut node, &document.text);
 
         if self.candidate.role == Role::Script {
-            node.incomplete = node.incomplete.take().or_else(|| unknown_key_gap(parsed));
+            node.settings_gap = node.settings_gap.take().or_else(|| unknown_key_gap(parsed));
             node.is_written_by_script = true;
         }
         node

@@ -69,7 +69,7 @@ pub(super) fn group_by_file(pieces: Vec<SettingsPiece>) -> Vec<JoinedPieces> {
 pub(super) fn append(node: &mut Node, appended: &[Properties]) {
     let Some(first) = appended.first().and_then(|piece| piece.properties.first()) else { return };
     let value =
-        |text: &Text| if appended.len() == 1 { placeholder::unknown(text) } else { Text::hole(text.span()) };
+        |text: &Text| if appended.len() == 1 { placeholder::replace_with_holes(text) } else { Text::hole(text.span()) };
     let pieces = Vec::from_iter(appended.iter().map(|piece| standalone::settings(piece, value)));
 
     // Keep only the last setting of each key. The script overrides it on purpose, so it must not be reported as a duplicate.
@@ -80,7 +80,7 @@ pub(super) fn append(node: &mut Node, appended: &[Properties]) {
 
     let settings = merged.into_iter().rev().cloned().collect();
     node.replace_settings(settings);
-    node.incomplete.get_or_insert_with(|| {
+    node.settings_gap.get_or_insert_with(|| {
         InputGap::new(first.key.span(), GapCause::StartScript, "the script may add these lines to its file")
     });
 }

@@ -36,17 +36,17 @@ pub(super) fn to_docker_run(options: ModuleOptions<'_>) -> Option<DockerRun> {
             .chain(options.hole(&["mounts", "mount"]))
             .collect(),
         mounts: Vec::new(),
-        health: None,
+        health_command: None,
         switches: ContainerSwitches::default(),
         other_options: other_options(options),
         user: options.text(&["user"]),
         memory: options.text(&["memory"]),
-        hosts: options.pairs("etc_hosts"),
+        extra_hosts: options.pairs("etc_hosts"),
         entrypoint: None,
         command: Vec::new(),
         host: None,
         // The arguments are unknown, because Ansible's releases split a command in different ways.
-        open: options.get(&["entrypoint", "command"]).is_some(),
+        has_unknown_argument: options.get(&["entrypoint", "command"]).is_some(),
         span: options.tree.span(options.node),
     })
 }

@@ -130,7 +130,7 @@ impl Inventory {
     // RENAME may_mean_group
     pub(super) fn may_mean(&self, pattern: &str, name: &str) -> bool {
         pattern == name
-            || (script::fits(pattern, name) && self.group(name).is_none_or(|group| group.hosts.is_empty()))
+            || (script::may_expand_to(pattern, name) && self.group(name).is_none_or(|group| group.hosts.is_empty()))
     }
 
     /// Returns the names of the ancestors of the groups that `pattern` may mean, except `all`.

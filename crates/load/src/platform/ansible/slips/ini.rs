@@ -159,7 +159,7 @@ impl<'t> Checker<'t> {
             self.referenced_groups.iter().filter(|name| !self.defined_groups.contains(name.as_str()));
         for name in undefined.take(MAX_UNDEFINED_GROUPS) {
             let similar =
-                self.defined_groups.iter().filter(|defined| spelling::is_slip(name.as_str(), defined));
+                self.defined_groups.iter().filter(|defined| spelling::is_host_typo(name.as_str(), defined));
             if let Some(intended) = similar.min() {
                 self.mistakes.push(TemplateMistake::misspelt(
                     NameKind::Group,

@@ -45,6 +45,6 @@ pub(super) fn check_groups(groups: &JinjaValue, mistakes: &mut Vec<TemplateMista
 
 /// Returns a mistake if `key` is a misspelling of one of the space-separated `keywords`.
 fn misspelling(kind: NameKind, key: &JinjaValue, keywords: &str) -> Option<TemplateMistake> {
-    let intended = spelling::meant(key.as_str()?, keywords)?;
+    let intended = spelling::intended_word(key.as_str()?, keywords)?;
     Some(TemplateMistake::misspelt(kind, key.place()?, key.source(), intended))
 }

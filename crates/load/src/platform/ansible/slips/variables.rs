@@ -96,7 +96,7 @@ pub(super) fn misspelt_variables(
             break;
         }
         let is_intended =
-            |used: &str| spelling::is_slip(name, used) && !has_variable(run, definition.host, used);
+            |used: &str| spelling::is_host_typo(name, used) && !has_variable(run, definition.host, used);
         if let Some(intended) = used_names.iter().find(|used| is_intended(used)) {
             mistakes.insert(
                 *name,

@@ -21,7 +21,7 @@ pub(super) fn drop_superseded(
     let mut lost_stage_names = HashSet::default();
     for later in later_starts.iter().filter(|later| !later.recorded.has_trial_overlay) {
         if let Some(predecessor) = later.predecessor
-            && predecessor.recorded.basis.is_proved()
+            && predecessor.recorded.evidence.is_proved()
             && predecessor.recorded.has_trial_overlay
         {
             let assumed_bases = later.related.iter().filter(|earlier| earlier.recorded.is_assumed);
@@ -58,7 +58,7 @@ pub(super) fn drop_superseded(
 pub(super) fn drop_abandoned(later_starts: &mut Vec<LaterStart<'_>>) -> Vec<usize> {
     let mut gained_overlay = HashSet::default();
     for later in later_starts.iter() {
-        if later.recorded.basis.is_proved()
+        if later.recorded.evidence.is_proved()
             && later.recorded.has_trial_overlay
             && let Some(predecessor) = later.predecessor
             && !predecessor.recorded.has_trial_overlay
@@ -87,7 +87,7 @@ pub(super) fn find_never_started(
         *successor_counts.entry(earlier_project).or_default() += 1;
     }
     let is_continued_elsewhere = |earlier: EarlierStart<'_>| {
-        earlier.recorded.basis != StartEvidence::BaseAlone
+        earlier.recorded.evidence != StartEvidence::BaseAlone
             && successor_counts.get(&earlier.project).is_some_and(|count| *count > 1)
     };
 

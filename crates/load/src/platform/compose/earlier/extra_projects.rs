@@ -68,7 +68,7 @@ fn find_discontinued<'s, 'm>(
     for later in later_starts {
         for earlier in &later.related {
             // If each host has a `.env` with `COMPOSE_FILE`, a start that is gone means that its host is gone.
-            let is_named_by_user_or_dotenv = earlier.recorded.basis <= StartEvidence::Dotenv;
+            let is_named_by_user_or_dotenv = earlier.recorded.evidence <= StartEvidence::Dotenv;
             if continued.contains(&earlier.project) || is_named_by_user_or_dotenv {
                 continue;
             }
@@ -90,8 +90,8 @@ fn is_all_that_remains(later: &LaterStart<'_>, earlier: &RecordedStart) -> bool 
     let is_former_base = later.start.basis == StartEvidence::Stacked
         && later
             .predecessor
-            .is_some_and(|predecessor| predecessor.recorded.basis == StartEvidence::BaseAlone);
-    !earlier.has_trial_overlay && (earlier.basis == StartEvidence::Stacked || is_former_base)
+            .is_some_and(|predecessor| predecessor.recorded.evidence == StartEvidence::BaseAlone);
+    !earlier.has_trial_overlay && (earlier.evidence == StartEvidence::Stacked || is_former_base)
 }
 
 /// Rebuilds the `earlier` start from the current files, with the home of `later`.
@@ -113,7 +113,7 @@ pub(super) fn restore_start(
     }
 
     Some(ComposeStart {
-        basis: earlier.basis,
+        basis: earlier.evidence,
         folder: earlier.folder.clone(),
         home: later.home.clone(),
         files,

@@ -19,7 +19,7 @@ const CRITERIA: [Criterion; 4] = [
     // The command was edited.
     |earlier, later| earlier.routine == later.routine && are_both_proved(earlier, later),
     // The command was moved or added.
-    |earlier, later| !later.basis.is_guess() && has_same_inputs(earlier, later),
+    |earlier, later| !later.evidence.is_guess() && has_same_inputs(earlier, later),
     // The command was edited and moved.
     are_both_proved,
 ];
@@ -32,7 +32,7 @@ pub(super) fn match_starts(later_starts: &mut [LaterStart<'_>]) {
         for later in later_starts.iter_mut().filter(|later| later.predecessor.is_none()) {
             let is_candidate = |earlier: &EarlierStart<'_>| {
                 // A command only continues an assumed start if no earlier command matches. The final loop below handles that.
-                let is_postponed = earlier.recorded.is_assumed && later.recorded.basis.is_proved();
+                let is_postponed = earlier.recorded.is_assumed && later.recorded.evidence.is_proved();
                 !is_postponed
                     && !taken.contains(&std::ptr::from_ref(earlier.recorded))
                     && criterion(earlier.recorded, &later.recorded)
@@ -88,12 +88,12 @@ fn has_same_inputs(earlier: &RecordedStart, later: &RecordedStart) -> bool {
 }
 
 fn are_both_proved(earlier: &RecordedStart, later: &RecordedStart) -> bool {
-    earlier.basis.is_proved() && later.basis.is_proved()
+    earlier.evidence.is_proved() && later.evidence.is_proved()
 }
 
 /// Returns `true` if `COMPOSE_FILE` used to name the files, which are now only guessed to go together.
 fn has_left_dotenv(earlier: &RecordedStart, later: &RecordedStart) -> bool {
-    earlier.basis == StartEvidence::Dotenv && later.basis.is_guess()
+    earlier.evidence == StartEvidence::Dotenv && later.evidence.is_guess()
 }
 
 /// Returns `true` if both starts have the same files, which `COMPOSE_FILE` names in one revision while the other has no `.env`.
@@ -101,7 +101,7 @@ fn has_left_dotenv(earlier: &RecordedStart, later: &RecordedStart) -> bool {
 /// The `.env` may then exist in both revisions, and only have been added to git or removed from it.
 fn may_have_untracked_dotenv(earlier: &RecordedStart, later: &RecordedStart) -> bool {
     let only_first_has_dotenv = |first: &RecordedStart, second: &RecordedStart| {
-        first.basis == StartEvidence::Dotenv && !second.reads_env_file
+        first.evidence == StartEvidence::Dotenv && !second.reads_env_file
     };
     earlier.files == later.files
         && (only_first_has_dotenv(earlier, later) || only_first_has_dotenv(later, earlier))
@@ -109,14 +109,14 @@ fn may_have_untracked_dotenv(earlier: &RecordedStart, later: &RecordedStart) -> 
 
 /// Returns `true` if `dotenv_start` comes from a `COMPOSE_FILE` with a trial overlay, without which a plain `up` would start `base`.
 fn replaces_base(dotenv_start: &RecordedStart, base: &RecordedStart) -> bool {
-    if dotenv_start.basis != StartEvidence::Dotenv || !dotenv_start.has_trial_overlay {
+    if dotenv_start.evidence != StartEvidence::Dotenv || !dotenv_start.has_trial_overlay {
         return false;
     }
     // A `.env` in the folder of the overlay, such as `dev/.env`, does not apply to the base.
     let applies_to_base =
         dotenv_start.routine.as_ref().is_some_and(|(home, _)| path::is_below(&base.folder, home));
     let has_no_command =
-        matches!(base.basis, StartEvidence::Mentioned | StartEvidence::Stacked | StartEvidence::StageName);
+        matches!(base.evidence, StartEvidence::Mentioned | StartEvidence::Stacked | StartEvidence::StageName);
     let is_for_other_stage = |file: &String| {
         !dotenv_start.files.contains(file) && stage_in(&path::relative(file, &base.folder)).is_some()
     };

@@ -49,6 +49,6 @@ pub(super) fn sibling_stage(
     name: &str,
 ) -> Option<DeploymentRef> {
     let stages = &reader.options.earlier?.model.compose.stages.all;
-    let first = stages.get(&earlier_project)?.first;
-    stages.iter().find(|(_, stage)| stage.first == first && stage.name == name).map(|(project, _)| *project)
+    let first = stages.get(&earlier_project)?.first_project;
+    stages.iter().find(|(_, stage)| stage.first_project == first && stage.name == name).map(|(project, _)| *project)
 }

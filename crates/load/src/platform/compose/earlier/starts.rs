@@ -85,7 +85,7 @@ fn comparable_starts(started: &StartedProject) -> Vec<ComposeStart> {
 
 fn record_start(sources: &Sources, started: &StartedProject, start: &ComposeStart) -> RecordedStart {
     RecordedStart {
-        basis: start.basis,
+        evidence: start.basis,
         // If a `.env` names the files, its folder takes the place of the command's file.
         routine: start.routine.clone().or(start.home.clone().map(|home| (home, String::new()))),
         folder: start.folder.clone(),
@@ -106,7 +106,7 @@ pub(super) fn most_similar<'m>(
 ) -> Option<EarlierStart<'m>> {
     // `max_by_key` returns the last of equal elements.
     candidates.rev().max_by_key(|earlier| {
-        (earlier.recorded.basis != StartEvidence::BaseAlone, similarity(earlier.recorded, later))
+        (earlier.recorded.evidence != StartEvidence::BaseAlone, similarity(earlier.recorded, later))
     })
 }
 

@@ -54,7 +54,7 @@ pub(super) fn match_remaining(
 
 /// Returns the earlier starts that share a file with `later`, except for those of a base without its overlays.
 fn related_in_use<'m>(later: &LaterStart<'m>) -> impl DoubleEndedIterator<Item = EarlierStart<'m>> {
-    later.related.iter().copied().filter(|earlier| earlier.recorded.basis != StartEvidence::BaseAlone)
+    later.related.iter().copied().filter(|earlier| earlier.recorded.evidence != StartEvidence::BaseAlone)
 }
 
 /// Returns the earlier start that `later` most likely replaces, among those whose project is not `continued` yet.
@@ -106,7 +106,7 @@ fn differ_by_guessed_test_overlay(earlier: &RecordedStart, later: &RecordedStart
         let name = path::relative(file, &longer.folder);
         by_name::is_for_development(&name) && stage_in(&name).is_none()
     };
-    longer.basis.is_guess()
+    longer.evidence.is_guess()
         && shorter.files.len() < longer.files.len()
         && has_all_files_of(longer, shorter)
         && longer.files.iter().filter(|file| !shorter.files.contains(file)).all(is_test_overlay)
@@ -122,8 +122,8 @@ fn extends_trial_start(earlier: &RecordedStart, later: &RecordedStart) -> bool {
 
 /// Returns `true` if a new command only shows that the `earlier` guess combined the wrong files. That changes nothing that runs.
 fn only_corrects_guess(reader: &Reader<'_>, earlier: &RecordedStart, later: &RecordedStart) -> bool {
-    earlier.basis.is_guess()
-        && !later.basis.is_guess()
+    earlier.evidence.is_guess()
+        && !later.evidence.is_guess()
         && earlier.files != later.files
         && has_all_files_of(earlier, later)
         && earlier.files.iter().all(|file| reader.sources.find(file).is_some())

@@ -15,7 +15,7 @@ pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut 
         let location = ObjectLocation {
             folder: folder.to_owned(),
             namespace: object.namespace().to_owned(),
-            is_made: index >= written_count,
+            is_generated: index >= written_count,
         };
 
         if let Some(name) = created_secret(object) {

@@ -106,5 +106,5 @@ fn apply_target(object: &KubernetesObject, route: &ApplyRoute) -> ApplyTarget {
         None => route.default_namespace.clone(),
     };
     let is_known = |name: &Text| !name.as_str().is_empty() && is_plain(name.as_str());
-    ApplyTarget { by: Arc::clone(&route.applier), namespace: namespace.filter(is_known) }
+    ApplyTarget { applier: Arc::clone(&route.applier), namespace: namespace.filter(is_known) }
 }

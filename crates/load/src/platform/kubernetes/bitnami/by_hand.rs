@@ -74,7 +74,7 @@ fn is_certainly_for_chart(values: &YamlValue) -> bool {
     let repository = values.str("image.repository").replace("legacy", "");
     let has_bitnami_image = InstalledChart::remote(&repository, "").is_some();
     let has_typical_key = values.has("controller.replicaCount") || values.has("listeners.client");
-    (has_bitnami_image && has_typical_key) || bitnami_chart::has_own_keys(|key| values.has(key))
+    (has_bitnami_image && has_typical_key) || bitnami_chart::has_typical_keys(|key| values.has(key))
 }
 
 /// Returns `true` if `values` are for Kafka, and their main sections have no key that is foreign to the chart.
@@ -132,8 +132,8 @@ pub(super) fn retain_best_matching_versions(versions: &mut Vec<ChartVersion>, va
     }
 
     let count_ignored_keys = |version: &ChartVersion| {
-        let reasons = values.iter().filter_map(|value| bitnami_chart::unknown(&value.path, *version));
-        reasons.filter(|reason| reason.instead != KeyReplacement::Nothing).count()
+        let reasons = values.iter().filter_map(|value| bitnami_chart::why_unread(&value.path, *version));
+        reasons.filter(|reason| reason.replacement != KeyReplacement::Nothing).count()
     };
     let fewest = versions.iter().map(count_ignored_keys).min();
     versions.retain(|version| Some(count_ignored_keys(version)) == fewest);

@@ -36,7 +36,7 @@ pub(super) fn add_objects(
     if let Err(limit) = charge_budget(install, &release.versions, budget) {
         let consequence = "this release of Bitnami's chart was not checked";
         reader.log.left_out.push(beyond(limit, install.place, consequence));
-        release.lack = None;
+        release.missing_input = None;
         return;
     }
 
@@ -46,7 +46,7 @@ pub(super) fn add_objects(
             release.folder = objects.made.last().map(|generated| generated.folder.clone());
         }
         Outcome::NoCommonPods => {}
-        Outcome::UnknownValue(span) => release.lack = Some(MissingReleaseInput::Values(span)),
+        Outcome::UnknownValue(span) => release.missing_input = Some(MissingReleaseInput::Values(span)),
     }
 }
 

@@ -60,7 +60,7 @@ pub(super) fn read(
 
         let mut release = release::describe(&install);
         if install.is_rendered {
-            release.lack = None;
+            release.missing_input = None;
         } else if release.has_all_values() {
             generate::add_objects(reader, &install, &mut release, objects, budget);
         }

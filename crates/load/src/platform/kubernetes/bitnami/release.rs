@@ -22,11 +22,11 @@ pub(super) fn describe(install: &ChartInstall) -> BitnamiRelease {
         files: install.files.clone(),
         place: install.version.as_ref().map_or(install.place, Text::span),
         is_unnamed: install.name.is_none() || install.namespace.is_none(),
-        is_by_hand: install.is_by_hand,
+        is_installed_by_hand: install.is_by_hand,
         versions,
         parent_key: install.parent_key.clone(),
         values,
-        lack,
+        missing_input: lack,
     }
 }
 
@@ -61,7 +61,7 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
     let mut versions = ChartVersion::allowed_by(install.version.as_ref().map_or("", Text::as_str));
 
     // Without a pinned version, Helm takes the newest, which is no older than the version that the values were written for.
-    let oldest_with_all_keys = values.iter().map(|value| bitnami_chart::first_with(&value.path)).max();
+    let oldest_with_all_keys = values.iter().map(|value| bitnami_chart::first_version_with(&value.path)).max();
     if versions.last().copied() >= oldest_with_all_keys {
         versions.retain(|version| Some(*version) >= oldest_with_all_keys);
     }

@@ -184,7 +184,7 @@ fn add_legacy_settings(values: &BitnamiValues<'_>, properties: &mut LayeredPrope
 fn add_settings_from_variables(values: &BitnamiValues<'_>, properties: &mut LayeredProperties) {
     for entry in values.written("extraEnvVars").list() {
         let Some(name) = entry.text("name") else { continue };
-        if let Some(key) = of_family(Family::Bitnami).property(name.as_str(), VersionSet::all()) {
+        if let Some(key) = of_family(Family::Bitnami).key_for_variable(name.as_str(), VersionSet::all()) {
             properties.set(&key, &entry.text("value").unwrap_or_else(|| Text::hole(name.span())));
         }
     }

@@ -65,7 +65,7 @@ impl<'v> BitnamiValues<'v> {
     pub(super) fn written(&self, path: &str) -> &'v YamlValue {
         let sections = path.match_indices('.').filter_map(|(end, _)| path.get(..end));
         let is_ignored =
-            sections.chain([path]).any(|key| bitnami_chart::unknown(key, self.version).is_some());
+            sections.chain([path]).any(|key| bitnami_chart::why_unread(key, self.version).is_some());
         if is_ignored { &MISSING } else { self.install.values.at(path) }
     }
 
@@ -94,7 +94,7 @@ impl<'v> BitnamiValues<'v> {
 
     /// Returns the scalar at `path`, or else its default, which is empty if the chart has none.
     pub(super) fn text(&self, path: &str) -> Text {
-        let default = || self.generated(bitnami_chart::default(path, self.version), path);
+        let default = || self.generated(bitnami_chart::default_value(path, self.version), path);
         self.written(path).parsed().unwrap_or_else(default)
     }
 

@@ -164,7 +164,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         let OperatorResource { group, spec, .. } = self.resource;
         if let Some(reference) = spec.text("image.application") {
             let image = image::recognise(&reference, group.all.reader.options.at([group.folder]).images);
-            if image.tagged && !image.early {
+            if image.is_version_from_tag && !image.is_before_3_0 {
                 return OperatorPodRelease { versions: image.versions, named_by: Some(reference) };
             }
         }

@@ -15,7 +15,7 @@ impl<'m> RunningNodes<'m> {
     pub(super) fn new(earlier: Option<&'m Model>) -> RunningNodes<'m> {
         let mut by_cluster: HashMap<_, Vec<_>> = HashMap::default();
         for node in earlier.into_iter().flat_map(|model| &model.nodes) {
-            if let Some(member) = node.member.as_deref()
+            if let Some(member) = node.operator_member.as_deref()
                 && member.operator == Operator::Strimzi
             {
                 by_cluster.entry(member.cluster.as_str()).or_default().push((node, member));
@@ -24,7 +24,7 @@ impl<'m> RunningNodes<'m> {
 
         // A name with several first nodes belongs to alternative clusters, and it is unknown which of them runs.
         by_cluster
-            .retain(|_, nodes| nodes.iter().filter(|(node, member)| member.first == node.at).count() == 1);
+            .retain(|_, nodes| nodes.iter().filter(|(node, member)| member.first_node == node.node_ref).count() == 1);
         RunningNodes { by_cluster }
     }
 

@@ -120,12 +120,12 @@ impl<'m> OperatorNodeBuilder<'m> {
                 self.claim_unique_name(cluster, &pod.name.replace(HOLE, &format!("#{}", pod.ordinal + 1)));
             let member = OperatorMember {
                 operator,
-                first: first_node,
+                first_node,
                 cluster: cluster_name.clone(),
                 object: object.clone(),
                 pool: std::mem::take(&mut pod.pool),
                 ordinal: pod.ordinal,
-                is_whole,
+                has_all_nodes: is_whole,
                 keeps_data: pod.keeps_data,
             };
             self.model.add(build_node(cluster, pod, &name, process, member));
@@ -172,10 +172,10 @@ fn build_node(
     let mut node = Node {
         files: vec![pod.anchor.file()],
         process: Some(process),
-        member: Some(Box::new(member)),
+        operator_member: Some(Box::new(member)),
         settings: pod.settings.kafka,
-        incomplete: pod.incomplete,
-        for_scripts: pod.max_heap.iter().map(heap_options).collect(),
+        settings_gap: pod.incomplete,
+        script_variables: pod.max_heap.iter().map(heap_options).collect(),
         stack: NetworkStack::Container,
         ..Node::new(name, pod.anchor.span(), cluster.group.folder, versions)
     };
@@ -183,9 +183,9 @@ fn build_node(
     if configured_versions.is_none()
         && let Some(named_by) = pod.release.named_by
     {
-        node.conclude(ReleaseEvidence {
-            witness: ReleaseEvidenceKind::Tag,
-            words: named_by.as_str().to_owned(),
+        node.add_release_evidence(ReleaseEvidence {
+            kind: ReleaseEvidenceKind::Tag,
+            text: named_by.as_str().to_owned(),
             span: Some(named_by.span()),
             named: NamedReleases::of(versions),
         });
@@ -194,9 +194,9 @@ fn build_node(
     // These facts are only needed to compare two revisions.
     if cluster.group.all.reader.options.is_compared {
         node.cluster_ids.extend(pod.cluster_id.map(explicit_cluster_id));
-        node.handling.is_on_hold = pod.is_paused;
+        node.deploy_effects.is_on_hold = pod.is_paused;
         // Confluent's init container is tagged with the release of the operator.
-        node.handling.operator_release =
+        node.deploy_effects.operator_release =
             cluster.spec.str("image.init").rsplit_once(':').map(|(_, tag)| tag.to_owned());
     }
     node
@@ -219,7 +219,7 @@ fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
     let replicas = pod.zero_replicas.clone().or_else(|| pod.has_unknown_count.then(|| Text::hole(span)));
     let workload = Workload::new(pod.anchor.clone(), replicas);
     let mut instance =
-        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
+        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::from_workload(workload) };
 
     let namespace = cluster.namespace.as_ref().map_or("default", Text::as_str);
     for host in pod.hosts.iter().filter(|host| !host.contains(HOLE)) {
@@ -241,5 +241,5 @@ fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
     };
     let process =
         Process::named(Text::decoded(name, span), pod.anchor.file(), Arc::new(instance), ProcessPhase::Main);
-    Process { memory: pod.memory_limit.clone(), is_operated: true, ..process }
+    Process { memory: pod.memory_limit.clone(), is_created_by_operator: true, ..process }
 }

@@ -220,13 +220,13 @@ fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connect
         None => vec![(Text::decoded("bootstrapServers", anchor), Text::hole(anchor))],
     };
     let mut client = Client::of_process(name, process_ref, (deployment, &process), bootstrap);
-    client.parts = by_kind(connection.settings);
+    client.embedded_clients = by_kind(connection.settings);
     client.output.topics.extend(connection.output_topic);
     if connection.is_mirror_source {
         client.kind = ClientKind::Consumer;
     }
     if !resource.is_final() {
-        client.incomplete =
+        client.settings_gap =
             Some(InputGap::new(anchor, GapCause::Elsewhere, "a template or a patch may change it"));
     }
     model.clients.push(client);
@@ -240,8 +240,8 @@ fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connect
 fn build_process(resource: &OperatorResource<'_>) -> Process {
     let workload = Workload::new(resource.name.clone(), None);
     let instance =
-        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
+        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::from_workload(workload) };
     let process =
         Process::named(resource.name.clone(), resource.object.file(), Arc::new(instance), ProcessPhase::Main);
-    Process { is_operated: true, ..process }
+    Process { is_created_by_operator: true, ..process }
 }

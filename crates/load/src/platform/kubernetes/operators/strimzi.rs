@@ -96,17 +96,17 @@ impl<'m> StrimziObject<'m> {
             drains_brokers: rebalance_modes.iter().any(|entry| entry.str("mode") == "remove-brokers"),
             skips_scale_down_check: skip_check.is_some_and(|value| value.as_str() == "true"),
             config: settings_in(kafka.at("config")),
-            is_annotated: mode.is_some() && self.annotation("strimzi.io/node-pools").is_some(),
+            has_kraft_annotations: mode.is_some() && self.annotation("strimzi.io/node-pools").is_some(),
             may_get_annotations: !self.is_final() || self.may_get_annotations(),
             has_zookeeper: self.root.has("spec.zookeeper"),
             listeners: read_listeners(kafka.items("listeners")),
-            mode: mode.cloned(),
+            kraft_annotation: mode.cloned(),
             authorization: kafka.has("authorization").then(authorization_type),
             super_users: kafka.texts("authorization.superUsers"),
             operator: self.group.all.strimzi.near(self.group.folder).cloned(),
             clients: Default::default(),
             is_patched: self.is_patched,
-            is_final: self.is_final(),
+            is_unpatched: self.is_final(),
             name,
         }
     }
@@ -198,10 +198,10 @@ impl<'m> StrimziObject<'m> {
             name: self.object.title(),
             namespace: self.namespace(),
             servers: self.root.text("spec.bootstrapServers"),
-            takes_resources: uses_connector_resources || self.may_get_annotations(),
-            factors: factor_keys.into_iter().map(|key| (key.clone(), setting(&key))).collect(),
+            uses_connector_resources: uses_connector_resources || self.may_get_annotations(),
+            replication_factors: factor_keys.into_iter().map(|key| (key.clone(), setting(&key))).collect(),
             group: self.root.text("spec.groupId").or_else(|| setting("group.id")),
-            is_final: self.is_final(),
+            is_unpatched: self.is_final(),
         }
     }
 
@@ -209,7 +209,7 @@ impl<'m> StrimziObject<'m> {
         Some(StrimziConnector {
             name: self.root.text("metadata.name")?,
             worker: self.cluster_label()?,
-            is_final: self.is_final(),
+            is_unpatched: self.is_final(),
         })
     }
 
@@ -225,8 +225,8 @@ impl<'m> StrimziObject<'m> {
             .chain(field_of_items("mirrors", "targetCluster"));
         StrimziMirror {
             aliases: field_of_items("clusters", "alias").collect(),
-            used: used_aliases.collect(),
-            is_final: self.is_final(),
+            used_aliases: used_aliases.collect(),
+            is_unpatched: self.is_final(),
         }
     }
 }

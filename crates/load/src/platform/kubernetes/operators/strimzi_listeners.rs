@@ -59,7 +59,7 @@ impl StrimziNodeListeners<'_> {
 
         lists.opened.push(format!("{CONTROL_PLANE_LISTENER}://0.0.0.0:{CONTROL_PLANE_PORT}"));
         // Kafka only allows a controller listener to be advertised from 3.9 on.
-        if self.versions.within(VersionSet::since((3, 9, 0))) {
+        if self.versions.is_subset_of(VersionSet::since((3, 9, 0))) {
             lists.advertised.push(format!("{CONTROL_PLANE_LISTENER}://{}:{CONTROL_PLANE_PORT}", self.host));
         }
     }

@@ -57,7 +57,7 @@ impl<'c> StrimziPodFactory<'c> {
         let all_have_roles = nodes.iter().all(|node| node.is_broker() || node.is_controller());
         let can_run = if self.uses_zookeeper() {
             // Kafka 4.0 has removed ZooKeeper.
-            self.release.versions.meets(VersionSet::before((4, 0, 0)))
+            self.release.versions.intersects(VersionSet::before((4, 0, 0)))
         } else {
             !voters.is_empty()
         };
@@ -97,7 +97,7 @@ impl<'c> StrimziPodFactory<'c> {
         let cluster = self.cluster;
         let versions = self.resource.configured_kafka_version().unwrap_or(self.release.versions);
         settings.add_user_settings(
-            cluster.config.iter().filter(|(key, _)| !cluster.drops(key.as_str(), versions)).cloned(),
+            cluster.config.iter().filter(|(key, _)| !cluster.drops_key(key.as_str(), versions)).cloned(),
         );
 
         OperatorPod {
@@ -141,7 +141,7 @@ impl<'c> StrimziPodFactory<'c> {
         let section = |key: &str| {
             if node.pool_spec.has(key) { node.pool_spec.at(key) } else { self.kafka_spec.at(key) }
         };
-        let is_final = self.cluster.is_final && !pool.is_patched;
+        let is_final = self.cluster.is_unpatched && !pool.is_patched;
         OperatorPod {
             pool: pool.name.as_str().to_owned(),
             ordinal: node.ordinal,
@@ -313,11 +313,11 @@ fn kafka_release(cluster: &StrimziCluster) -> OperatorPodRelease {
 
 /// Returns the newest Kafka release of the installed operator, unless a template or a patch may choose another.
 fn operator_default_version(cluster: &StrimziCluster) -> Option<VersionSet> {
-    if !cluster.is_final {
+    if !cluster.is_unpatched {
         return None;
     }
     let operator = StrimziRelease::named(cluster.operator.as_ref()?.as_str())?;
-    Some(VersionSet::parse(operator.kafka().last()?))
+    Some(VersionSet::parse(operator.kafka_releases().last()?))
 }
 
 /// Returns the releases that `spec.kafka.version` stands for. A release that is too new to be known is treated as a known one.

@@ -15,7 +15,7 @@ pub(super) fn add_topic(
     model: &mut Model,
 ) {
     let topic = read_topic(resource, operator, owner);
-    if topic.is_final && owner.is_some() {
+    if topic.is_unpatched && owner.is_some() {
         model.topics.push(Topic {
             name: topic.name.clone(),
             partitions: topic.partitions.clone(),
@@ -65,6 +65,6 @@ fn read_topic(resource: &OperatorResource<'_>, operator: Operator, owner: Option
         partitions: spec.text(partitions_key),
         configs: settings_in(spec.at(config_key)),
         is_managed,
-        is_final: resource.is_final(),
+        is_unpatched: resource.is_final(),
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn read_container<'m>(
     process.memory = container.text("resources.limits.memory");
     process.user = run_as_user(workload.spec, container);
     process.read_only = container.text("securityContext.readOnlyRootFilesystem");
-    process.is_prepared = workload.spec.has("initContainers");
+    process.has_pre_start = workload.spec.has("initContainers");
 
     let has_unread_entrypoint =
         is_kafka && process.build.is_none() && workload::has_custom_entrypoint(workload.group, container);
@@ -52,7 +52,7 @@ pub(super) fn read_container<'m>(
 
     let has_hidden_settings = hidden_settings::may_exist(workload, &process, is_kafka);
     if has_hidden_settings || !environment.is_complete {
-        process.environment_incomplete =
+        process.environment_gap =
             hidden_settings::environment_gap(workload.object, container, has_hidden_settings);
     }
     process

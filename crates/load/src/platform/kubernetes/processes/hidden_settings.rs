@@ -80,7 +80,7 @@ fn may_read_unknown_mount(process: &Process, official_image: Option<&ImageFacts>
             || process.empty_folders.iter().any(|folder| folder.as_str() == target);
         !is_content_known
             && contains_any(target, &CONFIG_PATH_HINTS)
-            && !certificate::is_store(target)
+            && !certificate::is_certificate_path(target)
             && official_image.is_none_or(|image| may_read_from(image, mount.path()))
     })
 }

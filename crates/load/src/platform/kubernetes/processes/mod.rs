@@ -36,7 +36,7 @@ pub(super) fn read_by_pod<'m>(
     let mut ordinals = ordinals::instance_ordinals(workload, replicas.as_ref());
     let model_workload = Arc::new(Workload::new(name.clone(), replicas));
     let new_instance = |ordinal| {
-        let mut instance = Instance::copy_of(Arc::clone(&model_workload), ordinal);
+        let mut instance = Instance::replica_of(Arc::clone(&model_workload), ordinal);
         add_networking(workload, services, &mut instance);
         Arc::new(instance)
     };

@@ -130,7 +130,7 @@ impl RenderResults {
     pub(super) fn failed_files(&self, sources: &Sources) -> HashSet<String> {
         let mut names = HashSet::default();
         for failure in &self.failures {
-            if let UnreadKind::NotRendered { inputs, .. } = &failure.form {
+            if let UnreadKind::NotRendered { inputs, .. } = &failure.kind {
                 names.extend(inputs.iter().map(|file| sources.name(*file).to_owned()));
             }
         }
@@ -141,7 +141,7 @@ impl RenderResults {
     fn add_failure(&mut self, span: Span, subject: &'static str, reason: String, inputs: &[FileId]) {
         self.failures.push(UnreadDeployment {
             span,
-            form: UnreadKind::NotRendered { what: subject, reason, inputs: inputs.to_vec() },
+            kind: UnreadKind::NotRendered { what: subject, reason, inputs: inputs.to_vec() },
         });
     }
 }

@@ -7,7 +7,7 @@ use crate::platform::kubernetes::substitution::is_plain;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes;
-use kraftlint_knowledge::neighbour::variables::names_servers;
+use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_model::MissingKey;
 
 /// A reference to a ConfigMap or a Secret, or to one of its keys.
@@ -62,7 +62,7 @@ impl<'m> SourceReference<'m> {
             return Vec::new();
         }
 
-        let decode = |(key, value): (Text, Text)| match value.known().and_then(kubernetes::decoded) {
+        let decode = |(key, value): (Text, Text)| match value.known().and_then(kubernetes::decode_secret_value) {
             Some(decoded) => (key, Text::decoded(decoded, value.span())),
             None => (key, Text::hole(value.span())),
         };
@@ -82,7 +82,7 @@ pub(super) fn env_from_data<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -
     }
 
     for (key, value) in &mut data {
-        if !names_servers(key.as_str()) {
+        if !may_hold_servers(key.as_str()) {
             *value = Text::hole(value.span());
         }
     }
@@ -95,7 +95,7 @@ pub(super) fn env_from_data<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -
 /// A value from a Secret is only returned if both the variable and the key name server addresses.
 pub(super) fn printable_value<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option<Text> {
     let source = SourceReference::in_env(entry)?;
-    if source.is_secret() && !(names_servers(entry.str("name")) && names_servers(source.key())) {
+    if source.is_secret() && !(may_hold_servers(entry.str("name")) && may_hold_servers(source.key())) {
         return None;
     }
     source.value(group)

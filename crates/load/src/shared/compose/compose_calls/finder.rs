@@ -96,7 +96,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
 
     fn add_command(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'_>) {
         // The command inside `sh -c` or `ssh` is listed separately.
-        if resolved.command.delegates {
+        if resolved.command.only_starts_commands {
             return;
         }
 

@@ -97,7 +97,7 @@ impl ShellExports {
         // In a unit, `EnvironmentFile=-FILE` marks the file as optional.
         let is_marked_optional = argument.is_some_and(|path| path.starts_with('-'));
         // The parser sets `delegates` on the `.` command that stands for an `EnvironmentFile`.
-        let is_environment_file = command.delegates;
+        let is_environment_file = command.only_starts_commands;
 
         let load = VariableImport {
             path: argument.map(|path| path.trim_start_matches('-').to_owned()),

@@ -100,7 +100,7 @@ impl ShellStack {
         let bare = BareCommand::of(command);
         let depth = self.subshells.len();
         // `.` and `eval` run other commands, too, but do so in the current shell.
-        let is_launcher = command.delegates && !matches!(command.program(), "." | "eval");
+        let is_launcher = command.only_starts_commands && !matches!(command.program(), "." | "eval");
 
         // `docker exec` and the like run a single command elsewhere, without a subshell.
         let mut remote_shell;

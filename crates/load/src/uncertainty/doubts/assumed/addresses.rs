@@ -32,7 +32,7 @@ fn in_other_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTa
         }
     };
 
-    for at in clusters.iter().filter(|cluster| !cluster.declared).flat_map(|cluster| &cluster.clients) {
+    for at in clusters.iter().filter(|cluster| !cluster.is_declared).flat_map(|cluster| &cluster.clients) {
         let Some(client) = model.clients.get(*at).filter(|client| is_pod(model, client)) else { continue };
         for (_, servers) in &client.bootstrap {
             add_if_elsewhere(servers);
@@ -76,7 +76,7 @@ fn add_alias_doubts(model: &Model, client: &Client, doubts: &mut Doubts) {
 fn names_only_brokers(model: &Model, servers: &str) -> bool {
     servers
         .split(',')
-        .all(|one| one.rsplit_once(':').is_some_and(|(host, _)| !model.claimed(host).is_empty()))
+        .all(|one| one.rsplit_once(':').is_some_and(|(host, _)| !model.nodes_claiming(host).is_empty()))
 }
 
 fn may_be_alias(model: &Model, host: &str) -> bool {
@@ -84,7 +84,7 @@ fn may_be_alias(model: &Model, host: &str) -> bool {
         && !address::is_ip(host)
         && !address::is_loopback(host)
         && !address::is_docker_host(host)
-        && model.claimed(host).is_empty()
+        && model.nodes_claiming(host).is_empty()
 }
 
 /// Returns `true` for a command such as `kubectl apply -f https://example.com/kafka.yaml`. The program is not checked, because its name

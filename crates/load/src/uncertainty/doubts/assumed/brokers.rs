@@ -9,11 +9,11 @@ const HELP: &str = "If the cluster has other brokers, pass their files to kraftl
 
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
-    for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.declared) {
+    for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.is_declared) {
         let in_doubt: HashSet<NodeRef> = model.files_in_doubt(doubts, cluster).into_iter().collect();
         let certain = cluster.nodes.iter().filter(|at| !in_doubt.contains(at));
         let nodes = Vec::from_iter(certain.filter_map(|at| model.node(*at)));
-        if nodes.iter().all(|node| node.member.is_some()) || is_self_contained(model, &nodes) {
+        if nodes.iter().all(|node| node.operator_member.is_some()) || is_self_contained(model, &nodes) {
             continue;
         }
 
@@ -33,7 +33,7 @@ fn is_self_contained(model: &Model, nodes: &[&Node]) -> bool {
         return false;
     }
 
-    let is_made = model.deployments.get(first).is_some_and(|one| one.is_made);
+    let is_made = model.deployments.get(first).is_some_and(|one| one.is_generated);
     let is_internal = |host: &str| is_made || !host.contains(['.', ':']);
     for node in nodes {
         if node.is_kraft()

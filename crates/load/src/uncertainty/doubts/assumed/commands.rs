@@ -84,7 +84,7 @@ fn add_unused_file_doubts(model: &Model, uncalled: &HashSet<Span>, doubts: &mut 
     }
     let mut is_used: HashMap<FileId, bool> = HashMap::default();
     for tool in &model.tools {
-        let Some(setting) = tool.file().and_then(|settings| settings.iter().next()) else { continue };
+        let Some(setting) = tool.file_settings().and_then(|settings| settings.iter().next()) else { continue };
         if setting.name.file() != tool.call.span.file {
             *is_used.entry(setting.name.file()).or_default() |= !uncalled.contains(&tool.call.span);
         }

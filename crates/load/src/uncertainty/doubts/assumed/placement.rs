@@ -17,26 +17,26 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     }
     for node in &search.model.nodes {
         if let Some(text) = node.host.as_ref().and_then(|host| assumed.inventories.get(&host.inventory)) {
-            doubts.add(Doubt::assumed(DoubtedClaim::Placed, *text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::Placed, *text), [DoubtTarget::Node(node.node_ref)]);
         }
-        if let Some(gap) = &node.incomplete
+        if let Some(gap) = &node.settings_gap
             && assumed.rewritten.contains(&(node.process, node.anchor))
         {
             add_start_command_doubts(node, gap.span, doubts);
         }
         if let Some(text) = assumed_dockerfile(search.model, node) {
-            doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.node_ref)]);
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
-            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), [DoubtTarget::Node(node.node_ref)]);
         }
     }
 }
 
 /// Records that the start command at `place`, which kraftlint cannot analyse, may change the node's settings.
 fn add_start_command_doubts(node: &Node, place: Span, doubts: &mut Doubts) {
-    doubts.add(DoubtCause::OtherTool.may_change(DoubtAspect::Settings, place), [DoubtTarget::Node(node.at)]);
+    doubts.add(DoubtCause::OtherTool.may_change(DoubtAspect::Settings, place), [DoubtTarget::Node(node.node_ref)]);
     let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
     let written = node
         .settings

@@ -16,7 +16,7 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     if all.is_empty() {
         return;
     }
-    for node in search.model.nodes.iter().filter(|node| !node.is_finished) {
+    for node in search.model.nodes.iter().filter(|node| !node.is_completed_by_snapshot) {
         for provisional in node.process.and_then(|at| all.get(&at)).into_iter().flatten() {
             add_doubts(node, provisional, doubts);
         }
@@ -33,10 +33,10 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
 
     let mut own = Vec::new();
     for key in provisional_keys(node, provisional) {
-        own.push(may_differ.clone().subject(Some(key)));
-        own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING_KEYS.contains(key))));
+        own.push(may_differ.clone().with_subject(Some(key)));
+        own.push(placed.clone().with_subject(Some(key).filter(|key| !DEFINING_KEYS.contains(key))));
     }
-    doubts.add_all(own, [DoubtTarget::Node(node.at)]);
+    doubts.add_all(own, [DoubtTarget::Node(node.node_ref)]);
     doubts.add(
         Doubt { about: DoubtedClaim::Example, ..placed.clone() },
         provisional.file.map(DoubtTarget::File),

@@ -14,22 +14,22 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
     for node in &model.nodes {
         if let Some(why) = why_settings_are_incomplete(model, node) {
             doubts.add(
-                no_other_settings(DoubtedProgram::Node(node.at), &node.name, why),
-                [DoubtTarget::Node(node.at)],
+                no_other_settings(DoubtedProgram::Node(node.node_ref), &node.name, why),
+                [DoubtTarget::Node(node.node_ref)],
             );
             add_membership_doubt(node, why, doubts);
         }
-        if !node.image_known {
+        if !node.is_image_known {
             add_unknown_variable_doubts(node, doubts);
         }
     }
 
-    for cluster in clusters.iter().filter(|cluster| !cluster.complete && !cluster.declared) {
+    for cluster in clusters.iter().filter(|cluster| !cluster.is_complete && !cluster.is_declared) {
         add_unknown_address_doubts(model, cluster, doubts);
     }
 
     for (at, client) in model.clients.iter().enumerate() {
-        let gap = client.incomplete.as_ref().map(|gap| gap.why.as_str());
+        let gap = client.settings_gap.as_ref().map(|gap| gap.why.as_str());
         if let Some(why) = why_variables_are_incomplete(model, client.process).or(gap) {
             doubts.add(
                 no_other_settings(DoubtedProgram::Client(at), &client.name, why),
@@ -62,26 +62,26 @@ fn client_targets(client: &Client) -> impl Iterator<Item = DoubtTarget> {
 /// Returns why the node may have settings that were not read. What an operator, an installer or a known image adds is no such reason,
 /// because the rules know those settings.
 fn why_settings_are_incomplete<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
-    if node.member.is_some() || node.is_finished {
+    if node.operator_member.is_some() || node.is_completed_by_snapshot {
         return None;
     }
     let is_of_image =
-        |gap: &&InputGap| gap.span == node.anchor && node.image.facts.is_kafka() && node.image_known;
-    if let Some(gap) = node.owners_gap().filter(|gap| !is_of_image(gap)) {
+        |gap: &&InputGap| gap.span == node.anchor && node.image.facts.is_kafka() && node.is_image_known;
+    if let Some(gap) = node.gap_unless_installer().filter(|gap| !is_of_image(gap)) {
         return Some(&gap.why);
     }
-    if !node.image_known {
+    if !node.is_image_known {
         return Some("its image is unknown");
     }
 
-    if node.entry.as_ref()?.file.is_some() && node.image.facts.file_replaces_variables {
+    if node.entrypoint.as_ref()?.mounted_config.is_some() && node.image.facts.file_replaces_variables {
         return None;
     }
     why_variables_are_incomplete(model, node.process)
 }
 
 fn why_variables_are_incomplete(model: &Model, process: Option<ProcessRef>) -> Option<&str> {
-    Some(&model.process(process?)?.environment_incomplete.as_ref()?.why)
+    Some(&model.process(process?)?.environment_gap.as_ref()?.why)
 }
 
 /// Adds a doubt about the cluster of a container whose roles or controllers are unknown. These settings decide which nodes form one
@@ -93,7 +93,7 @@ fn add_membership_doubt(node: &Node, why: &str, doubts: &mut Doubts) {
         let text = format!(
             "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
         );
-        doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
+        doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.node_ref)]);
     }
 }
 
@@ -113,7 +113,7 @@ fn add_unknown_address_doubts(model: &Model, cluster: &Cluster, doubts: &mut Dou
         {
             let text =
                 format!("kraftlint assumes that {node} is in this cluster. Its address is unknown: {why}.");
-            doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.node_ref)]);
         }
     }
 }
@@ -122,7 +122,7 @@ fn add_unknown_address_doubts(model: &Model, cluster: &Cluster, doubts: &mut Dou
 /// not be mistakes.
 fn add_unknown_variable_doubts(node: &Node, doubts: &mut Doubts) {
     let is_unknown_variable = |setting: &&Setting| {
-        setting.mapped.is_some()
+        setting.mapped_key.is_some()
             && setting.origin != SettingOrigin::File
             && !setting.name.as_str().starts_with(SETTINGS_PREFIX)
             && ConfigScope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)

@@ -35,7 +35,7 @@ fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
 fn edited_by_unread_files(collector: &mut DoubtCollector<'_>) {
     let DoubtCollector { reader, model, search, clusters, .. } = *collector;
     let unread =
-        model.unread.iter().filter(|one| matches!(one.form, UnreadKind::Template | UnreadKind::Settings));
+        model.unread_deployments.iter().filter(|one| matches!(one.kind, UnreadKind::Template | UnreadKind::Settings));
     let cluster_of = LazyCell::new(|| cluster_of(clusters, model));
 
     for file in unread.map(|one| one.span.file) {
@@ -64,13 +64,13 @@ fn edited_by_unread_files(collector: &mut DoubtCollector<'_>) {
             let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
             doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), values);
             doubts.add(
-                no_other_settings(DoubtedProgram::Node(node.at), &node.name, &why),
-                [DoubtTarget::Node(node.at)],
+                no_other_settings(DoubtedProgram::Node(node.node_ref), &node.name, &why),
+                [DoubtTarget::Node(node.node_ref)],
             );
 
             if ["node.id", "broker.id", "controller.quorum."].into_iter().any(says) {
                 let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
-                let cluster = cluster_of.get(node.at).copied().flatten().map(DoubtTarget::Cluster);
+                let cluster = cluster_of.get(node.node_ref).copied().flatten().map(DoubtTarget::Cluster);
                 doubts.add(Doubt::assumed(DoubtedClaim::AllNodes { is_likely: false }, text), cluster);
             }
         }

@@ -38,7 +38,7 @@ pub(super) fn docker(collector: &mut DoubtCollector<'_>, command: &Command) {
 pub(super) fn copy(collector: &mut DoubtCollector<'_>, command: &Command, reach: DoubtReach) {
     let Some((_, target)) = command.texts().next_back().and_then(|last| last.split_once(':')) else { return };
     let doubt = DoubtCause::Command.may_change(DoubtAspect::Files, command.span);
-    collector.add(reach.clone(), doubt.subject(Some(&target.replace(HOLE, "*"))));
+    collector.add(reach.clone(), doubt.with_subject(Some(&target.replace(HOLE, "*"))));
 
     if by_name::KAFKA_SAMPLES.contains(&path::file_name(target)) {
         collector.add(reach, DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span));
@@ -57,7 +57,7 @@ fn scale(collector: &mut DoubtCollector<'_>, command: &Command, service: &str, c
     if adds_containers {
         collector.add(
             DoubtReach::Containers,
-            DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(service)),
+            DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).with_workload(Some(service)),
         );
     }
 }
@@ -78,6 +78,6 @@ fn add_reachable_name(collector: &mut DoubtCollector<'_>, name: Option<Slice<'_>
     let subject = name.known().and_then(|name| name.split(':').next());
     collector.add(
         DoubtReach::Containers,
-        DoubtCause::Command.may_change(DoubtAspect::Names, name.span()).subject(subject),
+        DoubtCause::Command.may_change(DoubtAspect::Names, name.span()).with_subject(subject),
     );
 }

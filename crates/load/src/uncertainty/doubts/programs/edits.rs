@@ -54,7 +54,7 @@ pub(super) fn in_templates(collector: &mut DoubtCollector<'_>) {
 fn only_reads(command: &Command) -> bool {
     let program = command.program();
     let is_tool = program.starts_with("kafka-") && !script::starts_server(command);
-    command.delegates
+    command.only_starts_commands
         || command.is_substituted()
         || command.is_export
         || is_tool
@@ -68,7 +68,7 @@ fn yaml_editor(collector: &mut DoubtCollector<'_>, command: &Command) {
         if command.mentions("replicas") {
             collector.add(
                 DoubtReach::All,
-                DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(file)),
+                DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).with_workload(Some(file)),
             );
         }
     }
@@ -83,7 +83,7 @@ pub(super) fn set_keys(
 ) {
     let operands = Vec::from_iter(command.operands().map(Text::as_str));
     for key in unfollowed_keys(collector, command.span.file, &operands) {
-        collector.add(reach.clone(), DoubtCause::Edit.may_set(key, command.span).workload(workload));
+        collector.add(reach.clone(), DoubtCause::Edit.may_set(key, command.span).with_workload(workload));
     }
 }
 
@@ -130,7 +130,7 @@ fn in_task(collector: &mut DoubtCollector<'_>, task: &YamlValue) {
             let doubt = DoubtCause::Edit.may_change(DoubtAspect::Count, module.span());
             // Any word may be the name of the workload or of its manifest.
             for word in &words {
-                collector.add(DoubtReach::Pods, doubt.clone().workload(Some(path::file_name(word))));
+                collector.add(DoubtReach::Pods, doubt.clone().with_workload(Some(path::file_name(word))));
             }
         }
     }
@@ -162,7 +162,7 @@ fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
         {
             for key in KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
-                let replaces = edit.is_sed() && edit.speaks_of(key, setting.value.as_str());
+                let replaces = edit.is_sed() && edit.may_change(key, setting.value.as_str());
                 if (appends_file || replaces) && !collector.is_key_followed(place.file, key) {
                     collector.add_to_node(node, DoubtCause::Edit.may_set(key, place));
                 }

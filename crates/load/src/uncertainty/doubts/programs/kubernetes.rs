@@ -28,13 +28,13 @@ pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, cal
         "expose" => {
             let service =
                 command.value("--name").map_or(call.object().map(|(_, name)| name), |own| own.known());
-            collector.add(DoubtReach::Pods, doubt(DoubtAspect::Names).subject(service));
+            collector.add(DoubtReach::Pods, doubt(DoubtAspect::Names).with_subject(service));
         }
         // The arguments are `LOCAL:REMOTE`. A client on the host may mean the forwarded port, whatever else listens there.
         "port-forward" => {
             for ports in call.arguments.iter().skip(1) {
                 let local = ports.known().and_then(|ports| ports.split(':').next());
-                collector.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).subject(local));
+                collector.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).with_subject(local));
             }
         }
         _ => {}
@@ -53,7 +53,7 @@ fn scale(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObj
         let keeps_count = count.is_some() && model.pod(node).is_some() && count == model.replicas(node);
         if !is_other && !keeps_count && object.may_match(model, node) {
             let doubt = DoubtCause::Command.may_change(DoubtAspect::Count, command.span);
-            collector.add(DoubtReach::Pods, doubt.workload(object.name.or(own)));
+            collector.add(DoubtReach::Pods, doubt.with_workload(object.name.or(own)));
         }
     }
 }
@@ -87,7 +87,7 @@ fn change(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedOb
             Some(_) => {
                 collector.add(
                     DoubtReach::Pods,
-                    DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
+                    DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).with_workload(Some(name)),
                 );
             }
             None => scale(collector, command, object, patched_count(command)),
@@ -96,7 +96,7 @@ fn change(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedOb
     if command.has_word("edit") || has_any(&OPAQUE_CHANGES) {
         collector.add(
             DoubtReach::Pods,
-            DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span).workload(Some(name)),
+            DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span).with_workload(Some(name)),
         );
     }
 
@@ -122,7 +122,7 @@ pub(super) fn helm(collector: &mut DoubtCollector<'_>, command: &Command, call: 
         let release = call.arguments.first().and_then(|name| name.known());
         collector.add(
             DoubtReach::Pods,
-            DoubtCause::Command.may_change(DoubtAspect::Names, command.span).subject(release),
+            DoubtCause::Command.may_change(DoubtAspect::Names, command.span).with_subject(release),
         );
     }
 }
@@ -135,7 +135,7 @@ pub(super) fn kustomize(collector: &mut DoubtCollector<'_>, command: &Command) {
     {
         collector.add(
             DoubtReach::Pods,
-            DoubtCause::Command.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
+            DoubtCause::Command.may_change(DoubtAspect::Count, command.span).with_workload(Some(name)),
         );
     }
 }

@@ -61,7 +61,7 @@ fn keytool(collector: &mut DoubtCollector<'_>, command: &Command) {
     if command.value("-keystore").is_some_and(|store| store.as_str().ends_with(HOLE)) {
         collector.add(
             DoubtReach::All,
-            DoubtCause::Command.may_change(DoubtAspect::Files, command.span).subject(Some("*.jks")),
+            DoubtCause::Command.may_change(DoubtAspect::Files, command.span).with_subject(Some("*.jks")),
         );
     }
 }

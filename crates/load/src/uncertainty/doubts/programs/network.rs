@@ -23,7 +23,7 @@ pub(super) fn tunnel(collector: &mut DoubtCollector<'_>, command: &Command) {
     for port in ports.into_iter().filter(|port| port.parse::<u16>().is_ok()) {
         collector.add(
             DoubtReach::All,
-            DoubtCause::Command.may_change(DoubtAspect::Ports, command.span).subject(Some(port)),
+            DoubtCause::Command.may_change(DoubtAspect::Ports, command.span).with_subject(Some(port)),
         );
     }
 }
@@ -31,7 +31,7 @@ pub(super) fn tunnel(collector: &mut DoubtCollector<'_>, command: &Command) {
 /// Finds the names that a script adds to the hosts file, as in `echo "127.0.0.1 kafka" | sudo tee -a /etc/hosts`.
 pub(super) fn hosts_file(collector: &mut DoubtCollector<'_>, script: &Script) {
     let mut last_print: Option<&Command> = None;
-    for command in script.commands.iter().filter(|command| !command.delegates) {
+    for command in script.commands.iter().filter(|command| !command.only_starts_commands) {
         match command.program() {
             "echo" | "printf" => last_print = Some(command),
             "tee" => {}
@@ -47,7 +47,7 @@ pub(super) fn hosts_file(collector: &mut DoubtCollector<'_>, script: &Script) {
             continue;
         };
         for name in names {
-            collector.add(DoubtReach::Containers, doubt.clone().subject(Some(name)));
+            collector.add(DoubtReach::Containers, doubt.clone().with_subject(Some(name)));
         }
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn in_images(collector: &mut DoubtCollector<'_>) {
         let workload = model.process(at).map(|process| process.name.as_str());
         for doubt in built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(permission_doubts) {
             if doubt.about == DoubtedClaim::Aspect(DoubtAspect::Modes) {
-                collector.add(DoubtReach::Deployment(at.deployment), doubt.workload(workload));
+                collector.add(DoubtReach::Deployment(at.deployment), doubt.with_workload(workload));
             }
         }
     }
@@ -58,7 +58,7 @@ fn permission_doubts(command: &Command) -> Vec<Doubt> {
     let mut doubts = Vec::new();
     for aspect in changed_aspects(program, &options, owner_or_mode) {
         for path in &paths {
-            doubts.push(DoubtCause::Command.may_change(*aspect, command.span).subject(path.as_deref()));
+            doubts.push(DoubtCause::Command.may_change(*aspect, command.span).with_subject(path.as_deref()));
         }
     }
     doubts

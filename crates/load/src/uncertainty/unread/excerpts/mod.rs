@@ -42,9 +42,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Excerpt> {
 fn partly_read_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<NodeRef>> {
     let sources = &reader.sources;
     let mut files = BTreeMap::new();
-    for unread in &model.unread {
+    for unread in &model.unread_deployments {
         if matches!(
-            unread.form,
+            unread.kind,
             UnreadKind::Template | UnreadKind::Settings | UnreadKind::Pod | UnreadKind::BrokenManifest(..)
         ) {
             files.insert(unread.span.file, None);
@@ -55,9 +55,9 @@ fn partly_read_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Opt
     let mut first_node_by_file = HashMap::default();
     for node in &model.nodes {
         let file = node.anchor.file;
-        let is_first_in_file = *first_node_by_file.entry(file).or_insert(node.at) == node.at;
+        let is_first_in_file = *first_node_by_file.entry(file).or_insert(node.node_ref) == node.node_ref;
         if is_first_in_file && is_unfilled_template(reader, node) {
-            files.insert(file, Some(node.at));
+            files.insert(file, Some(node.node_ref));
         } else {
             files.remove(&file);
         }
@@ -76,7 +76,7 @@ fn partly_read_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Opt
 
 /// Returns the templates with server settings in the charts that were not read.
 fn unread_chart_templates(sources: &Sources, model: &Model) -> Vec<FileId> {
-    let charts = model.unread.iter().filter(|unread| matches!(unread.form, UnreadKind::Chart(_)));
+    let charts = model.unread_deployments.iter().filter(|unread| matches!(unread.kind, UnreadKind::Chart(_)));
     let template_folders: HashSet<String> =
         charts.map(|chart| path::child(path::parent(sources.name(chart.span.file)), "templates")).collect();
     if template_folders.is_empty() {
@@ -146,7 +146,7 @@ fn incomplete_node(reader: &Reader<'_>, file: FileId, settings: KafkaSettings) -
     let anchor = Span::new(file, 0..0);
     Node {
         settings,
-        incomplete: Some(InputGap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
+        settings_gap: Some(InputGap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
         ..Node::new(
             reader.names.below_root(name),
             anchor,

@@ -81,7 +81,7 @@ impl KeyMention {
             }
             start += run.len();
         }
-        Some(placeholder::unknown(&value))
+        Some(placeholder::replace_with_holes(&value))
     }
 }
 

@@ -21,7 +21,7 @@ pub(crate) fn find_unrendered(reader: &Reader<'_>, manifests: &Manifests) -> Vec
             .filter(|name| is_values_file(name))
             .map(|name| path::relative(name, &chart.folder))
             .collect();
-        unread.push(UnreadDeployment { span, form: UnreadKind::Chart(values_files) });
+        unread.push(UnreadDeployment { span, kind: UnreadKind::Chart(values_files) });
     }
     unread
 }

@@ -17,14 +17,14 @@ pub(super) fn find_releases_and_values(
     let mut release_folders = HashSet::default();
     for file in possible_installers {
         if let Some(span) = releases::find_in_file(reader, file) {
-            unread.push(UnreadDeployment { span, form: UnreadKind::Release });
+            unread.push(UnreadDeployment { span, kind: UnreadKind::Release });
             release_folders.insert(path::parent(reader.sources.name(file)));
         }
     }
 
     for (candidate, file) in candidates {
         if let Some(span) = values::find_in_file(reader, candidate, *file, &release_folders) {
-            unread.push(UnreadDeployment { span, form: UnreadKind::Values });
+            unread.push(UnreadDeployment { span, kind: UnreadKind::Values });
         }
     }
     unread

@@ -67,11 +67,11 @@ fn with_dots(lost: &IneffectiveKey<'_>) -> Option<Finding> {
 
 fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
     let IneffectiveKey { release, value, .. } = *lost;
-    let each = release.versions.iter().map(|version| bitnami_chart::unknown(&value.path, *version));
+    let each = release.versions.iter().map(|version| bitnami_chart::why_unread(&value.path, *version));
     let (unknown, version) = (each.collect::<Option<Vec<_>>>()?.pop()?, *release.versions.last()?);
     let settings = key(release, bitnami_chart::settings_key(version));
     let written = value.value.as_ref().map(Text::as_str);
-    let advice = match unknown.instead {
+    let advice = match unknown.replacement {
         KeyReplacement::Key(other) if other.ends_with("overrideConfiguration") && written.is_some() => {
             format!("Move the settings to {}, each as `key: value`.", key(release, other))
         }
@@ -88,7 +88,7 @@ fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
              first; otherwise remove this value.".to_owned()
         }
     };
-    let is_costly = match unknown.instead {
+    let is_costly = match unknown.replacement {
         KeyReplacement::Key(other) => lost.is_costly_as(other),
         KeyReplacement::Setting(setting) => lost.is_costly_setting(setting, written),
         KeyReplacement::Nothing => true,
@@ -105,12 +105,12 @@ fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         "{advice} Helm silently ignores values that the chart does not use. If the cluster already has \
          data, check the effect of your edit before you deploy it."
     ));
-    let finding = if release.lack == Some(MissingReleaseInput::Version) {
+    let finding = if release.missing_input == Some(MissingReleaseInput::Version) {
         finding
     } else {
         finding.related(release.place, "the Helm release")
     };
-    let is_idle = matches!(unknown.instead, KeyReplacement::Key(other) if lost.is_for_unused_tls(other));
+    let is_idle = matches!(unknown.replacement, KeyReplacement::Key(other) if lost.is_for_unused_tls(other));
     Some(finding.severity(ignored_setting_cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
 }
 
@@ -172,7 +172,7 @@ fn misspelt(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         Some((section, _)) => format!("{section}.{meant}"),
         None => meant.to_owned(),
     };
-    let is_read = bitnami_chart::unknown(&right, *version).is_none();
+    let is_read = bitnami_chart::why_unread(&right, *version).is_none();
     let severity = ignored_setting_cost::severity(lost.is_costly_as(&right));
     is_read.then(|| typo(value.key, &key(release, &value.path), meant).severity(severity))
 }

@@ -78,7 +78,7 @@ impl IneffectiveKey<'_> {
         }
 
         let Some(wanted) = wanted else { return true };
-        let actual = bitnami_chart::default(path, version);
+        let actual = bitnami_chart::default_value(path, version);
         if path.ends_with("replicaCount") || path.ends_with("persistence.size") {
             return ignored_setting_cost::may_exceed(wanted, actual);
         }

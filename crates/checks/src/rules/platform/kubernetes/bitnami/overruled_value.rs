@@ -21,7 +21,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Pods share a release, and releases may share a file.
     let mut seen = HashSet::default();
     for node in &cx.model.nodes {
-        let maker = cx.model.deployment_of(node.process).and_then(Deployment::maker);
+        let maker = cx.model.deployment_of(node.process).and_then(Deployment::generator_name);
         let Some(release) = maker.and_then(|maker| releases.get(maker)) else { continue };
         let Some(process) = cx.process_of(node) else { continue };
 
@@ -39,7 +39,7 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
 
     let role = ["controller", "broker"].into_iter().find(|role| process.name.as_str().ends_with(role))?;
     let own = format!("{role}.heapOpts");
-    let default = bitnami_chart::default(&own, *release.versions.last()?);
+    let default = bitnami_chart::default_value(&own, *release.versions.last()?);
     let wanted = value.value.as_ref()?.known()?;
     let actual = process.variable("KAFKA_HEAP_OPTS")?.value.as_ref()?.known().unwrap_or(default);
     if release.get(&own).is_some() || actual != default || wanted == default {

@@ -5,14 +5,14 @@ use crate::base::wording::gap_kinds;
 use kraftlint_model::{BitnamiRelease, MissingReleaseInput};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let finished = &cx.model.finished.charts;
+    let finished = &cx.model.snapshots.charts;
     let open = cx.model.bitnami_releases.iter().filter(|release| !finished.contains(&release.place));
     let mut seen = HashSet::default();
     out.extend(open.filter_map(|release| finding(cx, release)).filter(|one| seen.insert(one.primary.span)));
 }
 
 fn finding(cx: &Context<'_>, release: &BitnamiRelease) -> Option<Finding> {
-    let (place, message, kind) = match release.lack? {
+    let (place, message, kind) = match release.missing_input? {
         MissingReleaseInput::Version if release.folder.is_some() => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so settings that depend on it \

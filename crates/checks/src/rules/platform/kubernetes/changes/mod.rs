@@ -45,5 +45,5 @@ pub(crate) fn leave_to_strimzi(found: &mut Vec<Finding>, model: &Model, clusters
 fn operator_of(finding: &Finding, model: &Model, clusters: &Clusters) -> Option<Operator> {
     let cluster = clusters.get(finding.cluster?)?;
     let node = model.node(*cluster.nodes.first()?)?;
-    Some(node.member.as_ref()?.operator)
+    Some(node.operator_member.as_ref()?.operator)
 }

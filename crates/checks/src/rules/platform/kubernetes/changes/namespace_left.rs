@@ -24,11 +24,11 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
 }
 
 fn moved<'m>(cx: &WholeChange<'m>, NodePair { old, new }: NodePair<'_>) -> Option<NamespaceMove<'m>> {
-    deployer::moved(cx.before.model.placement_of(old)?, cx.model.placement_of(new)?)
+    deployer::find_namespace_move(cx.before.model.placement_of(old)?, cx.model.placement_of(new)?)
 }
 
 fn of_node(cx: &WholeChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
-    let NamespaceMove { by, from, to } = moved(cx, pair)?;
+    let NamespaceMove { applier: by, from, to } = moved(cx, pair)?;
     if !seems_to_keep_claim(cx, pair) {
         return None;
     }
@@ -47,7 +47,7 @@ fn of_node(cx: &WholeChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 
 /// If the manifests themselves show the move, KL952 and KL968 report it.
 fn seems_to_keep_claim(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
-    if let (Some(was), Some(is)) = (&old.member, &new.member) {
+    if let (Some(was), Some(is)) = (&old.operator_member, &new.operator_member) {
         return was.keeps_data && !was.object.is_apart_from(&is.object);
     }
 
@@ -57,8 +57,8 @@ fn seems_to_keep_claim(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>
 }
 
 fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {
-    let NamespaceMove { by, from, to } =
-        deployer::moved(placed(&cx.before.model, topic.old)?, placed(cx.model, topic.new?)?)?;
+    let NamespaceMove { applier: by, from, to } =
+        deployer::find_namespace_move(placed(&cx.before.model, topic.old)?, placed(cx.model, topic.new?)?)?;
     // It goes with its cluster, or only now gets to it.
     if topic.broker.is_some_and(|broker| moved(cx, broker).is_some() || is_only_in(cx.model, broker.new, to))
     {
@@ -82,7 +82,7 @@ fn placed<'m>(model: &'m Model, topic: &TopicResource) -> Option<&'m Placement> 
 fn is_only_in(model: &Model, node: &Node, namespace: &Text) -> bool {
     let own = match model.placement_of(node).map(|placed| placed.targets.as_slice()) {
         Some([only]) => only.namespace.as_ref(),
-        _ => node.member.as_ref().and_then(|member| member.object.namespace.as_ref()),
+        _ => node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref()),
     };
     own.is_some_and(|own| own.as_str() == namespace.as_str())
 }

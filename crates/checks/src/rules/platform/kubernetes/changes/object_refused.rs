@@ -159,7 +159,7 @@ impl<'m> Update<'m> {
         let help = "The server has filled in rollingUpdate, which OnDelete does not allow. Remove it in the same change:";
         let steps = vec![
             "Write `rollingUpdate: null` next to the type.".into(),
-            Advice::Apply(node.at, ApplyStep::WithoutRestart),
+            Advice::Apply(node.node_ref, ApplyStep::WithoutRestart),
         ];
         Some(self.refused(&[difference])?.severity(Severity::Warning).help(help).advise(Advice::Steps(steps)))
     }
@@ -179,7 +179,7 @@ impl<'m> Update<'m> {
         );
         Advice::Steps(vec![
             explained(format!("Delete only the {kind}: run `{delete}`.")).into(),
-            Advice::Apply(node.at, ApplyStep::WithoutRestart),
+            Advice::Apply(node.node_ref, ApplyStep::WithoutRestart),
         ])
     }
 

@@ -29,7 +29,7 @@ pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = ComparedPools<'
     cx.pairs().filter_map(move |NodePair { old: old_node, new: node }| {
         let (old_cluster, cluster) = (before.strimzi_cluster(old_node)?, after.strimzi_cluster(node)?);
         let node = after.node(cluster.node)?;
-        if !seen.insert(node.at) {
+        if !seen.insert(node.node_ref) {
             return None;
         }
 

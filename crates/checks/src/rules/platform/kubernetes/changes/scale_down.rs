@@ -74,7 +74,7 @@ fn fewer_brokers(pools: &ComparedPools<'_>, old: &NodePool, new: &NodePool) -> O
     let mut steps = vec![
         explained(look_up).into(),
         pools.empty_brokers("these brokers"),
-        Advice::Apply(pools.node.at, ApplyStep::WithoutRestart),
+        Advice::Apply(pools.node.node_ref, ApplyStep::WithoutRestart),
     ];
     steps.extend(unregister(pools));
 

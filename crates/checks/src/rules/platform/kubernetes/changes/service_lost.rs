@@ -11,9 +11,9 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let mut lists = Groups::default();
-    for connection in client_connections::of(&cx.before.model, cx.old_cluster) {
+    for connection in client_connections::of_cluster(&cx.before.model, cx.old_cluster) {
         if connection.tool.is_none()
-            && matches!(connection.route, AddressTarget::Broker(_) | AddressTarget::Unknown)
+            && matches!(connection.target, AddressTarget::Broker(_) | AddressTarget::Unknown)
         {
             lists.add((connection.caller, connection.key), connection);
         }
@@ -50,17 +50,17 @@ struct Judge<'a, 'm> {
 
 impl Judge<'_, '_> {
     fn loss(&self, connection: &ClientConnection<'_>) -> Option<String> {
-        let asked = address::host_port(connection.asked)?;
+        let asked = address::host_port(connection.address)?;
         let (host, port) = (asked.host.known()?, asked.port()?);
         let name = host.split('.').next()?;
-        let was = self.had.get(name).filter(|was| was.is_final && has_port(was, port))?;
+        let was = self.had.get(name).filter(|was| was.is_unpatched && has_port(was, port))?;
         // Such a name may be in another namespace, or outside.
         if connection.answer().is_none() && name != host && !self.is_own_name(host) {
             return None;
         }
 
         let change = match self.has.get(name) {
-            Some(is) if has_port(is, port) || !is.is_final || !is.has_all_ports => return None,
+            Some(is) if has_port(is, port) || !is.is_unpatched || !is.has_all_ports => return None,
             Some(_) => format!("no longer has the port {port}"),
             None => self.fate(was)?.to_owned(),
         };
@@ -79,7 +79,7 @@ impl Judge<'_, '_> {
         let beside = &cx.later().find_map(|node| cx.model.resources_of(node))?.services;
         if let Some(is) = beside.iter().find(|is| is.name.as_str() == name) {
             // Other pods may be a proxy, or the next cluster.
-            return (is.is_final && !is.stray_labels.is_empty()).then_some("no longer selects the brokers");
+            return (is.is_unpatched && !is.stray_labels.is_empty()).then_some("no longer selects the brokers");
         }
 
         let has_moved = cx.model.services_named(name).len() >= cx.before.model.services_named(name).len();
@@ -95,7 +95,7 @@ fn has_port(service: &KubernetesService, port: u16) -> bool {
 
 /// Where the later files have the same list. Without the Service, its program may not count as a client.
 fn still_asked<'m>(cx: &OneChange<'m>, connection: &ClientConnection<'_>) -> Option<&'m Text> {
-    let list = connection.asked.text();
+    let list = connection.address.text();
     let file = cx.before.report.sources.name(list.file());
 
     let of_clients = cx.model.clients.iter().flat_map(|client| &client.bootstrap).map(|(_, value)| value);

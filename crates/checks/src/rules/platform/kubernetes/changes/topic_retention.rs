@@ -33,8 +33,8 @@ impl<'m> Side<'m> {
 }
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
-    for change in topics::of(cx).iter().filter(|change| change.old.is_final) {
-        let Some(topic) = change.new.filter(|new| new.is_managed && new.is_final) else { continue };
+    for change in topics::of(cx).iter().filter(|change| change.old.is_unpatched) {
+        let Some(topic) = change.new.filter(|new| new.is_managed && new.is_unpatched) else { continue };
         let old = Side { topic: change.old, broker: change.broker.map(|broker| broker.old) };
         let new = Side { topic, broker: change.broker.map(|broker| broker.new) };
 

@@ -45,12 +45,12 @@ fn brokers<'m>(cx: &WholeChange<'m>) -> HashMap<NodeRef, NodePair<'m>> {
     let mut brokers = HashMap::default();
     for node in cx.clusters.iter().flat_map(|change| &change.nodes) {
         let (Some(old), Some(new)) = (node.before, node.after) else { continue };
-        let (Some(was), Some(is)) = (&old.member, &new.member) else { continue };
+        let (Some(was), Some(is)) = (&old.operator_member, &new.operator_member) else { continue };
 
         let is_same =
             was.object.name.as_str() == is.object.name.as_str() && !was.object.is_apart_from(&is.object);
-        if is_same && (old.is_broker() || !brokers.contains_key(&was.first)) {
-            brokers.insert(was.first, NodePair { old, new });
+        if is_same && (old.is_broker() || !brokers.contains_key(&was.first_node)) {
+            brokers.insert(was.first_node, NodePair { old, new });
         }
     }
     brokers
@@ -104,7 +104,7 @@ impl<'m> Later<'m> {
 
     /// May it still be applied, although it was not found?
     fn may_have(&self, cx: &WholeChange<'m>, old: &TopicResource) -> bool {
-        let variant = cx.before.model.variants.made.get(&old.folder);
+        let variant = cx.before.model.variants.generated.get(&old.folder);
         self.has_new_template || cx.may_be_unread(&[old.object.name.file()], variant)
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old: old_node, new: node } = pair;
-    let (old, new) = (cx.before.model.pod(old_node)?.fixed.as_ref()?, cx.model.pod(node)?.fixed.as_ref()?);
+    let (old, new) = (cx.before.model.pod(old_node)?.fixed_spec.as_ref()?, cx.model.pod(node)?.fixed_spec.as_ref()?);
     if old.object.name.as_str() != new.object.name.as_str() || old.object.is_apart_from(&new.object) {
         return None;
     }
@@ -174,7 +174,7 @@ fn replacement(node: &Node, set: &FixedSpec, all: &[ObjectChange<'_>], grown: &[
         let label = format!("{kubectl} label pod {pod} --overwrite KEY=VALUE");
         steps.push(explained(format!("Give each pod each label of the new selector, as KEY=VALUE. For the first pod, run `{label}`.")).into());
     }
-    steps.push(Advice::Apply(node.at, ApplyStep::WithoutRestart));
+    steps.push(Advice::Apply(node.node_ref, ApplyStep::WithoutRestart));
 
     if changes("serviceName") {
         steps.push(Advice::from(

@@ -25,7 +25,7 @@ fn sources<'m>(model: &'m Model, need: &SecretUse) -> Vec<&'m SecretSource> {
 }
 
 fn may_meet(one: &ObjectLocation, other: &ObjectLocation) -> bool {
-    let is_apart = one.is_made && other.is_made && one.folder != other.folder;
+    let is_apart = one.is_generated && other.is_generated && one.folder != other.folder;
     !is_apart && (one.namespace == other.namespace || one.namespace.is_empty() || other.namespace.is_empty())
 }
 
@@ -47,7 +47,7 @@ fn loss(cx: &WholeChange<'_>, need: &SecretUse, user: &SecretSource) -> Option<S
     };
 
     let Some(heir) = later.into_iter().find(is_heir) else {
-        let variant = cx.before.model.variants.made.get(&user.location.folder);
+        let variant = cx.before.model.variants.generated.get(&user.location.folder);
         return (!cx.may_be_unread(&[was.file()], variant)).then(|| "is removed".to_owned());
     };
     let (was, is) = (was.as_str(), heir.login.as_ref()?.as_str());

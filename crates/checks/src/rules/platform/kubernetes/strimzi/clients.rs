@@ -35,13 +35,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// A program in a pod of its own, whose protocol is known.
 pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
     const SERVICE: &str = "-kafka-bootstrap";
-    for connection in cx.connections().iter().filter(|one| one.asked.as_str().contains(SERVICE)) {
-        let Some((name, rest)) = connection.asked.as_str().split_once(SERVICE) else { continue };
+    for connection in cx.connections().iter().filter(|one| one.address.as_str().contains(SERVICE)) {
+        let Some((name, rest)) = connection.address.as_str().split_once(SERVICE) else { continue };
         let own = connection.credentials(cx.model, cx.cluster);
         let (Some(speaks), Some((_, port))) = (own.protocol.known(), rest.rsplit_once(':')) else { continue };
-        let mut named = clusters(cx).filter(|cluster| cluster.is_at(connection.asked.as_str()));
+        let mut named = clusters(cx).filter(|cluster| cluster.has_bootstrap_address(connection.address.as_str()));
         let (Some(cluster), None, CallerLocation::Container(_)) =
-            (named.next(), named.next(), connection.place)
+            (named.next(), named.next(), connection.location)
         else {
             continue;
         };
@@ -57,7 +57,7 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         let (caller, setting) = (caller_of(connection), own.protocol.setting());
         let message =
             format!("{caller} uses {speaks}, but the listener on port {port} of {name} expects {wanted}");
-        let finding = Finding::at(Code::KL803, setting.map_or(connection.asked, |s| s.place()), message)
+        let finding = Finding::at(Code::KL803, setting.map_or(connection.address, |s| s.place()), message)
             .label(if setting.is_some() {
                 "sets the client's protocol"
             } else {
@@ -90,7 +90,7 @@ fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluste
     // An overlay, a chart or a Service of its own may have the other name.
     let service = format!("{}-kafka-bootstrap", client.cluster);
     let is_free =
-        cluster.is_final && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
+        cluster.is_unpatched && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
     (is_there && is_free && !name.contains(['$', '{'])).then(|| {
         let message =
             format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);

@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // The topics of workers may exist already.
     let has_offsets = topics_and_users.clone().any(|topic| topic.name.as_str().contains("offset"));
     let workers: Vec<_> =
-        all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final && !has_offsets).collect();
+        all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_unpatched && !has_offsets).collect();
 
     for cluster in clusters(cx) {
         let pools = &Vec::from_iter(cluster.pools.iter().map(|pool| &**pool));
@@ -99,7 +99,7 @@ fn copies_of_worker(
     let name = cluster.name.as_str();
     let servers = worker.servers.as_ref()?.as_str();
     let is_beside = servers.contains('.') || worker.namespace == cluster.namespace;
-    if !cluster.is_at(servers) || !is_beside {
+    if !cluster.has_bootstrap_address(servers) || !is_beside {
         return None;
     }
 
@@ -107,7 +107,7 @@ fn copies_of_worker(
     let number =
         |value: &Option<Text>| value.as_ref().map_or(Some(3), |value| value.as_str().parse::<u32>().ok());
     let too_high: Vec<_> =
-        worker.factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
+        worker.replication_factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
 
     let ((key, value), has) = (too_high.first()?, count(usize::try_from(brokers).ok()?, "broker"));
     let message =
@@ -125,7 +125,7 @@ fn copies_of_worker(
 /// Settings that Strimzi makes itself.
 fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
     let mut keys =
-        cluster.config.iter().map(|(key, _)| key).filter(|key| cluster.drops(key.as_str(), versions));
+        cluster.config.iter().map(|(key, _)| key).filter(|key| cluster.drops_key(key.as_str(), versions));
     let is_costly = keys.clone().any(|key| ignored_setting_cost::matters(key.as_str()));
     let first = keys.next()?;
     let name = cluster.name.as_str();
@@ -291,7 +291,7 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding>
 /// KRaft mode has had several log directories since Kafka 3.7.
 fn several_disks(cluster: &StrimziCluster, pools: &[&NodePool], versions: VersionSet) -> Option<Finding> {
     let is_old =
-        versions.within(VersionSet::before((3, 7, 0))) && cluster.is_annotated && !cluster.has_zookeeper;
+        versions.is_subset_of(VersionSet::before((3, 7, 0))) && cluster.has_kraft_annotations && !cluster.has_zookeeper;
     if !is_old {
         return None;
     }
@@ -386,7 +386,7 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
         return None;
     }
 
-    let mode = cluster.mode.as_ref()?;
+    let mode = cluster.kraft_annotation.as_ref()?;
     let value = mode.known()?;
     let is_word = value.chars().all(char::is_alphabetic);
     if !is_word || MODES.iter().any(|known| known.eq_ignore_ascii_case(value)) {
@@ -403,7 +403,7 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
 
 /// Until a migration starts, each pool must only have brokers (`validateZooKeeperBasedProcessRoles` in `NodePoolUtils.java`).
 fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
-    let is_disabled = cluster.mode.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
+    let is_disabled = cluster.kraft_annotation.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
     if !cluster.has_zookeeper || !is_disabled || cluster.may_get_annotations || !cluster.owns_pools {
         return None;
     }
@@ -416,7 +416,7 @@ fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&NodePool]) -> 
     );
     let finding = Finding::at(Code::KL632, role.slice(), message)
         .label("only allowed with KRaft")
-        .related_text(cluster.mode.as_ref().unwrap_or(&cluster.name), "KRaft is not switched on")
+        .related_text(cluster.kraft_annotation.as_ref().unwrap_or(&cluster.name), "KRaft is not switched on")
         .help(
             "Strimzi will not create or update the cluster. Leave out the controllers until you migrate, or \
              start the migration with a pool of their own and the annotation strimzi.io/kraft: migration.",
@@ -433,11 +433,11 @@ fn without_annotations(
     pools: &[&NodePool],
     versions: VersionSet,
 ) -> Option<Finding> {
-    if cluster.is_annotated || cluster.may_get_annotations || cluster.has_zookeeper || pools.is_empty() {
+    if cluster.has_kraft_annotations || cluster.may_get_annotations || cluster.has_zookeeper || pools.is_empty() {
         return None;
     }
     // Strimzi 0.46 dropped Kafka 3.8.
-    let by_kafka = versions.within(VersionSet::before((3, 9, 0))).then_some("up to 0.45");
+    let by_kafka = versions.is_subset_of(VersionSet::before((3, 9, 0))).then_some("up to 0.45");
     let release =
         cluster.operator.as_ref().map(Text::as_str).filter(|release| is_old(release)).or(by_kafka)?;
     let message = format!(

@@ -5,7 +5,7 @@
 use super::broker_entries::{brokers, describe, hosts_of, needs_hosts};
 use super::resources::clusters;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::variables::bare;
+use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::{StrimziCluster, StrimziListener};
 
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
@@ -121,7 +121,7 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
         ["cluster-ip", "ingress", "internal", "loadbalancer", "nodeport", "route", "tlsroute"];
     let kind = listener.kind.as_str();
     // Later releases may have more types.
-    let right = KINDS.into_iter().find(|known| bare(known) == bare(kind))?;
+    let right = KINDS.into_iter().find(|known| relaxed_name(known) == relaxed_name(kind))?;
     if right != kind {
         return Some((&listener.kind, format!("has the unknown type {kind}"), format!("Write {right}.")));
     }

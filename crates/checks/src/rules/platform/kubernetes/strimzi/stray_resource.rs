@@ -25,13 +25,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn is_meant_for(resource: &TopicOrUser, cluster: &StrimziCluster) -> bool {
     let (label, name) = (resource.cluster.as_str(), cluster.name.as_str());
-    let is_open = |text: &str| text.contains(['{', '$', HOLE]) || placeholder::is_in(text);
+    let is_open = |text: &str| text.contains(['{', '$', HOLE]) || placeholder::has_placeholder(text);
     // Kustomize may add a prefix or a suffix to the name.
     let is_renamed = label.starts_with(&format!("{name}-")) || label.ends_with(&format!("-{name}"));
     let is_elsewhere =
         resource.namespace.as_ref().zip(cluster.namespace.as_ref()).is_some_and(|(a, b)| a != b);
 
-    let may_change = resource.is_patched || !cluster.is_final || is_open(label) || is_open(name);
+    let may_change = resource.is_patched || !cluster.is_unpatched || is_open(label) || is_open(name);
     !may_change && !is_renamed && !is_elsewhere
 }
 

@@ -5,12 +5,12 @@ use crate::base::prelude::*;
 use kraftlint_model::StrimziMirror;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    out.extend(all(cx, |strimzi| &strimzi.mirrors).filter(|mirror| mirror.is_final).filter_map(finding));
+    out.extend(all(cx, |strimzi| &strimzi.mirrors).filter(|mirror| mirror.is_unpatched).filter_map(finding));
 }
 
 fn finding(mirror: &StrimziMirror) -> Option<Finding> {
     let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
-    let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
+    let unknown = mirror.used_aliases.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
     // Flux or envsubst fill these in.
     if unknown.as_str().contains('$') || all.iter().any(|alias| alias.contains('$')) {
         return None;

@@ -18,7 +18,7 @@ impl<'m> Wanted<'m> {
     fn of(cluster: &'m StrimziCluster, option: Option<VersionSet>) -> Option<Wanted<'m>> {
         let written = cluster.version.as_ref();
         let own = written.map_or(VersionSet::NONE, |version| exactly(version.as_str()));
-        if let Some(target) = option.filter(|target| !target.meets(own)) {
+        if let Some(target) = option.filter(|target| !target.intersects(own)) {
             return Some(Wanted {
                 name: target.describe(),
                 place: written.unwrap_or(&cluster.name),
@@ -46,8 +46,8 @@ impl<'m> Wanted<'m> {
 
     fn runs_on(&self, release: StrimziRelease) -> bool {
         match self.target {
-            Some(target) => target.iter().any(|kafka| release.runs(kafka.name())),
-            None => release.runs(self.place.as_str()),
+            Some(target) => target.iter().any(|kafka| release.supports_kafka(kafka.name())),
+            None => release.supports_kafka(self.place.as_str()),
         }
     }
 }
@@ -123,8 +123,8 @@ fn lacks_kafka(installed: &str, release: StrimziRelease, wanted: &Wanted<'_>) ->
     };
 
     let supported = match is_known {
-        true => join_all(&Vec::from_iter(release.kafka())),
-        false => format!("{} or later", release.kafka().next()?),
+        true => join_all(&Vec::from_iter(release.kafka_releases())),
+        false => format!("{} or later", release.kafka_releases().next()?),
     };
     let message = format!("Strimzi {installed} does not support Kafka {version}");
     let finding = Finding::at(Code::KL676, wanted.place.slice(), message)
@@ -143,7 +143,7 @@ fn refusal(
     who: &str,
 ) -> Option<Finding> {
     let releases = Some(Vec::from_iter(releases)).filter(|all| !all.is_empty())?;
-    if let Some(api) = cluster.api.as_ref().filter(|api| !releases.iter().any(|one| one.serves(api.as_str())))
+    if let Some(api) = cluster.api.as_ref().filter(|api| !releases.iter().any(|one| one.serves_api(api.as_str())))
     {
         let advice = match api.as_str() {
             "v1" => "It came with Strimzi 0.49. Write v1beta2, or upgrade Strimzi and Kafka.",

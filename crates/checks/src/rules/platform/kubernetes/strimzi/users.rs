@@ -57,7 +57,7 @@ fn anonymous(
     let mut clients = cluster.clients.iter().filter(|client| {
         // KL803 reports those that try to log in.
         client.is_bootstrap
-            && cluster.is_at(client.address.as_str())
+            && cluster.has_bootstrap_address(client.address.as_str())
             && client.resource.as_ref().is_none_or(|own| own.authentication.is_none())
     });
     let (client, listener) = clients.find_map(|client| {

@@ -115,7 +115,7 @@ impl<'m> LineUsages<'m> {
         for node in self.cx.nodes(cluster) {
             let process = self.cx.process_of(node);
             add(process, places_of_node(node), false);
-            add(process, node.settings.iter().flat_map(|setting| setting.overrides.clone()).collect(), true);
+            add(process, node.settings.iter().flat_map(|setting| setting.overridden.clone()).collect(), true);
         }
         for process in self.processes(at) {
             add(Some(process), places_of_texts(process.texts()), false);
@@ -135,7 +135,7 @@ impl<'m> LineUsages<'m> {
 /// The clusters with nodes, apart from overlays that were read without their base. Nobody starts those by themselves.
 fn running_clusters<'m>(cx: &Context<'m>) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> {
     let lacks_base = |node: &Node| {
-        let is_in_fragment = cx.model.deployment_of(node.process).is_some_and(|project| project.fragment);
+        let is_in_fragment = cx.model.deployment_of(node.process).is_some_and(|project| project.is_fragment);
         is_in_fragment && cx.process_of(node).is_some_and(|own| own.image.is_none() && own.build.is_none())
     };
     cx.clusters_with_nodes().filter(move |(_, cluster)| !cx.nodes(cluster).all(lacks_base))
@@ -190,7 +190,7 @@ fn files_of_container(cx: &Context<'_>, process: &Process) -> Vec<FileId> {
 
 fn places_of_node(node: &Node) -> Vec<Span> {
     let own =
-        node.settings.iter().chain(&node.provided).filter(|setting| setting.origin != SettingOrigin::Image);
+        node.settings.iter().chain(&node.provider_settings).filter(|setting| setting.origin != SettingOrigin::Image);
     let mut places = places_of_texts(own.flat_map(|setting| [&setting.name, &setting.value]));
     places.extend(node.cluster_ids.iter().map(|id| id.span));
     places

@@ -42,7 +42,7 @@ impl<'m> VariantsByFile<'m> {
 
 /// Its overlays, releases and inventories.
 pub(super) fn all_variants(model: &Model) -> impl Iterator<Item = &Variant> {
-    model.variants.made.values().chain(model.variants.inventories.values())
+    model.variants.generated.values().chain(model.variants.inventories.values())
 }
 
 pub(crate) fn is_for_ansible(variant: &Variant) -> bool {

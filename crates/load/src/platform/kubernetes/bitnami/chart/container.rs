@@ -59,7 +59,7 @@ fn env(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     // For chart versions 22 and 23, the variables that stand for Kafka settings belong to the generated `server.properties`.
     let belongs_to_file = |entry: &YamlValue| {
         !values.has_roles()
-            && of_family(Family::Bitnami).property(entry.str("name"), VersionSet::all()).is_some()
+            && of_family(Family::Bitnami).key_for_variable(entry.str("name"), VersionSet::all()).is_some()
     };
     variables.extend(
         builder.extra_items(role, "extraEnvVars").into_iter().filter(|entry| !belongs_to_file(entry)),

@@ -1,4 +1,6 @@
-//! Decides which keys have a secret as their value, and which values only refer to a secret.
+//! Decides which keys have a secret as their value.
+
+use super::prefilter::has_secret_substring;
 
 /// The maximum length of a key. Longer text is not treated as a key.
 pub const LONGEST_KEY: usize = 160;
@@ -9,10 +11,12 @@ pub fn is_secret_key(key: &str) -> bool {
         return false;
     }
     let name = normalize(key);
-    let has = |words: &[&str]| words.iter().any(|w| name.contains(w));
-    let ends = |words: &[&str]| words.iter().any(|w| name.ends_with(w));
+    let contains_any = |words: &[&str]| words.iter().any(|w| name.contains(w));
+    let ends_with_any = |words: &[&str]| words.iter().any(|w| name.ends_with(w));
     // In every shell, `PWD` is the working directory.
-    if matches!(name.as_str(), "secrets" | "pwd" | "oldpwd") || ends(&["_file", "_location", "_path"]) {
+    if matches!(name.as_str(), "secrets" | "pwd" | "oldpwd")
+        || ends_with_any(&["_file", "_location", "_path"])
+    {
         return false;
     }
     // `password.encoder.secret` is a secret, but `password.encoder.iterations` is not.
@@ -20,21 +24,21 @@ pub fn is_secret_key(key: &str) -> bool {
         return name.ends_with("secret");
     }
     // Includes misspellings: a typo in the key does not make the value less secret.
-    if has(&["passw", "pasw", "passphrase", "secret", "jaas"]) {
-        return !ends(&["_secret_name", "_secret_id"]);
+    if contains_any(&["passw", "pasw", "passphrase", "secret", "jaas"]) {
+        return !ends_with_any(&["_secret_name", "_secret_id"]);
     }
-    if ends(HARMLESS_SUFFIXES) {
+    if ends_with_any(HARMLESS_SUFFIXES) {
         return false;
     }
-    has(&["credential", "private_key", "keystore_key", "ssl_key_", "api_key", "apikey"])
-        || has(&[
+    contains_any(&["credential", "private_key", "keystore_key", "ssl_key_", "api_key", "apikey"])
+        || contains_any(&[
             "user_info",
             "userinfo",
             "basic_auth",
             "keystore_certificate_chain",
             "truststore_certificates",
         ])
-        || ends(&["license", "licence", "_bearer", "_registry_auth"])
+        || ends_with_any(&["license", "licence", "_bearer", "_registry_auth"])
         || is_access_key(&name)
         || name.split('_').any(is_secret_word)
 }
@@ -101,7 +105,7 @@ fn is_secret_word(word: &str) -> bool {
         matches!(word, "pw" | "pat" | "pin" | "psk" | "otp" | "cred" | "creds" | "token" | "tokens");
     is_word
         || word.ends_with("pwd")
-        || word.ends_with("pass") && !["bypass", "compass", "trespass"].iter().any(|w| word.ends_with(w))
+        || (word.ends_with("pass") && !["bypass", "compass", "trespass"].iter().any(|w| word.ends_with(w)))
 }
 
 /// Returns `true` if a normalized `name` is that of a key which grants access, such as `license_key` or `master_key`. A key that
@@ -156,119 +160,14 @@ fn decode_escape(text: &str) -> Option<char> {
     char::from_u32(u32::from_str_radix(digits, 16).ok()?)
 }
 
-/// Substrings of which every secret key contains at least one, unless an escape or a quote hides it.
-// RENAME SECRET_SUBSTRINGS
-pub const PARTS: [&str; 19] = [
-    "auth",
-    "bearer",
-    "cookie",
-    "session",
-    "pas",
-    "secret",
-    "jaas",
-    "pw",
-    "cred",
-    "key",
-    "info",
-    "certificate",
-    "token",
-    "pat",
-    "pin",
-    "psk",
-    "otp",
-    "license",
-    "licence",
-];
-
-/// Returns a table with a bit mask for each byte. Bit `n` is set if `PARTS[n]` has that letter at `position`, or is too short to have one.
-#[expect(clippy::indexing_slicing, reason = "runs in the compiler")]
-const fn parts_by_letter(position: usize) -> [u32; 256] {
-    let (mut table, mut step) = ([0; 256], 0);
-    while step < 256 * PARTS.len() {
-        let (number, byte) = (step / 256, step % 256);
-        let part = PARTS[number].as_bytes();
-        if part.len() <= position || part[position] == (byte as u8).to_ascii_lowercase() {
-            table[byte] |= 1 << number;
-        }
-        step += 1;
-    }
-    table
-}
-
-/// Returns `true` if `text` contains one of the [`PARTS`], ignoring case. This runs for every key and every line, so it takes
-/// one pass over the text and needs no setup at run time.
-// RENAME has_secret_substring
-pub fn has_part(text: &str) -> bool {
-    static TABLES: [[u32; 256]; 3] = [parts_by_letter(0), parts_by_letter(1), parts_by_letter(2)];
-    let parts = |table: &[u32; 256], byte: u8| table.get(usize::from(byte)).copied().unwrap_or(0);
-    let has_part_at = |start: usize| {
-        PARTS
-            .iter()
-            .any(|part| text.get(start..start + part.len()).is_some_and(|own| own.eq_ignore_ascii_case(part)))
-    };
-
-    // The bit masks of the parts that start with the previous letter, and with the previous two letters.
-    let (mut after_one, mut after_two) = (0, 0);
-    for (at, byte) in text.bytes().enumerate() {
-        if after_two & parts(&TABLES[2], byte) != 0 && has_part_at(at - 2) {
-            return true;
-        }
-        (after_one, after_two) = (parts(&TABLES[0], byte), after_one & parts(&TABLES[1], byte));
-    }
-    // A part with two letters, such as `pw`, may end the text.
-    after_two != 0 && has_part_at(text.len() - 2)
-}
-
 /// Returns `false` for keys that [`is_secret_key`] need not check, which is nearly all of them.
 fn may_be_secret(key: &str) -> bool {
-    has_part(key) || memchr::memchr3(b'\\', b'"', b'\'', key.as_bytes()).is_some()
-}
-
-/// Returns `true` if `value` only stands for a secret, as `${NAME}` and `***` do, or is a harmless word, as in
-/// `ALLOW_EMPTY_PASSWORD: yes` and `LICENSE: accept`.
-pub fn is_reference(value: &str) -> bool {
-    let value = value.trim_matches(['"', '\'']);
-    let is_masked = !value.is_empty() && value.bytes().all(|b| b == b'*');
-    is_variable(value)
-        || is_masked
-        || matches!(value, "…" | "..." | "${…}" | "true" | "false" | "yes" | "no" | "accept")
-}
-
-/// Returns `true` for `${NAME}`, `$NAME` and `${file:/x:key}`.
-fn is_variable(value: &str) -> bool {
-    if let Some(name) = value.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) {
-        let is_name = !name.is_empty() && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_');
-        return is_name || is_provider_reference(name);
-    }
-    // Without braces, the name must be in upper case. `$name` may just as well be a password with a dollar sign.
-    let Some(name) = value.strip_prefix('$') else { return false };
-    !name.is_empty()
-        && name.bytes().all(|b| b.is_ascii_uppercase() || b.is_ascii_digit() || b == b'_')
-        && !name.starts_with(|c: char| c.is_ascii_digit())
-}
-
-/// Returns `true` for a reference to a Kafka config provider, such as `file:/run/secrets/kafka:password`. A variable with a default is
-/// not one: `PW:-hush` in Compose, `PW:hush` in Spring.
-fn is_provider_reference(reference: &str) -> bool {
-    let Some((provider, path)) = reference.split_once(':') else { return false };
-    !provider.is_empty()
-        && provider.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
-        && !is_secret_key(provider)
-        && !path.starts_with(['-', '+', '?', '='])
-        && !path.contains(['$', '{', '}'])
+    has_secret_substring(key) || memchr::memchr3(b'\\', b'"', b'\'', key.as_bytes()).is_some()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn finds_each_part_anywhere_and_in_any_case() {
-        for part in PARTS {
-            assert!(has_part(part) && has_part(&format!("\u{e9}_{}", part.to_uppercase())), "{part}");
-            assert!(!has_part(&part[..part.len() - 1]), "{part}");
-        }
-    }
 
     #[test]
     fn knows_secret_keys() {

@@ -4,7 +4,7 @@
 //! properties file does not contain the version, and a tag such as `7.6` lacks the patch number, so nearly
 //! every node has several candidates. Each image family parses its own tags.
 
-use super::catalog::{NUMBERS, RELEASES};
+use crate::kafka::catalog::{NUMBERS, RELEASES};
 use crate::version_number;
 
 /// The major, minor and patch number of a version, which need not have been released.
@@ -15,6 +15,9 @@ pub type VersionNumbers = (u32, u32, u32);
 pub struct KafkaRelease(u8);
 
 impl KafkaRelease {
+    /// The first release in the catalog.
+    pub(super) const OLDEST: KafkaRelease = KafkaRelease(0);
+
     /// Returns the release called exactly `name` (`3.9.1`), if Kafka published it.
     pub fn named(name: &str) -> Option<KafkaRelease> {
         RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(KafkaRelease)
@@ -61,7 +64,7 @@ impl VersionSet {
 
     /// Returns all patch releases of `major.minor`.
     pub fn minor(major: u32, minor: u32) -> VersionSet {
-        Self::matching(|v| v.0 == major && v.1 == minor)
+        Self::matching(|(its_major, its_minor, _)| (its_major, its_minor) == (major, minor))
     }
 
     /// Returns the releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
@@ -69,20 +72,22 @@ impl VersionSet {
     /// supported release matches.
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
+        // Rust would parse `+3` as a number.
         if text.contains('+') {
             return VersionSet::NONE;
         }
+
         let mut numbers = version_number::parts(text);
-        match [(); 4].map(|()| numbers.next()) {
-            [Some(Some(major)), None, ..] => Self::matching(|v| v.0 == major),
-            [Some(Some(major)), Some(Some(minor)), None, _] => Self::minor(major, minor),
-            [Some(Some(major)), Some(Some(minor)), Some(Some(patch)), None] => {
-                let series = Self::minor(major, minor);
-                let exact = series.iter().find(|release| release.parts().2 == patch);
-                exact.or(series.newest()).map_or(VersionSet::NONE, VersionSet::from)
-            }
-            _ => VersionSet::NONE,
-        }
+        let Some(major) = numbers.next().flatten() else { return VersionSet::NONE };
+        let series = match numbers.next() {
+            Some(Some(minor)) => Self::minor(major, minor),
+            Some(None) => return VersionSet::NONE,
+            None => return Self::matching(|(its_major, ..)| its_major == major),
+        };
+        let Some(patch) = numbers.next() else { return series };
+        let (Some(patch), None) = (patch, numbers.next()) else { return VersionSet::NONE };
+        let exact = series.iter().find(|release| release.parts().2 == patch);
+        exact.or(series.newest()).map_or(VersionSet::NONE, VersionSet::from)
     }
 
     /// Parses a version, or a range such as `3.0..3.2`, which includes both ends with all of their patches.
@@ -138,14 +143,12 @@ impl VersionSet {
     }
 
     /// Returns `true` if every release of this set is in `other`. The empty set is in every set.
-    // RENAME is_subset_of
-    pub fn within(self, other: VersionSet) -> bool {
+    pub fn is_subset_of(self, other: VersionSet) -> bool {
         self.0 & !other.0 == 0
     }
 
     /// Returns `true` if the two sets have a release in common.
-    // RENAME intersects
-    pub fn meets(self, other: VersionSet) -> bool {
+    pub fn intersects(self, other: VersionSet) -> bool {
         self.0 & other.0 != 0
     }
 
@@ -163,6 +166,7 @@ impl VersionSet {
         let mut rest = self.0;
         std::iter::from_fn(move || {
             let lowest = rest.trailing_zeros() as u8;
+            // Clears the lowest bit, or ends the iteration if none is left.
             rest &= rest.checked_sub(1)?;
             Some(KafkaRelease(lowest))
         })
@@ -183,7 +187,7 @@ impl VersionSet {
             if !text.is_empty() {
                 text.push_str(", ");
             }
-            range.describe(&mut text);
+            range.append_to(&mut text);
         }
         text
     }
@@ -220,7 +224,7 @@ struct ConsecutiveReleases {
 
 impl ConsecutiveReleases {
     /// Appends a description, such as `3.0–3.7`, to `text`.
-    fn describe(&self, text: &mut String) {
+    fn append_to(&self, text: &mut String) {
         if self.first == self.last {
             text.push_str(self.first.name());
             return;
@@ -258,94 +262,6 @@ impl ConsecutiveReleases {
     }
 }
 
-/// The releases that a version stands for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct NamedReleases {
-    /// The matching releases in the catalog.
-    pub versions: VersionSet,
-    /// Whether the version is older than the catalog. In that case, `versions` has the catalog's first release, which reads
-    /// settings like the last 2.x release.
-    // RENAME is_before_catalog
-    pub early: bool,
-}
-
-impl NamedReleases {
-    /// Stands for any release before 3.0.
-    // RENAME before_catalog
-    pub fn early() -> NamedReleases {
-        NamedReleases { versions: KafkaRelease(0).into(), early: true }
-    }
-
-    /// Stands for `versions`, which are in the catalog.
-    pub fn of(versions: VersionSet) -> NamedReleases {
-        NamedReleases { versions, early: false }
-    }
-
-    /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version is treated as the newest release.
-    ///
-    /// Returns `None` for a major version alone, and for any other series that is not in the catalog, since such a number may be
-    /// a version of Confluent Platform.
-    pub fn parse(number: &str) -> Option<NamedReleases> {
-        match version_number::major_minor(number)? {
-            (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(NamedReleases::early()),
-            (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
-            (major, minor) => {
-                let known = VersionSet::parse(number);
-                let versions = if known.is_empty() { stand_in_for(major, minor)?.into() } else { known };
-                Some(NamedReleases::of(versions))
-            }
-        }
-    }
-
-    /// Like [`NamedReleases::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
-    /// The series before 3.9 get no more patches, so an unknown patch of these is not a Kafka release.
-    pub(crate) fn guess(number: &str) -> Option<NamedReleases> {
-        let named = NamedReleases::parse(number)?;
-        let is_unknown_patch = number.split('.').count() == 3 && KafkaRelease::named(number).is_none();
-        if is_unknown_patch && !named.early && named.versions.within(VersionSet::before((3, 9, 0))) {
-            return None;
-        }
-        Some(named)
-    }
-
-    /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
-    /// numbers are independent. Only 7.9.0 is known to have the bugs of 3.9.0
-    /// (confluentinc/kafka-images#373); 7.9.2 and later are treated as 3.9.1 or later.
-    pub fn parse_confluent(number: &str) -> Option<NamedReleases> {
-        let mut numbers = version_number::parts(number);
-        let (major, minor) = (numbers.next()??, numbers.next()??);
-        let kafka = match (major, minor) {
-            (3..=6, _) => return Some(NamedReleases::early()),
-            (7, 9) => match numbers.next().flatten() {
-                Some(0) => VersionSet::parse("3.9.0"),
-                Some(2..) => VersionSet::minor(3, 9).and(VersionSet::since((3, 9, 1))),
-                _ => VersionSet::minor(3, 9),
-            },
-            (7, minor) => VersionSet::minor(3, minor),
-            (8, minor) => VersionSet::minor(4, minor),
-            _ => VersionSet::NONE,
-        };
-        if !kafka.is_empty() {
-            return Some(NamedReleases::of(kafka));
-        }
-        let newest = stand_in_for(major.checked_sub(CONFLUENT_AHEAD)?, minor)?;
-        Some(NamedReleases::of(newest.into()))
-    }
-}
-
-/// How far the major version of Confluent Platform is ahead of Kafka's: Confluent Platform 8 contains Kafka 4.
-pub(super) const CONFLUENT_AHEAD: u32 = 4;
-
-/// Returns the newest release of the catalog if `major.minor` is a plausible later Kafka series.
-pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<KafkaRelease> {
-    // A number such as `4.2027` is the version of something else.
-    const MOST_MINORS: u32 = 20;
-    let newest = VersionSet::all().newest()?;
-    let (last_major, last_minor, _) = newest.parts();
-    ((major, minor) > (last_major, last_minor) && major <= last_major + 1 && minor < MOST_MINORS)
-        .then_some(newest)
-}
-
 /// Returns a mask with the lowest `n` bits set.
 fn low_bits(n: usize) -> u64 {
     if n >= 64 { u64::MAX } else { (1u64 << n) - 1 }
@@ -374,22 +290,5 @@ mod tests {
         assert_eq!(VersionSet::parse_range(&to_newest).describe(), "4.2 and later");
         assert_eq!(VersionSet::since((4, 0, 0)).describe(), "4.0 and later");
         assert_eq!(VersionSet::before((3, 1, 0)).describe(), "3.0");
-    }
-
-    #[test]
-    fn releases_before_the_catalog_are_known_as_such() {
-        let named = |n: Option<NamedReleases>| n.map(|n| (n.versions.describe(), n.early));
-        let first = Some(("3.0.0".to_owned(), true));
-        for number in ["2.8.1", "0.10.2.1", "1.1"] {
-            assert_eq!(named(NamedReleases::parse(number)), first, "{number}");
-        }
-        assert_eq!(named(NamedReleases::parse_confluent("6.2.0")), first);
-        assert_eq!(named(NamedReleases::parse_confluent("7.6.9")), Some(("3.6".to_owned(), false)));
-        assert_eq!(named(NamedReleases::parse_confluent("7.9.0")), Some(("3.9.0".to_owned(), false)));
-        assert_eq!(named(NamedReleases::parse_confluent("7.9.1")), Some(("3.9".to_owned(), false)));
-        assert_eq!(named(NamedReleases::parse("3.9.1")), Some(("3.9.1".to_owned(), false)));
-        for number in ["3", "0.45.0", "2.13", "10.0.0.1", "latest"] {
-            assert_eq!(NamedReleases::parse(number), None, "{number}");
-        }
     }
 }

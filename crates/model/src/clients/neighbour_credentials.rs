@@ -1,0 +1,71 @@
+//! The security protocol and credentials with which a known program connects to the brokers.
+
+use super::neighbour::{Neighbour, NeighbourConnection};
+use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginKeys, LoginPart};
+use kraftlint_knowledge::neighbour::{self, PropertiesParser};
+use kraftlint_reading::words::starts_with_any;
+
+impl Neighbour {
+    /// The protocol and credentials for the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
+    /// that setting has no brokers' addresses.
+    pub fn credentials(&self, name: &str) -> Option<ConnectionCredentials<'_>> {
+        let link = self
+            .connections()
+            .find(|link| link.servers.name.as_str() == name && link.connection.component.is_none())?;
+        Some(self.credentials_of(&link))
+    }
+
+    /// Whether the connection in the setting called `name` has credentials, but lacks the setting that enables them. KL815 reports that.
+    // RENAME has_unused_credentials
+    pub fn has_unused_login(&self, name: &str) -> bool {
+        let Some(link) = self.connections().find(|link| link.servers.name.as_str() == name) else {
+            return false;
+        };
+        self.has_credentials(&link) && matches!(self.credentials_of(&link).protocol, LoginPart::Default(_))
+    }
+
+    /// Whether any credentials are set for a connection, enabled or not.
+    fn has_credentials(&self, link: &NeighbourConnection<'_>) -> bool {
+        if let LoginKeys::Own(keys) = &link.connection.login {
+            // Burrow defines its credentials at the top level of its file.
+            return !keys.set_for_login(link.key_prefix, &self.settings).is_empty()
+                || self.settings_matching("sasl.*.username").next().is_some();
+        }
+
+        // The producers and consumers of a Connect worker have their own credentials.
+        let is_for_worker_client = |key: &str| {
+            neighbour::connect::is_worker(self.program) && starts_with_any(key, &["producer.", "consumer."])
+        };
+        let mut keys = self.settings.iter().filter_map(|setting| setting.key().strip_prefix(link.key_prefix));
+        keys.any(|key| key.contains("sasl") && !is_for_worker_client(key))
+    }
+
+    /// The protocol and credentials that the program uses for one connection.
+    pub fn credentials_of<'n>(&'n self, link: &NeighbourConnection<'n>) -> ConnectionCredentials<'n> {
+        let common = link.connection.login.credentials(link.key_prefix, &self.settings, self.is_complete);
+        // An application may have one address for all of its clients, but separate credentials for each.
+        let is_shared =
+            self.program.parser == PropertiesParser::Framework && !is_for_one_client_kind(link.servers.key());
+        let is_overridden = |part: &str| {
+            is_shared
+                && self.settings.iter().any(|s| s.key().contains(part) && is_for_one_client_kind(s.key()))
+        };
+        if self.has_other_login || is_overridden("security.protocol") {
+            return ConnectionCredentials::UNKNOWN;
+        }
+        if is_overridden(".sasl.") {
+            return ConnectionCredentials { protocol: common.protocol, ..ConnectionCredentials::UNKNOWN };
+        }
+        common
+    }
+
+    /// Whether anything may set the security protocol of any of the program's connections.
+    pub fn may_set_protocol(&self) -> bool {
+        self.has_other_login || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
+    }
+}
+
+/// Whether a framework's `key` only applies to its consumers, its producers or its streams.
+fn is_for_one_client_kind(key: &str) -> bool {
+    [".consumer", ".producer", ".streams.", ".incoming.", ".outgoing."].iter().any(|part| key.contains(part))
+}
