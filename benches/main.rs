@@ -161,7 +161,7 @@ fn load(folder: &str) -> io::Result<()> {
         let bytes = files.read(&candidate.path).map_err(|e| io::Error::other(e.to_string()))?;
         candidates.push((sources.add(&candidate.path, bytes), candidate.named));
     }
-    let projects = black_box(compose::projects(&files, &mut sources, &candidates, &Options::default()));
+    let projects = black_box(compose::read_projects(&files, &mut sources, &candidates, &Options::default()));
     // Everything that was read is kept until the process ends, as in the program.
     mem::forget((projects, sources));
     Ok(())

@@ -239,10 +239,10 @@ impl<'r> Writer<'r> {
         codes.order();
         codes.dedup();
         let words = format!("kraftlint: ignore[{}] {}", codes.join(","), self.reason);
-        let comment = directive::signs_for(file)?.around(words.trim_end())?;
+        let comment = directive::signs_for_new_comment(file)?.format_comment(words.trim_end())?;
         let own_line = |at: usize, indent: &str| {
             let line = match template::is_jinja(file) {
-                true => template::line_above(file, at, words.trim_end())?,
+                true => template::comment_line_above(file, at, words.trim_end())?,
                 false => format!("{indent}{comment}"),
             };
             Some((at, kraftlint_engine::fixes::with_line_ends_of(file, &format!("{line}\n"))))
@@ -254,12 +254,13 @@ impl<'r> Writer<'r> {
             Spot::SecondLine if group.line == 0 => own_line(*file.lines().get(1)? as usize, "")?,
             Spot::Behind if template::is_jinja(file) => return None,
             // Other formats may take it for a part of the value.
-            Spot::Behind if role_of(file.name()) == Some(Role::Yaml) || by_name::is_shell(file) => {
+            Spot::Behind if role_of(file.name()) == Some(Role::Yaml) || by_name::is_shell_script(file) => {
                 (start + text.len(), format!(" {comment}"))
             }
             Spot::SecondLine | Spot::Behind => return None,
         };
-        directive::fits(file, at).then(|| Edit { span: Span::new(group.file, at..at), replacement })
+        directive::can_insert_comment(file, at)
+            .then(|| Edit { span: Span::new(group.file, at..at), replacement })
     }
 }
 

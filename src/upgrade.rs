@@ -143,7 +143,7 @@ fn nodes(
     let starts: HashMap<&str, Option<bool>> = after.nodes().map(|n| (n.name.as_str(), n.starts)).collect();
     let is_set = |node| settings.at(config_scope::of_node(&before.sources, node)).kafka_version.is_some();
     let told: HashMap<&str, bool> =
-        model.nodes.iter().map(|n| (n.name.as_str(), is_set(n) || n.is_release_told())).collect();
+        model.nodes.iter().map(|n| (n.name.as_str(), is_set(n) || n.is_release_stated())).collect();
     let all = before.nodes();
     all.map(|node| {
         let is_told = told.get(node.name.as_str()) == Some(&true);
@@ -164,14 +164,16 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
     let keeps_data = |node: &kraftlint_model::Node| {
         node.process.and_then(|at| before.process(at)).is_none_or(|s| !s.mounts.is_empty())
     };
-    let formatted =
-        before.nodes.iter().filter(|node| node.is_kraft() && node.versions.is_subset_of(old) && keeps_data(node));
+    let formatted = before
+        .nodes
+        .iter()
+        .filter(|node| node.is_kraft() && node.versions.is_subset_of(old) && keeps_data(node));
     let formatted: HashSet<&str> = formatted.map(|node| node.name.as_str()).collect();
     let refusal = |node: &kraftlint_model::Node| {
         // A container formats at each start. Elsewhere, the server runs on with the id on its disk.
         let id = node.cluster_ids.iter().find(|id| id.source != IdSource::Meta && node.process.is_some())?;
         let IdValue::Known(text) = &id.value else { return None };
-        let written = text.known()?.trim();
+        let written = text.known_str()?.trim();
         let stored = cluster_id::canonical(written).ok().filter(|stored| stored != written)?;
         let message = format!("Kafka 3.6 and earlier stored the cluster id `{written}` as `{stored}`");
         let finding = Diagnostic::at(Code::KL132, text.slice().trim(), message)
@@ -179,8 +181,10 @@ fn stored_ids(before: &Model, (report, after): (&Report, &Model), settings: &Set
             .help(format!("Later releases compare the two, and stop with \"Invalid cluster.id\". Before you upgrade, set the id to {stored}."));
         Some(finding.severity(Severity::Error).node(&node.name).key("cluster.id"))
     };
-    let upgraded =
-        after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.intersects(old));
+    let upgraded = after
+        .nodes
+        .iter()
+        .filter(|node| formatted.contains(node.name.as_str()) && !node.versions.intersects(old));
     let is_wanted = |node: &&kraftlint_model::Node| {
         settings.at(config_scope::of_node(&report.sources, node)).wants(Code::KL132)
     };

@@ -39,7 +39,7 @@ pub(super) fn run(report: Report, input: &RunInput, reason: &str) -> Result<Repo
     let IgnoreComments { edits, ignored, failed } = ignore::all(&report, input, reason);
     let edited = |(id, edits): (&FileId, &Vec<Edit>)| {
         let file = report.sources.file(*id);
-        (file.name(), file.content().to_disk(), fix::apply(file, edits))
+        (file.name(), file.content().to_disk_bytes(), fix::apply(file, edits))
     };
     let files: Vec<(&str, Vec<u8>, Vec<u8>)> = edits.iter().map(edited).collect();
     let lists = lists_of_deletions(&report, input, reason)?;
@@ -106,6 +106,6 @@ fn with_lines<'r>(input: &RunInput, path: &'r str, lines: &[String]) -> Result<L
     let mut text = String::from(if is_line_open { "\n" } else { "" });
     text.extend(lines.iter().map(|line| format!("{line}\n")));
     // A reason may have characters that Latin-1 lacks.
-    let new = [content.to_disk(), content.encode(&text).unwrap_or_else(|| text.into_bytes())].concat();
+    let new = [content.to_disk_bytes(), content.encode(&text).unwrap_or_else(|| text.into_bytes())].concat();
     Ok(List { path, old, new, added: lines.len() })
 }

@@ -280,7 +280,7 @@ pub(super) fn nothing_found(input: &RunInput, report: &Report) -> Outcome {
         return Outcome::Findings;
     }
     for file in report.sources.ids().map(|file| report.sources.file(file)) {
-        if file.content().is_full_of_nuls() {
+        if file.content().looks_like_unmarked_utf16() {
             let problem = "contains NUL bytes; probably UTF-16 without a byte order mark";
             note(&output::plain(&format!("kraftlint: {} {problem}", file.name())));
         }

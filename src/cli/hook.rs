@@ -2,14 +2,16 @@
 
 use super::CommandError;
 use crate::input::first_folder;
-use kraftlint_reading::source::{UntrackedFiles, newer_commit_of_main, start_of_range, untracked_around};
+use kraftlint_reading::source::{
+    UntrackedFiles, merge_base_of_range, newly_merged_main_commit, untracked_files_around,
+};
 
 /// The files that the commit will not have.
 pub(super) fn untracked(roots: &[String]) -> Result<UntrackedFiles, CommandError> {
     // `git commit --all` and `git commit FILE` give their hooks an index of its own.
     let named = std::env::var_os("GIT_INDEX_FILE").and_then(|file| std::path::absolute(file).ok());
     let index_of_hook = named.filter(|file| file.is_file());
-    untracked_around(&first_folder(roots), index_of_hook)
+    untracked_files_around(&first_folder(roots), index_of_hook)
         .map_err(|why| CommandError(format!("--tracked: {why}")))
 }
 
@@ -35,10 +37,11 @@ pub(super) fn base_of_range() -> Result<Option<String>, String> {
         return Ok(None);
     }
 
-    let base = start_of_range(&from, &to)
+    let base = merge_base_of_range(&from, &to)
         .map_err(|why| format!("the commits from {from} to {to} were not compared, because {why}"))?;
     // The push of a branch also has the commits that it has merged from main, and those were reviewed there.
-    let of_main = variable("PRE_COMMIT_REMOTE_NAME").and_then(|remote| newer_commit_of_main(&remote, &base));
+    let of_main =
+        variable("PRE_COMMIT_REMOTE_NAME").and_then(|remote| newly_merged_main_commit(&remote, &base));
     Ok(Some(of_main.unwrap_or(base)))
 }
 

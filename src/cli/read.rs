@@ -44,7 +44,7 @@ pub(super) fn top(args: &ReadingArgs, rules: &RuleArgs, git: GitRequest) -> Resu
     let untracked = if git.only_tracked { Some(hook::untracked(&roots)?) } else { None };
     let mut left_out = Vec::new();
     for root in roots.iter().filter(|root| stdin.as_ref().is_none_or(|stdin| stdin.name != **root)) {
-        if untracked.as_ref().is_some_and(|untracked| untracked.is_left_out(root)) {
+        if untracked.as_ref().is_some_and(|untracked| untracked.is_outside_sparse_checkout(root)) {
             left_out.push(root.clone());
         } else if !git.compares || Path::new(root).try_exists().unwrap_or(true) {
             open::openable(root)?;
@@ -61,7 +61,7 @@ pub(super) fn top(args: &ReadingArgs, rules: &RuleArgs, git: GitRequest) -> Resu
 fn expanded(paths: &[String]) -> Result<Vec<String>, CommandError> {
     let mut all = Vec::new();
     for path in paths {
-        let found = native::expand(path);
+        let found = native::expand_wildcards(path);
         if found.is_empty() {
             return Err(CommandError(format!("{path}: no file matches this pattern")));
         }

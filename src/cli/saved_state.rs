@@ -39,7 +39,7 @@ fn resolve_short_names(input: &mut RunInput) {
     );
 
     for (saved, folder) in model.states.iter().zip(&mut input.settings.run.states) {
-        let (StateOwner::Nobody, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
+        let (StateOwner::Unmatched, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
         if let Some((long, _)) = names.iter().find(|(_, short)| short == name.trim_end_matches('/')) {
             (*long).clone_into(name);
         }
@@ -64,7 +64,7 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
     let SavedState { folder, state, owner } = saved;
     if state.is_empty() {
         let flaw = state.flaws.iter().min_by_key(|flaw| flaw.span.is_empty())?;
-        return Some(format!("{} {}. {}", report.sources.name(flaw.span.file), flaw.what, flaw.help));
+        return Some(format!("{} {}. {}", report.sources.name(flaw.span.file), flaw.description, flaw.help));
     }
 
     // Without nodes, the findings say what is wrong.
@@ -78,14 +78,14 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
     let choose = format!("write --state 'CLUSTER={folder}', with {names} for CLUSTER");
     match (owner, named) {
         (StateOwner::Cluster(_) | StateOwner::Removed, _) => None,
-        (StateOwner::Taken, _) => {
+        (StateOwner::ClusterHasState, _) => {
             Some(format!("{folder} is for the same cluster as another state; give only one"))
         }
-        (StateOwner::Unclear, _) => {
+        (StateOwner::Ambiguous, _) => {
             Some(format!("{folder} matches several clusters; to choose one, {choose}"))
         }
-        (StateOwner::Nobody, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
-        (StateOwner::Nobody, None) => Some(format!(
+        (StateOwner::Unmatched, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
+        (StateOwner::Unmatched, None) => Some(format!(
             "the ids and addresses in {folder} match no cluster in these files; to compare them anyway, {choose}"
         )),
     }

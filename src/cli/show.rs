@@ -32,7 +32,7 @@ pub(super) fn run(args: &ShowArgs) -> Result<Outcome, CommandError> {
     let (mut report, model) = input.lint();
     saved_state::require_use(&input, &model, &report)?;
     for flaw in model.states.iter().flat_map(|saved| &saved.state.flaws) {
-        note(&output::plain(&format!("note: {} {}", report.sources.name(flaw.span.file), flaw.what)));
+        note(&output::plain(&format!("note: {} {}", report.sources.name(flaw.span.file), flaw.description)));
     }
     let chosen = args.node.as_ref().map(|name| meant_by(name, &report, &model)).transpose()?;
     // The text begins with the checklist of the whole cluster.
@@ -69,7 +69,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
     let has_plain_name =
-        |node: &str| model.compose.stages.plain_name(node).is_some_and(|plain| glob.matches(&plain));
+        |node: &str| model.compose.stages.name_without_stage(node).is_some_and(|plain| glob.matches(&plain));
     let pods =
         model.nodes.iter().filter(|node| model.workload_name(node) == name || has_plain_name(&node.name));
     let mut others: HashSet<String> = pods.map(|node| node.name.clone()).collect();
@@ -81,7 +81,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
     }
     let is_meant = |n: &Node| {
         if is_name {
-            n.name == name || model.compose.stages.plain_name(&n.name).as_deref() == Some(name)
+            n.name == name || model.compose.stages.name_without_stage(&n.name).as_deref() == Some(name)
         } else {
             glob.matches(&n.name) || others.contains(&n.name)
         }
@@ -113,7 +113,7 @@ fn show_compose(args: &ShowArgs, input: &RunInput) -> Result<Outcome, CommandErr
         return Err(CommandError("--compose shows one project; name one PATH".to_owned()));
     };
     let (mut sources, disk) = (Sources::default(), input.disk());
-    let Some(resolved) = compose::resolve(&disk, &mut sources, at, &input.settings.compose) else {
+    let Some(resolved) = compose::resolve_project(&disk, &mut sources, at, &input.settings.compose) else {
         note(&output::plain(&format!("kraftlint: no compose file in {at} or above it")));
         return Ok(Outcome::NothingFound);
     };

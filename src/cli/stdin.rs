@@ -36,7 +36,7 @@ pub(super) fn read(args: &ReadingArgs, roots: &mut Vec<String>) -> Result<Option
         return Err(CommandError(format!("standard input has more than {SIZE_LIMIT} bytes")));
     }
     let content = FileContent::decode(&text);
-    if args.stdin_filename.is_none() && content.is_full_of_nuls() {
+    if args.stdin_filename.is_none() && content.looks_like_unmarked_utf16() {
         let why = "standard input contains NUL bytes; probably UTF-16 without a byte order mark";
         return Err(CommandError(why.to_owned()));
     }

@@ -5,7 +5,7 @@ use crate::input::{RunInput, first_folder};
 use crate::invocation::OptionPurpose;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::Report;
-use kraftlint_reading::source::main_branch_without_head;
+use kraftlint_reading::source::main_branch_behind_head;
 
 /// For a change from `HEAD` that does harm, if the main branch does not have that commit.
 pub(super) fn note(input: &RunInput, report: &Report) -> Option<String> {
@@ -15,7 +15,7 @@ pub(super) fn note(input: &RunInput, report: &Report) -> Option<String> {
         return None;
     }
 
-    let branch = main_branch_without_head(&first_folder(&input.roots))?;
+    let branch = main_branch_behind_head(&first_folder(&input.roots))?;
     let compare = input.invocation.command(&["changes", "--since", &format!("{branch}...")]);
     let mut note = format!(
         "this assumes that HEAD is running, but HEAD has commits that are not in {branch}. \

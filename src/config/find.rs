@@ -35,7 +35,9 @@ pub(crate) fn all_above(root: &str, untracked: Option<&UntrackedFiles>) -> Vec<S
     for above in folder.ancestors().take_while(|above| above.starts_with(top)) {
         let files = NAMES.iter().map(|name| above.join(name)).filter(|file| fs::is_file(file));
         let mut own = files.map(|file| native::from_system(&file));
-        let Some(name) = own.find(|name| !untracked.is_some_and(|untracked| untracked.hides(name))) else {
+        let Some(name) =
+            own.find(|name| !untracked.is_some_and(|untracked| untracked.is_treated_as_missing(name)))
+        else {
             continue;
         };
         names.push(match &here {

@@ -11,7 +11,7 @@ pub(crate) mod releases;
 mod schema;
 
 use kraftlint_reading::by_name;
-use kraftlint_reading::source::{FileContent, Glob, fs, native, path, without_dot};
+use kraftlint_reading::source::{FileContent, Glob, fs, native, path, without_dot_before_slash};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -267,7 +267,7 @@ fn parse_extending(
     // The most specific first: the first match counts.
     config.severity.order_by_key(|(pattern, _)| std::cmp::Reverse(pattern.weight()));
     let glob = |pattern: &Word| {
-        Glob::new(without_dot(pattern.get_ref()))
+        Glob::new(without_dot_before_slash(pattern.get_ref()))
             .map_err(|why| document.wrong(pattern, &format!("`{}`: {why}", pattern.get_ref())))
     };
     config.exclude = written.exclude.iter().map(glob).collect::<Result<_, _>>()?;
@@ -278,7 +278,7 @@ fn parse_extending(
     }
     for (pattern, rules) in &written.per_node_ignores {
         let as_written = glob(pattern)?;
-        let glob = at_any_depth(without_dot(pattern.get_ref())).unwrap_or(as_written);
+        let glob = at_any_depth(without_dot_before_slash(pattern.get_ref())).unwrap_or(as_written);
         config.node_ignores.push(Ignore { glob, rules: rules.iter().map(&mut rule).collect() });
     }
     for (repository, origin) in &written.images {

@@ -46,7 +46,9 @@ pub(crate) fn target(text: &str) -> Result<VersionSet, CommandError> {
     };
 
     versions("--to", name).or_else(|failure| match NamedReleases::parse_confluent(text) {
-        Some(named) if !named.is_before_catalog && NewerRelease::parse_confluent(text).is_none() => Ok(named.versions),
+        Some(named) if !named.is_before_catalog && NewerRelease::parse_confluent(text).is_none() => {
+            Ok(named.versions)
+        }
         _ => Err(failure),
     })
 }

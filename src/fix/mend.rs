@@ -346,7 +346,7 @@ impl<'i> Mender<'i> {
         let mut texts = self.mended.texts.clone();
         for file in sources.ids().map(|id| sources.file(id)) {
             if let Some(bytes) = new.get(&identity(file.name())) {
-                let old = || (file.content().to_disk(), Vec::new());
+                let old = || (file.content().to_disk_bytes(), Vec::new());
                 texts.entry(file.name().to_owned()).or_insert_with(old).1.clone_from(bytes);
             }
         }
@@ -373,5 +373,5 @@ impl<'i> Mender<'i> {
 }
 
 fn identity(name: &str) -> String {
-    fs::identity(name).unwrap_or_else(|| name.to_owned())
+    fs::file_identity(name).unwrap_or_else(|| name.to_owned())
 }

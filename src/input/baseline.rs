@@ -103,7 +103,7 @@ fn read_from_settings(
     untracked: Option<&UntrackedFiles>,
 ) -> Result<Baseline, CommandError> {
     let baseline = read(file, invocation)?;
-    if untracked.is_some_and(|untracked| untracked.hides(file)) {
+    if untracked.is_some_and(|untracked| untracked.is_treated_as_missing(file)) {
         return Err(CommandError(format!(
             "{file}: the settings name this baseline, but it is not in git; run `git add {}`",
             typed_path(file)

@@ -9,14 +9,14 @@ use kraftlint_checks::diagnostic::Baseline;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{
     DiskFiles, Files, GitFiles, Kind, ReadError, RelocatedFiles, commit_hash, is_unchanged, native, path,
-    recording_in, unreadable_on, with_named_paths,
+    recording_reads_in, unreadable_paths_on, with_named_paths,
 };
 
 impl RunInput {
     /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
     pub(crate) fn since(&mut self, revision: &str) -> Result<(), String> {
         let folder = first_folder(&self.roots);
-        let mut files = GitFiles::at(revision, &folder, self.only_disk()).map_err(|why| {
+        let mut files = GitFiles::at_revision(revision, &folder, self.only_disk()).map_err(|why| {
             let other_way = if why.contains("not a git repository") || why.starts_with("cannot run git") {
                 "; without git, use --before DIR"
             } else {
@@ -39,7 +39,7 @@ impl RunInput {
             self.allowed.push(folder);
             self.forget_walked();
         }
-        let roots = files.follow(&self.roots);
+        let roots = files.follow_moved_roots(&self.roots);
         self.find_unchanged(&files);
         let files = Arc::new(files);
         self.known.git = Some(Arc::clone(&files));
@@ -63,14 +63,14 @@ impl RunInput {
         }
         let allowed: Vec<&str> = self.allowed.iter().map(String::as_str).chain([copy]).collect();
         let (disk, excluded) = (DiskFiles::below(&allowed).counted(&self.reads), self.excluded.clone());
-        let disk = with_named_paths(recording_in(disk, &self.opened), &[root.clone(), copy.to_owned()]);
+        let disk = with_named_paths(recording_reads_in(disk, &self.opened), &[root.clone(), copy.to_owned()]);
         let files = RelocatedFiles::new(&disk, copy, root, &excluded);
         if let Some(folder) = inside(root, copy) {
             self.excluded.add_folder(&folder);
             self.forget_walked();
         }
         self.compare_with(&files, &self.roots.clone());
-        self.known.unreadable_in_copy = unreadable_on(&disk);
+        self.known.unreadable_in_copy = unreadable_paths_on(&disk);
         Ok(())
     }
 
@@ -83,7 +83,7 @@ impl RunInput {
     fn find_unchanged(&mut self, earlier: &GitFiles) {
         let disk = self.disk().disk;
         self.roots.iter().for_each(|root| _ = disk.discover(root));
-        let mut names = disk.listed(&by_name::is_program);
+        let mut names = disk.listed(&by_name::is_source_code_or_sql);
         self.keep_walked(disk);
 
         let replaced = self.stdin.as_ref().map(|stdin| &stdin.name);

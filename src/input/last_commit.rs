@@ -37,13 +37,13 @@ impl RunInput {
     }
 
     fn last_commit(&self) -> Option<GitFiles> {
-        GitFiles::at("HEAD", &first_folder(&self.roots), self.only_disk()).ok()
+        GitFiles::at_revision("HEAD", &first_folder(&self.roots), self.only_disk()).ok()
     }
 
     /// The findings of the last commit that a full checkout does not confirm, or that are outside this one.
     fn due_to_checkout(&self, Report { mut diagnostics, sources, .. }: Report, files: &GitFiles) -> Baseline {
         let base = &self.settings.path_base;
-        if let Some(whole) = self.last_commit().and_then(sparse::whole) {
+        if let Some(whole) = self.last_commit().and_then(sparse::as_full_checkout) {
             let full = self.check(None, &whole, &self.settings).report;
             let confirmed = Baseline::of(&full.diagnostics, &full.sources, base);
             let is_outside =

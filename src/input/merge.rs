@@ -4,21 +4,21 @@ use super::{RunInput, first_folder, moved};
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic};
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::source::{Files, GitFiles, lacking_in};
+use kraftlint_reading::source::{Files, GitFiles, missing_objects_in};
 
 impl RunInput {
     /// From now on, what these `revisions` have counts as known. Those that do not exist are not being merged.
     pub(crate) fn merging(&mut self, revisions: &[String]) {
         let folder = first_folder(&self.roots);
         for revision in revisions {
-            let Ok(mut files) = GitFiles::at(revision, &folder, self.only_disk()) else { continue };
+            let Ok(mut files) = GitFiles::at_revision(revision, &folder, self.only_disk()) else { continue };
             // Other files differ from this parent.
             self.settings.run.unchanged = Default::default();
-            let roots = files.follow(&self.roots);
+            let roots = files.follow_moved_roots(&self.roots);
             let parent = self.texts.lint(&files, &self.settings, |files, settings| {
                 kraftlint_engine::earlier(files, &roots, settings)
             });
-            if files.missing() > 0 || lacking_in(&files).is_err() {
+            if files.missing_object_count() > 0 || missing_objects_in(&files).is_err() {
                 self.notes
                     .push(format!("this clone lacks files of {revision}, so its changes are treated as new"));
                 continue;

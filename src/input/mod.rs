@@ -35,7 +35,7 @@ use kraftlint_model::Model;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{
     DiskFiles, ExcludePatterns, Files, GitFiles, OpenedPaths, Sources, UnreadablePaths, UntrackedFiles, path,
-    recording_in, with_named_paths, without_untracked,
+    recording_reads_in, with_named_paths, without_untracked,
 };
 use outside::{SearchedArea, surveyor_for};
 use pasted::SplitFiles;
@@ -268,7 +268,7 @@ impl RunInput {
 
     fn only_disk(&self) -> DiskFiles {
         let disk = DiskFiles::below(&self.allowed).counted(&self.reads).excluding(&self.excluded);
-        let disk = recording_in(disk, &self.opened);
+        let disk = recording_reads_in(disk, &self.opened);
         without_untracked(with_named_paths(disk, &self.roots), self.untracked.clone())
     }
 }

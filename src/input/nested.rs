@@ -13,7 +13,7 @@ use kraftlint_checks::join_names;
 use kraftlint_checks::settings::{ClusterGroup, SettingsFolder};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::StableSort as _;
-use kraftlint_reading::source::{DiskFiles, FileContent, Files as _, exclude_within, path};
+use kraftlint_reading::source::{DiskFiles, FileContent, Files as _, add_nested_excludes, path};
 
 /// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
 pub(crate) fn add(
@@ -118,7 +118,7 @@ impl Search<'_> {
             }
             if kraftlint_load::is_in_data_folder(name, &self.roots) {
                 self.test_data.push(name.clone());
-            } else if kraftlint_reading::by_name::why_foreign(self.below_root(name)).is_none() {
+            } else if kraftlint_reading::by_name::foreign_file_reason(self.below_root(name)).is_none() {
                 taken.insert(path::parent(name));
                 level.push(name.clone());
             }
@@ -133,7 +133,7 @@ impl Search<'_> {
     }
 
     fn common_root(&self) -> &str {
-        self.roots.iter().map(String::as_str).reduce(path::common).unwrap_or("")
+        self.roots.iter().map(String::as_str).reduce(path::common_folder).unwrap_or("")
     }
 
     fn below_root<'n>(&self, name: &'n str) -> &'n str {
@@ -153,7 +153,7 @@ impl Search<'_> {
         let name_start = path::relative(&whole(own), &whole(self.common_root()));
 
         self.input.allowed.extend(overrides::named_paths(&settings));
-        exclude_within(&mut self.input.excluded, folders, excluded);
+        add_nested_excludes(&mut self.input.excluded, folders, excluded);
         let folder = SettingsFolder { settings, name_start, is_outer: false, baseline_file, baseline: None };
         self.input.settings.run.folders_mut().add(folders, folder);
         Ok(())

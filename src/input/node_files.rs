@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
 use kraftlint_model::diff::node_inputs::{InputContent, InputParts};
 use kraftlint_model::{Model, Node, Process};
-use kraftlint_reading::compose::names_project;
+use kraftlint_reading::compose::sets_project_name;
 use kraftlint_reading::container::MountSource;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
@@ -30,7 +30,7 @@ pub(crate) fn of_nodes(nodes: &[&Node], model: &Model, sources: &Sources) -> BTr
         for value in values(node).chain(process.into_iter().flat_map(container_values)) {
             read.extend(files_of(value));
             if let Some(process) = process {
-                names.extend(paths_in(value).filter_map(|path| process.file_at(path)));
+                names.extend(paths_in(value).filter_map(|path| process.host_path_of(path)));
             }
         }
     }
@@ -57,7 +57,7 @@ pub(super) fn naming_projects(model: &Model, sources: &Sources) -> BTreeSet<Stri
     let projects = model.nodes.iter().filter_map(|node| model.deployment_of(node.process));
     let files =
         distinct(projects.flat_map(|project| &project.env_files)).into_iter().map(|file| sources.file(*file));
-    files.filter(|file| names_project(file.content())).map(|file| file.name().to_owned()).collect()
+    files.filter(|file| sets_project_name(file.content())).map(|file| file.name().to_owned()).collect()
 }
 
 fn files_of(value: &Text) -> impl Iterator<Item = FileId> {

@@ -53,7 +53,7 @@ pub(super) fn apply(
     let mut excluded = ExcludePatterns::new(&path_base.working_directory);
     excluded.add(&path_base.folder, config.exclude);
     for pattern in &overrides.exclude {
-        let (folder, glob) = native::typed_glob(pattern, &path_base.working_directory)
+        let (folder, glob) = native::glob_from_user(pattern, &path_base.working_directory)
             .map_err(|why| CommandError(format!("--exclude: `{pattern}`: {why}")))?;
         excluded.add(folder, [glob]);
     }
@@ -149,6 +149,6 @@ fn base_of_extended(name: &str, own: &PathBase) -> PathBase {
 /// The folder that has all `roots`.
 fn name_root(roots: &[String]) -> Option<String> {
     let roots = Vec::from_iter(roots.iter().map(|root| path::normalise(root)));
-    let common = roots.iter().map(String::as_str).reduce(path::common)?;
+    let common = roots.iter().map(String::as_str).reduce(path::common_folder)?;
     Some(native::from_system(&paths::folder_of(common)?))
 }

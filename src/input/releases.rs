@@ -72,7 +72,7 @@ impl RunInput {
 
 /// The release that the files name for a node.
 fn named(node: &Node) -> Option<VersionSet> {
-    node.is_release_told().then_some(node.versions)
+    node.is_release_stated().then_some(node.versions)
 }
 
 /// Does a node get another release, or does a new one bring a release that the cluster did not have?
@@ -98,8 +98,10 @@ fn homes_if_named(revision: &Revision, node: &Node) -> Vec<String> {
 /// The tags of the user's own image may only look like releases. They probably do if the setting fits neither.
 fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String> {
     let (was, is, set) = (named(old)?, named(new)?, settings.kafka_version?);
-    let image = &new.release_evidence.first().filter(|evidence| evidence.kind == ReleaseEvidenceKind::Tag)?.text;
-    let is_own = !new.is_image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
+    let image =
+        &new.release_evidence.first().filter(|evidence| evidence.kind == ReleaseEvidenceKind::Tag)?.text;
+    let is_own =
+        !new.is_image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
     if !is_own || was == is || set.intersects(was.or(is)) {
         return None;
     }

@@ -68,7 +68,7 @@ impl SinceRevision {
 
     fn moved_out(&self, roots: &[String], earlier: &BTreeSet<String>) -> Option<String> {
         about(
-            earlier.iter().filter_map(|name| self.files.moved_out(name, roots)),
+            earlier.iter().filter_map(|name| self.files.new_name_outside_roots(name, roots)),
             "moved out of PATH, which looks like a deletion; add the new place as a PATH",
         )
     }
@@ -79,7 +79,8 @@ impl SinceRevision {
         later: &BTreeSet<String>,
         untracked: BTreeSet<String>,
     ) -> Vec<String> {
-        let left_out = roots.iter().flat_map(|root| sparse::changed(&self.files, &path::normalise(root)));
+        let left_out =
+            roots.iter().flat_map(|root| sparse::changed_kafka_files(&self.files, &path::normalise(root)));
 
         let lines = [
             about(
@@ -88,7 +89,7 @@ impl SinceRevision {
             ),
             about(untracked, "not in git, so assumed to be new; use `git add` to confirm that"),
             about(
-                later.iter().filter(|name| self.files.is_filtered(name)).cloned(),
+                later.iter().filter(|name| self.files.was_read_from_disk_for_filter(name)).cloned(),
                 "in Git LFS or git-crypt, so edits are only detected once they are staged",
             ),
             about(

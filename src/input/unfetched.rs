@@ -59,7 +59,7 @@ impl<'m> DifferingFiles<'m> {
         let of_project = deployment.files.iter().chain(&deployment.env_files);
         let mut places = Vec::from_iter(of_project.map(|file| self.sources.name(*file)));
         places.extend(config_scope::of_process(self.sources, process));
-        places.extend(process.mounts.iter().filter_map(|mount| mount.beside()));
+        places.extend(process.mounts.iter().filter_map(|mount| mount.source_in_project()));
         places.extend(build_folder(process));
 
         // A `.env` that was deleted is not among today's files.

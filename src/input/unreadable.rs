@@ -18,8 +18,8 @@ use kraftlint_checks::save_state::quoted;
 use kraftlint_model::Model;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{
-    MissingGitObject, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, sparse,
-    unreadable_on,
+    MissingGitObject, ReadError, Sources, is_changed_behind_filter, is_in_git, missing_objects_in, path,
+    role_of, sparse, unreadable_paths_on,
 };
 
 const USE_COPY: &str = "compare with a copy of the earlier files: --before DIR";
@@ -42,7 +42,10 @@ impl Unread {
         Unread { name, when: String::new(), why, remedy: remedy.to_owned() }
     }
 
-    fn in_git(MissingGitObject { path, why, repository, fetch }: MissingGitObject, when: String) -> Unread {
+    fn in_git(
+        MissingGitObject { path, error: why, repository, fetch_arguments: fetch }: MissingGitObject,
+        when: String,
+    ) -> Unread {
         let mut unread = Unread { when, ..Unread::on_disk(path, why) };
         if !unread.is_too_large() {
             let git = match repository.as_str() {
@@ -114,11 +117,11 @@ impl RunInput {
     fn unread(&self, files: &FilesWithStdin) -> Result<Vec<Unread>, CommandError> {
         let on_disk = |(name, why)| Unread::on_disk(name, why);
         let mut earlier = Vec::from_iter(self.known.unreadable_in_copy.clone().into_iter().map(on_disk));
-        let mut later = Vec::from_iter(unreadable_on(&files.disk).into_iter().map(on_disk));
+        let mut later = Vec::from_iter(unreadable_paths_on(&files.disk).into_iter().map(on_disk));
 
         if let Some(SinceRevision { revision, files }) = &self.known.since {
-            let lacking = lacking_in(files).map_err(|why| CommandError(format!("--since: {why}")))?;
-            let mut left_out = sparse::lacking(files);
+            let lacking = missing_objects_in(files).map_err(|why| CommandError(format!("--since: {why}")))?;
+            let mut left_out = sparse::missing_objects(files);
             left_out.retain(|one| lacking.iter().all(|earlier| earlier.path != one.path));
             later.extend(left_out.into_iter().map(|one| Unread::in_git(one, String::new())));
             earlier.extend(lacking.into_iter().map(|one| Unread::in_git(one, format!(" at {revision}"))));
@@ -141,7 +144,7 @@ impl RunInput {
         let base = &self.settings.path_base;
         let is_for_nodes = |name: &String| {
             of_nodes.contains(name)
-                || model.applied.searched.get(name).is_some_and(|one| !one.lines.is_empty())
+                || model.applied.lines_in_other_files.get(name).is_some_and(|one| !one.lines.is_empty())
         };
         !by_name::is_application_code(&base.path(&file.name))
             || is_for_nodes(&file.name)
@@ -156,7 +159,7 @@ fn require_unsealed(
     sources: &Sources,
 ) -> Result<(), CommandError> {
     let mut parsed = of_nodes.iter().filter(|name| is_configuration(name) && sources.find(name).is_some());
-    let Some(name) = parsed.find(|name| is_sealed(&since.files, name)) else { return Ok(()) };
+    let Some(name) = parsed.find(|name| is_changed_behind_filter(&since.files, name)) else { return Ok(()) };
     Err(CommandError(format!(
         "the change cannot be checked without {name} at {}: only Git LFS or git-crypt can read it; {USE_COPY}",
         since.revision

@@ -135,7 +135,10 @@ impl Place<'_> {
 
     /// The variables of an unknown image are named as those of Apache's.
     fn image(&self) -> &'static ImageFacts {
-        self.node.map(|node| node.image.facts).filter(|image| !image.is_unknown()).unwrap_or(style::default_convention())
+        self.node
+            .map(|node| node.image.facts)
+            .filter(|image| !image.is_unknown())
+            .unwrap_or(style::default_convention())
     }
 
     /// The newest definition of a key that one of the releases has.
@@ -196,7 +199,7 @@ impl Place<'_> {
         }
         if !mask::is_secret_key(key) && !matches!(key, "node.id" | "broker.id") {
             for node in &self.others {
-                let value = node.settings.get(key).and_then(|setting| setting.value.known());
+                let value = node.settings.get(key).and_then(|setting| setting.value.known_str());
                 add(value.filter(|value| mask::value(key, value) == *value).unwrap_or("").trim(), &node.name);
             }
         }

@@ -1,7 +1,7 @@
 //! What is being typed: a key or a value, in what kind of file. Only the text counts, because a file with half a word is often not valid.
 
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
-use kraftlint_reading::source::{File, Role, role_of_named};
+use kraftlint_reading::source::{File, Role, role_of_named_file};
 
 /// See the module's documentation.
 #[derive(Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub(super) fn at(file: &File, offset: usize) -> Option<CompletionContext> {
     if before.trim_start().starts_with('#') {
         return None;
     }
-    let (form, service) = match role_of_named(file.name(), file.bytes()) {
+    let (form, service) = match role_of_named_file(file.name(), file.bytes()) {
         Role::Yaml => {
             let above = file.text(0..line_start);
             let lines: Vec<&str> = above.lines().collect();

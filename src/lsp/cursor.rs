@@ -42,7 +42,7 @@ impl<'s> Cursor<'s> {
 
     /// Does `origin` bring what is here into the rendered `span`?
     fn leads_to(&self, span: Span, origin: &RenderedOrigin) -> bool {
-        let RenderedOrigin { rendered, source, through } = *origin;
+        let RenderedOrigin { rendered, source, use_in_template: through } = *origin;
         if rendered.end <= span.start || span.end <= rendered.start {
             return false;
         }

@@ -50,7 +50,7 @@ fn of_setting(cursor: &Cursor<'_>, node: &Node, setting: &Setting) -> Vec<Span> 
             let servers = voter::bootstrap_servers(setting.value.slice());
             let on = servers.iter().find(|server| cursor.is_on_part(server.entry));
             let Some(address) = on.and_then(|server| server.address) else { return Vec::new() };
-            let Some(host) = address.host.known() else { return Vec::new() };
+            let Some(host) = address.host.known_str() else { return Vec::new() };
             let model = &cursor.check.model;
             let ResolvedHost::Node(node) = model.resolve(node, host) else { return Vec::new() };
             let listeners = node.listeners().map(|(_, listeners)| listeners);

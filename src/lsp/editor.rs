@@ -121,7 +121,7 @@ impl Editor {
 impl Document {
     /// What the editor would write. It shows neither a byte order mark nor the encoding, but keeps both.
     fn saved(&self) -> Vec<u8> {
-        let mark = if self.disk.mark_len() > 0 { BYTE_ORDER_MARK } else { "" };
+        let mark = if self.disk.byte_order_mark_len() > 0 { BYTE_ORDER_MARK } else { "" };
         let text = if self.text.starts_with(BYTE_ORDER_MARK) {
             self.text.clone()
         } else {

@@ -240,7 +240,7 @@ fn within(whole: &EditorCheck, region: Region) -> EditorFiles {
 /// The file called `name` as a check has read it.
 fn text_in(check: &EditorCheck, name: &str) -> Option<Vec<u8>> {
     let content = check.report.sources.file(check.report.sources.find(name)?).content();
-    Some(content.to_disk())
+    Some(content.to_disk_bytes())
 }
 
 fn others(check: &EditorCheck) -> BTreeMap<String, Vec<Diagnostic>> {

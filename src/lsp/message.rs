@@ -72,7 +72,7 @@ fn header(input: &mut dyn BufRead) -> io::Result<Option<u64>> {
 /// Writes a message.
 pub(super) fn write(output: &mut dyn Write, message: &Value) -> io::Result<()> {
     let text = message.to_string();
-    let text = stand_in::shown(&text);
+    let text = stand_in::text_for_display(&text);
     write!(output, "Content-Length: {}\r\n\r\n{text}", text.len())?;
     output.flush()
 }

@@ -37,7 +37,7 @@ impl PositionEncoding {
 
     fn width(self, c: char) -> usize {
         // The editor shows a byte that is not UTF-8 as one ordinary letter.
-        let c = stand_in::letter(c);
+        let c = stand_in::char_for_display(c);
         match self {
             PositionEncoding::Utf8 => c.len_utf8(),
             PositionEncoding::Utf16 => c.len_utf16(),

@@ -52,7 +52,7 @@ pub fn json(
     all.insert("refused".to_owned(), refused.into());
     all.insert("services".to_owned(), services.into());
     let not_seen: Vec<Value> = not_seen(resolved)
-        .map(|o| json!({ "message": views.said_of(&o.why, Some(o.span)), "file": views.name(o.span), "line": views.position(o.span).0 }))
+        .map(|o| json!({ "message": views.said_of(&o.reason, Some(o.span)), "file": views.name(o.span), "line": views.position(o.span).0 }))
         .collect();
     if !not_seen.is_empty() {
         all.insert("not_seen".to_owned(), not_seen.into());
@@ -63,7 +63,7 @@ pub fn json(
 /// What the project refers to but kraftlint could not read.
 fn not_seen(resolved: &ResolvedProject) -> impl Iterator<Item = &InputGap> {
     resolved.project.problems.iter().filter_map(|p| match p {
-        ComposeProblem::NotSeen(gap) => Some(gap),
+        ComposeProblem::UnreadInput(gap) => Some(gap),
         _ => None,
     })
 }
@@ -97,7 +97,7 @@ fn yaml(
             out,
             "# {}: not read: {}",
             views.place(gap.span),
-            plain(&views.said_of(&gap.why, Some(gap.span)))
+            plain(&views.said_of(&gap.reason, Some(gap.span)))
         )?;
     }
     if resolved.project.services.is_empty() {
@@ -224,7 +224,7 @@ fn dependencies(s: &ComposeService) -> BTreeMap<String, (Value, Span)> {
         all.insert(d.service.as_str().to_owned(), (value, d.service.span()));
     }
     let mode = s.network_mode.as_ref().and_then(|m| Some((m.as_str().strip_prefix("service:")?, m.span())));
-    let needs = s.needs.iter().map(|n| (n.as_str(), n.span()));
+    let needs = s.shared_services.iter().map(|n| (n.as_str(), n.span()));
     for (name, span) in s.links.iter().map(|l| (l.0.as_str(), l.0.span())).chain(mode).chain(needs) {
         let value = json!({ "condition": "service_started", "required": true, "restart": true });
         all.entry(name.to_owned()).or_insert((value, span));
@@ -248,7 +248,7 @@ fn shown(text: &Text) -> Value {
 /// The entries that Compose makes for one port: a range becomes one entry for each port.
 fn port(port: &PortMapping) -> Vec<Value> {
     let entry = |target: i64, published: Option<String>| {
-        let mode = port.long.as_ref().and_then(|l| l.mode.as_ref()).map_or("ingress", Text::as_str);
+        let mode = port.long_form.as_ref().and_then(|l| l.mode.as_ref()).map_or("ingress", Text::as_str);
         let mut map = Map::new();
         map.insert("mode".into(), mode.into());
         if let Some(ip) = &port.host_ip {
@@ -263,7 +263,7 @@ fn port(port: &PortMapping) -> Vec<Value> {
     };
     let range =
         |r: PortRange| if r.start == r.end { r.start.to_string() } else { format!("{}-{}", r.start, r.end) };
-    if let Some(long) = &port.long {
+    if let Some(long) = &port.long_form {
         return vec![entry(long.target, long.published.as_ref().map(|p| p.as_str().to_owned()))];
     }
     let targets = port.target.start..=port.target.end;

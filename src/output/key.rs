@@ -46,7 +46,7 @@ pub(crate) fn write(
         );
     }
     let is_listeners = catalog::strip_listener_prefix(key).is_some();
-    let is_mechanisms = !prefix.is_empty() && catalog::is_of_mechanism(behind_listener(key));
+    let is_mechanisms = !prefix.is_empty() && catalog::has_mechanism_prefix(behind_listener(key));
     let of = match (is_listeners, is_mechanisms) {
         (true, true) => " for one SASL mechanism of one listener",
         (true, false) => " for one listener, which then ignores the key without the prefix",
@@ -95,7 +95,7 @@ pub(crate) fn without_prefix(key: &str) -> (&str, &str) {
     let rest = behind_listener(key);
     let own = match rest.split_once('.') {
         Some((_, own))
-            if catalog::is_of_mechanism(rest) && catalog::defs(ConfigScope::Server, rest).is_empty() =>
+            if catalog::has_mechanism_prefix(rest) && catalog::defs(ConfigScope::Server, rest).is_empty() =>
         {
             own
         }
@@ -214,8 +214,8 @@ fn of_scope(scope: ConfigScope, key: &str, page: &Page<'_>, out: &mut String) {
             }
         }
         ConfigScope::Server => {
-            let topics =
-                catalog::keys(ConfigScope::Topic).find(|topic| catalog::server_key_for_topic_key(topic) == Some(key));
+            let topics = catalog::keys(ConfigScope::Topic)
+                .find(|topic| catalog::server_key_for_topic_key(topic) == Some(key));
             if let Some(topic) = topics {
                 page.line(out, 2, &format!("A topic can override it with {topic}."));
             }
@@ -514,8 +514,8 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> KeyInFiles {
     }
 
     for client in &model.clients {
-        let parts =
-            std::iter::once(&client.settings).chain(client.embedded_clients.iter().map(|(_, settings)| settings));
+        let parts = std::iter::once(&client.settings)
+            .chain(client.embedded_clients.iter().map(|(_, settings)| settings));
         for setting in parts.flat_map(KafkaSettings::iter).filter(|s| is_it(s.key())) {
             let place = place(Some(setting.value.span()), setting.origin.name(), &views);
             let text = setting.value.as_str().replace(HOLE, "${…}");

@@ -41,8 +41,9 @@ fn units(file: &File) -> (Vec<(u16, usize)>, Vec<usize>) {
     let (mut starts_line, mut was_return, mut at) = (true, false, 0);
     // GitHub reads each file as UTF-8.
     let has_stand_ins = file.encoding() == FileEncoding::InvalidUtf8;
-    let bytes = if has_stand_ins { &file.content().to_disk() } else { file.bytes() };
-    let length = |c: char| c.len_utf8() * if has_stand_ins && stand_in::is(c) { stand_in::LEN } else { 1 };
+    let bytes = if has_stand_ins { &file.content().to_disk_bytes() } else { file.bytes() };
+    let length =
+        |c: char| c.len_utf8() * if has_stand_ins && stand_in::is_stand_in(c) { stand_in::LEN } else { 1 };
     let text = bytes.utf8_chunks().flat_map(|chunk| {
         let invalid = chunk.invalid().len() * stand_in::LEN;
         let broken = (invalid > 0).then_some((char::REPLACEMENT_CHARACTER, invalid));

@@ -11,7 +11,7 @@ use kraftlint_checks::logs::{
 };
 use kraftlint_checks::report::Report;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::source::{FileContent, FileEncoding, without_mark};
+use kraftlint_reading::source::{FileContent, FileEncoding, without_byte_order_mark};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -92,12 +92,12 @@ pub(crate) fn text_with_limits(
 pub(crate) fn decode(bytes: Vec<u8>) -> String {
     let content = FileContent::decode(&bytes);
     let text = match content.encoding() {
-        _ if content.is_full_of_nuls() => content.body().replace('\0', "").into(),
+        _ if content.looks_like_unmarked_utf16() => content.body().replace('\0', "").into(),
         // A log that is cut in the middle of a character is still UTF-8.
         FileEncoding::InvalidUtf8 => String::from_utf8_lossy(&bytes),
         _ => content.as_str().into(),
     };
-    without_mark(&text).replace("\r\n", "\n").replace('\r', "\n")
+    without_byte_order_mark(&text).replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// The line itself, and for an unknown error the exception below it.

@@ -303,9 +303,9 @@ impl<'r> Views<'r> {
     /// Does `text` have a word that `diagnostic` hides at `span`?
     fn repeats_hidden(&self, text: &str, span: Span, diagnostic: &Diagnostic) -> bool {
         self.get(span.file).is_some_and(|view| {
-            view.hidden(span.range(), diagnostic)
-                .into_iter()
-                .any(|word| stand_in::shown(text).contains(&*stand_in::shown(&view.file.text(word))))
+            view.hidden(span.range(), diagnostic).into_iter().any(|word| {
+                stand_in::text_for_display(text).contains(&*stand_in::text_for_display(&view.file.text(word)))
+            })
         })
     }
 

@@ -21,7 +21,7 @@ pub(crate) fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn i
     let mut text = format!("# The settings of {}\n", plain(&node.name));
     let gap = model.nodes.iter().find(|n| n.name == node.name).and_then(|n| n.settings_gap.as_ref());
     if let Some(gap) = gap {
-        let why = views.said_of(&gap.why, Some(gap.span));
+        let why = views.said_of(&gap.reason, Some(gap.span));
         text.push_str(&format!("# There may be more: {}{}\n", plain(&why), place(gap.span)));
     }
     for setting in &node.settings {

@@ -93,7 +93,7 @@ impl View<'_> {
         let bytes = self.file.bytes().get(line.clone())?;
         let text =
             String::from_iter(bytes.iter().map(|byte| if byte.is_ascii() { char::from(*byte) } else { '?' }));
-        let code = comments::blank(self.file.name(), &text).trim_end().len();
+        let code = comments::blank_comments(self.file.name(), &text).trim_end().len();
         let real = text.get(code..)?.find(|c: char| !c.is_whitespace()).map(|at| code + at);
 
         let start = line.start + real.or_else(|| mask::comment_in_value(&text))?;

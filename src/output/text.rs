@@ -16,7 +16,7 @@ use kraftlint_reading::text::HOLE;
 /// `text` as one line without anything that moves the cursor, changes colours, hides or turns the direction of writing. An unknown
 /// part is shown as `…`, a mention as its long name, and a byte that is not UTF-8 as its Latin-1 character.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {
-    let bad = |c: char| c == HOLE || is_control(c) || stand_in::is(c);
+    let bad = |c: char| c == HOLE || is_control(c) || stand_in::is_stand_in(c);
     // Nearly every text is plain ASCII.
     if text.bytes().all(|b| matches!(b, b' '..=b'~')) || !text.contains(bad) {
         return text.into();
@@ -27,7 +27,7 @@ pub(crate) fn plain(text: &str) -> Cow<'_, str> {
         c if is_control(c) => char::REPLACEMENT_CHARACTER,
         c => c,
     };
-    unmarked(text).chars().map(stand_in::letter).map(one).collect::<String>().into()
+    unmarked(text).chars().map(stand_in::char_for_display).map(one).collect::<String>().into()
 }
 
 /// A path as a URI reference (RFC 3986), which is relative if the path is.
@@ -79,7 +79,7 @@ pub(crate) enum OutputAudience {
 /// `ActionCommand.cs`; microsoft/azure-pipelines-agent, `Command.cs`). Of JSON, controls are escaped too. A byte that is not UTF-8 is
 /// shown as its Latin-1 character.
 pub(crate) fn tame(text: &str, reader: OutputAudience) -> Cow<'_, str> {
-    if let Cow::Owned(shown) = stand_in::shown(text) {
+    if let Cow::Owned(shown) = stand_in::text_for_display(text) {
         return tame(&shown, reader).into_owned().into();
     }
 

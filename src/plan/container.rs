@@ -101,7 +101,7 @@ fn variables<'r>(side: NodeInRevision<'_, 'r>) -> BTreeMap<&'r str, Option<&'r s
 
 /// `1g` and `1024m` are the same limit.
 fn normalise(name: &str, text: &str, units: SizeNotation) -> String {
-    match units.bytes(text) {
+    match units.parse_bytes(text) {
         Some(bytes) if name == MEMORY => bytes.to_string(),
         _ => text.to_owned(),
     }
@@ -119,7 +119,7 @@ fn parts(side: NodeInRevision<'_, '_>, with_data: &[&str]) -> Parts {
 
 fn add_options(parts: &mut Parts, node: &Node, process: &Process) {
     let (instance, place) = (&process.instance, process.name.span());
-    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref());
+    let image = node.built_image.as_ref().map(|built| &built.base).or(process.image.as_ref());
 
     let options = [
         (REPLICAS, Some(replicas(process))),
@@ -173,7 +173,7 @@ fn add_mounts(parts: &mut Parts, side: NodeInRevision<'_, '_>, process: &Process
 fn mount_source(side: NodeInRevision<'_, '_>, mount: &Mount, has_data: bool) -> String {
     let source = match &mount.source {
         MountSource::Bind(written, _) | MountSource::Variable(written)
-            if has_data && written.known().is_none() =>
+            if has_data && written.known_str().is_none() =>
         {
             let PartlyKnown { text, references } =
                 PartlyKnown::new(written.slice(), &side.model().hole_sources);

@@ -6,11 +6,11 @@ use kraftlint_model::storage::disks::DataDir;
 pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let [old_dirs, new_dirs] = [pair.old, pair.new].map(|side| side.model().data_dirs(side.node));
     for was in old_dirs.iter().filter(|dir| dir.may_be_persistent()) {
-        if new_dirs.iter().any(|is| was.is_same(is) == Some(true)) {
+        if new_dirs.iter().any(|is| was.holds_same_files(is) == Some(true)) {
             continue;
         }
         let is_open = |is: &&DataDir<'_>| {
-            was.is_same(is).is_none() && (was.has_unknown_part() || is.has_unknown_part())
+            was.holds_same_files(is).is_none() && (was.has_unknown_part() || is.has_unknown_part())
         };
         if let Some(is) = new_dirs.iter().find(is_open) {
             pair.doubts.insert(doubt(was, is).to_owned());

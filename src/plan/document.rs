@@ -121,7 +121,8 @@ impl<'d> ComparedDocument<'d> {
             return vec![ComparedLine { code: text.into(), range: None }];
         }
         let format = self.format(text);
-        let code = format.map_or(Cow::Borrowed(text), |format| comments::blank(&format!(".{format}"), text));
+        let code = format
+            .map_or(Cow::Borrowed(text), |format| comments::blank_comments(&format!(".{format}"), text));
 
         let (mut lines, mut start) = (Vec::new(), 0);
         for (written, code) in text.split('\n').zip(code.split('\n')) {
@@ -148,7 +149,8 @@ impl<'d> ComparedDocument<'d> {
     }
 
     fn is_ignore_in_template(self, line: &str) -> bool {
-        let is_ours = comment_signs::split(line.trim()).is_some_and(|(signs, _)| signs.open == "{#");
+        let is_ours =
+            comment_signs::split_directive(line.trim()).is_some_and(|(signs, _)| signs.open == "{#");
         is_ours && matches!(self.body, Body::File(_))
     }
 

@@ -43,7 +43,7 @@ pub(super) fn about_node(pair: &mut NodeDifferences<'_, '_>, comparison: &PartCo
     let (before, after) = (pair.old.sources(), pair.new.sources());
     for file in programs_with_gaps(pair.new) {
         let Some(earlier) = before.find(after.name(file)) else { continue };
-        let (old, new) = (InputFile::of(before, earlier), InputFile::of(after, file));
+        let (old, new) = (InputFile::from_sources(before, earlier), InputFile::from_sources(after, file));
         if let Some(place) =
             comparison.in_files(ComparedDocument::file(before, &old), ComparedDocument::file(after, &new))
         {
@@ -60,21 +60,24 @@ fn starts_otherwise(pair: &NodeDifferences<'_, '_>) -> bool {
     pair.differences.iter().any(|difference| match &difference.subject {
         InputSubject::Command => runs_other_code,
         InputSubject::File(..) if is_followed(difference) => runs_other_code,
-        InputSubject::File(_, path) => by_name::is_sh(path),
+        InputSubject::File(_, path) => by_name::has_sh_extension(path),
         InputSubject::Field(path) => path.contains(".envFrom["),
         _ => false,
     })
 }
 
 fn other_namespace(old: NodeInRevision<'_, '_>, new: NodeInRevision<'_, '_>) -> Option<String> {
-    let moved = deployer::find_namespace_move(old.model().placement_of(old.node)?, new.model().placement_of(new.node)?)?;
+    let moved = deployer::find_namespace_move(
+        old.model().placement_of(old.node)?,
+        new.model().placement_of(new.node)?,
+    )?;
     Some(format!("the steps do not cover the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.
 fn unknown_settings(side: NodeInRevision<'_, '_>) -> Option<String> {
     match &side.node.settings_gap {
-        Some(gap) => Some(mask::mask_message(&gap.why).into_owned()),
+        Some(gap) => Some(mask::mask_message(&gap.reason).into_owned()),
         None if !side.node.is_image_known => Some("an unknown image may add settings".to_owned()),
         None => None,
     }
@@ -90,8 +93,10 @@ fn programs_with_gaps(side: NodeInRevision<'_, '_>) -> BTreeSet<FileId> {
     }
 
     let written = side.node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image);
-    let variables = side.process().into_iter().flat_map(|process| process.values().chain(&process.image));
-    let holes = written.map(|setting| &setting.value).chain(variables).filter(|text| text.known().is_none());
+    let variables =
+        side.process().into_iter().flat_map(|process| process.variable_values().chain(&process.image));
+    let holes =
+        written.map(|setting| &setting.value).chain(variables).filter(|text| text.known_str().is_none());
 
     let gap = side.node.settings_gap.iter().map(|gap| gap.span.file);
     let mut files: BTreeSet<FileId> =
@@ -130,7 +135,7 @@ pub(super) fn about_files<'r>(before: &IndexedRevision<'r>, after: &IndexedRevis
         let end = place.map(|place| format!("; {place} has changed")).unwrap_or_default();
         lines.push(format!("{start}{}: {}{end}", what.file, what.message));
     }
-    lines.extend(after.model.applied.doubts.iter().cloned());
+    lines.extend(after.model.applied.assumptions.iter().cloned());
     lines
 }
 
@@ -139,13 +144,14 @@ fn files_with_nuls<'r>(revision: &IndexedRevision<'r>) -> impl Iterator<Item = &
     let sources = revision.sources();
     let findings = revision.report.diagnostics.iter().filter(|finding| finding.severity != Severity::Info);
     let files = findings.map(move |finding| sources.file(finding.primary.span.file));
-    files.filter(|file| file.content().is_full_of_nuls()).map(|file| file.name())
+    files.filter(|file| file.content().looks_like_unmarked_utf16()).map(|file| file.name())
 }
 
 /// A line for each new command with which a container deletes topics or records, unless KL974 reports it. Applying the
 /// files runs it.
 pub(super) fn about_tools(before: &IndexedRevision<'_>, after: &IndexedRevision<'_>) -> Vec<String> {
-    let earlier: HashSet<&str> = deleting(before.model).map(|tool| tool.call.other_arguments.as_str()).collect();
+    let earlier: HashSet<&str> =
+        deleting(before.model).map(|tool| tool.call.other_arguments.as_str()).collect();
     let new = deleting(after.model).filter(|tool| !earlier.contains(tool.call.other_arguments.as_str()));
     let findings = after.report.diagnostics.iter().filter(|finding| finding.code == Code::KL974);
     let new =
@@ -158,8 +164,11 @@ pub(super) fn about_tools(before: &IndexedRevision<'_>, after: &IndexedRevision<
 }
 
 fn deleting(model: &Model) -> impl Iterator<Item = &ToolInvocation> {
-    let deletes = |tool: &&ToolInvocation| match by_name::without_sh(&tool.call.tool) {
-        "kafka-topics" => tool.call.other_arguments.contains("--delete") && !tool.call.other_arguments.contains("--delete-config"),
+    let deletes = |tool: &&ToolInvocation| match by_name::without_sh_extension(&tool.call.tool) {
+        "kafka-topics" => {
+            tool.call.other_arguments.contains("--delete")
+                && !tool.call.other_arguments.contains("--delete-config")
+        }
         name => name == "kafka-delete-records",
     };
     model.tools.iter().filter(|tool| tool.process().is_some()).filter(deletes)
@@ -187,13 +196,15 @@ impl<'s, 'r> Unread<'s, 'r> {
             let file = finding.primary.span.file;
             let files = revision.model.unread_inputs.get(&file).cloned();
             let thing = Thing { file: sources.name(file), message: &finding.message };
-            things.insert(thing, files.unwrap_or_else(|| vec![InputFile::of(sources, file)]));
+            things.insert(thing, files.unwrap_or_else(|| vec![InputFile::from_sources(sources, file)]));
         }
         for file in with_nuls.iter().filter_map(|name| sources.find(name)) {
-            if sources.file(file).content().is_full_of_nuls() {
+            if sources.file(file).content().looks_like_unmarked_utf16() {
                 let message = "it contains NUL bytes; probably UTF-16 without a byte order mark";
-                things
-                    .insert(Thing { file: sources.name(file), message }, vec![InputFile::of(sources, file)]);
+                things.insert(
+                    Thing { file: sources.name(file), message },
+                    vec![InputFile::from_sources(sources, file)],
+                );
             }
         }
         Unread { revision, things }

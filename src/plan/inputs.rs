@@ -8,7 +8,7 @@ use super::node_differences::NodeDifferences;
 use super::parts::{ChangedPart, PartComparison};
 use super::side::NodeInRevision;
 use kraftlint_knowledge::kafka::setting::{Setting, SettingOrigin};
-use kraftlint_model::diff::node_inputs::{DEFINITION, ENCRYPTED, InputContent};
+use kraftlint_model::diff::node_inputs::{CONTAINER_DEFINITION_PART, ENCRYPTED_VARIABLES_PART, InputContent};
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::StableSort as _;
@@ -36,12 +36,13 @@ pub(super) fn compare<'r>(pair: &mut NodeDifferences<'_, 'r>, comparison: &PartC
             continue;
         }
         // A stack has no such part, so it comes and goes with the evidence for Swarm, although the service stays as it is.
-        if changed.name == DEFINITION && (was.is_in_swarm() || is.is_in_swarm()) {
+        if changed.name == CONTAINER_DEFINITION_PART && (was.is_in_swarm() || is.is_in_swarm()) {
             continue;
         }
 
-        if changed.name == ENCRYPTED {
-            pair.doubts.insert(format!("it is not known which of the {ENCRYPTED} have changed"));
+        if changed.name == ENCRYPTED_VARIABLES_PART {
+            pair.doubts
+                .insert(format!("it is not known which of the {ENCRYPTED_VARIABLES_PART} have changed"));
         }
 
         pair.doubts.extend(may_be_refused(&changed));
@@ -53,7 +54,7 @@ pub(super) fn compare<'r>(pair: &mut NodeDifferences<'_, 'r>, comparison: &PartC
         }
 
         pair.takes = pair.takes.max(changed.takes);
-        if changed.name == DEFINITION {
+        if changed.name == CONTAINER_DEFINITION_PART {
             is_recreated = true;
             continue;
         }
@@ -149,7 +150,7 @@ impl<'s, 'r> Understood<'s, 'r> {
     fn new(side: NodeInRevision<'s, 'r>) -> Understood<'s, 'r> {
         let mut found = Understood { side, values: HashSet::default(), properties: HashMap::default() };
         for setting in side.node.settings.iter().chain(&side.node.provider_settings) {
-            if setting.origin == SettingOrigin::Image || setting.value.known().is_none() {
+            if setting.origin == SettingOrigin::Image || setting.value.known_str().is_none() {
                 continue;
             }
             found.values.insert((setting.value.span(), setting.value.as_str()));

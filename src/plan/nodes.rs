@@ -66,7 +66,8 @@ impl<'r> ComparedNodes<'r> {
             }
         }
 
-        let is_single = |node: &&Node| !node.is_for_each_voter() && after.model.copies(node) == Some(1);
+        let is_single =
+            |node: &&Node| !node.is_template_for_all_voters() && after.model.instance_count(node) == Some(1);
         nodes.is_count_exact = !lacks_nodes && nodes.kept.iter().all(is_single);
         nodes
     }

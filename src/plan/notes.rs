@@ -102,7 +102,7 @@ pub(super) fn on_topics(
             .and_then(|factor| factor.number())
             .is_some_and(|factor: u32| factor <= needed)
         {
-            names.extend(topic.name.known());
+            names.extend(topic.name.known_str());
         }
     }
     if names.is_empty() || is_alone(nodes) {

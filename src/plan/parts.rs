@@ -8,7 +8,9 @@ use super::document::ComparedDocument;
 use super::holes;
 use super::side::IndexedRevision;
 use kraftlint_checks::diagnostic::mask;
-use kraftlint_model::diff::node_inputs::{DEFINITION, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::node_inputs::{
+    CONTAINER_DEFINITION_PART, InputContent, InputPart, InputParts, TakesEffect,
+};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::sort::distinct;
@@ -64,7 +66,9 @@ impl<'s, 'r> PartComparison<'s, 'r> {
         let names = distinct(old.keys().chain(new.keys()));
         let mut changes =
             Vec::from_iter(names.into_iter().flat_map(|name| self.part(name, old.get(name), new.get(name))));
-        if new.contains_key(DEFINITION) && !changes.iter().any(|changed| changed.name == DEFINITION) {
+        if new.contains_key(CONTAINER_DEFINITION_PART)
+            && !changes.iter().any(|changed| changed.name == CONTAINER_DEFINITION_PART)
+        {
             changes.retain(|changed| !changed.is_in_definition());
         }
 
@@ -74,7 +78,8 @@ impl<'s, 'r> PartComparison<'s, 'r> {
 
     fn part(&self, name: &'r str, old: Option<&'r InputPart>, new: Option<&'r InputPart>) -> Changes<'r> {
         let Some(part) = new.or(old) else { return Vec::new() };
-        let takes = old.iter().chain(&new).map(|part| part.takes_effect).max().unwrap_or(TakesEffect::Restart);
+        let takes =
+            old.iter().chain(&new).map(|part| part.takes_effect).max().unwrap_or(TakesEffect::Restart);
         let (old, new) = (old.map(|part| &part.content), new.map(|part| &part.content));
 
         let place = match (old, new) {

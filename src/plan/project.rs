@@ -42,7 +42,7 @@ fn keeps_volume_by_guess(&NodeDifferences { old, new, .. }: &NodeDifferences<'_,
     let later = new.model().data_dirs(new.node);
     old.model().data_dirs(old.node).iter().any(|was| {
         let was_guessed = old.model().has_guessed_name(old.node, was);
-        let mut kept = later.iter().filter(|is| was.is_same(is) != Some(false));
+        let mut kept = later.iter().filter(|is| was.holds_same_files(is) != Some(false));
         kept.any(|is| new.model().has_guessed_name(new.node, is) != was_guessed)
     })
 }

@@ -49,15 +49,15 @@ impl<'r> NewReviewComments<'r> {
 }
 
 fn all_in<'r>(revision: &IndexedRevision<'r>, file: &str) -> &'r [ReviewComment] {
-    revision.model.applied.searched.get(file).map_or(&[], |found| &found.reviews)
+    revision.model.applied.lines_in_other_files.get(file).map_or(&[], |found| &found.reviews)
 }
 
 /// The comment that accepts an edit of `file`. `None` if the file is gone, or its format has no comments.
 pub(super) fn comment_for(after: &IndexedRevision<'_>, file: &str) -> Option<String> {
-    after.model.applied.searched.get(file)?;
+    after.model.applied.lines_in_other_files.get(file)?;
     let mut by_name = Sources::default();
     let empty = by_name.add(file, Vec::new());
     let source = after.sources().find(file).map_or(by_name.file(empty), |id| after.sources().file(id));
-    let signs = directive::signs_for(source).filter(|signs| signs.close.is_empty())?;
+    let signs = directive::signs_for_new_comment(source).filter(|signs| signs.close.is_empty())?;
     Some(format!("{} kraftlint: ignore[KL903] REASON", signs.open))
 }

@@ -76,9 +76,9 @@ pub(super) struct RolloutPlanner<'p> {
 impl RolloutPlanner<'_> {
     pub(super) fn rollout(&self) -> Rollout {
         let restarts = refs(&self.nodes.restarts);
-        let rolling = self
-            .cluster
-            .rolling_with_priority(|node| restarts.contains(&node.node_ref), &|node| self.order.goes_first(node));
+        let rolling = self.cluster.rolling_with_priority(|node| restarts.contains(&node.node_ref), &|node| {
+            self.order.goes_first(node)
+        });
         let full_stop_helps = !rolling.refusals.is_empty()
             && rolling.refusals.iter().all(|refusal| self.cluster.is_cured_by_full_stop(refusal));
 
@@ -167,8 +167,9 @@ impl RolloutPlanner<'_> {
     fn keep_running<'s>(&'s self, mut steps: Vec<rollout::RolloutStep<'s>>) -> Rollout {
         let scaled = refs(&self.nodes.scaled);
         steps.extend(
-            self.cluster
-                .step(RolloutAction::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.node_ref))),
+            self.cluster.step(RolloutAction::Scale, |node| {
+                node.after.is_some_and(|new| scaled.contains(&new.node_ref))
+            }),
         );
         if steps.is_empty() && self.nodes.differences.is_empty() {
             return self.without_changed_nodes();

@@ -74,7 +74,7 @@ fn compare_releases(pair: &mut NodeDifferences<'_, '_>) {
 
 /// False if the release is only a guess from the node's keys.
 fn names_release(node: &Node) -> bool {
-    node.is_release_told() && node.versions != VersionSet::all()
+    node.is_release_stated() && node.versions != VersionSet::all()
 }
 
 /// One of several keys that set the same thing, such as `log.retention.hours`, with its value.

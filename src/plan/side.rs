@@ -131,7 +131,7 @@ impl<'s, 'r> NodeInRevision<'s, 'r> {
 
     /// Does its container get this variable, from the platform or from its Dockerfile?
     pub(super) fn has_variable(self, name: &str) -> bool {
-        let mut of_image = self.node.built.iter().flat_map(|built| &built.variables);
+        let mut of_image = self.node.built_image.iter().flat_map(|built| &built.variables);
         self.process().is_some_and(|process| process.variable(name).is_some())
             || of_image.any(|(variable, _)| variable.as_str() == name)
     }
@@ -147,14 +147,15 @@ impl<'s, 'r> NodeInRevision<'s, 'r> {
     }
 
     pub(super) fn is_key_store_of_others(self, name: &str) -> bool {
-        let all =
-            || self.model().nodes.iter().flat_map(key_stores).filter_map(Text::known).map(path::file_name);
+        let all = || {
+            self.model().nodes.iter().flat_map(key_stores).filter_map(Text::known_str).map(path::file_name)
+        };
         let name = path::file_name(name);
         let own = Vec::from_iter(key_stores(self.node));
 
         self.snapshot.key_stores.get_or_init(|| all().collect()).contains(name)
             && !own.is_empty()
-            && own.iter().all(|store| store.known().is_some())
+            && own.iter().all(|store| store.known_str().is_some())
             && !self.node.settings.iter().any(|setting| setting.value.as_str().contains(name))
     }
 
@@ -206,7 +207,8 @@ impl<'s, 'r> NodeInRevision<'s, 'r> {
         }
         let Some(span) = self.written_name(key).map(Text::span) else { return false };
         // A key that a chart adds has the place of its value.
-        let is_made = self.model().is_from_values(self.node) && !self.sources().text(span).contains(key);
+        let is_made =
+            self.model().is_from_bitnami_values(self.node) && !self.sources().text(span).contains(key);
         !is_made && !self.snapshot.secrets.touching(span.file, span.range()).is_empty()
     }
 

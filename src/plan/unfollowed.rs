@@ -35,8 +35,8 @@ pub(super) fn doubts<'r>(
 ) -> BTreeMap<String, String> {
     let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
     let (old_nodes, new_nodes) = pairs.map(|(old, new)| (old.node_ref, new.node_ref)).unzip();
-    let old = Found { files: &before.model.applied.searched, kept: old_nodes };
-    let new = Found { files: &after.model.applied.searched, kept: new_nodes };
+    let old = Found { files: &before.model.applied.lines_in_other_files, kept: old_nodes };
+    let new = Found { files: &after.model.applied.lines_in_other_files, kept: new_nodes };
 
     let (mut doubts, changed) = (BTreeMap::new(), BTreeMap::from_iter(new.changed(&old)));
     for (file, mut lines) in old.changed(&new) {

@@ -24,10 +24,14 @@ pub(crate) fn load_since(
     compose.run.is_compared = settings.run.is_compared;
     let history = &settings.run.history;
     let options = kraftlint_load::LoadOptions {
-        top: local(settings),
+        top_level: local(settings),
         nested: &settings.run.folders.map(|folder| local(&folder.settings)),
-        own_releases: if earlier.is_some() { &history.later_releases } else { &history.earlier_releases },
-        caveats: &settings.run.caveats,
+        homes_with_own_release: if earlier.is_some() {
+            &history.later_releases
+        } else {
+            &history.earlier_releases
+        },
+        partial_input: &settings.run.caveats,
         unchanged: &settings.run.unchanged,
         compose: &compose,
         is_for_plan: settings.run.is_for_plan,
@@ -44,7 +48,7 @@ pub(crate) fn load_since(
     let mut loaded = kraftlint_load::load(files, roots, &options);
     // The comments that accept an edit of a script are part of the model. The checks disregard the others.
     if settings.disregards_comments {
-        loaded.model.applied.searched.values_mut().for_each(|file| file.reviews.clear());
+        loaded.model.applied.lines_in_other_files.values_mut().for_each(|file| file.reviews.clear());
     }
     loaded
 }
@@ -54,6 +58,6 @@ fn local(settings: &Settings) -> kraftlint_load::FolderOptions<'_> {
         kafka_version: settings.kafka_version,
         images: &settings.images,
         dockerfiles: &settings.dockerfiles,
-        has_projects: !settings.compose.projects.is_empty(),
+        has_declared_projects: !settings.compose.projects.is_empty(),
     }
 }

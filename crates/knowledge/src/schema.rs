@@ -34,8 +34,7 @@ impl KubernetesType {
 }
 
 /// Returns the boolean that an unquoted `word` means in YAML 1.1, which kubectl reads.
-// RENAME parse_yaml_boolean
-pub fn boolean(word: &str) -> Option<bool> {
+pub fn parse_yaml_boolean(word: &str) -> Option<bool> {
     match word {
         "true" | "True" | "TRUE" | "yes" | "Yes" | "YES" | "on" | "On" | "ON" | "y" | "Y" => Some(true),
         "false" | "False" | "FALSE" | "no" | "No" | "NO" | "off" | "Off" | "OFF" | "n" | "N" => Some(false),
@@ -242,8 +241,7 @@ const CONFLUENT_TOPIC: &[SchemaField] = &[("spec.replicas", Is(Number)), ("spec.
 /// Returns the fields of a kind of object, apart from its metadata and its pods, or `None` for an unknown kind.
 ///
 /// The first list is for the kind in general, and the second for the version in `api`.
-// RENAME requirements_of_kind
-pub fn fields(api: &str, kind: &str) -> Option<[&'static [SchemaField]; 2]> {
+pub fn requirements_of_kind(api: &str, kind: &str) -> Option<[&'static [SchemaField]; 2]> {
     const STRIMZI: &str = "kafka.strimzi.io";
     const CONFLUENT: &str = "platform.confluent.io";
     let (group, version) = api.split_once('/').unwrap_or(("", api));

@@ -15,17 +15,14 @@ use kraftlint_reading::source::{NearestByFolder, StateFolder, UnchangedFiles};
 #[derive(Debug, Clone, Copy)]
 pub struct LoadOptions<'s> {
     /// The options for all folders to which no `nested` settings file applies.
-    // RENAME top_level
-    pub top: FolderOptions<'s>,
+    pub top_level: FolderOptions<'s>,
     /// The options of the folders that have their own `kraftlint.toml`.
     pub nested: &'s NearestByFolder<FolderOptions<'s>>,
     /// The [homes](kraftlint_model::files::config_scope) of the nodes that take their Kafka release from the files, even if
     /// `kafka_version` is set.
-    // RENAME homes_with_own_release
-    pub own_releases: &'s BTreeSet<String>,
+    pub homes_with_own_release: &'s BTreeSet<String>,
     /// What is known about input that is not on a disk, such as a pasted text.
-    // RENAME partial_input
-    pub caveats: &'s PartialInput,
+    pub partial_input: &'s PartialInput,
     /// The source files that are known to be the same in both revisions.
     pub unchanged: &'s UnchangedFiles,
     /// Which Compose projects to read.
@@ -63,29 +60,26 @@ pub struct FolderOptions<'s> {
     /// Image repositories, each with the path of the Dockerfile that builds it.
     pub dockerfiles: &'s [(String, String)],
     /// Whether the user has declared the Compose projects of this folder.
-    // RENAME has_declared_projects
-    pub has_projects: bool,
+    pub has_declared_projects: bool,
 }
 
 impl<'s> LoadOptions<'s> {
     /// Returns the options for a file, process or node with these [homes](kraftlint_model::files::config_scope).
-    // RENAME for_homes
-    pub(crate) fn at<'p>(&self, homes: impl IntoIterator<Item = &'p str>) -> FolderOptions<'s> {
-        if self.own_releases.is_empty() {
-            return *self.nested.among(homes).unwrap_or(&self.top);
+    pub(crate) fn for_homes<'p>(&self, homes: impl IntoIterator<Item = &'p str>) -> FolderOptions<'s> {
+        if self.homes_with_own_release.is_empty() {
+            return *self.nested.for_paths(homes).unwrap_or(&self.top_level);
         }
 
         let homes = Vec::from_iter(homes);
-        let has_own_release = homes.iter().any(|home| self.own_releases.contains(*home));
-        let options = *self.nested.among(homes).unwrap_or(&self.top);
+        let has_own_release = homes.iter().any(|home| self.homes_with_own_release.contains(*home));
+        let options = *self.nested.for_paths(homes).unwrap_or(&self.top_level);
         if has_own_release { FolderOptions { kafka_version: None, ..options } } else { options }
     }
 }
 
 impl FolderOptions<'_> {
     /// Returns the Kafka releases to assume for a node whose files name none.
-    // RENAME default_versions
-    pub(crate) fn versions(&self) -> VersionSet {
+    pub(crate) fn default_versions(&self) -> VersionSet {
         self.kafka_version.unwrap_or_else(VersionSet::all)
     }
 }

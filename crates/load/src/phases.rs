@@ -43,28 +43,35 @@ pub(crate) fn load_view(
     let (containers, scripts) = read_nodes(&mut reader, &mut model, &mut selected, &mut platforms, view);
     complete_nodes(&mut reader, &mut model, &platforms, &containers);
     // An application is recognised by an address that leads to a node.
-    application::read(&mut reader, &mut model, &containers.unknown);
+    application::read(&mut reader, &mut model, &containers.unidentified);
 
     let notes = find_unread_input(&mut reader, &mut model, &platforms);
     let clusters = group_nodes(&mut reader, &mut model, &scripts, &selected.server_files);
     let mut notes = reader.log.take_notes_after(notes);
-    platform::launch::note_scripts(&reader, &mut notes);
-    model.selection.test_data = test_data::find(&reader, &model, roots, &selected.found.named);
+    platform::launch::mark_scripts_as_used(&reader, &mut notes);
+    model.selection.test_data = test_data::find(&reader, &model, roots, &selected.found.named_by_user);
 
     find_how_nodes_start(&mut reader, &mut model, &clusters, &selected.found, &platforms);
     account_for_files(&mut reader, &mut model, &mut selected, &platforms, &containers, &mut notes);
     // Doubts come last, so that they cannot change how a file is read.
     find_doubts(&mut reader, &mut model, &clusters, &platforms);
     size_limits::add(&mut reader, &mut model, &clusters);
-    unread::comments::add_rest(&mut reader, &mut model);
-    source_files::note(&reader.sources, &model, &mut notes);
+    unread::comments::collect_from_all_files(&mut reader, &mut model);
+    source_files::add_notes(&reader.sources, &model, &mut notes);
     model.deletions = discover::deletions::read(files, roots);
 
     let (sources, comments) = (reader.sources, reader.log.comments);
-    let mut loaded =
-        LoadedModel { sources, notes, comments, model, clusters, other_views: Vec::new(), counterpart: None };
+    let mut loaded = LoadedModel {
+        sources,
+        notes,
+        comments,
+        model,
+        clusters,
+        other_views: Vec::new(),
+        dotenv_alternative: None,
+    };
     // A saved state may be out of date, so it must not affect how the files are read.
-    saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
+    saved_state::add(&mut loaded, options.states, reader.names.root_cluster_name(), options.earlier);
     loaded
 }
 
@@ -83,9 +90,9 @@ fn select_files(
     roots: &[String],
     view: SnapshotView,
 ) -> SelectedFiles {
-    let mut found = discover::files(reader, files, roots);
-    let saved_nodes = SavedNodeFolders::take(reader, &mut found, view);
-    let server_files = server_files::files(reader, &mut found);
+    let mut found = discover::find_files(reader, files, roots);
+    let saved_nodes = SavedNodeFolders::take_from(reader, &mut found, view);
+    let server_files = server_files::select_server_files(reader, &mut found);
     SelectedFiles { found, saved_nodes, server_files }
 }
 
@@ -116,7 +123,7 @@ fn read_nodes(
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let mut containers = container::read(reader, model, 0);
-    kubernetes::note_used(reader, model, &manifests.objects);
+    kubernetes::log_used_files(reader, model, &manifests.objects);
 
     server_files.compare_with_containers(reader, model);
     let set_aside: HashSet<FileId> = server_files.files_set_aside().collect();
@@ -144,11 +151,11 @@ fn complete_nodes(
     containers: &ContainerResults,
 ) {
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
-    release::weigh(reader, model);
-    model.neighbours.extend(application::find_inline(model, &containers.unknown));
+    release::determine_releases(reader, model);
+    model.neighbours.extend(application::find_inline_programs(model, &containers.unidentified));
     model.host_names = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
     setup_scripts::firewalls::read(reader, model, &platforms.other_files);
-    setup_scripts::other_files::find(reader, model);
+    setup_scripts::other_files::record_path_mismatches(reader, model);
 }
 
 /// Records what is missing or unread, which is only known once all deployments are read. Returns the notes on the files so far.
@@ -160,12 +167,13 @@ fn find_unread_input(
     let PlatformResults { manifests, other_files, unused_inventories, .. } = platforms;
     model.paths = referenced_paths::find(reader, model);
     partial_input::forget_missing_files(reader, model);
-    model.scripts.downloads = release::downloads(reader, model);
+    model.scripts.downloads = release::find_downloads(reader, model);
 
     let notes = reader.log.take_notes();
-    model.unread_deployments = unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
+    model.unread_deployments =
+        unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
     model.excerpts = unread::excerpts::find(reader, model);
-    model.template_mistakes = std::mem::take(&mut reader.log.slips);
+    model.template_mistakes = std::mem::take(&mut reader.log.template_mistakes);
     model.template_mistakes.push(kubernetes::kustomization_slips::find(reader, model, &manifests.objects));
     notes
 }
@@ -179,10 +187,10 @@ fn group_nodes(
 ) -> Clusters {
     let clusters = clusters::clusters(reader, model, scripts, server_files);
     release::share_from_installers(&reader.sources, model, &clusters);
-    release::share(&mut model.nodes, &clusters);
-    setup_scripts::formats::share(reader, model, &clusters);
+    release::narrow_by_cluster(&mut model.nodes, &clusters);
+    setup_scripts::formats::assign_to_nodes(reader, model, &clusters);
     setup_scripts::unit_ids::fill_in(reader, model, &clusters);
-    setup_scripts::directory_ids::find(&reader.sources, model);
+    setup_scripts::directory_ids::record_generated_ids(&reader.sources, model);
     clusters
 }
 
@@ -198,16 +206,16 @@ fn find_how_nodes_start(
     deploy_effects::find_erasures_at_start(model);
     if reader.options.is_compared {
         hole_sources::add(&reader.sources, model);
-        let projects_on_hosts = project_names::add(reader, model, clusters, &found.files);
+        let projects_on_hosts = project_names::add_project_names(reader, model, clusters, &found.files);
         deploy_effects::collect(reader, model, objects);
         deploy_routines::add(reader, model, &found.files, &projects_on_hosts);
-        working_directories::add(reader, model);
+        working_directories::add_working_directories(reader, model);
     }
 
     // The commands that start a project on a host are only known once it has its name.
-    start_environments::add(reader, model);
+    start_environments::add_start_environments(reader, model);
     unknown_variables::add_unknown_variables(&reader.sources, model);
-    example_variables::add(reader, model);
+    example_variables::add_example_variables(reader, model);
 
     if reader.options.is_for_plan {
         platform::base_images::collect(reader, model, &found.files);
@@ -239,13 +247,15 @@ fn account_for_files(
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     model.selection.overlooked =
         overlooked_nodes::find_overlooked(reader, model, &platforms.manifests, containers);
-    if model.nodes.iter().any(|node| node.unknown_image.is_some()) || !model.selection.overlooked.is_empty() {
-        model.selection.unbuilt_dockerfile = dockerfiles::only_unbuilt_for_kafka(reader, model);
+    if model.nodes.iter().any(|node| node.unknown_image_span.is_some())
+        || !model.selection.overlooked.is_empty()
+    {
+        model.selection.unbuilt_dockerfile = dockerfiles::sole_unbuilt_kafka_dockerfile(reader, model);
     }
     overlooked_nodes::note_windows_scripts(&reader.sources, model, notes);
 
-    unread::comments::add(reader, model);
-    saved_nodes.notice_edits(reader, model);
+    unread::comments::collect_from_files_with_gaps(reader, model);
+    saved_nodes.find_outdated_files(reader, model);
     saved_nodes.close_gaps(reader, model);
     drop_comments_of_unchecked_files(reader, model);
 }
@@ -267,7 +277,7 @@ fn drop_comments_of_unchecked_files(reader: &mut Reader<'_>, model: &Model) {
 
 /// Records the reasons why what runs may differ from the files.
 fn find_doubts(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, platforms: &PlatformResults) {
-    commands::add(reader, model);
+    commands::add_to_model(reader, model);
     partial_input::add_doubts(reader, model);
     doubts::add(reader, model, clusters, &platforms.manifests.objects);
 }

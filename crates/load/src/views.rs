@@ -61,6 +61,6 @@ fn add_dotenv_examples(
     for loaded in [&mut reported, &mut counterpart] {
         platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
     }
-    reported.counterpart = Some(Box::new(counterpart));
+    reported.dotenv_alternative = Some(Box::new(counterpart));
     reported
 }

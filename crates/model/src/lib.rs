@@ -20,7 +20,7 @@ mod table;
 pub mod uncertainty;
 
 pub use clients::application::{
-    ApplicationCode, ClientFeature, ForeignSetting, MisnamedVariable, OutgoingRequests, OwnCode,
+    ApplicationCode, ClientFeature, ForeignSetting, MisnamedVariable, NeighbourCode, OutgoingRequests,
     ScrapeTarget, SpringListener, UsedLibrary,
 };
 pub use clients::client::{Client, ClientKind, ProducerOutput, ToolInvocation, ToolRunner};
@@ -29,17 +29,19 @@ pub use clients::neighbour::{Neighbour, NeighbourConnection};
 pub use clients::topic::{Topic, TopicFile};
 pub use deployments::deployment::{Deployment, EnvEntry, Platform};
 pub use deployments::entrypoint::ImageEntrypoint;
-pub use deployments::host::{FirstId, Host, HostNumbering, Hosts, OtherFile};
+pub use deployments::host::{ConfigPathMismatch, Host, HostNumbering, Hosts, InitialClusterId};
 pub use deployments::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use deployments::probe::{Probe, ProbeAction};
 pub use deployments::process::{BuildSource, ParsedCommands, Process, ProcessPhase};
 pub use deployments::referenced_paths::{MissingFileFacts, ReferencedPaths};
 pub use deployments::variant::{Variant, VariantKind, Variants};
-pub use deployments::workflow::STEPS;
+pub use deployments::workflow::CI_STEPS_SERVICE;
 pub use files::property_file::{PropertyFile, PropertyFileKind};
 pub use kafka::jaas_file::JaasFile;
 pub use kafka::listeners::{AdvertisedListener, InterBroker};
-pub use kafka::login::{LoginModule, LoginRefusal, LoginResult, OwnLogin, RejectedLoginPart, SaslLogin};
+pub use kafka::login::{
+    LoginModule, LoginRefusal, LoginResult, NodeCredentials, RejectedLoginPart, SaslLogin,
+};
 pub use kafka::meta_properties::MetaProperties;
 pub use kafka::node::{Node, NodeCache};
 pub use kafka::node_names::NodeNameParts;
@@ -48,7 +50,7 @@ pub use kafka::setting_lookup::SettingLookup;
 pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, MissingReleaseInput};
 pub use kubernetes::charts::{ChartNotes, MisspeltValue};
 pub use kubernetes::immutable_fields::{
-    ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume,
+    ClaimTemplate, ImmutableSpec, ObjectField, ObjectName, PoolStorage, PoolVolume,
 };
 pub use kubernetes::invalid::{FieldFlaw, InvalidField, InvalidObject};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule};
@@ -62,7 +64,7 @@ pub use kubernetes::strimzi::{
 };
 pub use kubernetes::topic::TopicResource;
 pub use kubernetes::volume::{PodVolume, VolumeClaim, VolumeSource};
-pub use model::{Cluster, ClusterGroup, Clusters, LoadedModel, Model, cluster_of, implicit_value};
+pub use model::{Cluster, ClusterGroup, Clusters, LoadedModel, Model, cluster_by_node, implicit_value};
 pub use network::places::index::HostNameIndex;
 pub use network::places::{HostPortTarget, ResolvedHost, is_loopback_only};
 pub use network::stack::NetworkStack;
@@ -71,4 +73,4 @@ pub use scripts::files::{ComposeUpCall, KafkaDownload, ScriptFile, Scripts};
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, RowRef, Table};
 pub use uncertainty::doubt_lookups::InDeployment;
 pub use uncertainty::doubts::DoubtAspect;
-pub use uncertainty::unread::{Excerpt, LooseLimit, UnreadDeployment, UnreadKind};
+pub use uncertainty::unread::{Excerpt, UnattributedSizeLimit, UnreadDeployment, UnreadKind};

@@ -65,8 +65,7 @@ pub struct LoadedModel {
     pub other_views: Vec<(SnapshotView, LoadedModel)>,
     /// If a missing `.env` has an example file: the same files, loaded without the example's values if this model uses them, and with
     /// them otherwise. The checks move this model out.
-    // RENAME dotenv_alternative
-    pub counterpart: Option<Box<LoadedModel>>,
+    pub dotenv_alternative: Option<Box<LoadedModel>>,
 }
 
 /// Everything that the checked files define: deployments, nodes, clients, topics and scripts.
@@ -104,8 +103,7 @@ pub struct Model {
     /// Further facts about the Helm charts that were rendered.
     pub chart_notes: ChartNotes,
     /// The manifests with a syntax error that show no sign of a node.
-    // RENAME unparsable_manifests
-    pub broken_beside_nodes: HashSet<FileId>,
+    pub unparsable_manifests: HashSet<FileId>,
     /// The values in manifests that every overlay replaces.
     pub replaced_values: BTreeSet<Span>,
     /// The overlays, values files and inventories.
@@ -148,8 +146,7 @@ pub struct Model {
     /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
-    // RENAME comments_in_searched_files
-    pub other_comments: Vec<Span>,
+    pub comments_in_searched_files: Vec<Span>,
     /// The input that readers skipped to stay within a limit.
     pub skipped_input: Vec<InputGap>,
     /// What exists at the paths that deployments mount or include.
@@ -164,15 +161,13 @@ pub struct Model {
 
 impl Model {
     /// Adds a node, sets its [`Node::node_ref`], and returns that reference.
-    // RENAME add_node
-    pub fn add(&mut self, node: Node) -> NodeRef {
+    pub fn add_node(&mut self, node: Node) -> NodeRef {
         let node_ref = self.nodes.next();
         self.nodes.push(Node { node_ref, ..node })
     }
 
     /// The files of all deployments that are not on Kubernetes, such as Compose projects.
-    // RENAME non_kubernetes_files
-    pub fn files_of_deployments(&self) -> HashSet<FileId> {
+    pub fn non_kubernetes_files(&self) -> HashSet<FileId> {
         self.deployments
             .iter()
             .filter(|deployment| !deployment.is_kubernetes())
@@ -198,7 +193,7 @@ impl Model {
 
     /// The stage of the Compose project that runs a container.
     pub fn stage_of(&self, process: Option<ProcessRef>) -> Option<&Stage> {
-        self.compose.stages.all.get(&process?.deployment)
+        self.compose.stages.by_project.get(&process?.deployment)
     }
 
     /// The stage of the first node of a cluster.
@@ -262,8 +257,7 @@ pub struct Cluster {
 pub type Clusters = Table<ClusterRef, Cluster>;
 
 /// The cluster of each node.
-// RENAME cluster_by_node
-pub fn cluster_of(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
+pub fn cluster_by_node(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
     let mut by_node: Table<_, _> = vec![None; model.nodes.len()].into();
     for (at, cluster) in clusters.entries() {
         for node in &cluster.nodes {

@@ -14,8 +14,7 @@ use crate::source::Span;
 pub type BudgetLimit = &'static str;
 
 /// Creates the gap for input at `span` that exceeds `limit`. `skipped` is a clause that says what was not checked.
-// RENAME over_limit_gap
-pub fn beyond(limit: BudgetLimit, span: Span, skipped: &str) -> InputGap {
+pub fn over_limit_gap(limit: BudgetLimit, span: Span, skipped: &str) -> InputGap {
     InputGap::new(span, GapCause::OverLimit, format!("{skipped}: {limit}"))
 }
 
@@ -69,8 +68,7 @@ impl Budget {
     /// Runs one part of the work, and returns its result with the first limit that it passed to [`Budget::note_limit`].
     ///
     /// If a limit stopped the part, returns only that limit, because findings about half of a cluster would be false.
-    // RENAME run_part
-    pub fn part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<BudgetLimit>), BudgetLimit> {
+    pub fn run_part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<BudgetLimit>), BudgetLimit> {
         self.steps.release_share();
         self.bytes.release_share();
 
@@ -84,26 +82,22 @@ impl Budget {
     }
 
     /// Charges `steps` to the budget, and returns `true` if the current part may continue.
-    // RENAME spend_steps
-    pub fn spend(&self, steps: usize) -> bool {
+    pub fn spend_steps(&self, steps: usize) -> bool {
         self.charge(&self.steps, steps, TOO_MANY_STEPS)
     }
 
     /// Charges `bytes` of memory to the budget, and returns `true` if the current part may continue.
-    // RENAME spend_bytes
-    pub fn keep(&self, bytes: usize) -> bool {
+    pub fn spend_bytes(&self, bytes: usize) -> bool {
         self.charge(&self.bytes, bytes, TOO_MANY_BYTES)
     }
 
     /// Refunds memory that is no longer in use.
-    // RENAME refund_bytes
-    pub fn give_back(&self, bytes: usize) {
+    pub fn refund_bytes(&self, bytes: usize) {
         self.bytes.available.set(self.bytes.available.get() + bytes);
     }
 
     /// Records that a value is unknown because of `limit`, without stopping the current part. Only the first limit is kept.
-    // RENAME note_limit
-    pub fn note(&self, limit: BudgetLimit) {
+    pub fn note_limit(&self, limit: BudgetLimit) {
         self.noted_limit.set(self.noted_limit.get().or(Some(limit)));
     }
 
@@ -160,15 +154,15 @@ mod tests {
     fn a_part_leaves_the_shares_of_later_ones() {
         let budget = Budget::shared_by(2);
 
-        assert_eq!(budget.part(|| while budget.spend(MAX_STEPS / 100) {}), Err(TOO_MANY_STEPS));
-        assert_eq!(budget.part(|| budget.spend(MAX_STEPS / 4)), Ok((true, None)));
+        assert_eq!(budget.run_part(|| while budget.spend_steps(MAX_STEPS / 100) {}), Err(TOO_MANY_STEPS));
+        assert_eq!(budget.run_part(|| budget.spend_steps(MAX_STEPS / 4)), Ok((true, None)));
     }
 
     #[test]
     fn an_only_part_may_take_all() {
         let budget = Budget::shared_by(1);
 
-        assert_eq!(budget.part(|| budget.keep(MAX_BYTES)), Ok((true, None)));
-        assert_eq!(budget.part(|| budget.keep(1)), Err(TOO_MANY_BYTES));
+        assert_eq!(budget.run_part(|| budget.spend_bytes(MAX_BYTES)), Ok((true, None)));
+        assert_eq!(budget.run_part(|| budget.spend_bytes(1)), Err(TOO_MANY_BYTES));
     }
 }

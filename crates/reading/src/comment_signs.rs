@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use crate::by_name;
-use crate::source::{File, MARK};
+use crate::source::{DIRECTIVE_PREFIX, File};
 
 /// The delimiters before and after the text of a comment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,8 +22,7 @@ impl CommentSigns {
     }
 
     /// Returns a comment with `text`, or `None` if `text` would end the comment early or continue it on the next line.
-    // RENAME format_comment
-    pub fn around(self, text: &str) -> Option<String> {
+    pub fn format_comment(self, text: &str) -> Option<String> {
         // XML forbids `--` anywhere inside a comment.
         let forbidden = if self == MARKUP { "--" } else { self.close };
         let ends_early = !forbidden.is_empty() && text.contains(forbidden);
@@ -56,12 +55,11 @@ const FIXED_SIGNS: [CommentSigns; 9] = [
 
 /// Returns the delimiters of a directive and the range of its text, or `None` unless `comment` is a comment whose text starts with
 /// `kraftlint`. The colon after that word is not required.
-// RENAME split_directive
-pub fn split(comment: &str) -> Option<(CommentSigns, Range<usize>)> {
+pub fn split_directive(comment: &str) -> Option<(CommentSigns, Range<usize>)> {
     let (signs, rest) = strip_opening_sign(comment)?;
     let start = comment.len() - rest.trim_start().len();
     let end = comment.trim_end().strip_suffix(signs.close)?.len();
-    if !comment.get(start..end)?.starts_with(MARK.trim_end_matches(':')) {
+    if !comment.get(start..end)?.starts_with(DIRECTIVE_PREFIX.trim_end_matches(':')) {
         return None;
     }
     Some((signs, start..end))

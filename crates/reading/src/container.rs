@@ -12,11 +12,9 @@ pub struct Variable {
     /// and the image's default is removed.
     pub value: Option<Text>,
     /// Whether an `env_file` set the variable, as opposed to `environment`.
-    // RENAME is_from_env_file
-    pub from_file: bool,
+    pub is_from_env_file: bool,
     /// Whether the variable is written as `- K=V`. Quotes are then part of the value, and a name may be repeated.
-    // RENAME is_list_entry
-    pub listed: bool,
+    pub is_list_entry: bool,
     /// The locations of the values that this definition overrides, nearest first.
     pub overrides: Vec<Span>,
 }
@@ -24,7 +22,7 @@ pub struct Variable {
 impl Variable {
     /// Creates a variable that is set once, in the file that defines the container.
     pub fn new(name: Text, value: Option<Text>) -> Variable {
-        Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+        Variable { name, value, is_from_env_file: false, is_list_entry: false, overrides: Vec::new() }
     }
 }
 
@@ -48,18 +46,16 @@ impl OtherOption {
 }
 
 /// The name prefix of an [`OtherOption`] that records how an entry is written, which only affects the hash of a Compose service.
-// RENAME FORM_OPTION_PREFIX
-pub const FORM_OF: &str = "form of ";
+pub const FORM_OPTION_PREFIX: &str = "form of ";
 
 /// The name of an [`OtherOption`] that refers to an env file. The container only receives the variables, so a plan does not
 /// compare this option.
-// RENAME ENV_FILE_OPTION_NAME
-pub const VARIABLES_FROM: &str = "variables from";
+pub const ENV_FILE_OPTION_NAME: &str = "variables from";
 
 /// Creates the option for the env file at `written_path`, which is relative to `folder`.
 pub fn env_file_option(written_path: &Text, folder: &str) -> OtherOption {
-    let file = written_path.known().map(|relative| path::join(folder, relative));
-    OtherOption { file, ..OtherOption::new(VARIABLES_FROM, written_path.clone()) }
+    let file = written_path.known_str().map(|relative| path::join(folder, relative));
+    OtherOption { file, ..OtherOption::new(ENV_FILE_OPTION_NAME, written_path.clone()) }
 }
 
 /// An inclusive range of ports.
@@ -103,8 +99,7 @@ pub struct PortMapping {
     /// The protocol, which defaults to `tcp`.
     pub protocol: String,
     /// The fields as they are written, if the entry uses the long form.
-    // RENAME long_form
-    pub long: Option<Box<LongPort>>,
+    pub long_form: Option<Box<LongPort>>,
 }
 
 impl PortMapping {
@@ -114,8 +109,7 @@ impl PortMapping {
     }
 
     /// Returns the container port that `host_port` is forwarded to, if the entry publishes it. Ranges are mapped one to one.
-    // RENAME container_port_for
-    pub fn target_of(&self, host_port: u16) -> Option<u16> {
+    pub fn container_port_for(&self, host_port: u16) -> Option<u16> {
         let published = self.published.filter(|published| published.covers(host_port))?;
         if self.target.start == self.target.end {
             return Some(self.target.start);
@@ -158,23 +152,20 @@ impl Mount {
 
     /// Returns `container_path` relative to the mount's path. The result is empty for the mount's path itself, and for a path that does
     /// not start with it.
-    // RENAME relative_path
-    pub fn below<'f>(&self, container_path: &'f str) -> &'f str {
+    pub fn relative_path<'f>(&self, container_path: &'f str) -> &'f str {
         container_path.strip_prefix(self.path()).unwrap_or("").trim_start_matches('/')
     }
 
     /// Returns the host's path for `container_path`, if this is a bind mount with a known source.
-    // RENAME host_path
-    pub fn on_host(&self, container_path: &str) -> Option<String> {
+    pub fn host_path(&self, container_path: &str) -> Option<String> {
         let MountSource::Bind(_, Some(source)) = &self.source else { return None };
-        Some(path::join(source, self.below(container_path)))
+        Some(path::join(source, self.relative_path(container_path)))
     }
 
     /// Returns the resolved source of a bind mount that is written as a relative path, such as `./config`.
     ///
     /// An absolute path refers to the machine that runs the container, whose files are unknown.
-    // RENAME source_in_project
-    pub fn beside(&self) -> Option<&str> {
+    pub fn source_in_project(&self) -> Option<&str> {
         match &self.source {
             MountSource::Bind(written, Some(source)) if !path::is_absolute(written.as_str()) => Some(source),
             _ => None,
@@ -216,17 +207,13 @@ pub enum MountSource {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ContainerSwitches {
     /// Whether `group_add` puts the container's user into further groups.
-    // RENAME has_extra_groups
-    pub has_more_groups: bool,
+    pub has_extra_groups: bool,
     /// Whether an entry of `secrets` has a `target`, which can be any path.
-    // RENAME has_secret_with_target
-    pub places_secrets: bool,
+    pub has_secret_with_target: bool,
     /// Whether a `tmpfs` may have `uid=` or `mode=`, which can give another user access to it.
-    // RENAME has_tmpfs_access_options
-    pub gives_tmpfs: bool,
+    pub has_tmpfs_access_options: bool,
     /// Whether `--rm` removes the container when it exits.
-    // RENAME is_removed_on_exit
-    pub is_removed: bool,
+    pub is_removed_on_exit: bool,
 }
 
 /// A command, split into words.

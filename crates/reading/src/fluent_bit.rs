@@ -29,8 +29,7 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
 }
 
 /// Returns `true` if a line of `text` is a section heading of the classic format, such as `[OUTPUT]`.
-// RENAME is_classic_format
-pub fn is_it(text: &str) -> bool {
+pub fn is_classic_format(text: &str) -> bool {
     const SECTIONS: [&str; 5] = ["[service]", "[input]", "[output]", "[filter]", "[parser]"];
     text.lines().any(|line| SECTIONS.contains(&line.trim().to_ascii_lowercase().as_str()))
 }
@@ -92,7 +91,7 @@ mod tests {
                 "pipeline.outputs.1.name=stdout",
             ]
         );
-        assert!(is_it(source));
-        assert!(!is_it("[[outputs.kafka]]\nbrokers = []\n"));
+        assert!(is_classic_format(source));
+        assert!(!is_classic_format("[[outputs.kafka]]\nbrokers = []\n"));
     }
 }

@@ -10,14 +10,13 @@ pub struct InputGap {
     /// Why the input was not read. Code must branch on this field, never on `reason`.
     pub cause: GapCause,
     /// A clause for hints and JSON output, such as `env file a.env could not be read: it does not exist`.
-    // RENAME reason
-    pub why: String,
+    pub reason: String,
 }
 
 impl InputGap {
     /// Creates a gap at `span`.
     pub fn new(span: Span, cause: GapCause, reason: impl Into<String>) -> InputGap {
-        InputGap { span, cause, why: reason.into() }
+        InputGap { span, cause, reason: reason.into() }
     }
 
     /// Creates the gap for a template that nothing fills in.
@@ -94,8 +93,7 @@ pub enum GapCause {
 
 impl GapCause {
     /// Returns the cause for a file that a compose file refers to, and whose reading failed with `error`.
-    // RENAME from_read_error
-    pub(crate) fn of_unreadable(error: &ReadError) -> GapCause {
+    pub(crate) fn from_read_error(error: &ReadError) -> GapCause {
         if *error == ReadError::Outside { GapCause::OutsideFolder } else { GapCause::Elsewhere }
     }
 }

@@ -92,7 +92,7 @@ pub fn interpolate<'v>(
     unset: UnsetReplacement,
 ) -> InterpolatedText {
     let is_whole_text = text.bounds() == (0..text.text().as_str().len());
-    let mut output = Text::at(if is_whole_text { text.text().place() } else { text.span() });
+    let mut output = Text::empty_at(if is_whole_text { text.text().place() } else { text.span() });
 
     let mut interpolator =
         Interpolator { source: text, lookup, unset, unused_words: 0, problems: Vec::new() };
@@ -103,8 +103,7 @@ pub fn interpolate<'v>(
 /// Returns `true` if each `$` in `text` starts a simple `${NAME}` whose variable is set.
 ///
 /// [`interpolate`] finds no problem in such a text, so a caller that only looks for problems can skip it.
-// RENAME has_only_set_variables
-pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
+pub(crate) fn has_only_set_variables(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
     text.split('$').skip(1).all(|after_dollar| {
         let braced = after_dollar.strip_prefix('{').and_then(|rest| rest.split_once('}'));
         let name = braced.map_or("", |(name, _)| name);
@@ -257,7 +256,7 @@ impl Interpolator<'_, '_> {
     /// Expands `$X` or `${X}`.
     fn expand_variable(&mut self, reference: VariableReference, output: &mut Text) {
         match (self.lookup)(&reference.name) {
-            VariableValue::Set(text) => output.push_use(text.slice(), reference),
+            VariableValue::Set(text) => output.push_variable_value(text.slice(), reference),
             VariableValue::Unknown => output.push_hole(reference.span),
             VariableValue::Unset => {
                 if self.unset == UnsetReplacement::Hole {
@@ -298,7 +297,7 @@ impl Interpolator<'_, '_> {
             (Default | Required, Presence::Present) => {
                 self.expand_unused(word, depth + 1);
                 if let VariableValue::Set(text) = value {
-                    output.push_use(text.slice(), reference);
+                    output.push_variable_value(text.slice(), reference);
                 }
             }
             (Alternative, Presence::Empty | Presence::Unset) => self.expand_unused(word, depth + 1),
@@ -317,7 +316,7 @@ impl Interpolator<'_, '_> {
     }
 
     fn expand_separately(&mut self, word: Range<usize>, depth: u32) -> Text {
-        let mut output = Text::at(self.span(word.clone()));
+        let mut output = Text::empty_at(self.span(word.clone()));
         self.expand(word, depth, &mut output);
         output
     }
@@ -325,8 +324,10 @@ impl Interpolator<'_, '_> {
     /// Copies `range` to `output`, and records that an edit of that text must write `$` as `$$`.
     fn push_literal(&self, range: Range<usize>, output: &mut Text) {
         if !range.is_empty() {
-            output
-                .push_slice(self.source.range(range), |encoding| ValueEncoding { dollar: true, ..encoding });
+            output.push_with_encoding(self.source.range(range), |encoding| ValueEncoding {
+                is_interpolated: true,
+                ..encoding
+            });
         }
     }
 
@@ -365,7 +366,7 @@ mod tests {
     use crate::text::FileGrammar;
 
     const PLAIN: ValueEncoding =
-        ValueEncoding { base: FileGrammar::YamlPlain, dollar: false, properties: None };
+        ValueEncoding { base: FileGrammar::YamlPlain, is_interpolated: false, properties: None };
 
     fn text(s: &str) -> Text {
         Text::literal(s, Span::new(FileId(0), 100..100 + s.len()), PLAIN)
@@ -399,12 +400,18 @@ mod tests {
             if let Some(out) = case["out"].as_str() {
                 assert_eq!(got.text.as_str(), out, "{input:?}");
             }
-            for span in got.text.slice().uses().map(|u| u.span).chain(got.problems.iter().map(|p| p.span)) {
+            for span in got
+                .text
+                .slice()
+                .variable_references()
+                .map(|u| u.span)
+                .chain(got.problems.iter().map(|p| p.span))
+            {
                 assert!(span.start >= 100 && span.end as usize <= 100 + input.len(), "{input:?}");
                 assert!(input.is_char_boundary(span.start as usize - 100), "{input:?}");
             }
             let is_set = |name: &str| env.iter().any(|(known, _)| *known == name);
-            assert!(!is_settled(input, is_set) || got.problems.is_empty(), "{input:?}");
+            assert!(!has_only_set_variables(input, is_set) || got.problems.is_empty(), "{input:?}");
             count += 1;
         }
         assert!(count > 200);
@@ -424,8 +431,8 @@ mod tests {
         assert_eq!(at(2..4), [Span::new(FileId(1), 8..10)], "inside the variable's value");
         assert_eq!(at(7..8), [Span::new(FileId(0), 106..108)], "$$");
         assert_eq!(at(8..9), [Span::new(FileId(0), 113..114)], "a default is in the file itself");
-        assert_eq!(got.slice().range(8..9).uses().count(), 0);
-        let uses: Vec<_> = got.slice().uses().map(|u| (u.span.range(), &*u.name)).collect();
+        assert_eq!(got.slice().range(8..9).variable_references().count(), 0);
+        let uses: Vec<_> = got.slice().variable_references().map(|u| (u.span.range(), &*u.name)).collect();
         assert_eq!(uses, [(101..105, "X"), (114..116, "Y")]);
         assert_eq!(got.edit(8..9, "$").map(|e| e.replacement).as_deref(), Some("$$"));
         assert!(got.edit(7..8, "x").is_none());

@@ -34,8 +34,7 @@ pub fn describe(character: char) -> String {
 /// Returns `text` trimmed and without its invisible characters, together with the first of those characters.
 ///
 /// Returns `None` if `text` has no invisible character, or if the remaining text is empty or not ASCII.
-// RENAME intended_word
-pub fn meant(text: &str) -> Option<(String, char)> {
+pub fn intended_word(text: &str) -> Option<(String, char)> {
     if text.is_ascii() {
         return None;
     }
@@ -55,9 +54,9 @@ mod tests {
 
     #[test]
     fn finds_the_intended_word() {
-        assert_eq!(meant("\u{a0} \u{200b}node.id"), Some(("node.id".to_owned(), '\u{a0}')));
+        assert_eq!(intended_word("\u{a0} \u{200b}node.id"), Some(("node.id".to_owned(), '\u{a0}')));
         for plain in ["node.id", "caf\u{e9}\u{a0}", "\u{a0}", ""] {
-            assert_eq!(meant(plain), None, "{plain:?}");
+            assert_eq!(intended_word(plain), None, "{plain:?}");
         }
         assert_eq!(describe('\u{a0}'), "no-break space (U+00A0)");
         assert_eq!((replacement('\u{a0}'), replacement('\u{200b}')), (" ", ""));

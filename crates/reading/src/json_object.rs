@@ -18,8 +18,7 @@ pub struct JsonObject {
 
 impl JsonObject {
     /// Parses the innermost object around the byte `offset` of `text`, which is the content of `file`.
-    // RENAME parse_enclosing
-    pub fn around(file: FileId, text: &str, offset: usize) -> Option<JsonObject> {
+    pub fn parse_enclosing(file: FileId, text: &str, offset: usize) -> Option<JsonObject> {
         let opening_brace = find_unclosed_brace(text.get(..offset)?)?;
         let mut parser = ObjectParser { file, text, position: opening_brace + 1 };
         Some(parser.parse_members())
@@ -36,8 +35,7 @@ impl JsonObject {
     }
 
     /// Returns `true` if the object certainly has no key that starts with `prefix`.
-    // RENAME lacks_key_with_prefix
-    pub fn lacks(&self, prefix: &str) -> bool {
+    pub fn lacks_key_with_prefix(&self, prefix: &str) -> bool {
         self.is_complete && !self.members.iter().any(|(key, _)| key.as_str().starts_with(prefix))
     }
 }
@@ -192,8 +190,8 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> (String, bool) {
-        let object = JsonObject::around(FileId(0), text, text.find("class").unwrap()).unwrap();
-        let shown = |(key, value): &(Text, Text)| format!("{key}={}", value.known().unwrap_or("?"));
+        let object = JsonObject::parse_enclosing(FileId(0), text, text.find("class").unwrap()).unwrap();
+        let shown = |(key, value): &(Text, Text)| format!("{key}={}", value.known_str().unwrap_or("?"));
         (object.members.iter().map(shown).collect::<Vec<_>>().join(" "), object.is_complete)
     }
 

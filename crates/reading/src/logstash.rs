@@ -23,8 +23,7 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
 }
 
 /// Returns `true` if `text` looks like a pipeline: it contains `=>`, and a line opens a section such as `input {`.
-// RENAME is_pipeline
-pub fn is_it(text: &str) -> bool {
+pub fn is_pipeline(text: &str) -> bool {
     let has_section = |section: &str| text.lines().any(|line| opens_section(line, section));
     text.contains("=>") && ["input", "output", "filter"].into_iter().any(has_section)
 }
@@ -133,7 +132,7 @@ impl<'s> PipelineParser<'s> {
             }
         }
 
-        let mut list = Text::at(self.source.range(start..self.position).span());
+        let mut list = Text::empty_at(self.source.range(start..self.position).span());
         for (index, item) in items.into_iter().enumerate() {
             if index > 0 {
                 list.push_decoded(",", item.span());
@@ -251,7 +250,7 @@ mod tests {
                 "output.kafka.1.acks=all",
             ]
         );
-        assert!(is_it(source));
+        assert!(is_pipeline(source));
     }
 
     #[test]

@@ -13,12 +13,11 @@ static CORES: LazyLock<usize> = LazyLock::new(|| thread::available_parallelism()
 
 /// Returns the result of `work` for each item, in the order of the items.
 pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    in_parts(items, |chunk| chunk.iter().map(&work).collect())
+    map_chunks(items, |chunk| chunk.iter().map(&work).collect())
 }
 
 /// Calls `work` on one chunk of the items for each core, and concatenates the results in the order of the chunks.
-// RENAME map_chunks
-pub fn in_parts<T: Sync, R: Send>(items: &[T], work: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
+pub fn map_chunks<T: Sync, R: Send>(items: &[T], work: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
     let cores = if items.len() < MIN_ITEMS_FOR_THREADS { 1 } else { *CORES };
     if cores == 1 {
         return work(items);

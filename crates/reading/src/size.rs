@@ -19,10 +19,9 @@ impl SizeNotation {
         clippy::cast_sign_loss,
         reason = "a non-negative whole number"
     )]
-    // RENAME parse_bytes
-    pub fn bytes(self, text: &str) -> Option<u64> {
+    pub fn parse_bytes(self, text: &str) -> Option<u64> {
         let size = match self {
-            SizeNotation::Docker => docker(text.trim())?,
+            SizeNotation::Docker => parse_docker_size(text.trim())?,
             SizeNotation::Kubernetes => parse_kubernetes_size(text.trim())?,
         };
         if (0.0..SIZE_LIMIT).contains(&size) { Some(size as u64) } else { None }
@@ -30,8 +29,7 @@ impl SizeNotation {
 }
 
 /// Parses a size such as `1.5g` into bytes, like `RAMInBytes` in docker/go-units.
-// RENAME parse_docker_size
-pub(crate) fn docker(text: &str) -> Option<f64> {
+pub(crate) fn parse_docker_size(text: &str) -> Option<f64> {
     // Only a plain integer may be negative, as in `memswap_limit: -1`.
     if let Ok(bytes) = text.parse::<i32>() {
         return Some(bytes.into());
@@ -86,10 +84,10 @@ mod tests {
     #[test]
     fn accepts_the_sizes_that_compose_accepts() {
         for good in ["1g", "512m", "1.5 GB", "10kib", "-1", "5b", "7"] {
-            assert!(docker(good).is_some(), "{good}");
+            assert!(parse_docker_size(good).is_some(), "{good}");
         }
         for bad in ["x", "", "1x", "-1g", "1ib", "1bb"] {
-            assert!(docker(bad).is_none(), "{bad}");
+            assert!(parse_docker_size(bad).is_none(), "{bad}");
         }
     }
 
@@ -106,7 +104,7 @@ mod tests {
             ("x", None, None),
         ] {
             assert_eq!(
-                (SizeNotation::Docker.bytes(text), SizeNotation::Kubernetes.bytes(text)),
+                (SizeNotation::Docker.parse_bytes(text), SizeNotation::Kubernetes.parse_bytes(text)),
                 (docker, kubernetes),
                 "{text}"
             );

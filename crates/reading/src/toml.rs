@@ -49,7 +49,7 @@ impl SettingCollector<'_> {
     }
 
     fn join_with_commas(&self, items: &[Spanned<DeValue<'_>>], array_range: Range<usize>) -> Text {
-        let mut list = Text::at(self.source.range(array_range).span());
+        let mut list = Text::empty_at(self.source.range(array_range).span());
         for (index, item) in items.iter().enumerate() {
             let item = self.unquoted_text(item);
             if index > 0 {

@@ -45,8 +45,7 @@ pub struct TrigramFilter(Box<[u8; FILTER_BITS / 8]>);
 
 impl TrigramFilter {
     /// Builds the filter for `text`.
-    // RENAME new
-    pub fn of(text: &[u8]) -> TrigramFilter {
+    pub fn new(text: &[u8]) -> TrigramFilter {
         let mut bits = Box::new([0; FILTER_BITS / 8]);
         for hash in rolling_hashes(text) {
             if let Some(byte) = bits.get_mut(hash / 8) {
@@ -57,8 +56,7 @@ impl TrigramFilter {
     }
 
     /// Returns `false` if the text certainly does not contain `word`.
-    // RENAME may_contain
-    pub fn allow(&self, word: &str) -> bool {
+    pub fn may_contain(&self, word: &str) -> bool {
         // The first two hashes cover fewer than three bytes.
         rolling_hashes(word.as_bytes()).skip(2).all(|hash| self.has_hash(hash))
     }
@@ -87,7 +85,7 @@ mod tests {
             assert_eq!(starts_with_any(&text, &words), words.iter().any(|word| text.starts_with(word)));
             assert_eq!(ends_with_any(&text, &words), words.iter().any(|word| text.ends_with(word)));
             assert_eq!(is_listed(&a, &format!("{text} {b}")), a == text || a == b);
-            assert!(TrigramFilter::of([&*a, &*b, &*text].concat().as_bytes()).allow(&b));
+            assert!(TrigramFilter::new([&*a, &*b, &*text].concat().as_bytes()).may_contain(&b));
             assert_eq!(contains_any(&text, &words), words.iter().any(|word| text.contains(word)));
         }
     }

@@ -79,7 +79,7 @@ impl SurveyArea {
         let mut texts = HashMap::default();
         for file in sources.ids().map(|file| sources.file(file)).filter(|file| file.rendering().is_none()) {
             if let Some(name) = self.name_of(file.name()).filter(|name| fs::is_file(name)) {
-                texts.insert(name, file.content().to_disk());
+                texts.insert(name, file.content().to_disk_bytes());
             }
         }
         texts
@@ -133,9 +133,9 @@ impl SurveyArea {
 
     /// The unread names that lead to one of the `targets`.
     fn links_to(&self, targets: &[String]) -> Vec<&str> {
-        let known = HashSet::from_iter(targets.iter().filter_map(|name| fs::identity(name)));
+        let known = HashSet::from_iter(targets.iter().filter_map(|name| fs::file_identity(name)));
         self.unread_names()
-            .filter(|name| fs::identity(name).is_some_and(|one| known.contains(&one)))
+            .filter(|name| fs::file_identity(name).is_some_and(|one| known.contains(&one)))
             .collect()
     }
 

@@ -12,7 +12,7 @@ use super::RunInput;
 use area::SurveyArea;
 use kraftlint_checks::settings::{EditedFiles, OutsideFacts, Surveyor};
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::source::{Sources, excludes_something, fs};
+use kraftlint_reading::source::{Sources, fs, has_exclude_patterns};
 pub(crate) use scope::FixUse;
 use scope::SurveyScope;
 
@@ -48,7 +48,7 @@ pub(super) fn surveyor_for(input: &RunInput) -> Option<Arc<dyn Surveyor>> {
         roots: input.roots.clone(),
         allowed: input.allowed.clone(),
         settings: input.settings.clone(),
-        has_excludes: excludes_something(&input.excluded),
+        has_excludes: has_exclude_patterns(&input.excluded),
         untracked: input.untracked.clone(),
         fix_use: input.fix_use,
     };
@@ -80,5 +80,5 @@ impl Surveyor for DiskSurveyor {
 
 fn identities(sources: &Sources) -> HashMap<String, String> {
     let names = sources.ids().map(|file| sources.name(file));
-    names.filter_map(|name| Some((name.to_owned(), fs::identity(name)?))).collect()
+    names.filter_map(|name| Some((name.to_owned(), fs::file_identity(name)?))).collect()
 }

@@ -8,7 +8,7 @@ use kraftlint_checks::settings::Settings;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{
-    DiskFiles, ExcludePatterns, Files as _, Glob, UntrackedFiles, fs, has_more_entries, native, path,
+    DiskFiles, ExcludePatterns, Files as _, Glob, UntrackedFiles, fs, has_more_entries_than, native, path,
     with_named_paths, without_untracked,
 };
 
@@ -114,7 +114,7 @@ impl SurveyScope {
             } else {
                 MOST_ENTRIES
             };
-            is_root && self.is_whole(root) || !has_more_entries(disk, &relative(above, here), limit)
+            is_root && self.is_whole(root) || !has_more_entries_than(disk, &relative(above, here), limit)
         };
         folder.ancestors().take_while(|above| above.starts_with(highest)).take_while(is_small).last()
     }

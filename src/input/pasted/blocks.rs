@@ -188,7 +188,7 @@ impl<'t> Scanner<'_, 't> {
             && filled(&self.above).next_back().is_some_and(names_one_file);
         let starts = if is_one_file { Vec::new() } else { restarts::find(kind, block) };
         let guess =
-            restarts::are_guessed(block, &starts).then(|| Doubt::assumed(DoubtedClaim::Placed, GUESS));
+            restarts::are_guessed(block, &starts).then(|| Doubt::assumed(DoubtedClaim::NodeGetsFiles, GUESS));
 
         let mut start = 0;
         for end in starts.into_iter().take(MOST_PIECES).chain([block.len()]) {

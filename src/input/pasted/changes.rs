@@ -23,7 +23,7 @@ pub(super) fn cast_doubt(pieces: &mut [PastedPiece<'_>]) {
                 false => DoubtedClaim::AsWritten,
                 true if file.agrees_on(key, change) => continue,
                 true if names_node => DoubtedClaim::AsWritten,
-                true if is_alone => DoubtedClaim::Placed,
+                true if is_alone => DoubtedClaim::NodeGetsFiles,
                 true => continue,
             };
             let guess = format!(

@@ -70,7 +70,7 @@ impl SplitFiles {
 /// The text as it is in `files`, which may have fixes or be an earlier revision.
 fn current<'p>(paste: &'p PastedText, files: &dyn Files) -> Option<Cow<'p, PastedText>> {
     let bytes = files.read(&paste.name).ok()?;
-    if bytes == paste.content.to_disk() {
+    if bytes == paste.content.to_disk_bytes() {
         return Some(Cow::Borrowed(paste));
     }
     split(&paste.name, bytes).ok()?.map(Cow::Owned)

@@ -166,7 +166,7 @@ pub(super) fn borrow(pieces: &mut [PastedPiece<'_>]) {
             places(&[piece.bounds()]),
             places(&[base.bounds()])
         );
-        piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess));
+        piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::NodeGetsFiles, guess));
         piece.note_settings(&lines);
         piece.borrowed = lines;
         if is_common {

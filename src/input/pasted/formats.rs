@@ -66,7 +66,10 @@ pub(super) fn choose(pieces: &mut Vec<PastedPiece<'_>>) {
     let nodes = pieces.iter().filter(|piece| piece.is_node()).count();
     for script in pieces.iter_mut().filter(|piece| may_format_again(piece, nodes)) {
         let guess = "kraftlint assumes that no format command replaces an earlier one.";
-        script.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).with_subject(Some("cluster.id")));
+        script
+            .caveat
+            .guesses
+            .push(Doubt::assumed(DoubtedClaim::NodeGetsFiles, guess).with_subject(Some("cluster.id")));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::pattern::LazyPattern;
 use super::shape::LineShape;
-use kraftlint_reading::source::without_mark;
+use kraftlint_reading::source::without_byte_order_mark;
 
 static QUOTE: LazyPattern = LazyPattern::new(r"^(?: {0,3}>)+ ?");
 static NUMBER: LazyPattern = LazyPattern::new(r"^\s*(\d{1,6})(?:[\t:-]| *[|│] ?|\.? )?");
@@ -85,7 +85,7 @@ impl<'t> PastedLine<'t> {
 
 pub(super) fn read(text: &str) -> Vec<PastedLine<'_>> {
     let mut lines: Vec<PastedLine<'_>> = Vec::new();
-    let mut rest = without_mark(text);
+    let mut rest = without_byte_order_mark(text);
     let mut number = 0;
     while !rest.is_empty() {
         let start = text.len() - rest.len();

@@ -165,7 +165,7 @@ impl<'t> PastedPiece<'t> {
 
         let (own, later) = (places(&[self.bounds()]), places(&[change.bounds()]));
         let guess = format!("kraftlint assumes that the node in {own} is changed by {later}.");
-        self.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess));
+        self.caveat.guesses.push(Doubt::assumed(DoubtedClaim::NodeGetsFiles, guess));
     }
 
     fn is_about_kafka(&self) -> bool {

@@ -53,7 +53,9 @@ fn make_unknown(line: &mut String, mut range: Range<usize>, kind: PieceKind) {
     let word = line.get(range.clone()).unwrap_or_default();
     let unknown = match kind {
         PieceKind::Compose | PieceKind::Script => as_variable(word),
-        PieceKind::Properties if word.len() > 2 && !(word.is_ascii() && placeholder::has_placeholder(word)) => {
+        PieceKind::Properties
+            if word.len() > 2 && !(word.is_ascii() && placeholder::has_placeholder(word)) =>
+        {
             format!("<{}>", "x".repeat(word.len() - 2))
         }
         _ => return,

@@ -36,12 +36,14 @@ fn find(lines: &[PastedLine<'_>]) -> Option<ReleaseEvidence> {
 fn downloaded(lines: &[&PastedLine<'_>]) -> Option<ReleaseEvidence> {
     static ARCHIVE: LazyPattern = LazyPattern::new(r"([\w.-]+\.(?:tgz|tar\.gz|zip))");
     let archives = lines.iter().flat_map(|line| ARCHIVE.groups(line.text));
-    archives.flat_map(in_paths).chain(in_variable(lines)).filter(|found| !found.named.is_before_catalog).reduce(
-        |first, other| ReleaseEvidence {
+    archives
+        .flat_map(in_paths)
+        .chain(in_variable(lines))
+        .filter(|found| !found.named.is_before_catalog)
+        .reduce(|first, other| ReleaseEvidence {
             named: NamedReleases::of(first.named.versions.or(other.named.versions)),
             ..first
-        },
-    )
+        })
 }
 
 /// `kafka_2.13-$VERSION.tgz`
@@ -63,7 +65,8 @@ fn only_named(lines: &[&PastedLine<'_>]) -> Option<ReleaseEvidence> {
     let numbers = prose.flat_map(|line| bare_numbers(line.text));
     let mut others = all.iter().map(|found| found.named.versions).chain(numbers);
     let versions = exact.named.versions;
-    (versions.is_subset_of(with_kraft()) && others.all(|other| versions.is_subset_of(other))).then(|| exact.clone())
+    (versions.is_subset_of(with_kraft()) && others.all(|other| versions.is_subset_of(other)))
+        .then(|| exact.clone())
 }
 
 fn in_paths(text: &str) -> impl Iterator<Item = ReleaseEvidence> {

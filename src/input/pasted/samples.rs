@@ -42,7 +42,7 @@ impl<'t> NamedSamples<'t> {
                 }
             };
             if captions.iter().filter(may_be_it).count() == 1
-                && let Some(id) = self.roles(piece).and_then(|roles| samples::value(roles, "node.id"))
+                && let Some(id) = self.roles(piece).and_then(|roles| samples::sample_value(roles, "node.id"))
             {
                 piece.settings.insert("node.id".to_owned(), vec![id]);
                 piece.from_sample.push(("node.id", id));
@@ -56,7 +56,7 @@ impl<'t> NamedSamples<'t> {
             let Some(roles) = self.roles(piece) else { continue };
             for key in [ROLES, "listeners", NAMES] {
                 if !piece.has(key) && can_keep(piece, key) {
-                    piece.from_sample.extend(samples::value(roles, key).map(|value| (key, value)));
+                    piece.from_sample.extend(samples::sample_value(roles, key).map(|value| (key, value)));
                 }
             }
             // What the text writes out is no guess, so each doubt is about one key.
@@ -65,7 +65,10 @@ impl<'t> NamedSamples<'t> {
                     "kraftlint assumes that the node in {} has its other settings from Kafka's sample file.",
                     places(&[piece.bounds()])
                 );
-                piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).with_subject(Some(key)));
+                piece
+                    .caveat
+                    .guesses
+                    .push(Doubt::assumed(DoubtedClaim::NodeGetsFiles, guess).with_subject(Some(key)));
             }
         }
     }

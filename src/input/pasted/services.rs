@@ -36,7 +36,8 @@ pub(super) fn are_for(file: &PastedPiece<'_>, piece: &PastedPiece<'_>) -> bool {
 pub(super) fn add<'t>(file: &mut PastedPiece<'t>, piece: &PastedPiece<'t>) {
     let guess =
         format!("kraftlint assumes that {} belong to the compose file above.", places(&[piece.bounds()]));
-    let doubts = names(piece).map(|name| Doubt::assumed(DoubtedClaim::Placed, &guess).with_workload(Some(name)));
+    let doubts = names(piece)
+        .map(|name| Doubt::assumed(DoubtedClaim::NodeGetsFiles, &guess).with_workload(Some(name)));
     file.caveat.guesses.extend(doubts);
     // Their volumes and networks may not be declared.
     file.caveat.extent =

@@ -23,7 +23,7 @@ pub(super) fn back(paste: &PastedText, report: &mut Report) {
         for secret in mask::of_file(sources.file(*id)) {
             sources.hide(trace.span(Span::new(*id, secret)));
         }
-        render::trace(sources, *id, trace.text, trace.origins(*id, file));
+        render::record_extracted_file(sources, *id, trace.text, trace.origins(*id, file));
     }
 
     for findings in [&mut report.diagnostics, &mut report.unread] {
@@ -47,7 +47,8 @@ impl Trace<'_> {
 
     fn origins(&self, id: FileId, file: &PieceFile) -> Vec<RenderedOrigin> {
         let rows = file.rows.iter().map(|row| Span::new(id, row.own.clone()));
-        rows.map(|rendered| RenderedOrigin { rendered, source: self.span(rendered), through: None }).collect()
+        rows.map(|rendered| RenderedOrigin { rendered, source: self.span(rendered), use_in_template: None })
+            .collect()
     }
 
     /// A line that several files borrow is only reported once.

@@ -42,7 +42,7 @@ pub(super) fn draw(
                 let spaces = TAB - column % TAB;
                 out.extend(std::iter::repeat_n(' ', spaces));
                 column += spaces;
-            } else if at >= view.file.content().mark_len() {
+            } else if at >= view.file.content().byte_order_mark_len() {
                 out.push(if is_control(c) { char::REPLACEMENT_CHARACTER } else { c });
                 column += columns(c);
             }
@@ -81,7 +81,7 @@ fn character(view: &View<'_>, at: usize) -> (char, usize) {
     let outside = if at < text.len() { char::REPLACEMENT_CHARACTER } else { ' ' };
     text.get(at..)
         .and_then(|rest| rest.chars().next())
-        .map_or((outside, 1), |c| (stand_in::letter(c), c.len_utf8()))
+        .map_or((outside, 1), |c| (stand_in::char_for_display(c), c.len_utf8()))
 }
 
 /// The parts of a line that are shown: all of it if there is room, else windows around the marks.

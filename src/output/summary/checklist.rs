@@ -71,7 +71,7 @@ fn size(standing: &ClusterStanding<'_>) -> String {
 }
 
 fn is_template(standing: &ClusterStanding<'_>) -> bool {
-    standing.cluster.nodes.iter().all(|node| jinja::is_template(&node.name))
+    standing.cluster.nodes.iter().all(|node| jinja::has_jinja_extension(&node.name))
 }
 
 /// What does not work today survives no failure.

@@ -270,7 +270,7 @@ pub(super) struct SavedNodes<'r> {
 }
 
 fn common_folder<'f>(files: impl Iterator<Item = &'f str>) -> &'f str {
-    files.map(path::parent).reduce(|all, one| path::common(all, one)).unwrap_or_default()
+    files.map(path::parent).reduce(|all, one| path::common_folder(all, one)).unwrap_or_default()
 }
 
 /// The cluster id and the message sizes never leave a verdict unknown.

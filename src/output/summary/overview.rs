@@ -205,7 +205,7 @@ fn test_data_row(clusters: &[RankedCluster<'_>], report: &Report) -> Option<Chec
 fn test_data_folder<'r>(standing: &ClusterStanding<'_>, report: &'r Report) -> Option<&'r str> {
     let file = report.sources.name(standing.cluster.node_places.first()?.file);
     let is_for_tests = |folder: &&str| {
-        by_name::is_for_test_data(path::file_name(folder), path::file_name(path::parent(folder)))
+        by_name::is_test_data_folder(path::file_name(folder), path::file_name(path::parent(folder)))
     };
     Some(path::folders_above(file).filter(is_for_tests).last().unwrap_or(path::parent(file)))
 }

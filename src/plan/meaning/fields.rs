@@ -131,7 +131,8 @@ pub(super) fn of_variable(pair: &NodeDifferences<'_, '_>, name: &str) -> Meaning
 
 /// In each revision that sets the variable, the start does nothing with it but print it.
 pub(super) fn is_only_logged(pair: &NodeDifferences<'_, '_>, name: &str) -> bool {
-    let sides = [pair.old, pair.new].map(|side| (side.node.deploy_effects.logged_variables.contains(name), side));
+    let sides =
+        [pair.old, pair.new].map(|side| (side.node.deploy_effects.logged_variables.contains(name), side));
     sides.iter().any(|(is_logged, _)| *is_logged)
         && sides.iter().all(|(is_logged, side)| *is_logged || !side.has_variable(name))
 }

@@ -69,7 +69,7 @@ fn by_purpose(
 /// Where the container has this file. A mount or a `COPY` may give it another name.
 fn targets<'r>(side: NodeInRevision<'_, 'r>, content: &InputContent) -> Vec<&'r str> {
     let mounts = side.process().into_iter().flat_map(|process| &process.mounts);
-    let all = mounts.chain(side.node.built.iter().flat_map(|built| &built.files));
+    let all = mounts.chain(side.node.built_image.iter().flat_map(|built| &built.files));
     let providers = all.filter(|mount| match (&mount.source, content) {
         (MountSource::Bind(_, Some(source)), InputContent::File(file)) => *source == file.name,
         (MountSource::Content(source), InputContent::Text(text)) => source.span() == text.span(),
@@ -163,7 +163,7 @@ fn is_known_variable(pair: &NodeDifferences<'_, '_>, name: &str) -> bool {
 
 /// The node's release of Kafka as its files write it: `3.9.1` in `kafka_2.13-3.9.1.tgz`.
 fn release_number<'r>(side: NodeInRevision<'_, 'r>) -> Option<&'r str> {
-    let evidence = side.node.release_evidence.first().filter(|_| side.node.is_release_told())?;
+    let evidence = side.node.release_evidence.first().filter(|_| side.node.is_release_stated())?;
     let numbers = evidence.text.split(|c: char| !c.is_ascii_digit() && c != '.');
     numbers.map(|number| number.trim_matches('.')).rfind(|number| number.split('.').count() == 3)
 }

@@ -75,7 +75,7 @@ pub(super) fn not_understood(pair: &NodeDifferences<'_, '_>) -> Vec<String> {
 /// Another tag may have been built from other files than those that are here.
 fn has_other_own_image(pair: &NodeDifferences<'_, '_>) -> bool {
     let [old, new] = [pair.old, pair.new].map(|side| Some(side.process()?.image.as_ref()?.as_str()));
-    pair.new.node.built.is_some() && old != new
+    pair.new.node.built_image.is_some() && old != new
 }
 
 fn has_other_variable(pair: &NodeDifferences<'_, '_>) -> bool {
@@ -149,7 +149,9 @@ fn of_start_on_host(pair: &NodeDifferences<'_, '_>, difference: &PlanDifference)
 
 /// An edit of the start is understood if it only touches commands that are.
 fn by_commands(pair: &NodeDifferences<'_, '_>) -> Meaning {
-    Meaning::judged_if(pair.old.node.deploy_effects.unknown_commands == pair.new.node.deploy_effects.unknown_commands)
+    Meaning::judged_if(
+        pair.old.node.deploy_effects.unknown_commands == pair.new.node.deploy_effects.unknown_commands,
+    )
 }
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.

@@ -68,8 +68,9 @@ impl NamedFiles {
         }
 
         if let Some(process) = side.process() {
-            let of_image = side.node.built.iter().flat_map(|built| &built.variables).map(|(_, value)| value);
-            for text in process.values().chain(of_image).chain(process.started().script.operands()) {
+            let of_image =
+                side.node.built_image.iter().flat_map(|built| &built.variables).map(|(_, value)| value);
+            for text in process.variable_values().chain(of_image).chain(process.started().script.operands()) {
                 self.add_options(text.as_str());
             }
             // The images of Apache and Confluent take the passwords of the key store from these files.

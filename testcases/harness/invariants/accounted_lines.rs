@@ -92,8 +92,8 @@ fn each_line(subject: &Subject, complaints: &mut Complaints) {
 fn may_deploy(subject: &Subject, name: &str) -> bool {
     let is_prose = matches!(by_name::extension(name), "md" | "txt" | "log");
     !(is_prose
-        || by_name::is_program(name)
-        || by_name::why_foreign(name).is_some()
+        || by_name::is_source_code_or_sql(name)
+        || by_name::foreign_file_reason(name).is_some()
         || subject.files.is_ignored(name))
 }
 

@@ -7,7 +7,7 @@ use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Selection, Settings};
 use kraftlint_reading::by_name;
-use kraftlint_reading::source::without_mark;
+use kraftlint_reading::source::without_byte_order_mark;
 use kraftlint_reading::words::contains_any;
 use libtest_mimic::Trial;
 
@@ -25,7 +25,7 @@ const ENCODINGS: [(&str, Save); 4] = [
     ("Latin-1", latin1),
     ("UTF-8 with a mark", |_, text| with_mark(text).into_bytes()),
     ("UTF-16 with a mark", |_, text| utf16(&with_mark(text))),
-    ("UTF-16 without a mark", |_, text| utf16(without_mark(text))),
+    ("UTF-16 without a mark", |_, text| utf16(without_byte_order_mark(text))),
 ];
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
@@ -96,7 +96,7 @@ fn latin1(name: &str, text: &str) -> Vec<u8> {
 }
 
 fn with_mark(text: &str) -> String {
-    format!("\u{feff}{}", without_mark(text))
+    format!("\u{feff}{}", without_byte_order_mark(text))
 }
 
 fn utf16(text: &str) -> Vec<u8> {

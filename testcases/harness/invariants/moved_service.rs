@@ -43,7 +43,9 @@ fn keeps_faults(subject: &Subject, complaints: &mut Complaints) {
         return;
     }
 
-    for node in model.nodes.iter().filter(|node| node.meta_properties.is_empty() && has_own_address(node, &model)) {
+    for node in
+        model.nodes.iter().filter(|node| node.meta_properties.is_empty() && has_own_address(node, &model))
+    {
         let Some((service, properties)) = model.process_of(node).zip(as_properties(node)) else { continue };
         let service = service.name.as_str();
         let mut files = changed(subject, |name, bytes| {
@@ -99,11 +101,11 @@ fn advertised_hosts(node: &Node) -> BTreeSet<&str> {
 fn as_properties(node: &Node) -> Option<String> {
     let mut text = String::new();
     for setting in node.settings.iter() {
-        text += &format!("{}={}\n", setting.key(), setting.value.known()?);
+        text += &format!("{}={}\n", setting.key(), setting.value.known_str()?);
     }
     for id in &node.cluster_ids {
         let kraftlint_knowledge::kafka::cluster_id::IdValue::Known(id) = &id.value else { return None };
-        text += &format!("cluster.id={}\n", id.known()?);
+        text += &format!("cluster.id={}\n", id.known_str()?);
     }
     node.is_complete().then_some(text)
 }

@@ -52,7 +52,7 @@ fn verdicts(report: &Report) -> Vec<String> {
 fn places_of_nodes(report: &Report) -> Vec<&str> {
     let nodes = report.clusters.iter().flat_map(|cluster| &cluster.nodes);
     let files = BTreeSet::from_iter(nodes.filter_map(|node| Some(node.files.first()?.as_str())));
-    let top = files.iter().copied().reduce(path::common).unwrap_or_default();
+    let top = files.iter().copied().reduce(path::common_folder).unwrap_or_default();
     let places = files.iter().filter_map(|file| path::upwards(file).find(|above| path::parent(above) == top));
     BTreeSet::from_iter(places).into_iter().collect()
 }

@@ -67,13 +67,15 @@ fn hides_nothing(subject: &Subject, complaints: &mut Complaints) {
 }
 
 fn value(node: &Node, key: &str) -> Option<String> {
-    Some(node.settings.get(key)?.value.known()?.to_owned())
+    Some(node.settings.get(key)?.value.known_str()?.to_owned())
 }
 
 fn save(files: &mut MemoryFiles, nodes: &[&Node], folder: fn(usize, &Node) -> String) {
     for (number, node) in nodes.iter().enumerate() {
-        let lines =
-            node.settings.iter().filter_map(|one| Some(format!("{}={}\n", one.key(), one.value.known()?)));
+        let lines = node
+            .settings
+            .iter()
+            .filter_map(|one| Some(format!("{}={}\n", one.key(), one.value.known_str()?)));
         files.insert(
             &format!("kraftlint-nodes/{}/server.properties", folder(number, node)),
             String::from_iter(lines),

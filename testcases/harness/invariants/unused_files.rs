@@ -97,7 +97,7 @@ fn voters_of_project<'m>(report: &Report, model: &'m Model) -> Option<&'m str> {
     let [project] = &*model.deployments else { return None };
     let is_known = model.nodes.iter().all(|node| node.id().is_some() && node.process.is_some());
     let has_broker = model.nodes.iter().any(Node::is_broker);
-    let list = model.nodes.iter().next()?.voters()?.0.value.known()?;
+    let list = model.nodes.iter().next()?.voters()?.0.value.known_str()?;
 
     let is_service =
         |voter: &str| project.processes.iter().any(|one| voter.ends_with(&format!("@{}:9093", one.name)));

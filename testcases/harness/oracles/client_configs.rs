@@ -29,13 +29,17 @@ fn replay(complaints: &mut Complaints) {
         };
         complaints.check(client.kind == kind, || format!("{case}\n  is a {}", client.kind));
         let wrong = client.verdicts.iter().filter(|(version, starts)| {
-            let stops = KafkaRelease::named(version).is_some_and(|r| VersionSet::from(r).is_subset_of(refused));
+            let stops =
+                KafkaRelease::named(version).is_some_and(|r| VersionSet::from(r).is_subset_of(refused));
             *starts != Some(!stops)
         });
         let wrong: Vec<_> = wrong.collect();
         complaints.check(wrong.is_empty(), || format!("{case}\n  {wrong:?}"));
-        let starts =
-            if VersionSet::all().is_subset_of(refused) { Some(false) } else { refused.is_empty().then_some(true) };
+        let starts = if VersionSet::all().is_subset_of(refused) {
+            Some(false)
+        } else {
+            refused.is_empty().then_some(true)
+        };
         complaints.check(client.starts == starts, || format!("{case}\n  over all: {:?}", client.starts));
     }
 }

@@ -35,7 +35,7 @@ pub(crate) fn differences(answer: &Value) -> Vec<String> {
         ..Options::default()
     };
     let mut sources = Sources::default();
-    let ours = match compose::resolve(&files, &mut sources, ".", &options) {
+    let ours = match compose::resolve_project(&files, &mut sources, ".", &options) {
         None => json!({ "refused": "there is no compose file" }),
         Some(resolved) => {
             let mut text = Vec::new();

@@ -47,7 +47,11 @@ fn facts_agree(complaints: &mut Complaints) {
         complaints.check(image.is_kafka() && namesakes == 1, || format!("{title} needs its own name"));
 
         let by_prefix = image.prefix.map(|prefix| format!("{prefix}LOG_DIRS"));
-        complaints.equal(&format!("log.dirs in {title}"), &by_prefix, &image.variable_for_key("log.dirs", all));
+        complaints.equal(
+            &format!("log.dirs in {title}"),
+            &by_prefix,
+            &image.variable_for_key("log.dirs", all),
+        );
 
         if image.prefix.is_some() && image.log_dirs != LogDirs::Overwritten {
             let key = image.key_for_variable(image.log_dirs_variable, all);
@@ -112,7 +116,13 @@ fn start(case: &Value) -> EntrypointResult {
     let at_anchor = |string: &str| Text::decoded(string, anchor);
     let variable = |(name, value): (&String, &Value)| {
         let (name, value) = (at_anchor(name), Some(at_anchor(text(value))));
-        Cow::Owned(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() })
+        Cow::Owned(Variable {
+            name,
+            value,
+            is_from_env_file: false,
+            is_list_entry: false,
+            overrides: Vec::new(),
+        })
     };
     let mut environment = ContainerEnvironment::new(case["env"].as_object().unwrap().iter().map(variable));
     for argument in case["args"].as_array().into_iter().flatten() {

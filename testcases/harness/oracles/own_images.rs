@@ -48,7 +48,7 @@ fn compare(case: &Value) -> Result<bool, String> {
         BTreeMap::from_iter(parsed.properties.iter().map(|line| (line.key.as_str(), line.value.as_str())));
     let mut is_known = node.is_complete();
     for key in node.settings.iter().map(|setting| setting.key()).chain(real.keys().copied()) {
-        match node.settings.get(key).map(|setting| setting.value.known()) {
+        match node.settings.get(key).map(|setting| setting.value.known_str()) {
             Some(None) => is_known = false,
             None if node.settings_gap.is_some() => {}
             ours if ours.flatten() == real.get(key).copied() => {}

@@ -123,7 +123,7 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
         };
         let is_wrong = |key: &&str| match node.settings.get(key) {
             Some(setting) => {
-                setting.value.known().is_some_and(|value| real.get(*key).is_none_or(|real| real != value))
+                setting.value.known_str().is_some_and(|value| real.get(*key).is_none_or(|real| real != value))
             }
             None => node.settings_gap.is_none(),
         };
@@ -136,7 +136,9 @@ fn compare(commands: &str, folder: &str, complaints: &mut Complaints) -> bool {
                 node.settings.get(key).map(|s| s.value.as_str())
             ));
         }
-        if node.settings_gap.is_some() || node.settings.iter().any(|setting| setting.value.known().is_none()) {
+        if node.settings_gap.is_some()
+            || node.settings.iter().any(|setting| setting.value.known_str().is_none())
+        {
             is_known = false;
             if report.diagnostics.iter().all(|finding| finding.code != Code::KL903) {
                 complain("nothing says what is unknown".to_owned());

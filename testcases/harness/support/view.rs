@@ -119,8 +119,11 @@ pub(crate) fn spans(report: &Report, json: &View, complaints: &mut Complaints) {
             };
             // Offsets count the bytes on disk, except in UTF-16.
             let content = report.sources.file(id).content();
-            let bytes =
-                &if content.encoding().is_utf16() { content.bytes().to_vec() } else { content.to_disk() };
+            let bytes = &if content.encoding().is_utf16() {
+                content.bytes().to_vec()
+            } else {
+                content.to_disk_bytes()
+            };
             let (start, end) = (offset(&label["start"]), offset(&label["end"]));
             complaints.check(start <= end && end <= bytes.len(), || format!("{what}: {start}..{end}"));
             let told = |line: &str, column: &str| {

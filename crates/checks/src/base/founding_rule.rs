@@ -123,7 +123,7 @@ impl<'m> FoundingContext<'m> {
     pub(crate) fn is_single_node(&self) -> bool {
         let has_one_voter = self.first.voter_ids().is_some_and(|ids| ids.len() == 1);
         self.members.len() == 1
-            && self.model.copies(self.first) == Some(1)
+            && self.model.instance_count(self.first) == Some(1)
             && (has_one_voter || self.first.id().is_some())
             && self.all_nodes().is_ok()
     }
@@ -138,7 +138,9 @@ impl<'m> FoundingContext<'m> {
         // A controller may have a wrong id, and need not say under which name it runs.
         let quorum = self.quorum(node)?;
         let controllers = self.members.iter().filter(|member| member.is_meant_as_controller()).count();
-        let has_all = |node: &Node| link_address::all(node).is_some_and(|all| all.len() <= controllers);
+        let has_all = |node: &Node| {
+            link_address::complete_quorum_list(node).is_some_and(|all| all.len() <= controllers)
+        };
         // A voter that most nodes do not list is a slip, and not a file that is missing.
         if has_all(node)
             || 2 * self.kraft_nodes().filter(|one| has_all(one)).count() > self.kraft_nodes().count()
@@ -204,7 +206,7 @@ impl<'m> FoundingContext<'m> {
             Some(gap) => Inconclusive::to_supply(what, gap.span, gap_kinds::settings(self, node)),
             None if !node.is_image_known => Inconclusive::to_supply(
                 what,
-                node.unknown_image.unwrap_or(node.anchor),
+                node.unknown_image_span.unwrap_or(node.anchor),
                 gap_kinds::settings(self, node),
             ),
             None => Inconclusive::undecided(format!("{node} does not set {key}"), node.anchor),

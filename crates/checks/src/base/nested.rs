@@ -18,7 +18,7 @@ impl Settings {
 
     /// The settings for something with these [`config_scope`].
     pub fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> &Settings {
-        self.run.folders.among(places).map_or(self, |folder| &folder.settings)
+        self.run.folders.for_paths(places).map_or(self, |folder| &folder.settings)
     }
 
     /// These settings with this `kafka-version` in all folders.
@@ -61,12 +61,12 @@ pub(crate) fn of_finding<'s, 'n>(
 
     let places = config_scope::of_file(sources, file);
     let of_node = |node| top.at(config_scope::of_node(sources, node));
-    let Some(first) = nodes.next() else { return folders.among(places) };
+    let Some(first) = nodes.next() else { return folders.for_paths(places) };
     let of_first = of_node(first);
     if nodes.any(|other| !std::ptr::eq(of_node(other), of_first)) {
-        return folders.among(places);
+        return folders.for_paths(places);
     }
-    folders.among(places.chain(config_scope::of_node(sources, first)))
+    folders.for_paths(places.chain(config_scope::of_node(sources, first)))
 }
 
 impl SettingsFolder {

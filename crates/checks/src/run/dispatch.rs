@@ -176,7 +176,7 @@ pub(crate) fn review(checks: &[&[Check]], cx: &Context<'_>, found: &mut [Finding
 
 /// Spreads checks over threads, each of which marks its mentions.
 fn in_parts<T: Sync, R: Send>(items: &[T], check: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
-    parallel::in_parts(items, |part| {
+    parallel::map_chunks(items, |part| {
         let _marking = marking();
         check(part)
     })

@@ -37,7 +37,7 @@ pub fn examine(loaded: LoadedModel, settings: &Settings) -> (Report, Model, Prob
 
 /// The same, also with what the step from an earlier revision does to the clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, settings: &Settings) -> Revision {
-    let counterpart = loaded.counterpart.take().map(|other| Run::find(before, *other, settings));
+    let counterpart = loaded.dotenv_alternative.take().map(|other| Run::find(before, *other, settings));
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
     let mut assessed = run.assess();

@@ -61,15 +61,16 @@ pub fn harm(
 fn binding_ids(node: &Node) -> impl Iterator<Item = &str> {
     let ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Meta || node.is_controller());
     ids.filter_map(|id| match &id.value {
-        IdValue::Known(text) => text.known().map(str::trim),
+        IdValue::Known(text) => text.known_str().map(str::trim),
         IdValue::Random | IdValue::Unknown => None,
     })
 }
 
 fn to_node(old: &Node, new: &Node, ids: &HashSet<&str>) -> Option<FixRegression> {
     // An id that the release refuses is on no disk.
-    let may_be_formatted = binding_ids(old)
-        .any(|id| cluster_id::canonical(id).is_ok() || !old.versions.is_subset_of(cluster_id::releases_requiring_uuid()));
+    let may_be_formatted = binding_ids(old).any(|id| {
+        cluster_id::canonical(id).is_ok() || !old.versions.is_subset_of(cluster_id::releases_requiring_uuid())
+    });
     if may_be_formatted && binding_ids(new).any(|id| !ids.contains(id)) {
         return Some(FixRegression::ClusterId(new.name.clone()));
     }

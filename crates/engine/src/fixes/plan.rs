@@ -118,5 +118,5 @@ pub fn apply(file: &File, edits: &[Edit]) -> Vec<u8> {
     }
     out.push_str(text.get(at..).unwrap_or_default());
     // A file stays as it is if its encoding lacks a new character.
-    file.content().encode(&out).unwrap_or_else(|| file.content().to_disk())
+    file.content().encode(&out).unwrap_or_else(|| file.content().to_disk_bytes())
 }

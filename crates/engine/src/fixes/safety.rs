@@ -86,7 +86,8 @@ fn trial(
         for change in new.map(|new| old.changes(new)).unwrap_or_default() {
             let written = entries.get(&change.key.to_ascii_lowercase()).into_iter().flatten();
             let mut names = written.clone().map(|entry| entry.name.0).chain([change.key.as_str()]);
-            if data_keys::data_at_stake(&change.key).is_some() || !names.any(|name| health.fails_for(&old.name, name))
+            if data_keys::data_at_stake(&change.key).is_some()
+                || !names.any(|name| health.fails_for(&old.name, name))
             {
                 is_harmed = true;
                 changed.lines.extend(

@@ -12,7 +12,7 @@ pub use keys::{
     KeyReplacement, UnreadKeyReason, first_version_with, has_typical_keys, settings_key, source_of,
     why_unread,
 };
-pub use sections::{is_path_as_key, keys_below, meant_key};
+pub use sections::{intended_key, is_path_as_key, keys_below};
 pub use version::ChartVersion;
 
 /// Returns `true` if `address` is the URL or the alias of Bitnami's chart repository, or of a mirror of it.

@@ -122,8 +122,7 @@ pub fn keys_below(path: &str) -> impl Iterator<Item = &'static str> + use<> {
 }
 
 /// Returns the key that was meant, if the last key in `path` is a typo.
-// RENAME intended_key
-pub fn meant_key(path: &str) -> Option<&'static str> {
+pub fn intended_key(path: &str) -> Option<&'static str> {
     let (section, key) = path.rsplit_once('.').unwrap_or(("", path));
     if keys_below(section).any(|known| known == key) {
         return None;

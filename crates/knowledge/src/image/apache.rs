@@ -35,7 +35,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     entrypoint_scripts: &["/etc/kafka/docker/launch", "/etc/kafka/docker/run", "/__cacert_entrypoint.sh"],
     whole_entrypoint: Some("/etc/kafka/docker/run"),
     script_folders: &["/etc/kafka/docker"],
-    has_built_in_id: true,
+    has_built_in_cluster_id: true,
     has_no_kraft_defaults: true,
     opens_only_kafkas_ports: true,
     writes_no_jaas_file: true,
@@ -45,16 +45,17 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     written_folders: Some(WrittenFolders { config: "/opt/kafka/config", logs: "/opt/kafka/logs" }),
     data_folder: Some(DATA),
     log_dirs: LogDirs::KafkasDefault,
-    formatting: EntrypointFormatting::Plain,
+    formatting: EntrypointFormatting::ClusterIdOnly,
     tools: ToolPaths {
         is_wrong_call: |program| {
-            !program.contains('/') || (program.starts_with("/opt/kafka/") && !by_name::is_sh(program))
+            !program.contains('/')
+                || (program.starts_with("/opt/kafka/") && !by_name::has_sh_extension(program))
         },
         ..ToolPaths::in_folder("/opt/kafka/bin/")
     },
     java: ImageJvm {
         oldest_release: 17,
-        has_usual_heap: true,
+        uses_kafka_heap_defaults: true,
         jvm_chooses_collector: true,
         reads_jmx_variables: true,
         log_folder: Some("/opt/kafka/logs"),

@@ -99,7 +99,7 @@ impl<'t, F: Fn(&str) -> Option<&'t Text>> SecurityBuilder<F> {
     fn add_stores(&mut self) {
         let store_type = self.value_or("TLS_TYPE", "JKS");
         // The script refuses any other type.
-        if store_type.known().is_some_and(|known| !matches!(known, "JKS" | "PEM")) {
+        if store_type.known_str().is_some_and(|known| !matches!(known, "JKS" | "PEM")) {
             return;
         }
         let password = self.non_empty("CERTIFICATE_PASSWORD");

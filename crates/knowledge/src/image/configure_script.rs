@@ -19,7 +19,7 @@ pub(super) fn set_key_stores(run: &mut EntrypointRun<'_>) {
 /// Sets the variable `name` to the path of the file in `/etc/kafka/secrets` that `file_variable` names.
 fn set_store_location(run: &mut EntrypointRun<'_>, name: &str, file_variable: &str) {
     let Some(file) = run.non_empty(file_variable) else { return };
-    let mut location = Text::at(file.span());
+    let mut location = Text::empty_at(file.span());
     location.push_decoded("/etc/kafka/secrets/", file.span());
     location.push(file.slice());
     run.set(name, location);
@@ -41,7 +41,7 @@ pub(super) fn with_wildcard_hosts(advertised: &Text) -> Text {
     let string = advertised.as_str();
     // The shell drops newlines at the end of a command's output.
     let end = string.trim_end_matches('\n').len();
-    let mut out = Text::at(advertised.span());
+    let mut out = Text::empty_at(advertised.span());
     let mut at = 0;
     let find = |from: usize, needle: &str| {
         let found = string.get(from..end)?.find(needle)?;

@@ -54,16 +54,16 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
         user: CONTENTS.user,
         kind: DataKind::Volume,
     }),
-    formatting: EntrypointFormatting::Plain,
+    formatting: EntrypointFormatting::ClusterIdOnly,
     tools: ToolPaths {
         folder: None,
         suffix: "",
-        is_wrong_call: |program| by_name::is_sh(program),
+        is_wrong_call: |program| by_name::has_sh_extension(program),
         shared_title: Some("Confluent's images"),
     },
     java: ImageJvm {
         oldest_since_kafka_3: 11,
-        has_usual_heap: true,
+        uses_kafka_heap_defaults: true,
         reads_jmx_variables: true,
         log_folder: Some("/var/log/kafka"),
         ..ImageJvm::UNKNOWN
@@ -102,7 +102,7 @@ pub(super) const LOCAL: ImageFacts = ImageFacts {
     refused_variables: &[],
     refuses_advertised_on_controller: || VersionSet::NONE,
     simulate_entrypoint: start_local,
-    has_built_in_id: true,
+    has_built_in_cluster_id: true,
     has_no_kraft_defaults: false,
     opens_only_kafkas_ports: false,
     writes_no_jaas_file: false,

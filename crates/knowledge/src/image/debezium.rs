@@ -94,9 +94,9 @@ fn start(run: &mut EntrypointRun<'_>) {
 /// Returns `true` for a combined node with known listeners that is the only voter. Only then are the sample's settings known, because
 /// the samples of different releases differ in how a node finds other nodes.
 fn is_single_combined_node(run: &EntrypointRun<'_>) -> bool {
-    let voters = run.non_empty("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known);
+    let voters = run.non_empty("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known_str);
     voters.is_some_and(|list| !list.contains(','))
-        && run.non_empty("KAFKA_LISTENERS").and_then(Text::known).is_some()
+        && run.non_empty("KAFKA_LISTENERS").and_then(Text::known_str).is_some()
         && run.non_empty("NODE_ROLE").is_none_or(|role| role.as_str() == "combined")
 }
 
@@ -149,7 +149,7 @@ fn configure(run: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
 fn set_id_and_data_folder(run: &mut EntrypointRun<'_>) {
     let given_id = run.non_empty("NODE_ID").or_else(|| run.non_empty("BROKER_ID"));
     let id = given_id.cloned().unwrap_or_else(|| Text::decoded("1", run.anchor));
-    let mut data = Text::at(id.span());
+    let mut data = Text::empty_at(id.span());
     match run.non_empty("KAFKA_DATA") {
         Some(folder) => data.push(folder.slice()),
         None => data.push_decoded("/kafka/data", id.span()),

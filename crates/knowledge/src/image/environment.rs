@@ -20,8 +20,9 @@ pub(super) struct AssignedVariable<'v> {
 impl<'v> ContainerEnvironment<'v> {
     /// Creates an environment from `variables`, whose names must be distinct.
     pub fn new(variables: impl Iterator<Item = Cow<'v, Variable>>) -> ContainerEnvironment<'v> {
-        let origin =
-            |v: &Variable| if v.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
+        let origin = |v: &Variable| {
+            if v.is_from_env_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment }
+        };
         ContainerEnvironment(
             variables.map(|variable| AssignedVariable { origin: origin(&variable), variable }).collect(),
         )

@@ -62,8 +62,7 @@ pub struct ImageFacts {
     /// The folders in which a mount replaces the entrypoint's scripts.
     pub(super) script_folders: &'static [&'static str],
     /// In every release, the entrypoint gives the same cluster id to all containers that have none.
-    // RENAME has_built_in_cluster_id
-    pub has_built_in_id: bool,
+    pub has_built_in_cluster_id: bool,
     /// The entrypoint adds no roles, node id or quorum to the user's settings.
     pub has_no_kraft_defaults: bool,
     /// The entrypoint starts from Kafka's sample file, whose settings may be missing from the result of `start`.
@@ -151,7 +150,7 @@ impl ImageFacts {
         entrypoint_scripts: &[],
         whole_entrypoint: None,
         script_folders: &[],
-        has_built_in_id: false,
+        has_built_in_cluster_id: false,
         has_no_kraft_defaults: false,
         starts_from_sample: false,
         opens_only_kafkas_ports: false,
@@ -165,7 +164,7 @@ impl ImageFacts {
         ignores_other_files: false,
         written_folders: None,
         data_folder: None,
-        log_dirs: LogDirs::AsSet,
+        log_dirs: LogDirs::AsConfigured,
         formatting: EntrypointFormatting::Unknown,
         tools: ToolPaths::UNKNOWN,
         java: ImageJvm::UNKNOWN,

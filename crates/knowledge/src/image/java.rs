@@ -8,8 +8,7 @@ pub struct ImageJvm {
     /// A further lower bound on the Java release, which only holds for the tags with Kafka 3.0 or later.
     pub oldest_since_kafka_3: u32,
     /// KAFKA_HEAP_OPTS alone decides the heap, and the default is Kafka's.
-    // RENAME uses_kafka_heap_defaults
-    pub has_usual_heap: bool,
+    pub uses_kafka_heap_defaults: bool,
     /// The entrypoint lets the JVM choose the garbage collector.
     pub jvm_chooses_collector: bool,
     /// The entrypoint reads KAFKA_JMX_PORT and KAFKA_JMX_HOSTNAME.
@@ -25,7 +24,7 @@ impl ImageJvm {
     pub(super) const UNKNOWN: ImageJvm = ImageJvm {
         oldest_release: ImageJvm::ANY_RELEASE,
         oldest_since_kafka_3: ImageJvm::ANY_RELEASE,
-        has_usual_heap: false,
+        uses_kafka_heap_defaults: false,
         jvm_chooses_collector: false,
         reads_jmx_variables: false,
         log_folder: None,

@@ -45,7 +45,7 @@ pub use sample_settings::sample_file;
 pub use start::{ConfigFile, EntrypointInput, EntrypointResult, MissingId};
 pub use storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 pub use tools::ToolPaths;
-pub use unknown::guess;
+pub use unknown::guess_family;
 
 /// Every known Kafka image. If several list the same repository, the first one applies.
 pub const IMAGES: &[&ImageFacts] = &[

@@ -50,8 +50,7 @@ impl<'r> ImageReference<'r> {
     }
 
     /// Returns `true` if the image is pulled from Docker Hub.
-    // RENAME is_from_docker_hub
-    pub fn is_of_docker_hub(&self) -> bool {
+    pub fn is_from_docker_hub(&self) -> bool {
         let first = self.repository.split_once('/').map(|(first, _)| first);
         let host = first.filter(|first| first.contains(['.', ':']) || *first == "localhost");
         host.is_none_or(|h| matches!(h, "docker.io" | "index.docker.io" | "registry-1.docker.io"))

@@ -93,14 +93,12 @@ const DISTRIBUTED: Lines = &[
 ];
 
 /// The keys and values of the sample for a client that has this file name.
-// RENAME client_sample
-pub fn of_client(name: &str) -> Option<Vec<(&'static str, &'static str)>> {
+pub fn client_sample(name: &str) -> Option<Vec<(&'static str, &'static str)>> {
     CLIENT_SAMPLES.iter().find(|(file_name, _)| *file_name == name).map(|(_, lines)| lines.concat())
 }
 
 /// The value of `key` in the sample for a node with these `roles`.
-// RENAME sample_value
-pub fn value(roles: &str, key: &str) -> Option<&'static str> {
+pub fn sample_value(roles: &str, key: &str) -> Option<&'static str> {
     let file = SERVER_SAMPLES.iter().find(|file| file.contains(&("process.roles", roles)))?;
     file.iter().chain(SHARED_KRAFT_LINES).find(|(line_key, _)| *line_key == key).map(|(_, value)| *value)
 }

@@ -139,12 +139,12 @@ fn keeps_variables(command: &Command, exported: &HashSet<&str>) -> bool {
             exported.contains(name) || !variable::is_for_image(name)
         }
     };
-    command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_tracked))
+    command.assignments.iter().all(|(name, _)| name.known_str().is_some_and(is_tracked))
 }
 
 /// Returns `true` if `command` installs packages, or may write to a `bin` folder.
 fn may_add_programs(command: &Command) -> bool {
     let is_program = |file: &Text| file.as_str().contains("bin/");
     script::is_installer(command.program())
-        || script::written_by(command).is_none_or(|files| files.iter().any(is_program))
+        || script::files_written_by(command).is_none_or(|files| files.iter().any(is_program))
 }

@@ -267,7 +267,7 @@ impl<'c> EntrypointRun<'c> {
             self.record_parsed(writer, source, None, properties::parse_text(line.slice()));
             return;
         }
-        match properties::plain_value(value) {
+        match properties::try_verbatim_value(value) {
             Ok(value) => self.record(writer, source.into_setting(key, value)),
             Err(value) => {
                 let parsed = properties::parse_value(Text::decoded(key.as_str(), source.name.span()), &value);
@@ -305,7 +305,7 @@ impl<'c> EntrypointRun<'c> {
         parsed: Properties,
     ) {
         let trailing_backslash = parsed.problems.iter().find_map(|problem| match problem {
-            PropertiesProblem::OpenEnd { span, .. } => Some(*span),
+            PropertiesProblem::TrailingBackslash { span, .. } => Some(*span),
             _ => None,
         });
         let mut rest = parsed.properties.into_iter();

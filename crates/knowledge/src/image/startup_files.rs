@@ -13,13 +13,15 @@ pub fn leaves_startup_unchanged(command: &Command) -> bool {
     if matches!(command.program(), "cd" | "pushd") {
         return !command.texts().skip(1).any(has_start_scripts);
     }
-    script::written_by(command).is_some_and(|files| !files.iter().any(|file| is_read_at_start(file.as_str())))
+    script::files_written_by(command)
+        .is_some_and(|files| !files.iter().any(|file| is_read_at_start(file.as_str())))
 }
 
 /// Returns `true` if `target` is one of the scripts of an entrypoint, or their folder.
 pub fn has_start_scripts(target: &str) -> bool {
-    let is_script =
-        |name: &str| !name.contains('.') || by_name::is_sh(name) || name.starts_with("kafka.properties");
+    let is_script = |name: &str| {
+        !name.contains('.') || by_name::has_sh_extension(name) || name.starts_with("kafka.properties")
+    };
     let mut folders =
         IMAGES.iter().flat_map(|image| image.entrypoint_scripts).map(|script| path::parent(script));
     // The length rules out `/`, and the empty folder of a bare file name.
@@ -66,7 +68,7 @@ pub fn prepares_for_kraft(command: &Command) -> bool {
         }
         _ => false,
     };
-    let written = script::written_by(command).unwrap_or_default();
+    let written = script::files_written_by(command).unwrap_or_default();
     is_kraft_edit && !written.is_empty() && written.iter().all(|file| is_script(file.as_str()))
 }
 
@@ -78,10 +80,10 @@ pub fn replaces_scripts(target: &str) -> bool {
     let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
 
     // A logging configuration may lie in a script folder, but is not a script.
-    if path::file_name(target).contains("log4j") && !by_name::is_sh(target) {
+    if path::file_name(target).contains("log4j") && !by_name::has_sh_extension(target) {
         return false;
     }
-    if by_name::is_sh(target) && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
+    if by_name::has_sh_extension(target) && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
         return START_SCRIPT_WORDS.iter().any(|part| path::file_name(target).contains(part));
     }
 
@@ -92,7 +94,7 @@ pub fn replaces_scripts(target: &str) -> bool {
     if matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka") {
         return true;
     }
-    by_name::is_sh(target) && START_SCRIPT_WORDS.iter().any(|part| target.contains(part))
+    by_name::has_sh_extension(target) && START_SCRIPT_WORDS.iter().any(|part| target.contains(part))
 }
 
 /// Returns `true` if the entrypoint of `image` may find settings or scripts in a mount at `target`.
@@ -114,7 +116,7 @@ pub fn never_runs(image: &ImageFacts, file: &str) -> bool {
         image.script_folders.iter().chain(image.entrypoint_scripts).chain(&["/opt/kafka/bin"]);
     // Bitnami's image also has links to its scripts in `/`, such as `/run.sh`.
     let are_all_known = image.whole_entrypoint.is_some() && image.family != Family::Bitnami;
-    are_all_known && by_name::is_sh(file) && !script_paths.any(|path| file.starts_with(path))
+    are_all_known && by_name::has_sh_extension(file) && !script_paths.any(|path| file.starts_with(path))
 }
 
 /// If `mount` hides `/etc/kafka`, returns the path at which its host folder `source` must have the start scripts of Apache's images.

@@ -25,8 +25,7 @@ pub enum DataKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogDirs {
     /// The value comes from the user or from the image's `start` function. Otherwise it is unknown.
-    // RENAME AsConfigured
-    AsSet,
+    AsConfigured,
     /// The entrypoint adds no value, so Kafka's default applies.
     KafkasDefault,
     /// The entrypoint always uses a folder below the one in `log_dirs_variable`.
@@ -43,8 +42,7 @@ pub enum EntrypointFormatting {
     /// The entrypoint never formats a new directory next to a formatted one.
     AllOrNone,
     /// Like `AllOrNone`, and the entrypoint passes only the cluster id: no users or initial voters.
-    // RENAME ClusterIdOnly
-    Plain,
+    ClusterIdOnly,
     /// The entrypoint passes `--ignore-formatted`.
     SkipsFormatted,
 }

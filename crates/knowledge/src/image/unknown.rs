@@ -46,8 +46,7 @@ fn guess_release(image: &ImageReference<'_>) -> Option<NamedReleases> {
 }
 
 /// Guesses the family of an unknown image, judging by where files are mounted, and by the names of its variables.
-// RENAME guess_family
-pub fn guess<'a>(
+pub fn guess_family<'a>(
     mut mounts: impl Iterator<Item = &'a str>,
     mut variables: impl Iterator<Item = &'a str>,
 ) -> Option<Family> {

@@ -32,8 +32,7 @@ impl ValueAcceptance {
 }
 
 /// Returns which of `versions` accept `value` for this key.
-// RENAME check_acceptance
-pub fn judge(scope: ConfigScope, key: &str, value: &str, versions: VersionSet) -> ValueAcceptance {
+pub fn check_acceptance(scope: ConfigScope, key: &str, value: &str, versions: VersionSet) -> ValueAcceptance {
     let mut acceptance = ValueAcceptance::default();
     for def in catalog::defs(scope, key) {
         let releases = VersionSet::from_bits(def.releases).and(versions);

@@ -30,7 +30,7 @@ pub struct HostPort<'t> {
 impl HostPort<'_> {
     /// The port as a number; `None` when it is unknown or above 65535.
     pub fn port(&self) -> Option<u16> {
-        self.port.known()?.parse().ok()
+        self.port.known_str()?.parse().ok()
     }
 }
 
@@ -53,8 +53,7 @@ fn host_suffix_length(text: &str) -> usize {
 }
 
 /// Parses `host:port`. Returns `None` if no release accepts it.
-// RENAME parse_host_port
-pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
+pub fn parse_host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
     let (before_port, port) = text.rsplit_once(b':')?;
     let digits = port.as_str();
     if digits.is_empty() || !digits.chars().all(|c| c.is_ascii_digit() || c == HOLE) {

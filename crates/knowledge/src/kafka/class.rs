@@ -29,43 +29,38 @@ const DUMMY_CLASSES: [&str; 6] = [
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClassLookup {
     /// The class exists and is of the requested kind.
-    // RENAME Usable
-    Fits,
+    Usable,
     /// The class exists, but is of another kind or cannot be instantiated.
-    // RENAME Unsuitable
-    Other,
+    Unsuitable,
     /// The class only exists in other releases.
-    // RENAME NotInRelease
-    Not,
+    NotInRelease,
     /// Neither Kafka nor Java has a plugin with this name. A class that is not a plugin may still have it.
     NoPlugin,
     /// The name is not a fully qualified class name.
-    // RENAME InvalidName
-    NoName,
+    InvalidName,
     /// A user's class, or one from a library that may be installed.
     Unknown,
 }
 
 /// Looks up the class `name` in `release`, for use as one of the catalog's kinds, such as `serializer` or `login`.
-// RENAME look_up
-pub fn find(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
+pub fn look_up(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
     if let Some(class) = catalog::class(name) {
         let is_in_release = VersionSet::from_bits(class.releases).intersects(release.into());
         if !is_in_release {
-            return ClassLookup::Not;
+            return ClassLookup::NotInRelease;
         }
         let is_instantiable = !NOT_INSTANTIABLE.contains(&simple_name(name));
         return if class.is_of_kind(kind) && is_instantiable {
-            ClassLookup::Fits
+            ClassLookup::Usable
         } else {
-            ClassLookup::Other
+            ClassLookup::Unsuitable
         };
     }
     if DUMMY_CLASSES.contains(&name) {
-        return ClassLookup::Other;
+        return ClassLookup::Unsuitable;
     }
     if !is_qualified_name(name) {
-        return ClassLookup::NoName;
+        return ClassLookup::InvalidName;
     }
     let is_in_known_package =
         KAFKA_PACKAGES.iter().chain(&JAVA_PACKAGES).any(|package| name.starts_with(package));

@@ -71,8 +71,7 @@ static SERVICES: [HostedServicePorts; 5] = [
 ];
 
 /// Returns the managed service at `address` (`host:port`), if that is one of its TLS ports.
-// RENAME service_at
-pub fn service(address: &str) -> Option<&'static HostedServicePorts> {
+pub fn service_at(address: &str) -> Option<&'static HostedServicePorts> {
     let (host, port) = address.trim().rsplit_once(':')?;
     let port = port.parse().ok()?;
     // Other AWS hosts, such as EC2 instances, may run a self-managed Kafka.
@@ -87,5 +86,5 @@ pub fn service(address: &str) -> Option<&'static HostedServicePorts> {
 
 /// Returns `true` if every address in the comma-separated list `servers` belongs to a managed service.
 pub fn is_only_hosted(servers: &str) -> bool {
-    servers.split(',').all(|address| service(address).is_some())
+    servers.split(',').all(|address| service_at(address).is_some())
 }

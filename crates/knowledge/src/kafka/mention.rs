@@ -135,8 +135,7 @@ pub fn contains_kafka(text: &str) -> bool {
 }
 
 /// Returns `true` if `text` names Kafka or one of its central settings. NUL bytes between the letters are skipped.
-// RENAME mentions_kafka_or_its_settings
-pub fn has_telltale_word(text: &str) -> bool {
+pub fn mentions_kafka_or_its_settings(text: &str) -> bool {
     const WORDS: &str = "kafka confluentinc process.roles process_roles node.id broker.id broker.rack listeners= \
         listener.name plaintext:// \
         controller.quorum log.dirs bootstrap.servers bootstrap-server bootstrap_servers .bytes max.request.size sasl.";

@@ -26,9 +26,9 @@ pub fn is_redacted(text: &str) -> bool {
 
 /// Returns `value` with a hole in place of each placeholder.
 pub fn replace_with_holes(value: &Text) -> Text {
-    let value = &jinja::with_holes(value);
+    let value = &jinja::replace_tags_with_holes(value);
     let text = value.as_str();
-    let mut replaced = Text::at(value.place());
+    let mut replaced = Text::empty_at(value.place());
     let mut position = 0;
     while let Some(found) = text.get(position..).and_then(find) {
         let placeholder = position + found.start..position + found.end;

@@ -6,14 +6,13 @@ use kraftlint_reading::text::{Slice, Text};
 use regex::{Captures, Regex};
 
 /// Returns the entries of `super.users`, such as `User:admin`.
-// RENAME super_user_entries
-pub fn entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
+pub fn super_user_entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
     users.slice().split(b';').map(Slice::trim).filter(|entry| !entry.is_empty())
 }
 
 /// Returns `true` if `users`, a value of `super.users`, lists the user `name`.
 pub fn is_super_user(name: &str, users: &Text) -> bool {
-    entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
+    super_user_entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
 }
 
 /// Returns the user name that `rules` derive from `name`, the distinguished name of a certificate.

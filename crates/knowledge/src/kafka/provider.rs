@@ -49,7 +49,7 @@ pub fn with_holes(settings: &KafkaSettings) -> Option<KafkaSettings> {
 /// Returns `setting` with a hole for each reference to one of the providers in `settings`.
 fn setting_with_holes(setting: &Setting, settings: &KafkaSettings) -> Setting {
     let original = setting.value.slice();
-    let mut value = Text::at(setting.value.place());
+    let mut value = Text::empty_at(setting.value.place());
     let mut position = 0;
     for (_, reference) in references(original).filter(|(name, _)| is_configured(settings, name)) {
         value.push(original.range(position..reference.start));

@@ -18,7 +18,7 @@ impl Roles {
     pub fn parse(value: Slice<'_>) -> Option<Roles> {
         let mut roles = Roles::default();
         for element in list::elements(value) {
-            match element.known()? {
+            match element.known_str()? {
                 "broker" => roles.broker = true,
                 "controller" => roles.controller = true,
                 _ => return None,

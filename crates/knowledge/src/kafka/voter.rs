@@ -21,7 +21,7 @@ pub struct Voter<'t> {
 impl<'t> Voter<'t> {
     /// Returns the host, if it is known.
     pub fn host(&self) -> Option<&'t str> {
-        self.address.host.known()
+        self.address.host.known_str()
     }
 
     /// Returns the port, if it is known.
@@ -61,18 +61,17 @@ struct StoredVoter {
 
 /// A parsed voter list, stored next to its text because many rules use it.
 #[derive(Debug)]
-// RENAME ParsedVoters
-pub struct ReadVoters {
+pub struct ParsedVoters {
     voters: Vec<StoredVoter>,
     invalid_entries: Vec<(SliceBounds, VoterError)>,
     may_have_more: bool,
 }
 
-impl ReadVoters {
+impl ParsedVoters {
     /// Parses a voter list.
-    pub fn parse(value: &Text) -> ReadVoters {
+    pub fn parse(value: &Text) -> ParsedVoters {
         let mut parsed =
-            ReadVoters { voters: Vec::with_capacity(3), invalid_entries: Vec::new(), may_have_more: false };
+            ParsedVoters { voters: Vec::with_capacity(3), invalid_entries: Vec::new(), may_have_more: false };
         for (index, entry) in list::elements(value.slice()).enumerate() {
             if index >= MAX_ENTRIES {
                 parsed.may_have_more = true;
@@ -86,7 +85,7 @@ impl ReadVoters {
                 Ok(voter) => parsed.voters.push(voter),
                 // A hole may contain the missing part.
                 Err(_) if entry.has_hole() => parsed.may_have_more = true,
-                Err(error) => parsed.invalid_entries.push((entry.extent(), error)),
+                Err(error) => parsed.invalid_entries.push((entry.to_slice_bounds(), error)),
             }
         }
         parsed
@@ -118,13 +117,13 @@ impl<'t> VoterList<'t> {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = Voter<'t>> + ExactSizeIterator + Clone + use<'t> {
         let text = self.text;
         self.voters.iter().map(move |v| Voter {
-            entry: text.part(v.entry),
-            id_text: text.part(v.id_text),
+            entry: text.slice_at(v.entry),
+            id_text: text.slice_at(v.id_text),
             id: v.id,
             address: HostPort {
-                host: text.part(v.host),
-                port: text.part(v.port),
-                skipped_prefix: v.skipped_prefix.map(|s| text.part(s)),
+                host: text.slice_at(v.host),
+                port: text.slice_at(v.port),
+                skipped_prefix: v.skipped_prefix.map(|s| text.slice_at(s)),
             },
         })
     }
@@ -142,7 +141,7 @@ impl<'t> VoterList<'t> {
     /// Returns the entries that no release accepts.
     pub fn invalid_entries(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, VoterError)> + use<'t> {
         let text = self.text;
-        self.invalid_entries.iter().map(move |(entry, error)| (text.part(*entry), *error))
+        self.invalid_entries.iter().map(move |(entry, error)| (text.slice_at(*entry), *error))
     }
 
     /// Returns the entry for `id`. If there are several, Kafka keeps the last one.
@@ -159,21 +158,21 @@ fn parse_voter(entry: Slice<'_>) -> Result<StoredVoter, VoterError> {
     if rest.as_str().contains('@') {
         return Err(VoterError::NoAt);
     }
-    let id = match id_text.known() {
+    let id = match id_text.known_str() {
         Some(text) => Some(text.parse::<i32>().map_err(|_| VoterError::Id)?),
         None => None,
     };
-    let address = address::host_port(rest).ok_or(VoterError::Address)?;
-    if address.port.known().is_some_and(|p| p.parse::<u16>().is_err()) {
+    let address = address::parse_host_port(rest).ok_or(VoterError::Address)?;
+    if address.port.known_str().is_some_and(|p| p.parse::<u16>().is_err()) {
         return Err(VoterError::Port);
     }
     Ok(StoredVoter {
-        entry: entry.extent(),
-        id_text: id_text.extent(),
+        entry: entry.to_slice_bounds(),
+        id_text: id_text.to_slice_bounds(),
         id,
-        host: address.host.extent(),
-        port: address.port.extent(),
-        skipped_prefix: address.skipped_prefix.map(Slice::extent),
+        host: address.host.to_slice_bounds(),
+        port: address.port.to_slice_bounds(),
+        skipped_prefix: address.skipped_prefix.map(Slice::to_slice_bounds),
     })
 }
 
@@ -189,7 +188,7 @@ pub struct BootstrapServer<'t> {
 /// Parses a list of `host:port`, for the quorum or for a client.
 pub fn bootstrap_servers(value: Slice<'_>) -> Vec<BootstrapServer<'_>> {
     list::non_empty_elements(value)
-        .map(|entry| BootstrapServer { entry, address: address::host_port(entry) })
+        .map(|entry| BootstrapServer { entry, address: address::parse_host_port(entry) })
         .collect()
 }
 
@@ -206,7 +205,7 @@ mod tests {
     #[test]
     fn reads_what_kafka_reads() {
         let t = text(" 1@a:9093 , 2@b_c:9094,3@[::1]:9095,4@P://h:1,5@:9");
-        let read = ReadVoters::parse(&t);
+        let read = ParsedVoters::parse(&t);
         let v = read.view(&t);
         let got: Vec<_> =
             v.iter().map(|v| (v.id, v.host(), v.port(), v.address.skipped_prefix.is_some())).collect();
@@ -226,7 +225,7 @@ mod tests {
     #[test]
     fn skips_what_lax_releases_skip() {
         let t = text("4@hado op104:9093,1@kafka~1:9");
-        let read = ReadVoters::parse(&t);
+        let read = ParsedVoters::parse(&t);
         let v = read.view(&t);
         let v: Vec<_> = v.iter().collect();
         assert_eq!(v[0].host(), Some("op104"));
@@ -237,7 +236,7 @@ mod tests {
     #[test]
     fn names_the_fault() {
         let t = text("a:1,x@h:1,1@h,1@h:99999,1@2@h:1,");
-        let errors: Vec<_> = ReadVoters::parse(&t).invalid_entries.iter().map(|f| f.1).collect();
+        let errors: Vec<_> = ParsedVoters::parse(&t).invalid_entries.iter().map(|f| f.1).collect();
         assert_eq!(
             errors,
             [

@@ -26,7 +26,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ],
     required_variables: &[RequiredVariables {
         alternative_key: "akhq.configuration",
-        if_missing: WithoutVariable::Ignores(
+        if_missing: WithoutVariable::DoesNotUseKafka(
             "It shows no cluster: AKHQ takes its connections from a file, or from this variable.",
         ),
         ..require_one_of(&["AKHQ_CONFIGURATION", "MICRONAUT_CONFIG_FILES"])

@@ -36,7 +36,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         RequiredVariables {
             if_set: when_set(SERVERS),
             releases: SINCE_3,
-            if_missing: WithoutVariable::Ignores(
+            if_missing: WithoutVariable::DoesNotUseKafka(
                 "Unless this variable is `kafkasql`, the registry keeps its data in a database (`sql`).",
             ),
             ..require_one_of(&["APICURIO_STORAGE_KIND"])
@@ -44,7 +44,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         RequiredVariables {
             if_set: when_contains("APICURIO_STORAGE_KIND", "kafkasql"),
             releases: SINCE_3,
-            if_missing: WithoutVariable::Asks("localhost:9092"),
+            if_missing: WithoutVariable::ConnectsTo("localhost:9092"),
             ..require_one_of(&[SERVERS])
         },
     ],

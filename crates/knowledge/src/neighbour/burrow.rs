@@ -2,7 +2,9 @@
 
 use super::login::{NO_SWITCH, OwnLoginKeys};
 use super::release::ReleaseRange;
-use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, ZooKeeper};
+use super::{
+    DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, ZooKeeperRequirement,
+};
 use crate::kafka::setting::{KafkaSettings, Setting};
 
 /// The connection of a cluster or consumer module. Its `login.…` keys come from [`apply_client_profiles`].
@@ -62,20 +64,20 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     scheme: SchemeHandling::Invalid,
     connections: &[module_connection("cluster.*.servers"), module_connection("consumer.*.servers")],
     needs_zookeeper: &[
-        ZooKeeper {
+        ZooKeeperRequirement {
             key: None,
             exempting_protocol_key: None,
             releases: ReleaseRange::before(&[1, 9, 2]),
-            is_content_with_any: true,
+            accepts_any_zookeeper: true,
             effect: "It does not start without ZooKeeper: `No Zookeeper servers specified`.",
             remedy: "Use Burrow 1.9.2 or later, which needs ZooKeeper only for notifications.",
         },
-        ZooKeeper {
+        ZooKeeperRequirement {
             key: Some("notifier.*.class-name"),
             // If `zookeeper.servers` is set, Burrow has a ZooKeeper of its own.
             exempting_protocol_key: Some("zookeeper.servers"),
             releases: ReleaseRange::since(&[1, 9, 2]),
-            is_content_with_any: false,
+            accepts_any_zookeeper: false,
             effect: "Burrow uses a ZooKeeper lock for its notifiers, and does not start without it.",
             remedy: "Remove the notifiers, or run a ZooKeeper for Burrow alone and name it under [zookeeper].",
         },
@@ -87,6 +89,6 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         example: "kafka-version=\"2.8.0\"",
     }),
     // Earlier releases ask for offsets with version 0 of the request (linkedin/Burrow#843).
-    for_kafka_4: &[1, 9, 4],
+    first_release_for_kafka_4: &[1, 9, 4],
     ..DEFAULTS
 };

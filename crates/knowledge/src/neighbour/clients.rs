@@ -63,8 +63,7 @@ impl EmbeddedClients {
     }
 
     /// Returns `true` if Kafka defines `key` for this kind of client. Programs may have settings of their own with similar names.
-    // RENAME is_kafka_key
-    pub fn knows(kind: ConfigScope, key: &str) -> bool {
+    pub fn is_kafka_key(kind: ConfigScope, key: &str) -> bool {
         !catalog::defs(kind, key).is_empty()
     }
 }

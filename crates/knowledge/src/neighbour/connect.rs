@@ -21,7 +21,11 @@ const CONNECTIONS: &[ProgramConnection] = &[
 
 /// An internal topic, which is only created if `name_key` is set. `key` has its replication factor, and `default` applies without it.
 const fn topic(name_key: &'static str, key: &'static str, default: u32) -> ProgramTopic {
-    ProgramTopic { created: TopicCreationTime::With(name_key), key, default: Some(default) }
+    ProgramTopic {
+        created: TopicCreationTime::IfKeySet(name_key),
+        factor_key: key,
+        default_factor: Some(default),
+    }
 }
 
 /// A variable that is only required if the variable `converter` names the Avro converter.
@@ -111,7 +115,7 @@ pub const CONNECT: KnownProgram = KnownProgram {
         ("io.confluent.connect.protobuf.", ReleaseRange::ALL),
     ],
     // Confluent Platform 5.1 is the first with the clients of Kafka 2.1.
-    for_kafka_4: &[5, 1],
+    first_release_for_kafka_4: &[5, 1],
     ..DEFAULTS
 };
 
@@ -183,7 +187,7 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
         },
         RequiredVariables {
             releases: ReleaseRange::since(&[1, 4]),
-            if_missing: WithoutVariable::Asks("0.0.0.0:9092"),
+            if_missing: WithoutVariable::ConnectsTo("0.0.0.0:9092"),
             ..require_one_of(&["BOOTSTRAP_SERVERS"])
         },
     ],
@@ -202,7 +206,7 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
         ],
         ..GROUP
     }),
-    for_kafka_4: &[0, 9],
+    first_release_for_kafka_4: &[0, 9],
     ..CONNECT
 };
 

@@ -8,7 +8,7 @@ use super::{
 };
 
 const fn topic(key: &'static str) -> ProgramTopic {
-    ProgramTopic { created: TopicCreationTime::Always, key, default: None }
+    ProgramTopic { created: TopicCreationTime::Always, factor_key: key, default_factor: None }
 }
 
 pub const PROGRAM: KnownProgram = KnownProgram {

@@ -55,7 +55,7 @@ impl ProgramConnection {
         servers_key: &'static str,
         prefixes: &'static [&'static str],
     ) -> ProgramConnection {
-        ProgramConnection { component: None, servers_key, login: LoginKeys::Elsewhere(prefixes) }
+        ProgramConnection { component: None, servers_key, login: LoginKeys::Opaque(prefixes) }
     }
 
     /// Attributes the connection to a component of the program.
@@ -95,17 +95,13 @@ pub(super) const fn when_contains(
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WithoutVariable {
     /// The start script exits.
-    // RENAME ScriptExits
-    Ends,
+    ScriptExits,
     /// The program itself exits with this message.
-    // RENAME FailsWith
-    Says(&'static str),
+    FailsWith(&'static str),
     /// The program connects to this default address.
-    // RENAME ConnectsTo
-    Asks(&'static str),
+    ConnectsTo(&'static str),
     /// The program does not use Kafka, as this sentence explains.
-    // RENAME DoesNotUseKafka
-    Ignores(&'static str),
+    DoesNotUseKafka(&'static str),
 }
 
 /// Requires one of `variables` in all releases. Without any, the start script exits.
@@ -115,7 +111,7 @@ pub(super) const fn require_one_of(variables: &'static [&'static str]) -> Requir
         if_set: None,
         releases: ReleaseRange::ALL,
         alternative_key: "",
-        if_missing: WithoutVariable::Ends,
+        if_missing: WithoutVariable::ScriptExits,
     }
 }
 
@@ -138,8 +134,7 @@ pub(super) const EVERY_VALUE: &[&str] = &[];
 
 /// A condition under which a program needs ZooKeeper.
 #[derive(Debug)]
-// RENAME ZooKeeperRequirement
-pub struct ZooKeeper {
+pub struct ZooKeeperRequirement {
     /// The key that makes the program look for ZooKeeper; `None` if it always does.
     pub key: Option<&'static str>,
     /// The program is not reported if this key is set to anything but `PLAINTEXT`.
@@ -147,8 +142,7 @@ pub struct ZooKeeper {
     /// The releases that need ZooKeeper.
     pub releases: ReleaseRange,
     /// Whether any running ZooKeeper will do, even one that the brokers do not use.
-    // RENAME accepts_any_zookeeper
-    pub is_content_with_any: bool,
+    pub accepts_any_zookeeper: bool,
     /// What happens without ZooKeeper, as a sentence.
     pub effect: &'static str,
     /// What to do instead, as a sentence.
@@ -160,11 +154,9 @@ pub struct ZooKeeper {
 pub struct ProgramTopic {
     pub created: TopicCreationTime,
     /// The key with the replication factor of the topics.
-    // RENAME factor_key
-    pub key: &'static str,
+    pub factor_key: &'static str,
     /// The replication factor if the key is not set; `None` if that is unknown or never too high.
-    // RENAME default_factor
-    pub default: Option<u32>,
+    pub default_factor: Option<u32>,
 }
 
 /// When and where a program creates topics.
@@ -172,11 +164,9 @@ pub struct ProgramTopic {
 pub enum TopicCreationTime {
     Always,
     /// Always, but with no more replicas than there are brokers.
-    // RENAME CappedAtBrokerCount
-    Capped,
+    CappedAtBrokerCount,
     /// Only if this key is set.
-    // RENAME IfKeySet
-    With(&'static str),
+    IfKeySet(&'static str),
     /// In each cluster from which the program mirrors topics.
     AtSource,
     /// In each cluster to which the program mirrors topics.

@@ -14,6 +14,6 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
     connections: &[plugin("pipeline.inputs.*.brokers"), plugin("pipeline.outputs.*.brokers")],
-    for_kafka_4: &[2],
+    first_release_for_kafka_4: &[2],
     ..DEFAULTS
 };

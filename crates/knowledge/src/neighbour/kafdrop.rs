@@ -29,10 +29,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     connections: &[ProgramConnection::with_kafka_keys("kafka.brokerconnect", &["kafka.properties."])],
     required_variables: &[RequiredVariables {
         alternative_key: "kafka.brokerconnect",
-        if_missing: WithoutVariable::Asks("localhost:9092"),
+        if_missing: WithoutVariable::ConnectsTo("localhost:9092"),
         ..require_one_of(&[SERVERS])
     }],
-    for_kafka_4: &[3, 2],
+    first_release_for_kafka_4: &[3, 2],
     // Kafdrop's `KafkaConfiguration` reads neither key, and only recognises the protocol `SSL`.
     ignored_login_keys: &[
         unread("kafka.saslmechanism").use_instead("kafka.properties"),

@@ -6,7 +6,7 @@ use super::release::ReleaseRange;
 use super::table::sets_key;
 use super::{
     DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, RequiredVariables,
-    SchemeHandling, WithoutVariable, ZooKeeper, require_one_of,
+    SchemeHandling, WithoutVariable, ZooKeeperRequirement, require_one_of,
 };
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
@@ -32,13 +32,13 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     )],
     required_variables: &[
         RequiredVariables {
-            if_missing: WithoutVariable::Asks("kafka:9092"),
+            if_missing: WithoutVariable::ConnectsTo("kafka:9092"),
             ..require_one_of(&["--kafka.server"])
         },
         RequiredVariables {
             if_set: when_set("--sasl.enabled"),
             releases: ReleaseRange::since(&[1, 3]),
-            if_missing: WithoutVariable::Says("invalid sasl mechanism \"\""),
+            if_missing: WithoutVariable::FailsWith("invalid sasl mechanism \"\""),
             ..require_one_of(&["--sasl.mechanism"])
         },
     ],
@@ -51,11 +51,11 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         error_message: "invalid sasl mechanism",
         remedy: "Write scram-sha256 or scram-sha512.",
     }],
-    needs_zookeeper: &[ZooKeeper {
+    needs_zookeeper: &[ZooKeeperRequirement {
         key: Some("use.consumelag.zookeeper"),
         exempting_protocol_key: None,
         releases: ReleaseRange::ALL,
-        is_content_with_any: false,
+        accepts_any_zookeeper: false,
         effect: "It reads the offsets of consumer groups from ZooKeeper, and a KRaft cluster has none.",
         remedy: "Remove this option: the exporter gets the offsets from the brokers.",
     }],

@@ -31,6 +31,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ],
     connections: &[ProgramConnection::with_kafka_keys("bootstrap.servers", &[NO_PREFIX])],
     // Up to Kafka 2.8 the default is 1. Later releases use the brokers' default.
-    topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
+    topics: &[ProgramTopic {
+        created: TopicCreationTime::Always,
+        factor_key: "replication.factor",
+        default_factor: None,
+    }],
     ..DEFAULTS
 };

@@ -17,7 +17,7 @@ const fn required_instead_of(foreign_variable: &'static str) -> RequiredVariable
     RequiredVariables {
         if_set: when_set(foreign_variable),
         alternative_key: "kafka.clusters.0.bootstrapservers",
-        if_missing: WithoutVariable::Ignores("It starts without a cluster."),
+        if_missing: WithoutVariable::DoesNotUseKafka("It starts without a cluster."),
         ..require_one_of(&["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"])
     }
 }
@@ -41,7 +41,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     file_extensions: &[".yaml", ".yml"],
     config_paths: &["/etc/kafkaui/dynamic_config.yaml"],
     // See `DynamicConfigOperations`.
-    writes_file_with: "DYNAMIC_CONFIG_ENABLED",
+    dynamic_config_variable: "DYNAMIC_CONFIG_ENABLED",
     connections: &[
         cluster("kafka.clusters.*.bootstrapservers"),
         cluster("kafka.clusters.*.bootstrap.servers"),

@@ -40,12 +40,12 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     required_variables: &[
         RequiredVariables {
             releases: BEFORE_5,
-            if_missing: WithoutVariable::Asks("127.0.0.1:9092"),
+            if_missing: WithoutVariable::ConnectsTo("127.0.0.1:9092"),
             ..require_one_of(&[SERVERS, REGISTRY_SERVERS, REST_SERVERS])
         },
         RequiredVariables {
             releases: SINCE_5,
-            if_missing: WithoutVariable::Asks("kafka:29092"),
+            if_missing: WithoutVariable::ConnectsTo("kafka:29092"),
             ..require_one_of(&[SERVERS])
         },
     ],
@@ -53,7 +53,11 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         RenamedVariables { from: REGISTRY_SERVERS, to: SERVERS, releases: SINCE_5 },
         RenamedVariables { from: REST_SERVERS, to: SERVERS, releases: SINCE_5 },
     ],
-    topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
+    topics: &[ProgramTopic {
+        created: TopicCreationTime::Always,
+        factor_key: "replication.factor",
+        default_factor: None,
+    }],
     port_variables: &[
         ("KARAPACE_PORT", ReleaseRange::ALL),
         ("KARAPACE_REGISTRY_PORT", ReleaseRange::ALL),

@@ -56,18 +56,18 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     topics: &[
         ProgramTopic {
             created: TopicCreationTime::Always,
-            key: "ksql.internal.topic.replicas",
-            default: Some(1),
+            factor_key: "ksql.internal.topic.replicas",
+            default_factor: Some(1),
         },
         ProgramTopic {
-            created: TopicCreationTime::With("ksql.logging.processing.topic.auto.create"),
-            key: "ksql.logging.processing.topic.replication.factor",
-            default: None,
+            created: TopicCreationTime::IfKeySet("ksql.logging.processing.topic.auto.create"),
+            factor_key: "ksql.logging.processing.topic.replication.factor",
+            default_factor: None,
         },
         ProgramTopic {
             created: TopicCreationTime::Always,
-            key: "ksql.streams.replication.factor",
-            default: None,
+            factor_key: "ksql.streams.replication.factor",
+            default_factor: None,
         },
     ],
     group: Some(WorkerGroup {

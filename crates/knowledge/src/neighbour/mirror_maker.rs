@@ -2,13 +2,13 @@
 
 use super::TopicCreationTime::{self, AtSource, AtTarget};
 use super::key_pattern::ARROW;
-use super::login::TOP;
+use super::login::TOP_LEVEL;
 use super::table::NO_PREFIX;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser};
 
 /// Topics whose replication factor is in `key`, and is `default` without it.
 const fn topic(created: TopicCreationTime, key: &'static str, default: u32) -> ProgramTopic {
-    ProgramTopic { created, key, default: Some(default) }
+    ProgramTopic { created, factor_key: key, default_factor: Some(default) }
 }
 
 pub const PROGRAM: KnownProgram = KnownProgram {
@@ -17,7 +17,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     identifying_keys: &["clusters", ARROW],
     parser: PropertiesParser::Java,
     // The keys below a cluster's alias override those at the top level (`MirrorMakerConfig.clusterProps`).
-    connections: &[ProgramConnection::with_kafka_keys("*.bootstrap.servers", &[TOP, NO_PREFIX])],
+    connections: &[ProgramConnection::with_kafka_keys("*.bootstrap.servers", &[TOP_LEVEL, NO_PREFIX])],
     // See `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig` and `DistributedConfig`.
     topics: &[
         topic(AtTarget, "replication.factor", 2),

@@ -50,7 +50,7 @@ mod vector;
 pub use facts::{
     ProgramConnection, ProgramTopic, PropertiesParser, ProtocolVersionKey, RefusedSetting, RenamedVariables,
     RequiredVariables, SchemeHandling, TopicCreationTime, ValueRewrite, WithoutVariable, WorkerGroup,
-    ZooKeeper,
+    ZooKeeperRequirement,
 };
 pub use key_pattern::{matched_prefix, matches};
 pub use recognise::{
@@ -140,8 +140,7 @@ pub struct KnownProgram {
     /// Variables with a whole configuration file in YAML.
     pub file_variables: &'static [&'static str],
     /// The variable that lets the program write its own configuration file, which then overrides the variables; empty if there is none.
-    // RENAME dynamic_config_variable
-    pub writes_file_with: &'static str,
+    pub dynamic_config_variable: &'static str,
     /// Whether the program produces the user's own messages, which may be large.
     pub produces_user_messages: bool,
     /// Whether the program uses port 9092 for an address without a port.
@@ -165,7 +164,7 @@ pub struct KnownProgram {
     /// The settings with which the program does not start.
     pub refused_settings: &'static [RefusedSetting],
     /// The conditions under which the program needs ZooKeeper.
-    pub needs_zookeeper: &'static [ZooKeeper],
+    pub needs_zookeeper: &'static [ZooKeeperRequirement],
     /// The key pattern of a name that each configured cluster needs, and that must be unique; empty if there is none.
     pub cluster_name_key: &'static str,
     /// The topics that the program creates, if their replication factor matters.
@@ -175,8 +174,7 @@ pub struct KnownProgram {
     /// The setting that selects the version of Kafka's protocol.
     pub protocol_version: Option<ProtocolVersionKey>,
     /// The first release whose first connection works with Kafka 4; empty if all releases do, or if that is unknown.
-    // RENAME first_release_for_kafka_4
-    pub for_kafka_4: &'static [u32],
+    pub first_release_for_kafka_4: &'static [u32],
     /// Pairs of an authentication key that the program does not read, and the key to use instead. A key that ends with a dot is a prefix.
     pub ignored_login_keys: &'static [(&'static str, &'static str)],
     /// Variables that some releases only read under another name.
@@ -184,8 +182,7 @@ pub struct KnownProgram {
     /// The ways in which values are changed before the program uses them.
     pub value_rewrites: &'static [ValueRewrite],
     /// The most important keys, for detecting misspellings.
-    // RENAME spell_checked_keys
-    pub main_keys: &'static [&'static str],
+    pub spell_checked_keys: &'static [&'static str],
     /// Keys that look right but have no effect: the wrong prefix, its replacement, and an explanation. If the first field has a `*`,
     /// it is a whole key, and the replacement applies to what follows its [`matched_prefix`].
     pub ineffective_keys: &'static [(&'static str, &'static str, &'static str)],
@@ -277,7 +274,7 @@ const DEFAULTS: KnownProgram = KnownProgram {
     file_extensions: &[],
     config_paths: &[],
     file_variables: &[],
-    writes_file_with: "",
+    dynamic_config_variable: "",
     produces_user_messages: false,
     has_default_port: false,
     takes_one_address: false,
@@ -295,11 +292,11 @@ const DEFAULTS: KnownProgram = KnownProgram {
     topics: &[],
     group: None,
     protocol_version: None,
-    for_kafka_4: &[],
+    first_release_for_kafka_4: &[],
     ignored_login_keys: &[],
     renamed_variables: &[],
     value_rewrites: &[],
-    main_keys: &[],
+    spell_checked_keys: &[],
     ineffective_keys: &[],
 };
 

@@ -15,8 +15,8 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     // The topic for Confluent's licence.
     topics: &[ProgramTopic {
         created: TopicCreationTime::Always,
-        key: "confluent.topic.replication.factor",
-        default: Some(3),
+        factor_key: "confluent.topic.replication.factor",
+        default_factor: Some(3),
     }],
     ..DEFAULTS
 };

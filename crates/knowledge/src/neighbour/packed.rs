@@ -20,7 +20,7 @@ pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {
 
 /// Returns `None` if the value is unknown, or is not UTF-8 text in base64.
 fn decode_base64(value: &Text) -> Option<Text> {
-    let bytes = pem::decode(value.known()?)?;
+    let bytes = pem::decode(value.known_str()?)?;
     let decoded = String::from_utf8(bytes).ok()?;
     Some(Text::decoded(decoded, value.place()))
 }

@@ -5,7 +5,8 @@ use super::facts::EVERY_VALUE;
 use super::release::ReleaseRange;
 use super::table::{NO_PREFIX, maps_prefix, unread};
 use super::{
-    DEFAULTS, KnownProgram, ProgramConnection, PropertiesParser, RefusedSetting, ZooKeeper, require_one_of,
+    DEFAULTS, KnownProgram, ProgramConnection, PropertiesParser, RefusedSetting, ZooKeeperRequirement,
+    require_one_of,
 };
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
@@ -32,11 +33,11 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         error_message: "PORT is deprecated. Please use KAFKA_REST_LISTENERS instead",
         remedy: "Remove it, and set KAFKA_REST_LISTENERS: http://0.0.0.0:8082.",
     }],
-    needs_zookeeper: &[ZooKeeper {
+    needs_zookeeper: &[ZooKeeperRequirement {
         key: Some("zookeeper.connect"),
         exempting_protocol_key: None,
         releases: ReleaseRange::before(&[8]),
-        is_content_with_any: true,
+        accepts_any_zookeeper: true,
         effect: "The container waits 40 seconds for ZooKeeper, then exits.",
         remedy: "Remove it, and set KAFKA_REST_BOOTSTRAP_SERVERS to the brokers' address.",
     }],

@@ -6,15 +6,15 @@ use super::release::ReleaseRange;
 use super::table::{NO_PREFIX, maps_prefix, sets_key, unread, with_default};
 use super::{
     DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RefusedSetting,
-    RequiredVariables, SchemeHandling, TopicCreationTime, WithoutVariable, WorkerGroup, ZooKeeper,
+    RequiredVariables, SchemeHandling, TopicCreationTime, WithoutVariable, WorkerGroup, ZooKeeperRequirement,
     require_one_of,
 };
 
-const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
+const LOOKS_FOR_ZOOKEEPER: ZooKeeperRequirement = ZooKeeperRequirement {
     key: Some("kafkastore.connection.url"),
     exempting_protocol_key: None,
     releases: ReleaseRange::before(&[8]),
-    is_content_with_any: true,
+    accepts_any_zookeeper: true,
     effect: "The container waits 40 seconds for ZooKeeper, then exits.",
     remedy: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
 };
@@ -48,18 +48,18 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     }],
     // See `KafkaStore.createSchemaTopic`.
     topics: &[ProgramTopic {
-        created: TopicCreationTime::Capped,
-        key: "kafkastore.topic.replication.factor",
-        default: Some(3),
+        created: TopicCreationTime::CappedAtBrokerCount,
+        factor_key: "kafkastore.topic.replication.factor",
+        default_factor: Some(3),
     }],
     ignored_login_keys: &[unread("security.protocol").use_instead("kafkastore.security.protocol")],
     needs_zookeeper: &[
         LOOKS_FOR_ZOOKEEPER,
-        ZooKeeper {
+        ZooKeeperRequirement {
             // With `PLAINTEXT`, the image's startup check ignores the bootstrap servers.
             exempting_protocol_key: Some("kafkastore.security.protocol"),
             releases: ReleaseRange::since(&[8]),
-            is_content_with_any: false,
+            accepts_any_zookeeper: false,
             effect: "The container exits immediately with `Bootstrap servers should be provided`.",
             ..LOOKS_FOR_ZOOKEEPER
         },
@@ -93,7 +93,7 @@ pub(crate) const BITNAMI: KnownProgram = KnownProgram {
     connections: &[ProgramConnection::with_opaque_login("kafkastore.bootstrap.servers", &["kafkastore."])],
     required_variables: &[RequiredVariables {
         alternative_key: "kafkastore.bootstrap.servers",
-        if_missing: WithoutVariable::Asks("localhost:9092"),
+        if_missing: WithoutVariable::ConnectsTo("localhost:9092"),
         ..require_one_of(&["SCHEMA_REGISTRY_KAFKA_BROKERS"])
     }],
     ..DEFAULTS

@@ -66,16 +66,16 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     topics: &[
         ProgramTopic {
             created: TopicCreationTime::Always,
-            key: "spring.kafka.streams.replication-factor",
-            default: None,
+            factor_key: "spring.kafka.streams.replication-factor",
+            default_factor: None,
         },
         ProgramTopic {
             created: TopicCreationTime::Always,
-            key: "spring.kafka.streams.properties.replication.factor",
-            default: None,
+            factor_key: "spring.kafka.streams.properties.replication.factor",
+            default_factor: None,
         },
     ],
-    main_keys: &[
+    spell_checked_keys: &[
         "spring.kafka.bootstrap-servers",
         "spring.kafka.security.protocol",
         "spring.kafka.consumer.bootstrap-servers",

@@ -33,6 +33,6 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         example: "version = \"2.8.0\"",
     }),
     // Older releases join consumer groups with requests that Kafka 4 no longer supports, whatever `version` is set to.
-    for_kafka_4: &[1, 29],
+    first_release_for_kafka_4: &[1, 29],
     ..DEFAULTS
 };

@@ -53,8 +53,7 @@ pub enum ParsedArguments {
     /// `--help`, before any error.
     Help,
     /// There is an unknown word where an option could be.
-    // RENAME Undetermined
-    Open,
+    Undetermined,
 }
 
 /// The reason why a tool rejects its command line.
@@ -106,7 +105,7 @@ impl ToolGrammar {
         match self.parse_options(words) {
             Ok(given) => Ok(ParsedArguments::Given(given)),
             Err(Stop::Help) => Ok(ParsedArguments::Help),
-            Err(Stop::Undetermined) => Ok(ParsedArguments::Open),
+            Err(Stop::Undetermined) => Ok(ParsedArguments::Undetermined),
             Err(Stop::Error(word, error)) => Err((word, error)),
         }
     }
@@ -206,7 +205,7 @@ impl ToolGrammar {
             option: option.long,
             word: word.text.clone(),
             value: attached_value.map(Slice::to_text),
-            is_random_uuid: word.random_uuid,
+            is_random_uuid: word.has_random_uuid,
             span: word.span,
         };
         if !option.takes_value || given.value.is_some() {
@@ -223,7 +222,7 @@ impl ToolGrammar {
         }
         Ok(GivenOption {
             value: Some(next.text.clone()),
-            is_random_uuid: next.random_uuid,
+            is_random_uuid: next.has_random_uuid,
             span: word.span.cover(next.span),
             ..given
         })

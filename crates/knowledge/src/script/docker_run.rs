@@ -6,8 +6,7 @@ use super::wrapper::{program, without_wrappers};
 use kraftlint_reading::text::Text;
 
 /// Returns the first word of a container's command if it is a misplaced option of `docker run`, as in `docker run IMAGE --rm`.
-// RENAME misplaced_run_option
-pub fn late_option(command: &[Text]) -> Option<&Text> {
+pub fn misplaced_run_option(command: &[Text]) -> Option<&Text> {
     let (first, rest) = command.split_first()?;
     let value = rest.first().map_or("", Text::as_str);
     let is_docker_option = match first.as_str() {
@@ -16,7 +15,7 @@ pub fn late_option(command: &[Text]) -> Option<&Text> {
         "-e" | "--env" => value.starts_with(|c: char| c.is_ascii_uppercase()) && value.contains('='),
         "-p" => value.split_once(':').is_some_and(|(port, _)| port.parse::<u16>().is_ok()),
         // `-d` only counts if another option of Docker follows, as in `-d --rm`.
-        "-d" => late_option(rest.get(..2).unwrap_or(rest)).is_some(),
+        "-d" => misplaced_run_option(rest.get(..2).unwrap_or(rest)).is_some(),
         _ => false,
     };
     is_docker_option.then_some(first)

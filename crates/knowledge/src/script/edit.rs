@@ -27,8 +27,7 @@ pub struct ScriptEdit {
     /// The regular expressions of the command's `s/…/…/` substitutions.
     pub patterns: Vec<String>,
     /// The settings that the edit may change.
-    // RENAME affected_settings
-    pub reach: AffectedSettings,
+    pub affected_settings: AffectedSettings,
     /// Whether the command appends to the file.
     pub appends: bool,
     /// `sed … FILE > FILE`: the file is emptied before it is read.
@@ -50,7 +49,7 @@ impl ScriptEdit {
             changes_content: true,
             words,
             patterns,
-            reach: AffectedSettings::Mentioned,
+            affected_settings: AffectedSettings::Mentioned,
             appends: false,
             empties_its_source: false,
             certainly_writes: true,
@@ -70,7 +69,7 @@ impl ScriptEdit {
 
     /// Returns the new content of the file, if the edit overwrites the file with known lines.
     pub fn content(&self) -> Option<&Text> {
-        match &self.reach {
+        match &self.affected_settings {
             AffectedSettings::Lines(text) if !self.appends => Some(text),
             _ => None,
         }
@@ -116,8 +115,7 @@ pub enum AffectedSettings {
     /// Any setting.
     All,
     /// No particular setting, as for an unknown program that does not name the file.
-    // RENAME Unspecified
-    Unseen,
+    Unspecified,
 }
 
 impl Script {
@@ -201,7 +199,7 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     let word_limit = if certainly_writes { MAX_WORDS } else { MAX_WORDS_IF_UNCERTAIN };
     let words = command.words.iter().take(word_limit).map(|word| word.text.clone());
     let new_edit = |file: Text, reach: AffectedSettings| ScriptEdit {
-        reach,
+        affected_settings: reach,
         certainly_writes,
         is_conditional: command.is_conditional,
         ..ScriptEdit::new(file, words.clone().collect())
@@ -215,7 +213,7 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
             // Only `cat FILE > TARGET` is a plain copy.
             let changes_content = appends || command.program() != "cat" || command.words.len() > 2;
             let is_target = |source: &str| path::normalise(source) == path::normalise(file.as_str());
-            let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_target);
+            let empties_its_source = !appends && source.and_then(Text::known_str).is_some_and(is_target);
             ScriptEdit {
                 empties_its_source,
                 source: source.cloned(),
@@ -236,10 +234,10 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
             ..new_edit(file, AffectedSettings::Filters(Vec::new()))
         },
         FileEffect::Spoil(file) => new_edit(file, AffectedSettings::All),
-        FileEffect::Unseen if command.hosts.is_empty() => {
-            new_edit(Text::hole(command.words.first()?.span), AffectedSettings::Unseen)
+        FileEffect::UnnamedFiles if command.hosts.is_empty() => {
+            new_edit(Text::hole(command.words.first()?.span), AffectedSettings::Unspecified)
         }
-        FileEffect::Unseen => return None,
+        FileEffect::UnnamedFiles => return None,
     })
 }
 

@@ -23,8 +23,7 @@ pub(super) enum FileEffect<'c> {
     /// Anything may be in this file afterwards.
     Spoil(Text),
     /// The command may change files that it does not name.
-    // RENAME UnnamedFiles
-    Unseen,
+    UnnamedFiles,
 }
 
 impl FileEffect<'_> {
@@ -35,19 +34,18 @@ impl FileEffect<'_> {
                 Some(file)
             }
             FileEffect::Sed(file) => Some(file),
-            FileEffect::Unseen => None,
+            FileEffect::UnnamedFiles => None,
         }
     }
 
     /// Returns `true` if the command certainly writes when it runs.
     pub(super) fn certainly_writes(&self) -> bool {
-        !matches!(self, FileEffect::Spoil(_) | FileEffect::Unseen)
+        !matches!(self, FileEffect::Spoil(_) | FileEffect::UnnamedFiles)
     }
 }
 
 /// Returns the files that `command` may write, or `None` if it may write any file.
-// RENAME files_written_by
-pub fn written_by(command: &Command) -> Option<Vec<Text>> {
+pub fn files_written_by(command: &Command) -> Option<Vec<Text>> {
     effects(command).iter().map(|effect| effect.file().cloned()).collect()
 }
 
@@ -131,7 +129,7 @@ impl<'c> Invocation<'c> {
                 if !self.command.is_conditional
                     && operands.last().is_none_or(|name| !is_variable_name(name.as_str())) =>
             {
-                vec![FileEffect::Unseen]
+                vec![FileEffect::UnnamedFiles]
             }
             ("java", operands) if self.has_any_argument(&["-jar"]) && !starts_server(self.command) => {
                 operands.iter().flat_map(|operand| spoil_files_named_in(operand)).collect()
@@ -150,7 +148,7 @@ impl<'c> Invocation<'c> {
             let file = copy_target(source, target, sources.len());
             effects.push(if is_settings_folder(file.as_str()) && !is_backup(file.as_str()) {
                 // `cp -r conf /etc/kafka` may replace any file in that folder.
-                FileEffect::Unseen
+                FileEffect::UnnamedFiles
             } else if has_known_options && !is_pattern(source.as_str()) {
                 FileEffect::Copy { source, file }
             } else {
@@ -213,14 +211,14 @@ impl<'c> Invocation<'c> {
             effects.extend(spoil_files_named_in(argument));
         }
         for &operand in &self.operands {
-            if operand.known().is_some_and(|name| !name.contains(".properties") && !is_pattern(name)) {
+            if operand.known_str().is_some_and(|name| !name.contains(".properties") && !is_pattern(name)) {
                 effects.push(FileEffect::Spoil(operand.clone()));
             }
         }
         let only_changes_named_files = programs::only_changes_what_it_names(self.program)
             && !self.operands.iter().any(|operand| is_settings_folder(operand.as_str()));
         if !only_changes_named_files {
-            effects.push(FileEffect::Unseen);
+            effects.push(FileEffect::UnnamedFiles);
         }
         effects
     }
@@ -307,6 +305,8 @@ fn is_file(target: &Text) -> bool {
 
 /// Returns `true` if the name of a sourced `file` suggests that it only sets variables, as `.env` or `/etc/default/kafka` does.
 fn only_has_variables(file: &str) -> bool {
-    ends_with_any(by_name::without_sh(file), &["env", "profile", "bashrc", "os-release", "bash-config"])
-        || starts_with_any(file, &["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"])
+    ends_with_any(
+        by_name::without_sh_extension(file),
+        &["env", "profile", "bashrc", "os-release", "bash-config"],
+    ) || starts_with_any(file, &["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"])
 }

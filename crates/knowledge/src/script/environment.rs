@@ -24,8 +24,8 @@ impl InheritedVariables {
         for rest in template.as_str().split('$').skip(1) {
             let name =
                 rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next();
-            if let Some(name) = name.filter(|name| is_variable_name(name) && !may_be_given(name)) {
-                values.entry(name.to_owned()).or_insert_with(|| Some(Text::at(template.place())));
+            if let Some(name) = name.filter(|name| is_variable_name(name) && !may_be_set_by_system(name)) {
+                values.entry(name.to_owned()).or_insert_with(|| Some(Text::empty_at(template.place())));
             }
         }
         values
@@ -33,8 +33,7 @@ impl InheritedVariables {
 }
 
 /// Returns `true` if an image, a shell or Kubernetes may set the variable `name`. Suffixes match too, as `HOME` does in `JAVA_HOME`.
-// RENAME may_be_set_by_system
-pub(super) fn may_be_given(name: &str) -> bool {
+pub(super) fn may_be_set_by_system(name: &str) -> bool {
     const SYSTEM_VARIABLES: [&str; 11] =
         ["HOME", "HOSTNAME", "LANG", "OSTYPE", "PATH", "PWD", "SHELL", "TERM", "UID", "USER", "VERSION"];
     const SHELL_VARIABLES: [&str; 11] = [

@@ -21,7 +21,7 @@ impl Script {
     pub fn random_cluster_id(&self) -> Option<Span> {
         let unconditional = self.export_commands().filter(|command| !command.is_conditional);
         let last = unconditional.flat_map(|command| &command.words).rfind(|word| sets_cluster_id(word))?;
-        last.random_uuid.then_some(last.span)
+        last.has_random_uuid.then_some(last.span)
     }
 
     /// Returns the variables whose values in the environment are unknown at the end of the script.

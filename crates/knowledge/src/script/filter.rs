@@ -18,7 +18,7 @@ const BASE64_LINE: usize = 57;
 /// Returns what `command` prints when it reads `input`, or `None` if that is unknown.
 pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
     let (program, arguments) = command.split_first()?;
-    let words: Vec<&str> = arguments.iter().map(Text::known).collect::<Option<_>>()?;
+    let words: Vec<&str> = arguments.iter().map(Text::known_str).collect::<Option<_>>()?;
     let line = input.strip_suffix('\n').unwrap_or(input);
     if !line.is_ascii() || line.is_empty() || line.contains('\n') {
         return None;
@@ -118,11 +118,11 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
         return None;
     }
     let regex = match letters.as_str() {
-        "o" => sed::plain_regex(pattern.slice(), false)?,
-        "oE" | "Eo" => sed::plain_regex(pattern.slice(), true)?,
+        "o" => sed::regex_without_alternatives(pattern.slice(), false)?,
+        "oE" | "Eo" => sed::regex_without_alternatives(pattern.slice(), true)?,
         "oP" | "Po" => {
             let extended = Text::decoded(pattern.as_str().replace("\\d", "[0-9]"), pattern.span());
-            sed::plain_regex(extended.slice(), true)?
+            sed::regex_without_alternatives(extended.slice(), true)?
         }
         _ => return None,
     };

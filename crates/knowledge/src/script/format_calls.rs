@@ -34,9 +34,9 @@ impl Script {
                 Some(FormatClusterId::Random(id)) if generates_several_ids(id, &uuid_calls)
             );
             formats.push(FormatCall {
-                looks_for_meta,
+                mentions_meta_properties: looks_for_meta,
                 removed_folders: removed.clone(),
-                is_final: command.stops_on_failure && always_runs && removed.is_empty(),
+                must_succeed: command.stops_on_failure && always_runs && removed.is_empty(),
                 is_optional: !always_runs || is_failure_ignored,
                 repeats_with_random_id,
                 ..format

@@ -35,15 +35,15 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
         let Some(length) = rest.iter().position(|line| operator.is_delimiter(line.as_str())) else {
             continue;
         };
-        let mut text = Text::at(line.span());
+        let mut text = Text::empty_at(line.span());
         for body_line in rest.iter().take(length) {
             operator.push_line(*body_line, &mut text);
         }
         // Only the shell parser knows the values of variables. It indexes the documents by the offset of their first line.
-        if text.known().is_none() {
+        if text.known_str().is_none() {
             let offset = line.bounds().end + 1 - script.bounds().start;
             let expanded = parsed_documents.get_or_insert_with(|| parse::documents(script)).remove(&offset);
-            text = expanded.unwrap_or(text).placed(line.span());
+            text = expanded.unwrap_or(text).with_place(line.span());
         }
         let is_appended = [">>", "tee -a"].iter().any(|sign| line.as_str().contains(sign));
         documents.push(HereDocument { text, is_appended, command: line.as_str().to_owned() });
@@ -53,8 +53,7 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
 }
 
 /// Returns the text that `script` writes to the file `path`, if it does so with one `cat`.
-// RENAME here_document_written_to
-pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
+pub fn here_document_written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     let mut documents = here_documents_in(script);
     documents.retain(|document| document.command.split([' ', '>', '<', '"', '\'']).any(|part| part == path));
     if documents.len() != 1 {
@@ -129,9 +128,11 @@ pub(super) fn expand(line: Slice<'_>, values: &HashMap<String, Option<Text>>, ou
             Expansion::Literal => out.push(part),
             Expansion::Escape => out.push(line.range(start + 1..start + length)),
             Expansion::Variable(name) => match values.get(name) {
-                Some(Some(value)) if out.as_str().len() <= super::sed::MAX_TEXT_LENGTH => {
-                    out.push_use(value.slice(), VariableReference { span: part.span(), name: name.into() })
-                }
+                Some(Some(value)) if out.as_str().len() <= super::sed::MAX_TEXT_LENGTH => out
+                    .push_variable_value(
+                        value.slice(),
+                        VariableReference { span: part.span(), name: name.into() },
+                    ),
                 _ => out.push_hole(part.span()),
             },
             Expansion::Unknown => out.push_hole(part.span()),

@@ -105,10 +105,10 @@ fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCert
 
     // Without -dname, keytool asks for the common name.
     let has_hosts = !names.hosts.is_empty() || !names.common_name.is_empty();
-    let is_known = store.known().is_some()
+    let is_known = store.known_str().is_some()
         && has_hosts
-        && entries.iter().all(|entry| entry.known().is_some())
-        && names.compared_names().all(|name| name.known().is_some());
+        && entries.iter().all(|entry| entry.known_str().is_some())
+        && names.compared_names().all(|name| name.known_str().is_some());
     is_known.then(|| KeytoolCertificate { store: store.clone(), names, signed_at })
 }
 
@@ -136,7 +136,7 @@ fn values_of_kind<'t>(entries: impl Iterator<Item = Slice<'t>>, separator: u8, k
 
 /// Returns the word after the first `option`, if that word is known.
 fn known_option_value<'c>(command: &'c Command, option: &'c str) -> Option<&'c str> {
-    option_values(command, option).next()?.known()
+    option_values(command, option).next()?.known_str()
 }
 
 /// Returns the word after each `option`.

@@ -25,7 +25,7 @@ pub(super) enum LineFilter<'w> {
 impl<'w> LineFilter<'w> {
     /// Parses the words of `command`. Returns `None` unless it is a supported filter.
     pub(super) fn parse(command: &[&'w Text]) -> Option<LineFilter<'w>> {
-        let words: Vec<&str> = command.iter().map(|word| word.known()).collect::<Option<_>>()?;
+        let words: Vec<&str> = command.iter().map(|word| word.known_str()).collect::<Option<_>>()?;
         let last = command.last()?;
         match words.as_slice() {
             ["sort"] | ["sort", "-u"] => Some(LineFilter::PassThrough),
@@ -37,8 +37,11 @@ impl<'w> LineFilter<'w> {
             ["sed", "-n", script] => {
                 let pattern =
                     script.strip_prefix("s/")?.strip_suffix("//p").filter(|text| !text.contains('/'))?;
-                sed::plain_regex(last.slice().range("s/".len().."s/".len() + pattern.len()), false)
-                    .map(LineFilter::RemoveMatch)
+                sed::regex_without_alternatives(
+                    last.slice().range("s/".len().."s/".len() + pattern.len()),
+                    false,
+                )
+                .map(LineFilter::RemoveMatch)
             }
             ["sed", ..] => {
                 let (sed, mut work) = (SedCall::new(command.get(1..)?), SED_BUDGET);
@@ -87,7 +90,7 @@ impl<'w> LineFilter<'w> {
                 }
             }
             LineFilter::Sed(commands) => {
-                let (mut edited, mut work) = (Text::at(line.place()), SED_BUDGET);
+                let (mut edited, mut work) = (Text::empty_at(line.place()), SED_BUDGET);
                 commands.cycle(whole, LinePosition::Inner, &mut work, &mut edited)?;
                 let lines = edited.slice().split(b'\n').filter(|line| !line.is_empty());
                 out.extend(lines.map(|line| line.to_text()));
@@ -118,7 +121,7 @@ fn parse_grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option
         _ => return None,
     };
     let pattern = match output {
-        GrepOutput::MatchedParts => sed::plain_regex(pattern.slice(), is_extended)?,
+        GrepOutput::MatchedParts => sed::regex_without_alternatives(pattern.slice(), is_extended)?,
         GrepOutput::Matching | GrepOutput::NonMatching => {
             sed::undelimited_regex(pattern.slice(), is_extended)?
         }

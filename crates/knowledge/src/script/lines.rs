@@ -33,7 +33,7 @@ pub(super) fn lines_changed_by(
     let mut commands = SedCall::new(&Vec::from_iter(rest)).compile(work)?;
     let mut changed = Vec::new();
     for line in lines {
-        let mut out = Text::at(first.span());
+        let mut out = Text::empty_at(first.span());
         // The order of the lines is unknown, so each is treated as the last line.
         commands.cycle(Text::decoded(line, first.span()).slice(), LinePosition::Last, work, &mut out)?;
         // An unchanged line is no difference. A line that is not printed was removed.

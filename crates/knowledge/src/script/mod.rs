@@ -55,30 +55,30 @@ pub use disk::{
     FileUncertainty, OriginalFiles, SimulatedDisk, SimulatedFile, begin_shell, is_template, last_known,
     record_mount, size_limit_gap,
 };
-pub use docker_run::{docker_run, late_option};
+pub use docker_run::{docker_run, misplaced_run_option};
 pub use dynamic::{DynamicSetting, dynamic_settings};
 pub use edit::{AffectedSettings, ScriptEdit};
-pub use effect::written_by;
+pub use effect::files_written_by;
 pub use exports::computed_exports;
 pub use file_kinds::{
     DropIns, comment_lines, is_shell_script, parse_file, parse_makefile, parse_source, parse_unit,
     parse_with_defaults, unit_of_drop_in, unit_settings,
 };
 pub use folder_copies::{FolderCopy, folder_copies};
-pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
+pub use heredoc::{HereDocument, here_document_written_to, here_documents, here_documents_in};
 pub use kafka_tools::{
     CreateTopic, DeleteTopic, FormatCall, FormatClusterId, ServerStart, create_topic, delete_topic,
     produced_topic, server_start,
 };
 pub use keytool::KeytoolCertificate;
 pub(crate) use paths::has_extension;
-pub use paths::{may_be_same, may_expand_to, may_hold_settings};
+pub use paths::{is_archive_that_may_hold_settings, may_be_same, may_expand_to};
 pub use possible_edits::PossibleEdits;
-pub use programs::{is_installer, is_kafka_tool, is_utility, only_waits, unread_wrapper};
+pub use programs::{is_installer, is_kafka_tool, is_utility, only_waits, unknown_wrapper_span};
 pub use prose::{effective_code, without_preamble, without_prose};
 pub use requests::{ConnectRequest, ConnectorJsonShape};
 pub use run_options::DockerRun;
-pub use scram::{ScramUser, formatted_users};
+pub use scram::{ScramUser, scram_users_of_format};
 pub use syntax::{ShellSyntaxError, SyntaxErrorKind, syntax_error};
 pub use unit::{script as unit_script, settings as unit_lines};
 pub use wrapper::{called_script, entered_container, inline_script, is_shell, without_wrappers};
@@ -87,7 +87,7 @@ pub use writes::CreatedFiles;
 use std::ops::Range;
 use std::sync::Arc;
 
-use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, over_limit_gap};
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::StableSort as _;
@@ -101,8 +101,7 @@ pub struct ShellWord {
     /// The span of the word as it is written, including quotes.
     pub span: Span,
     /// Part of the word is the output of `kafka-storage random-uuid`: unknown, and different each time.
-    // RENAME has_random_uuid
-    pub random_uuid: bool,
+    pub has_random_uuid: bool,
 }
 
 /// A simple command.
@@ -145,8 +144,7 @@ pub struct Command {
     /// The command only shows text to a person.
     is_message: bool,
     /// The range of the `words` that make up the commands which this command starts.
-    // RENAME started_words
-    passed_on: Range<usize>,
+    started_words: Range<usize>,
     /// The variables and here-documents that the command reads, as they are written.
     reads: Vec<Text>,
     /// Set if the command is the condition of a `while` or `until` loop.
@@ -327,8 +325,7 @@ pub struct ShellOptions<'v> {
     /// The environment variables. A name that starts with `/` is a file, and its value is the result of `$(cat FILE)`.
     pub variables: &'v [(Text, Text)],
     /// No other variables are set, so `${NAME:-default}` has its default.
-    // RENAME has_no_other_variables
-    pub has_no_others: bool,
+    pub has_no_other_variables: bool,
     /// Lists the commands of a loop for each item, and those of a function for each call. If that takes too long, the script is empty.
     pub unrolls: bool,
 }
@@ -347,9 +344,9 @@ impl ShellOptions<'_> {
 
     /// Returns the result of `$(command)`, if it is known.
     pub(crate) fn output(self, command: &Text) -> Option<Text> {
-        let line = Text::decoded(format!("OUTPUT=$({})", command.known()?.trim()), command.span());
+        let line = Text::decoded(format!("OUTPUT=$({})", command.known_str()?.trim()), command.span());
         let (_, output) = self.unrolled(line.slice()).commands.pop()?.assignments.pop()?;
-        Some(Text::decoded(output.known()?, command.span()))
+        Some(Text::decoded(output.known_str()?, command.span()))
     }
 
     /// Like [`parse_argv`], with these options.
@@ -414,7 +411,7 @@ pub fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn ScriptFiles
 pub fn left_out_script(commands: &[Command]) -> Option<InputGap> {
     commands.iter().find_map(|command| match command.unread? {
         Unread::Beyond(limit) => {
-            Some(beyond(limit, command.span, "the script that this command calls was not read"))
+            Some(over_limit_gap(limit, command.span, "the script that this command calls was not read"))
         }
         Unread::NotShell => None,
     })
@@ -437,7 +434,7 @@ pub fn parse_health_test(words: &[Text]) -> Script {
 
 /// Returns the `source` of a script as a [`Text`], without its byte order mark.
 pub fn text_of(file: FileId, source: &str) -> Text {
-    let body = kraftlint_reading::source::without_mark(source);
+    let body = kraftlint_reading::source::without_byte_order_mark(source);
     Text::literal(body, Span::new(file, source.len() - body.len()..source.len()), SHELL)
 }
 
@@ -447,7 +444,8 @@ pub fn text_with_mark(file: FileId, source: &str) -> Text {
 }
 
 /// The encoding of text that is written directly in a shell script.
-const SHELL: ValueEncoding = ValueEncoding { base: FileGrammar::Shell, dollar: false, properties: None };
+const SHELL: ValueEncoding =
+    ValueEncoding { base: FileGrammar::Shell, is_interpolated: false, properties: None };
 
 /// Parses a script that is embedded in another file. That file's quoting and escapes must already be decoded.
 pub fn parse_words(text: Slice<'_>) -> Script {

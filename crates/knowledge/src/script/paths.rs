@@ -18,8 +18,7 @@ pub(crate) fn has_extension(name: &str) -> bool {
 }
 
 /// Returns `true` if `file` is an archive other than a Kafka release.
-// RENAME is_archive_that_may_hold_settings
-pub fn may_hold_settings(file: &str) -> bool {
+pub fn is_archive_that_may_hold_settings(file: &str) -> bool {
     let is_archive = file.ends_with(".tgz") || file.ends_with(".zip") || file.contains(".tar");
     is_archive && !file.contains("kafka_") && !path::file_name(file).starts_with("kafka.")
 }

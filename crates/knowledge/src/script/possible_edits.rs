@@ -113,17 +113,16 @@ impl<'e> PossibleEdits<'e> {
     pub fn reason(&self) -> Option<(Span, String)> {
         let rank = |affected_settings: &AffectedSettings| match affected_settings {
             AffectedSettings::All => 0,
-            AffectedSettings::Unseen => 2,
+            AffectedSettings::Unspecified => 2,
             _ => 1,
         };
         let edit = self.0.iter().min_by_key(|tracked| rank(tracked.affected_settings))?.edit;
         let gap = gap_for_change(&edit.file, edit.certainly_writes);
-        Some((gap.span, gap.why))
+        Some((gap.span, gap.reason))
     }
 
     /// Returns, for each of the file's `settings`, whether the edits may have changed or removed it.
-    // RENAME may_affect_each
-    pub fn concerns(&self, settings: &[(&str, &str)]) -> Vec<bool> {
+    pub fn may_affect_each(&self, settings: &[(&str, &str)]) -> Vec<bool> {
         let Some(keys) = self.affected_keys(settings) else { return vec![true; settings.len()] };
         let keys_with_holes: Vec<&String> = keys.iter().filter(|key| key.has_hole()).collect();
         settings
@@ -143,7 +142,7 @@ impl<'e> PossibleEdits<'e> {
         for TrackedEdit { edit, affected_settings } in &self.0 {
             match affected_settings {
                 AffectedSettings::All => return None,
-                AffectedSettings::Unseen => continue,
+                AffectedSettings::Unspecified => continue,
                 AffectedSettings::Lines(text) if ends_inside_key(text.as_str()) => return None,
                 AffectedSettings::Lines(text) => {
                     keys.extend(text.as_str().lines().map(key_of));
@@ -190,8 +189,8 @@ fn settings_affected_in_tracked_file(
     is_derived: bool,
     is_tracked: impl Fn(&Text) -> bool,
 ) -> &AffectedSettings {
-    let overwrites =
-        !edit.appends && (edit.source.is_some() || matches!(edit.reach, AffectedSettings::Lines(_)));
+    let overwrites = !edit.appends
+        && (edit.source.is_some() || matches!(edit.affected_settings, AffectedSettings::Lines(_)));
     if (overwrites && !is_derived) || edit.empties_its_source {
         return &AffectedSettings::All;
     }
@@ -201,18 +200,20 @@ fn settings_affected_in_tracked_file(
         && edit.changes_content
         && !is_tracked(&edit.file)
         && edit.source.as_ref().is_some_and(is_tracked);
-    if is_last_in_concatenation { &AffectedSettings::Unseen } else { &edit.reach }
+    if is_last_in_concatenation { &AffectedSettings::Unspecified } else { &edit.affected_settings }
 }
 
 /// Returns the settings that an edit of an unknown file, as in `>> "$FILE"`, may change.
 ///
 /// Returns `None` if nothing suggests that the file holds settings, because it is then far more likely to be a log.
 fn settings_affected_in_unknown_file(edit: &ScriptEdit, is_derived: bool) -> Option<&AffectedSettings> {
-    match &edit.reach {
-        AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => Some(&edit.reach),
-        AffectedSettings::Filters(_) | AffectedSettings::Unseen => Some(&edit.reach),
+    match &edit.affected_settings {
+        AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => {
+            Some(&edit.affected_settings)
+        }
+        AffectedSettings::Filters(_) | AffectedSettings::Unspecified => Some(&edit.affected_settings),
         // The parser uses `{` for a redirected compound command whose output is unknown.
-        AffectedSettings::All if is_derived || edit.program() == "{" => Some(&AffectedSettings::Unseen),
+        AffectedSettings::All if is_derived || edit.program() == "{" => Some(&AffectedSettings::Unspecified),
         _ => None,
     }
 }

@@ -18,7 +18,7 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
         words = rest;
     }
 
-    let mut out = Text::at(place);
+    let mut out = Text::empty_at(place);
     for (i, word) in words.iter().enumerate() {
         // Without `-e`, the meaning of a backslash depends on the shell.
         if !has_escapes && word.as_str().contains('\\') {
@@ -42,7 +42,7 @@ fn is_echo_option(word: &str) -> bool {
 pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
     let (format, arguments) = words.split_first().filter(|(format, _)| !format.as_str().starts_with('-'))?;
     let mut arguments = arguments.iter();
-    let mut out = Text::at(place);
+    let mut out = Text::empty_at(place);
     loop {
         let mut parts = format.slice().split(b'%');
         push_unescaped(parts.next()?, &mut out)?;

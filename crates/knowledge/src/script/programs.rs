@@ -141,18 +141,17 @@ pub fn is_installer(name: &str) -> bool {
 
 /// Returns `true` for a program in the `bin` folder of Kafka or Confluent Platform, with or without `.sh` or `.bat`.
 pub fn is_kafka_tool(name: &str) -> bool {
-    KAFKA_TOOLS.contains(by_name::without_sh(name).trim_end_matches(".bat"))
+    KAFKA_TOOLS.contains(by_name::without_sh_extension(name).trim_end_matches(".bat"))
 }
 
 /// Returns `true` for the shell's `wait`, and for well-known tools that wait for a port.
 pub fn only_waits(name: &str) -> bool {
-    name == "wait" || matches!(by_name::without_sh(name), "wait-for" | "wait-for-it")
+    name == "wait" || matches!(by_name::without_sh_extension(name), "wait-for" | "wait-for-it")
 }
 
 /// Returns the span of an unknown program through which a command starts Kafka: `/boot.py` in
 /// `/boot.py kafka-server-start.sh server.properties`.
-// RENAME unknown_wrapper_span
-pub fn unread_wrapper(start: &Command) -> Option<Span> {
+pub fn unknown_wrapper_span(start: &Command) -> Option<Span> {
     let word = called_script(start)?;
     let name = program(word);
     let has_known_name = is_kafka_tool(name) || only_waits(name) || name == "java";
@@ -169,7 +168,6 @@ pub(super) fn is_filter(name: &str) -> bool {
 }
 
 /// Returns `true` if a script that works expects the program to succeed, as with `mkdir` or `cp`.
-// RENAME is_expected_to_succeed
-pub(super) fn does_a_job(name: &str) -> bool {
+pub(super) fn is_expected_to_succeed(name: &str) -> bool {
     HARMLESS_AND_SUCCEEDING.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
 }

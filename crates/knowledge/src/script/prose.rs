@@ -60,13 +60,13 @@ fn strip_prose(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) ->
     cuts.extend(script.comments.iter().map(offsets));
     cuts.order_by_key(|cut| cut.start);
 
-    let (mut rest, mut start) = (Text::at(text.place()), 0);
+    let (mut rest, mut start) = (Text::empty_at(text.place()), 0);
     for cut in cuts {
         rest.push(text.slice().range(start..cut.start.max(start)));
         start = cut.end.max(start);
     }
     rest.push(text.slice().range(start..text.as_str().len()));
-    rest.slice().trim().to_text().placed(text.place())
+    rest.slice().trim().to_text().with_place(text.place())
 }
 
 fn offsets(span: &Span) -> Range<usize> {

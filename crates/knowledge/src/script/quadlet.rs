@@ -92,7 +92,7 @@ fn effective_settings(file: Slice<'_>) -> Vec<(String, Text)> {
 /// Replaces each specifier, such as `%i`, with a hole, `%%` with `%`, and `$$` with `$`.
 fn resolve_specifiers(written: &Text) -> Text {
     let (value, text) = (written.slice(), written.as_str());
-    let mut out = Text::at(written.span());
+    let mut out = Text::empty_at(written.span());
     let mut at = 0;
     while let Some(offset) = text.get(at..).and_then(|rest| rest.find(['%', '$'])) {
         let start = at + offset;
@@ -126,7 +126,7 @@ fn split_words(value: Slice<'_>) -> Vec<Text> {
             words.extend(word.take());
             continue;
         }
-        let word = word.get_or_insert_with(|| Text::at(token.span()));
+        let word = word.get_or_insert_with(|| Text::empty_at(token.span()));
         match first {
             '"' | '\'' if open_quote.is_none_or(|open| open == first) => {
                 open_quote = open_quote.xor(Some(first))
@@ -137,7 +137,7 @@ fn split_words(value: Slice<'_>) -> Vec<Text> {
         }
     }
     words.extend(word);
-    words.into_iter().map(|word| word.clone().placed(word.span())).collect()
+    words.into_iter().map(|word| word.clone().with_place(word.span())).collect()
 }
 
 /// Returns the length of the token at the start of `rest`, whose first character is `first`. A token is an escape, a `${NAME}`, one

@@ -11,7 +11,7 @@ impl Command {
     /// Returns the words of the command, except those of the commands that it starts, which the script lists separately. A command that
     /// only prints a message has none.
     pub fn own_words(&self) -> impl Iterator<Item = &Text> + Clone {
-        let is_own = |at: &usize| !self.is_message && !self.passed_on.contains(at);
+        let is_own = |at: &usize| !self.is_message && !self.started_words.contains(at);
         self.words.iter().enumerate().filter(move |(at, _)| is_own(at)).map(|(_, word)| &word.text)
     }
 
@@ -134,7 +134,7 @@ fn code_without_prose(operand: &Text) -> Cow<'_, str> {
         text if text.contains("echo ") || text.contains("printf ") => {
             without_prose(operand).as_str().to_owned().into()
         }
-        text => comments::blank("", text),
+        text => comments::blank_comments("", text),
     }
 }
 

@@ -36,8 +36,7 @@ pub struct ConnectorJsonShape {
 
 impl ConnectorJsonShape {
     /// Returns the shape of `json`, or `None` if it is not the JSON of a connector.
-    // RENAME from_json
-    pub fn of(json: &str) -> Option<ConnectorJsonShape> {
+    pub fn from_json(json: &str) -> Option<ConnectorJsonShape> {
         let body: serde_json::Value = serde_json::from_str(json).ok()?;
         let config = body.get("config");
         let is_connector = config.unwrap_or(&body).get("connector.class").is_some();
@@ -93,7 +92,7 @@ fn connect_request(command: &Command) -> Option<ConnectRequest> {
         is_for_config: endpoint == Endpoint::ConnectorConfig,
         method: method(command),
         body: body.to_text(),
-        body_shape: ConnectorJsonShape::of(body.as_str()),
+        body_shape: ConnectorJsonShape::from_json(body.as_str()),
         lacks_content_type: !may_set_content_type(command, url),
     })
 }
@@ -139,7 +138,7 @@ fn may_set_content_type(command: &Command, url: &Text) -> bool {
             continue;
         }
         // A variable, a file with options or headers, or `--json` may add the header.
-        let Some(word) = word.text.known() else { return true };
+        let Some(word) = word.text.known_str() else { return true };
         if word.to_ascii_lowercase().contains("content-type")
             || ["-K", "--config", "--json", "@"].iter().any(|start| word.starts_with(start))
         {

@@ -142,8 +142,8 @@ impl DockerRun {
         };
         let Some(WrittenOption { name, value }) = option else { return Some(()) };
 
-        self.switches.is_removed |= name == "rm";
-        self.switches.has_more_groups |= name == "group-add";
+        self.switches.is_removed_on_exit |= name == "rm";
+        self.switches.has_extra_groups |= name == "group-add";
         if FLAGS.contains(&name) {
             self.other_options.push(other_option(name, value, word));
             return Some(());

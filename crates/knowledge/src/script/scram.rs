@@ -24,20 +24,19 @@ impl Script {
 }
 
 /// Returns the SCRAM users that a `kafka-storage format` command creates.
-// RENAME scram_users_of_format
-pub fn formatted_users(format: &FormatCall) -> Vec<ScramUser> {
+pub fn scram_users_of_format(format: &FormatCall) -> Vec<ScramUser> {
     format.add_scram.iter().flat_map(|value| parse_users(value.slice(), None)).collect()
 }
 
 /// Returns the users that a call of `kafka-storage format` or `kafka-configs` creates, or `None` for any other command.
 fn created_users(command: &Command) -> Option<Vec<ScramUser>> {
     if let Some(format) = kafka_tools::parse_format_call(command) {
-        return Some(formatted_users(&format));
+        return Some(scram_users_of_format(&format));
     }
 
     find_tool(command, "kafka-configs")?;
     let name = command.value("--user").or_else(|| command.value("--entity-name"))?;
-    Some(parse_users(command.value("--add-config")?, name.known()))
+    Some(parse_users(command.value("--add-config")?, name.known_str()))
 }
 
 /// Parses `SCRAM-SHA-256=[name=ann,password=…],SCRAM-SHA-512=[…]`. `name` is the user's name, if a separate option gives it.

@@ -92,7 +92,7 @@ fn follows_literal_variables() {
     let found = script(input);
     let word = &found.commands[1].words[1];
     assert_eq!(word.text.slice().range(2..3).span().range(), 3..4, "inside the definition");
-    assert_eq!(word.text.slice().uses().map(|u| u.span.start).collect::<Vec<_>>(), [9]);
+    assert_eq!(word.text.slice().variable_references().map(|u| u.span.start).collect::<Vec<_>>(), [9]);
     assert_eq!(word.span.range(), 8..11);
 }
 
@@ -339,7 +339,7 @@ fn a_unit_is_parsed_as_a_script() {
     assert_eq!(unit.get(start.program.span().range()).unwrap(), "/k/bin/kafka-server-start.sh");
     let from_file = unit.replace("Environment=", "Environment=C=2\nEnvironmentFile=/etc/k\nX=");
     let starts = parse_unit(FileId(0), &from_file).server_starts();
-    assert!(starts.first().unwrap().config.as_ref().unwrap().known().is_none());
+    assert!(starts.first().unwrap().config.as_ref().unwrap().known_str().is_none());
 }
 
 proptest! {

@@ -70,7 +70,9 @@ pub(super) fn wrapped_command(all_words: &[ShellWord]) -> WrappedCommand {
         }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            container_command(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
+            container_command(
+                CommandLine::parse(&texts).and_then(|line| words.get(line.verb_index..)).unwrap_or(rest),
+            )
         }
         // The program is in an unknown variable: `$COMPOSE exec kafka …`.
         _ if first.text.slice().is_all_hole()
@@ -117,7 +119,7 @@ pub fn entered_container(command: &Command) -> Option<Text> {
 
 /// Returns the script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
 pub fn inline_script(words: &[Text]) -> Option<Text> {
-    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
+    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), has_random_uuid: false };
     let words = Vec::from_iter(words.iter().map(word));
     let (shell, arguments) = without_wrappers(&words).split_first()?;
     let call = ShellCall::new(arguments);
@@ -244,8 +246,7 @@ pub(super) fn is_variable_name(name: &str) -> bool {
 }
 
 /// Returns `Some` if the command runs its standard input as a script, as in `bash <<EOF`. The inner value is the host, for `ssh`.
-// RENAME host_of_script_on_stdin
-pub(super) fn reads_script(words: &[ShellWord]) -> Option<Option<Text>> {
+pub(super) fn host_of_script_on_stdin(words: &[ShellWord]) -> Option<Option<Text>> {
     let (first, rest) = without_wrappers(words).split_first()?;
     let is_option = |word: &ShellWord| word.text.as_str().starts_with('-');
     match program(&first.text) {
@@ -338,8 +339,8 @@ fn join_words(words: &[ShellWord]) -> Text {
     let place = words.iter().map(|word| word.span).reduce(Span::cover);
     let mut text = match (words, place) {
         ([word], _) => return word.text.clone(),
-        (_, Some(place)) => Text::at(place),
-        (_, None) => return Text::at(Span::new(FileId(0), 0..0)),
+        (_, Some(place)) => Text::empty_at(place),
+        (_, None) => return Text::empty_at(Span::new(FileId(0), 0..0)),
     };
     for (i, word) in words.iter().enumerate() {
         if i > 0 {

@@ -27,7 +27,7 @@ pub(super) fn add_to_containers(
 
     let mut left_over = Vec::new();
     for node in files.into_iter().filter_map(|at| model.node(at)) {
-        let position = selected.containers.get(&node.anchor.file).and_then(|at| positions.get(at));
+        let position = selected.peer_containers.get(&node.anchor.file).and_then(|at| positions.get(at));
         match position.and_then(|position| clusters.get_mut(*position)) {
             Some(cluster) => {
                 cluster
@@ -93,7 +93,7 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> 
 /// Returns the entry in the container's quorum list that names the container itself.
 fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::ControllerAddress<'m>> {
     let is_own =
-        |host: &str| !address::is_loopback(host) && model.resolve(container, host) == ResolvedHost::Own;
+        |host: &str| !address::is_loopback(host) && model.resolve(container, host) == ResolvedHost::OwnStack;
     container.quorum_addresses()?.into_iter().find(|voter| is_own(&voter.host))
 }
 
@@ -109,8 +109,9 @@ fn home_of_brokers(
 
     // Unless the files have hosts of their own, they describe the containers' brokers a second time.
     let mut containers = members(model, clusters.get(home)?).filter(|node| node.is_broker());
-    let is_repeated =
-        |container: &Node| members(model, brokers).any(|file| !same_node::have_own_hosts(file, container));
+    let is_repeated = |container: &Node| {
+        members(model, brokers).any(|file| !same_node::have_disjoint_hosts(file, container))
+    };
     (!containers.any(is_repeated)).then_some(home)
 }
 

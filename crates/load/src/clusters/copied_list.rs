@@ -61,7 +61,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
 /// Returns `true` if `node` has the host of `entry`, and its id if the entry has one.
 fn is_at(model: &Model, node: &Node, entry: &ControllerAddress<'_>) -> bool {
     let has_host = match model.resolve(node, &entry.host) {
-        ResolvedHost::Own => !address::is_loopback(&entry.host),
+        ResolvedHost::OwnStack => !address::is_loopback(&entry.host),
         ResolvedHost::Outside(host) => model.claims(node, &host),
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };

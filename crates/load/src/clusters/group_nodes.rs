@@ -48,10 +48,12 @@ pub(crate) fn group(
     // These property files describe the containers' cluster a second time, so they stay separate whatever the user declares.
     let repeated = take_property_files(&mut free, model, |file| selected.in_second_cluster.contains(file));
     let mut clusters = take_declared_clusters(&mut free, model, sources, options);
-    let operated =
-        Vec::from_iter(free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.operator_member.is_some())));
+    let operated = Vec::from_iter(
+        free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.operator_member.is_some())),
+    );
     // A file that may be unused must not affect how the other nodes are grouped, or what their cluster is called.
-    let maybe_unused = take_property_files(&mut free, model, |file| selected.containers.contains_key(file));
+    let maybe_unused =
+        take_property_files(&mut free, model, |file| selected.peer_containers.contains_key(file));
     free.extend(repeated);
     free.order();
 
@@ -177,7 +179,7 @@ fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &ServerFileSelect
     }
 
     for node in cluster.nodes.iter().filter_map(|at| model.node(*at)) {
-        if let Some(reason) = selected.reasons.get(&node.anchor.file) {
+        if let Some(reason) = selected.verdict_reasons.get(&node.anchor.file) {
             cluster.evidence.push(format!("{node} {reason}"));
         }
     }
@@ -195,7 +197,7 @@ fn default_name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
     }
     let mut names = members.iter().map(|node| node.name.as_str());
     let first = names.next().map_or("", path::parent);
-    let common = names.fold(first, path::common);
+    let common = names.fold(first, path::common_folder);
     if common.is_empty() { root_name.to_owned() } else { common.to_owned() }
 }
 
@@ -203,8 +205,8 @@ fn default_name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
 pub(crate) fn servers(value: &Text) -> Vec<(Option<Cow<'_, str>>, Option<u16>)> {
     list::non_empty_elements(value.slice())
         .filter_map(|entry| {
-            let server = address::host_port(entry)?;
-            Some((server.host.known().map(address::to_lower_case), server.port()))
+            let server = address::parse_host_port(entry)?;
+            Some((server.host.known_str().map(address::to_lower_case), server.port()))
         })
         .collect()
 }

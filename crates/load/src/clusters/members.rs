@@ -195,7 +195,7 @@ impl CopiedNodes {
             found.controllers += usize::from(node.is_meant_as_controller());
 
             if node.quorum_spans_hosts() {
-                for pattern in by_name::patterns(&node.name) {
+                for pattern in by_name::wildcard_patterns(&node.name) {
                     found.ids_by_pattern.entry(pattern).or_default().insert(id);
                 }
             }
@@ -224,7 +224,8 @@ impl CopiedNodes {
 
         let has_host = |pattern: String| self.ids_by_pattern.get(&pattern).is_some_and(|ids| ids.len() > 1);
         a.quorum_spans_hosts()
-            && (by_name::for_two_hosts(&a.name, &b.name) || by_name::patterns(&a.name).any(has_host))
+            && (by_name::is_same_file_on_two_hosts(&a.name, &b.name)
+                || by_name::wildcard_patterns(&a.name).any(has_host))
     }
 }
 

@@ -59,5 +59,7 @@ fn migration_key(node: &Node) -> Option<(&str, &str)> {
 /// Returns `true` if the node is migrating from ZooKeeper to KRaft, or may be because the value of the setting is unknown.
 pub(crate) fn migrates(node: &Node) -> bool {
     let flag = node.settings.get("zookeeper.metadata.migration.enable");
-    flag.is_some_and(|flag| flag.value.known().is_none_or(|value| value.trim().eq_ignore_ascii_case("true")))
+    flag.is_some_and(|flag| {
+        flag.value.known_str().is_none_or(|value| value.trim().eq_ignore_ascii_case("true"))
+    })
 }

@@ -9,12 +9,12 @@ use kraftlint_model::ResolvedHost;
 /// Returns the service that `host` is meant to be: a controller with nearly that name, which the node's list leaves out.
 /// The list must have other entries, and all of them must resolve to nodes.
 pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
-    let at = node.process.filter(|at| model.is_unknown_to(*at, host))?;
+    let at = node.process.filter(|at| model.cannot_resolve(*at, host))?;
 
     let mut listed = Vec::new();
     for other in node.quorum_addresses()?.iter().filter(|other| other.host != host) {
         match model.resolve(node, &other.host) {
-            ResolvedHost::Own => listed.push(node.node_ref),
+            ResolvedHost::OwnStack => listed.push(node.node_ref),
             ResolvedHost::Node(controller) => listed.push(controller.node_ref),
             _ => return None,
         }
@@ -23,7 +23,8 @@ pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Opti
         return None;
     }
 
-    let left_out =
-        model.nodes_of(at.deployment).filter(|other| other.is_controller() && !listed.contains(&other.node_ref));
-    left_out.filter_map(|other| model.process_of(other)?.name.known()).find(|name| is_near(name, host))
+    let left_out = model
+        .nodes_of(at.deployment)
+        .filter(|other| other.is_controller() && !listed.contains(&other.node_ref));
+    left_out.filter_map(|other| model.process_of(other)?.name.known_str()).find(|name| is_near(name, host))
 }

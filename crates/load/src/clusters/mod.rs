@@ -44,7 +44,7 @@ pub(crate) fn clusters(
         &reader.options,
         scripts,
         selected,
-        reader.names.of_root(),
+        reader.names.root_cluster_name(),
     );
     assume_copies_run(&reader.sources, model, selected);
     let guess = Doubt::assumed(DoubtedClaim::OneCluster, SIDE_BY_SIDE);
@@ -98,7 +98,7 @@ fn record_guessed_joins(
 
 /// Adds a doubt to each node whose file is a copy that may only be a backup.
 fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFileSelection) {
-    for node in model.nodes.iter_mut().filter(|node| selected.assumed.contains(&node.anchor.file)) {
+    for node in model.nodes.iter_mut().filter(|node| selected.assumed_copies.contains(&node.anchor.file)) {
         let text = format!(
             "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
             path::file_name(sources.name(node.anchor.file))

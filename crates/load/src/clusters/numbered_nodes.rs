@@ -20,16 +20,17 @@ pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<Nu
             // The name of a service may lack that of its file.
             let own = node.name.rsplit(['/', ':']).next().unwrap_or_default();
             let folder_and_file = (
-                by_name::series(path::parent(&node.name)),
-                by_name::series(all.sources.name(node.anchor.file)),
+                by_name::without_digits(path::parent(&node.name)),
+                by_name::without_digits(all.sources.name(node.anchor.file)),
             );
-            by_name.add((folder_and_file, by_name::series(own)), node);
+            by_name.add((folder_and_file, by_name::without_digits(own)), node);
         }
     }
 
     let mut by_folder = Groups::default();
     for nodes in by_name.into_values().filter(|nodes| fill_one_quorum(all, nodes)) {
-        let folder = nodes.iter().map(|node| node.folder.as_str()).reduce(path::common).unwrap_or_default();
+        let folder =
+            nodes.iter().map(|node| node.folder.as_str()).reduce(path::common_folder).unwrap_or_default();
         by_folder.add(folder, NumberedNodes { folder, nodes });
     }
     by_folder
@@ -43,10 +44,12 @@ pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<Nu
 fn fill_one_quorum(all: QuorumViews<'_>, nodes: &[&Node]) -> bool {
     let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
-    ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.node_ref).len() == ids)
+    ids > 1
+        && ids == controllers.len()
+        && controllers.iter().any(|node| all.entries(node.node_ref).len() == ids)
 }
 
 fn have_several_lists(series: &[NumberedNodes<'_>]) -> bool {
     let nodes = series.iter().flat_map(|one| &one.nodes);
-    distinct(nodes.filter_map(|node| same_node::coordinator(node))).len() > 1
+    distinct(nodes.filter_map(|node| same_node::coordinator_addresses(node))).len() > 1
 }

@@ -167,7 +167,8 @@ struct ViewBuilder<'m> {
 
 impl<'m> ViewBuilder<'m> {
     fn view(&mut self, node: &'m Node) -> QuorumView {
-        let hosts = same_node::hosts(node).map(|host| self.numbers.of(SharedValue::Host(host))).collect();
+        let hosts =
+            same_node::listener_hosts(node).map(|host| self.numbers.of(SharedValue::Host(host))).collect();
         let mut view = QuorumView { hosts, ..QuorumView::default() };
         let in_quorum = may_join_quorum(node);
         if (!in_quorum || migrates(node))
@@ -192,7 +193,7 @@ impl<'m> ViewBuilder<'m> {
         view.keys.extend(view.entries.iter().filter_map(|entry| entry.outside));
         if let Some(host) = &node.host
             && let Some(list) = node.quorum_list()
-            && list.known().is_none()
+            && list.known_str().is_none()
         {
             view.keys.push(self.numbers.of(SharedValue::OfInventory(&host.inventory, list.as_str())));
         }
@@ -248,7 +249,8 @@ impl<'m> ViewBuilder<'m> {
             let ids = self.numbers.of(SharedValue::Ids(ids));
             let in_project = deployment.map(|deployment| SharedValue::IdsIn(ids, deployment));
             let stage = path::parent(&node.name).split('/').find(|folder| by_name::is_stage(folder));
-            let near = by_name::patterns(&node.name).map(|pattern| SharedValue::IdsNear(ids, pattern, stage));
+            let near = by_name::wildcard_patterns(&node.name)
+                .map(|pattern| SharedValue::IdsNear(ids, pattern, stage));
             view.weak.extend(in_project.into_iter().chain(near).map(|key| self.numbers.of(key)));
         }
     }
@@ -258,7 +260,7 @@ impl<'m> ViewBuilder<'m> {
         view.incomplete |= setting.value.slice().has_hole();
         for server in voter::bootstrap_servers(setting.value.slice()) {
             let Some(server) = server.address else { continue };
-            let host = server.host.known();
+            let host = server.host.known_str();
             let host = host.map(|host| misspelt::service_for(self.model, node, host).unwrap_or(host));
             view.entries.push(self.entry(node, None, host, server.port()));
         }
@@ -280,7 +282,7 @@ impl<'m> ViewBuilder<'m> {
     fn machine(&mut self, node: &'m Node) -> Option<u32> {
         let is_on_host = matches!(
             node.stack,
-            NetworkStack::SomeHost | NetworkStack::HostOfProject(_) | NetworkStack::Host(_)
+            NetworkStack::UnknownHost | NetworkStack::HostOfProject(_) | NetworkStack::Host(_)
         );
         is_on_host.then(|| self.numbers.of(SharedValue::Machine(&node.stack)))
     }
@@ -301,7 +303,7 @@ impl<'m> ViewBuilder<'m> {
         let host =
             if host == "0.0.0.0" && node.stack == NetworkStack::Container { "localhost" } else { host };
         match self.model.resolve(node, host) {
-            ResolvedHost::Own => {
+            ResolvedHost::OwnStack => {
                 // The node's own name, or loopback, refers to the node itself if it opens that port for the quorum.
                 let loopback = address::is_loopback(host);
                 entry.own = may_have_id(node, id) && (listens(node, port) || id.is_none() && !loopback);
@@ -313,12 +315,12 @@ impl<'m> ViewBuilder<'m> {
                 }
             }
             ResolvedHost::Node(other) => entry.accepts.push(MatchToken::Node(other.node_ref)),
-            ResolvedHost::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
+            ResolvedHost::Outside(host) if self.model.names_only_unrelated_containers(node, &host) => {}
             ResolvedHost::Outside(host) => {
                 let is_claimed = !self.model.nodes_claiming(&host).is_empty();
                 if !is_claimed
                     && let Some(at) = node.process
-                    && let Some(other) = self.model.out_of_reach(at, &host)
+                    && let Some(other) = self.model.unreachable_node_named(at, &host)
                 {
                     entry.accepts.push(MatchToken::Node(other.node_ref));
                 }
@@ -389,7 +391,7 @@ impl<'m> ViewBuilder<'m> {
 
 /// Returns the node's `zookeeper.connect` in lower case, preceded by the project or folder in which it is valid.
 fn zookeeper_of(node: &Node) -> Option<String> {
-    let servers = node.settings.get("zookeeper.connect")?.value.known()?.trim();
+    let servers = node.settings.get("zookeeper.connect")?.value.known_str()?.trim();
     if servers.is_empty() {
         return None;
     }

@@ -48,7 +48,7 @@ impl<'m> GroupingScopes<'m> {
         }
 
         let mut nodes = free.to_vec();
-        nodes.order_by(|a, b| path::by_folder(folder_of(all, *a), folder_of(all, *b)).then(a.cmp(b)));
+        nodes.order_by(|a, b| path::compare_by_folder(folder_of(all, *a), folder_of(all, *b)).then(a.cmp(b)));
         GroupingScopes {
             units,
             folders: folder_ranges(all, &nodes),
@@ -88,7 +88,7 @@ fn folder_of(all: QuorumViews<'_>, at: NodeRef) -> &str {
 fn projects_and_files<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, GroupingScope<'m>)> {
     let mut units = Groups::default();
     for node in nodes.iter().filter_map(|at| all.nodes.get(*at)) {
-        let has_unknown_list = || node.quorum_list().is_some_and(|list| list.known().is_none());
+        let has_unknown_list = || node.quorum_list().is_some_and(|list| list.known_str().is_none());
         let unit = match (node.process, &node.host) {
             // Without addresses, only the inventory shows that brokers belong to a single controller.
             (_, Some(host)) if has_unknown_list() => (None, host.inventory.as_str()),
@@ -143,7 +143,7 @@ fn meeting_folders<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m s
             if let Some(other) = previous
                 && other.node_ref != node.node_ref
             {
-                folders.insert(path::common(&other.folder, &node.folder));
+                folders.insert(path::common_folder(&other.folder, &node.folder));
             }
         };
         for key in view.keys.iter().chain(&view.weak) {

@@ -30,7 +30,7 @@ fn by_setup(
 ) -> impl Iterator<Item = Vec<NodeRef>> {
     let mut setups = Groups::default();
     for node in members.into_iter().filter_map(|at| model.node(at)) {
-        let caveat = options.caveats.files.get(sources.name(node.anchor.file));
+        let caveat = options.partial_input.files.get(sources.name(node.anchor.file));
         setups.add(caveat.map_or("", |caveat| &caveat.setup), node.node_ref);
     }
     setups.into_values()
@@ -60,15 +60,18 @@ fn by_alternative(
         let step = step_folder(node)
             .map(path::file_name)
             .filter(|name| folders_by_step.get(name).is_some_and(|folders| folders.len() > 1));
-        let variant = selected.variants.get(&node.anchor.file);
-        sets.add((inventory, maker(model, node), step, variant, compose_stage(model, node.node_ref)), node.node_ref);
+        let variant = selected.variant_groups.get(&node.anchor.file);
+        sets.add(
+            (inventory, maker(model, node), step, variant, compose_stage(model, node.node_ref)),
+            node.node_ref,
+        );
     }
     sets.into_values()
 }
 
 /// Returns the nearest folder around the node that is named like a step, such as `host1/step-2`.
 fn step_folder(node: &Node) -> Option<&str> {
-    path::upwards(&node.folder).find(|folder| by_name::is_step(path::file_name(folder)))
+    path::upwards(&node.folder).find(|folder| by_name::is_migration_step(path::file_name(folder)))
 }
 
 /// The Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
@@ -96,7 +99,7 @@ fn divided_inventories(model: &Model) -> HashSet<&String> {
     for node in model.nodes.iter() {
         if let Some(host) = &node.host
             && node.is_controller()
-            && node.quorum_list().is_none_or(|list| list.known().is_none())
+            && node.quorum_list().is_none_or(|list| list.known_str().is_none())
         {
             controllers.entry(&host.inventory).or_default().push(node);
         }

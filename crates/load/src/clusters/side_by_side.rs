@@ -30,7 +30,7 @@ enum Distance {
 
 fn places(node: &Node, sources: &Sources) -> Vec<Place> {
     let file = sources.name(node.anchor.file);
-    let variant = by_name::variant(file);
+    let variant = by_name::variant_words(file);
     let place = |distance, path| Place {
         distance,
         path,
@@ -40,7 +40,7 @@ fn places(node: &Node, sources: &Sources) -> Vec<Place> {
 
     let mut places =
         vec![place(Distance::OneFile, file.to_owned()), place(Distance::OneFolder, node.folder.clone())];
-    let patterns = Vec::from_iter(by_name::patterns(&path::child(&node.folder, "*")));
+    let patterns = Vec::from_iter(by_name::wildcard_patterns(&path::child(&node.folder, "*")));
     for (level, pattern) in patterns.into_iter().rev().enumerate() {
         places.push(place(Distance::Folders(level), pattern));
     }
@@ -100,7 +100,7 @@ fn written_nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item 
 
 /// Returns `true` if the node names neither controllers nor ZooKeeper, but has a known id, or a `cluster.id` and no id setting.
 fn is_loose(node: &Node) -> bool {
-    same_node::coordinator(node).is_none()
+    same_node::coordinator_addresses(node).is_none()
         && (node.id().is_some() || (node.id_setting().is_none() && node.settings.get("cluster.id").is_some()))
 }
 
@@ -179,8 +179,8 @@ fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
     let is_further_node = !is_whole_by_itself
         && node.is_complete()
         && node.is_broker()
-        && same_node::have_own_places(member, node);
-    same_node::have_like_keys(member, node) && (!cluster.is_complete || is_further_node)
+        && same_node::can_run_side_by_side(member, node);
+    same_node::have_similar_keys(member, node) && (!cluster.is_complete || is_further_node)
 }
 
 fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
@@ -196,14 +196,16 @@ fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
 
     // Each may get a quorum of its own from an env file that is not here.
     let may_have_quorum = a.process.is_some() && a.settings_gap.is_some();
-    is_near && !may_have_quorum && (same_node::have_same_keys(a, b) || same_node::have_own_places(a, b))
+    is_near && !may_have_quorum && (same_node::have_same_keys(a, b) || same_node::can_run_side_by_side(a, b))
 }
 
 /// Returns `true` if the folder in which nodes at this `distance` differ is named after a host. Otherwise, several nodes in one
 /// file or folder are a cluster already.
 fn is_in_host_folder(node: &Node, distance: Distance) -> bool {
     let Distance::Folders(level) = distance else { return false };
-    path::upwards(&node.folder).nth(level).is_some_and(|folder| by_name::names_host(path::file_name(folder)))
+    path::upwards(&node.folder)
+        .nth(level)
+        .is_some_and(|folder| by_name::is_host_name(path::file_name(folder)))
 }
 
 pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {

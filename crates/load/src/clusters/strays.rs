@@ -8,7 +8,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::{self, have_own_data, have_own_ports, have_same_tuning};
+use crate::shared::properties::same_node::{
+    self, have_different_log_dirs, have_disjoint_ports, have_same_tuning,
+};
 use kraftlint_model::kafka::quorum::ControllerAddress;
 use kraftlint_model::{Cluster, NetworkStack, NodeNameParts};
 
@@ -59,8 +61,8 @@ fn move_to_like_quorum(clusters: &mut Vec<Cluster>, model: &Model, place: &dyn F
 fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<Vec<NodeRef>> {
     let places = places(clusters, model, |node| {
         let is_file = node.process.is_none() && node.host.is_none();
-        let voters = if is_file { same_node::named_voters(node) } else { Vec::new() };
-        let variant = || by_name::variant(path::file_name(sources.name(node.anchor.file)));
+        let voters = if is_file { same_node::unambiguous_voters(node) } else { Vec::new() };
+        let variant = || by_name::variant_words(path::file_name(sources.name(node.anchor.file)));
         voters.into_iter().map(move |voter| (&node.folder, variant(), voter))
     });
 
@@ -119,7 +121,9 @@ fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&No
 
     let peer = nodes(model, home).find(|other| other.id() == node.id()).unwrap_or(peer);
     let (ours, theirs) = (path::file_name(&node.name), path::file_name(&peer.name));
-    if by_name::is_of_backup(ours) || by_name::is_of_backup(theirs) || by_name::are_alternatives(ours, theirs)
+    if by_name::is_backup_name(ours)
+        || by_name::is_backup_name(theirs)
+        || by_name::are_alternatives(ours, theirs)
     {
         return false;
     }
@@ -128,7 +132,7 @@ fn belongs_to(model: &Model, stray: &Cluster, home: &Cluster, [node, peer]: [&No
     if !lacks_voter && node.id() == peer.id() && are_alternatives_of_one_node(node, peer) {
         return false;
     }
-    same_node::have_own_hosts(node, peer)
+    same_node::have_disjoint_hosts(node, peer)
         || have_own_numbers(node, peer)
         || lacks_voter && (node.id() != peer.id() || same_node::may_be_two_voters(node, peer))
 }
@@ -139,14 +143,14 @@ fn are_alternatives_of_one_node(a: &Node, b: &Node) -> bool {
     let (ours, theirs) = (path::file_name(&a.name), path::file_name(&b.name));
     // `broker1` and `broker2` may be unedited copies, while `kafka-37` and `kafka-40` are releases.
     let are_first_nodes =
-        are_siblings(a, b) && [ours, theirs].iter().all(|name| by_name::number(name) < Some(10));
+        are_siblings(a, b) && [ours, theirs].iter().all(|name| by_name::number_in_file_name(name) < Some(10));
     if are_first_nodes || asks_for_replicas(a) && asks_for_replicas(b) {
         return false;
     }
 
-    let hosts = HashSet::from_iter(same_node::advertised(a).map(|(host, _)| host));
-    let mut shared = same_node::advertised(b).filter(|(host, _)| hosts.contains(host));
-    if shared.any(|(host, _)| !address::is_loopback(&host)) && !same_node::have_own_ports(a, b) {
+    let hosts = HashSet::from_iter(same_node::advertised_addresses(a).map(|(host, _)| host));
+    let mut shared = same_node::advertised_addresses(b).filter(|(host, _)| hosts.contains(host));
+    if shared.any(|(host, _)| !address::is_loopback(&host)) && !same_node::have_disjoint_ports(a, b) {
         return true;
     }
 
@@ -165,7 +169,7 @@ fn asks_for_replicas(node: &Node) -> bool {
 /// Whether a node's file is named after one of its hosts, as `oak.properties` is for `oak.example.com`.
 fn names_its_host(node: &Node) -> bool {
     let name = path::file_name(&node.name);
-    same_node::hosts(node).any(|host| {
+    same_node::listener_hosts(node).any(|host| {
         let first_label = host.split('.').next().unwrap_or_default();
         name.contains(&*host)
             || name.split(['-', '_', '.']).any(|word| word == first_label)
@@ -186,7 +190,7 @@ fn have_own_numbers(a: &Node, b: &Node) -> bool {
     let numbers = by_name::host_number(ours).zip(by_name::host_number(theirs));
     numbers.is_some_and(|(own, other)| own != other)
         && by_name::differ_in_number(ours, theirs)
-        && by_name::variant(ours).is_empty()
+        && by_name::variant_words(ours).is_empty()
         && !same_node::have_same_host(a, b)
 }
 
@@ -196,7 +200,8 @@ fn series(node: &Node) -> Option<String> {
     let is_advertised =
         node.advertised().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
     let is_listed = node.voters().is_some_and(|(_, all)| all.iter().any(|one| one.host() == Some(name)));
-    (is_advertised || is_listed).then(|| path::child(path::parent(&node.folder), &by_name::series(name)))
+    (is_advertised || is_listed)
+        .then(|| path::child(path::parent(&node.folder), &by_name::without_digits(name)))
 }
 
 /// Whether the cluster is incomplete, or only looks complete. A copy of the only controller is complete by itself, and may have taken
@@ -337,9 +342,10 @@ fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
         return false;
     }
     if node.is_controller() {
-        return !home.is_complete && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
+        return !home.is_complete
+            && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
     }
-    home.is_complete && (node.stack == NetworkStack::Container || node.says_where_it_is())
+    home.is_complete && (node.stack == NetworkStack::Container || node.advertises_reachable_address())
 }
 
 fn are_siblings(a: &Node, b: &Node) -> bool {
@@ -355,8 +361,8 @@ fn are_two(a: &Node, b: &Node) -> bool {
     if are_siblings(a, b) {
         return true;
     }
-    if have_own_ports(a, b) {
-        return a.roles() == b.roles() && (have_own_data(a, b) || is_one_project);
+    if have_disjoint_ports(a, b) {
+        return a.roles() == b.roles() && (have_different_log_dirs(a, b) || is_one_project);
     }
     are_brokers_beside && have_same_tuning(a, b)
 }

@@ -2,7 +2,9 @@
 //!
 //! `--strict` and comparisons do not use the values of examples. Their summary names the file to copy.
 
-use crate::shared::files::examples::{as_dotenv_example, example_of, lacks_env_file, variable_at_start};
+use crate::shared::files::examples::{
+    as_dotenv_example, find_example_file, lacks_env_file, variable_at_start,
+};
 use crate::shared::prelude::*;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::text::HOLE;
@@ -15,8 +17,7 @@ struct Example {
 }
 
 /// Sets [`Node::set_in_examples`] for all nodes.
-// RENAME add_example_variables
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn add_example_variables(reader: &Reader<'_>, model: &mut Model) {
     let mut examples_by_folder = HashMap::default();
     let mut updates = Vec::new();
     for node in model.nodes.iter() {
@@ -47,7 +48,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
             holes.into_iter().filter(is_set_in_example).map(|hole| (hole, path.clone())).collect(),
         ));
     }
-    model.update_nodes(updates, |node, places| node.set_in_examples = places);
+    model.update_nodes(updates, |node, places| node.variables_set_in_examples = places);
 }
 
 /// Returns the places where `node` uses a value that its example leaves to each host, each with the path of that example.
@@ -60,7 +61,7 @@ fn uses_of_host_specific_values(reader: &Reader<'_>, model: &Model, node: &Node)
         return Vec::new();
     };
 
-    let references = process.values().flat_map(|value| value.slice().uses());
+    let references = process.variable_values().flat_map(|value| value.slice().variable_references());
     let unknown_references = references.filter(|reference| example.unknown.contains(&*reference.name));
     let holes_in_example = hole_spans(model, node).into_iter().filter(|hole| hole.file == env_file);
     let places = unknown_references.map(|reference| reference.span).chain(holes_in_example);
@@ -71,7 +72,7 @@ fn uses_of_host_specific_values(reader: &Reader<'_>, model: &Model, node: &Node)
 fn hole_spans(model: &Model, node: &Node) -> Vec<Span> {
     let mut places = Vec::new();
     let Some(process) = model.process_of(node) else { return places };
-    for value in process.values().chain(&process.image) {
+    for value in process.variable_values().chain(&process.image) {
         for (offset, hole) in value.as_str().match_indices(HOLE) {
             places.push(value.slice().range(offset..offset + hole.len()).span());
         }
@@ -82,7 +83,7 @@ fn hole_spans(model: &Model, node: &Node) -> Vec<Span> {
 /// Reads the example for the `.env` in `folder`. Returns `None` if there is no example, or if the real file exists.
 fn read_example(reader: &Reader<'_>, folder: &str) -> Option<Example> {
     let real_path = path::child(folder, ".env");
-    let path = example_of(reader.files, &real_path)?;
+    let path = find_example_file(reader.files, &real_path)?;
     if reader.files.kind(&real_path) != Kind::Missing {
         return None;
     }

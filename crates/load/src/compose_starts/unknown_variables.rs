@@ -2,7 +2,7 @@
 //! then be compared without its value.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::unknown_variable::UnknownVariable;
@@ -44,7 +44,7 @@ fn variable_at(sources: &Sources, place: Span) -> Option<UnknownVariable> {
         Some(braced) => braced.strip_suffix('}')?.split('?').next()?.trim_end_matches(':'),
         None => reference,
     };
-    if name.is_empty() || !name.chars().all(is_in_name) {
+    if name.is_empty() || !name.chars().all(is_variable_name_char) {
         return None;
     }
 

@@ -14,8 +14,7 @@ struct EarlierUse<'m> {
 }
 
 /// Sets the working directory in the project name of each project that uses `${PWD}`.
-// RENAME add_working_directories
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn add_working_directories(reader: &Reader<'_>, model: &mut Model) {
     let projects = model.compose.project_names.keys().copied();
     let directories = Vec::from_iter(
         projects.filter_map(|project| Some((project, working_directory(reader, model, project)?))),

@@ -1,6 +1,6 @@
 //! Finds the base images of the images that nodes run, if the Dockerfiles of those base images are among the checked files.
 
-use super::builds::{ByFolder, ImageBuilds, own_images};
+use super::builds::{ImageBuilds, InferFromFolderName, custom_image_names};
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
@@ -14,21 +14,23 @@ pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[
         let Some(build) = model.process_of(node).and_then(|process| process.build.as_deref()) else {
             continue;
         };
-        visited.insert((node.node_ref, build.file()));
+        visited.insert((node.node_ref, build.dockerfile_path()));
         pending.extend(images_used_by(reader, build).into_iter().map(|image| (node.node_ref, image)));
     }
 
     // Each round follows one more level of `FROM`.
     let mut base_images = Vec::new();
     while !pending.is_empty() {
-        let image_names = own_images(pending.iter().map(|(_, image)| image.as_str()));
-        let builds = ImageBuilds::find(reader, model, candidates, &image_names, ByFolder::Yes);
+        let image_names = custom_image_names(pending.iter().map(|(_, image)| image.as_str()));
+        let builds = ImageBuilds::find(reader, model, candidates, &image_names, InferFromFolderName::Yes);
         for (node, image) in std::mem::take(&mut pending) {
             let folder = path::parent(reader.sources.name(image.file()));
-            let Some(build) = builds.of_base(image.as_str(), folder, reader.options.at(Some(folder))) else {
+            let Some(build) =
+                builds.for_base_image(image.as_str(), folder, reader.options.for_homes(Some(folder)))
+            else {
                 continue;
             };
-            if visited.insert((node, build.file())) {
+            if visited.insert((node, build.dockerfile_path())) {
                 pending.extend(images_used_by(reader, build).into_iter().map(|image| (node, image)));
                 base_images.push((node, (image, build.clone())));
             }

@@ -6,8 +6,7 @@ use kraftlint_reading::budget::{Budget, BudgetLimit};
 /// Up to this many copies are read without charging the budget.
 ///
 /// Their cost only grows in proportion to the input, and a large project in the same run must not keep them from being read.
-// RENAME MAX_FREE_COPIES
-pub(super) const FEW: usize = 10;
+pub(super) const MAX_FREE_COPIES: usize = 10;
 
 /// The approximate memory that a node or container takes until the checks end, without its settings.
 pub(super) const BYTES_OF_NODE: usize = 8 * 1024;
@@ -22,16 +21,15 @@ const BYTES_PER_TEXT_BYTE: usize = 4;
 const BYTES_PER_SCRIPT_BYTE: usize = 32;
 
 /// Charges `budget` for `count` copies. Returns the limit that was reached if there is not enough left.
-// RENAME charge_for_copies
-pub(super) fn afford(
+pub(super) fn charge_for_copies(
     budget: &Budget,
     count: usize,
     bytes_per_copy: impl FnOnce() -> usize,
 ) -> Result<(), BudgetLimit> {
-    if count <= FEW {
+    if count <= MAX_FREE_COPIES {
         return Ok(());
     }
-    budget.part(|| budget.keep(count.saturating_mul(bytes_per_copy()))).map(drop)
+    budget.run_part(|| budget.spend_bytes(count.saturating_mul(bytes_per_copy()))).map(drop)
 }
 
 /// Estimates the memory for a value, or for a whole file with settings.
@@ -64,5 +62,5 @@ pub(super) fn bytes_of_process(process: &Process) -> usize {
         bytes += bytes_of_text(content);
     }
     bytes += process.words().map(|word| bytes_of_text(word.as_str())).sum::<usize>();
-    bytes + process.preparations.iter().map(bytes_of_process).sum::<usize>()
+    bytes + process.init_containers.iter().map(bytes_of_process).sum::<usize>()
 }

@@ -17,13 +17,13 @@ pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deploym
         name,
         unknown_name,
         folder,
-        home,
+        start_folder: home,
         files,
         env_files,
         services,
         networks,
         volumes,
-        fragment,
+        is_fragment: fragment,
         problems,
     } = project;
     let processes = services.into_iter().map(process_of_service).collect();
@@ -42,7 +42,7 @@ pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deploym
         networks,
         volumes,
         is_fragment: fragment,
-        other_endpoints: Vec::new(),
+        unresolved_endpoints: Vec::new(),
         namespace: None,
         problems,
         ..Deployment::default()
@@ -54,8 +54,8 @@ fn process_of_service(service: ComposeService) -> Process {
         name: service.name.clone(),
         count: service.replicas,
         profiles: service.profiles,
-        swarm_setting: service.swarm,
-        is_template: service.template,
+        swarm_setting: service.swarm_only_setting,
+        is_template: service.is_template,
     };
 
     let (networks, mut endpoints) = networks_and_endpoints(service.networks);
@@ -76,7 +76,7 @@ fn process_of_service(service: ComposeService) -> Process {
         networks,
         endpoints,
         ports: service.ports,
-        ports_incomplete: service.ports_incomplete,
+        may_have_more_ports: service.ports_incomplete,
         ports_key: service.ports_key,
         extra_hosts: service.extra_hosts,
         links: service.links,
@@ -92,33 +92,33 @@ fn process_of_service(service: ComposeService) -> Process {
         build: service.build,
         build_source: BuildSource::Own,
         environment: service.environment,
-        environment_gap: service.environment_incomplete,
+        environment_gap: service.environment_gap,
         mounts: service.mounts,
         command: service.command,
         entrypoint: service.entrypoint,
         depends_on: service.depends_on,
         health_test: service.health_test,
         health_limits: service.health_limits,
-        health_is_off: service.health_is_off,
+        is_health_check_disabled: service.is_health_check_disabled,
         restart: service.restart,
         user: service.user,
         read_only: service.read_only,
-        memory: service.memory,
-        has_pre_start: service.is_prepared,
+        memory: service.memory_limit,
+        has_pre_start: service.has_pre_start_steps,
         built: None,
         empty_folders: Vec::new(),
         is_created_by_operator: false,
         is_job: false,
-        preparations: Vec::new(),
+        init_containers: Vec::new(),
         shared_volumes: Vec::new(),
         is_stray_template: false,
         scram_users: Vec::new(),
         switches: service.switches,
         other_options: service.other_options,
-        needs: service.needs,
+        implicit_dependencies: service.shared_services,
         outgoing: Default::default(),
         started: None,
-        parsed: ParsedCommands::default(),
+        parsed_commands: ParsedCommands::default(),
     }
 }
 
@@ -137,12 +137,12 @@ fn networks_and_endpoints(attachments: Vec<NetworkAttachment>) -> (Vec<String>, 
 
 /// Parses a `network_mode` such as `host` or `service:kafka`.
 fn parse_network_mode(mode: Text) -> Networking {
-    let Some(written) = mode.known().map(str::trim) else { return Networking::Unknown };
+    let Some(written) = mode.known_str().map(str::trim) else { return Networking::Unknown };
     match written.split_once(':').unwrap_or((written, "")) {
         ("host", "") => Networking::Host(mode),
         ("bridge", "") => Networking::Bridge(mode),
         ("none", "") => Networking::Isolated(mode),
-        ("service", name) => Networking::Of(name.to_owned()),
+        ("service", name) => Networking::SharedWith(name.to_owned()),
         ("container", name) => Networking::Container(name.to_owned()),
         _ => Networking::Other,
     }

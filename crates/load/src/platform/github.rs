@@ -3,18 +3,18 @@
 use super::docker_run::apply_options;
 use super::job::{WorkflowFile, job_network};
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::without_references;
-use crate::shared::yaml::yaml_fields::{at, items};
+use crate::shared::search::variable_references::replace_references_with_holes;
+use crate::shared::yaml::yaml_fields::{node_at_path, sequence_items};
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::script::DockerRun;
-use kraftlint_model::STEPS;
+use kraftlint_model::CI_STEPS_SERVICE;
 use kraftlint_reading::compose::{self, ComposeProject, ComposeService};
 use kraftlint_reading::yaml::NodeId;
 
 /// Returns a project for each job that has Kafka among its `services`. `root` is the workflow's top-level mapping.
 pub(super) fn projects(workflow: &WorkflowFile<'_, '_>, root: NodeId) -> Vec<ComposeProject> {
     let tree = workflow.tree;
-    let Some(jobs) = at(tree, root, &["jobs"]) else { return Vec::new() };
+    let Some(jobs) = node_at_path(tree, root, &["jobs"]) else { return Vec::new() };
     tree.entries(jobs)
         .iter()
         .filter_map(|job| read_job(workflow, root, &tree.text(job.key)?, job.value))
@@ -28,15 +28,15 @@ fn read_job(
     job: NodeId,
 ) -> Option<ComposeProject> {
     let tree = workflow.tree;
-    let entries = tree.entries(at(tree, job, &["services"])?);
+    let entries = tree.entries(node_at_path(tree, job, &["services"])?);
     let mut services: Vec<ComposeService> = entries
         .iter()
         .filter_map(|entry| read_service(workflow, tree.text(entry.key)?, entry.value))
         .collect();
 
-    let container = at(tree, job, &["container"]);
+    let container = node_at_path(tree, job, &["container"]);
     let mut steps = service_for_steps(workflow, name, container);
-    let step_nodes = items(tree, at(tree, job, &["steps"]));
+    let step_nodes = sequence_items(tree, node_at_path(tree, job, &["steps"]));
     let scopes = step_nodes.into_iter().chain(container).chain([job, root]);
     for variable in scopes.flat_map(|scope| env_variables(tree, scope)) {
         // Steps may set the same variable to different values. The first one is kept.
@@ -48,7 +48,9 @@ fn read_job(
     // With `docker run --network ${{ job.container.network }}`, a step does not need the published port.
     let joins_job_network = steps_contain_any(tree, job, &[".network }}", ".network}}"]);
     let connects_from_host = container.is_none() && !joins_job_network;
-    if connects_from_host && !steps.environment.iter().any(|variable| may_hold_servers(variable.name.as_str())) {
+    if connects_from_host
+        && !steps.environment.iter().any(|variable| may_hold_servers(variable.name.as_str()))
+    {
         steps.environment.extend(workflow.find_kafka(&services).and_then(assumed_bootstrap_variable));
     }
 
@@ -62,22 +64,24 @@ fn read_job(
 /// Reads one entry of a job's `services`. Returns `None` if it has no image.
 fn read_service(workflow: &WorkflowFile<'_, '_>, name: Text, node: NodeId) -> Option<ComposeService> {
     let tree = workflow.tree;
-    let mut service = ComposeService::named(name, workflow.file);
+    let mut service = ComposeService::with_name(name, workflow.file);
     service.image = Some(text_at(tree, node, &["image"])?);
     service.environment = env_variables(tree, node);
 
-    let ports = at(tree, node, &["ports"]);
+    let ports = node_at_path(tree, node, &["ports"]);
     service.ports_key = ports.map(|ports| tree.span(ports));
-    for entry in items(tree, ports) {
-        match text_at(tree, entry, &[]).and_then(|entry| compose::ports(&entry)) {
+    for entry in sequence_items(tree, ports) {
+        match text_at(tree, entry, &[]).and_then(|entry| compose::parse_short_ports(&entry)) {
             Some(ports) => service.ports.extend(ports),
             None => service.ports_incomplete = true,
         }
     }
 
-    let volumes = items(tree, at(tree, node, &["volumes"]));
-    service.mounts =
-        volumes.into_iter().filter_map(|entry| compose::mount(&text_at(tree, entry, &[])?, "")).collect();
+    let volumes = sequence_items(tree, node_at_path(tree, node, &["volumes"]));
+    service.mounts = volumes
+        .into_iter()
+        .filter_map(|entry| compose::parse_short_mount(&text_at(tree, entry, &[])?, ""))
+        .collect();
 
     let mut aliases = Vec::new();
     if let Some(options) = docker_options(tree, node) {
@@ -95,7 +99,8 @@ fn service_for_steps(
     container: Option<NodeId>,
 ) -> ComposeService {
     let tree = workflow.tree;
-    let mut steps = ComposeService::named(Text::decoded(STEPS, job_name.span()), workflow.file);
+    let mut steps =
+        ComposeService::with_name(Text::decoded(CI_STEPS_SERVICE, job_name.span()), workflow.file);
     let Some(container) = container else {
         steps.network_mode = Some(Text::decoded("host", job_name.span()));
         return steps;
@@ -112,10 +117,10 @@ fn service_for_steps(
 
 /// Returns `true` if the `run`, `with` or `env` of one of the job's steps contains one of `words`, outside of comment lines.
 fn steps_contain_any(tree: &YamlTree, job: NodeId, words: &[&str]) -> bool {
-    for step in items(tree, at(tree, job, &["steps"])) {
-        let mappings = ["with", "env"].into_iter().filter_map(|key| at(tree, step, &[key]));
+    for step in sequence_items(tree, node_at_path(tree, job, &["steps"])) {
+        let mappings = ["with", "env"].into_iter().filter_map(|key| node_at_path(tree, step, &[key]));
         let inputs = mappings.flat_map(|mapping| tree.entries(mapping)).map(|entry| entry.value);
-        let texts = inputs.chain(at(tree, step, &["run"])).filter_map(|value| tree.str(value));
+        let texts = inputs.chain(node_at_path(tree, step, &["run"])).filter_map(|value| tree.str(value));
         for line in texts.flat_map(str::lines) {
             if !line.trim_start().starts_with('#') && words.iter().any(|word| line.contains(word)) {
                 return true;
@@ -138,7 +143,7 @@ fn assumed_bootstrap_variable(kafka: &ComposeService) -> Option<Variable> {
 
 /// Returns the variables in the `env` of a workflow, job, step or container.
 fn env_variables(tree: &YamlTree, scope: NodeId) -> Vec<Variable> {
-    let Some(env) = at(tree, scope, &["env"]) else { return Vec::new() };
+    let Some(env) = node_at_path(tree, scope, &["env"]) else { return Vec::new() };
     let mut variables = Vec::new();
     for entry in tree.entries(env) {
         if let Some(name) = tree.text(entry.key)
@@ -157,5 +162,5 @@ fn docker_options(tree: &YamlTree, container: NodeId) -> Option<DockerRun> {
 
 /// Returns the scalar at a path of keys below `node`, with a hole for each `${{ … }}` expression.
 fn text_at(tree: &YamlTree, node: NodeId, keys: &[&str]) -> Option<Text> {
-    Some(without_references(&tree.text(at(tree, node, keys)?)?, "${{", "}}"))
+    Some(replace_references_with_holes(&tree.text(node_at_path(tree, node, keys)?)?, "${{", "}}"))
 }

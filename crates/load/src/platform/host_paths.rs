@@ -27,7 +27,7 @@ pub(super) fn redirect_mounts(reader: &mut Reader<'_>, model: &mut Model) {
     for mount in matched_mounts(reader, model) {
         match server_file_at(reader, &mount.local_path) {
             Some(file) => mounts_by_server_file.add(file, mount),
-            None if by_name::is_sh(&mount.local_path) => script_mounts.push(mount),
+            None if by_name::has_sh_extension(&mount.local_path) => script_mounts.push(mount),
             None => {}
         }
     }
@@ -38,13 +38,13 @@ pub(super) fn redirect_mounts(reader: &mut Reader<'_>, model: &mut Model) {
             continue;
         }
         for mount in mounts {
-            reader.assumed.mounts.insert(mount.process, reader.names.below_root(&file).to_owned());
+            reader.assumed.mounted_files.insert(mount.process, reader.names.below_root(&file).to_owned());
             redirect(model, mount);
         }
     }
 
     for mount in script_mounts {
-        if reader.assumed.mounts.contains_key(&mount.process) {
+        if reader.assumed.mounted_files.contains_key(&mount.process) {
             redirect(model, mount);
         }
     }
@@ -60,7 +60,7 @@ fn matched_mounts(reader: &Reader<'_>, model: &Model) -> Vec<MatchedMount> {
             let may_be_config_or_script =
                 contains_any(mount.target.as_str(), &["conf", ".properties", ".sh"]);
             if !may_be_config_or_script
-                || mount.beside().is_some()
+                || mount.source_in_project().is_some()
                 || !path.as_str().starts_with(['/', '~', HOLE])
             {
                 continue;
@@ -101,7 +101,7 @@ fn server_file_at(reader: &mut Reader<'_>, local_path: &str) -> Option<String> {
         path::child(local_path, "server.properties")
     };
     let file = reader.sources.find(&name)?;
-    owner::is_server(&reader.parse(file)).then_some(name)
+    owner::is_server(&reader.parse_properties(file)).then_some(name)
 }
 
 /// Returns `true` if all `mounts` have the same path on the same machine. Otherwise they are separate copies, which may have been edited.

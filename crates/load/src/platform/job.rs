@@ -21,7 +21,7 @@ impl WorkflowFile<'_, '_> {
         let kafka = self.find_kafka(&services)?;
         let network = ComposeNetwork {
             name: Text::decoded(NETWORK, kafka.name.span()),
-            shared: false,
+            is_shared: false,
             fixed_name: None,
             maps_ports: Some(true),
             is_overlay: false,
@@ -29,7 +29,7 @@ impl WorkflowFile<'_, '_> {
         };
         Some(ComposeProject {
             folder: path::parent(self.path).to_owned(),
-            home: Some(path::join(self.path, job_name)),
+            start_folder: Some(path::join(self.path, job_name)),
             files: vec![self.file],
             services,
             networks: vec![network],
@@ -40,7 +40,7 @@ impl WorkflowFile<'_, '_> {
     /// Returns the first of `services` that has a Kafka image.
     pub(super) fn find_kafka<'s>(&self, services: &'s [ComposeService]) -> Option<&'s ComposeService> {
         let is_kafka =
-            |image: &Text| image::identify(image, self.reader.options_in(self.file).images).is_kafka();
+            |image: &Text| image::identify(image, self.reader.options_of_file(self.file).images).is_kafka();
         services.iter().find(|service| service.image.as_ref().is_some_and(is_kafka))
     }
 }

@@ -15,7 +15,7 @@ const SERVER_KEYWORDS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "serv
 ///
 /// `named_files` are the Dockerfiles that the user has passed explicitly. They are read even if git ignores them.
 pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named_files: &[String]) -> Vec<Deployment> {
-    let mut files = reader.files.listed(&dockerfiles::is_dockerfile);
+    let mut files = reader.files.listed(&dockerfiles::is_main_dockerfile);
     files.extend(named_files.iter().cloned());
     files.order();
     files.dedup();
@@ -33,7 +33,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named_files: &
 /// Removes the Dockerfiles in folders from which an image is built, and those near a node, which may run the image with other values.
 fn remove_possibly_used(model: &Model, files: &mut Vec<String>) {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
-    let built_dockerfiles = processes.filter_map(|process| process.build.as_ref()?.file());
+    let built_dockerfiles = processes.filter_map(|process| process.build.as_ref()?.dockerfile_path());
     let build_folders: HashSet<String> =
         built_dockerfiles.map(|file| path::parent(&file).to_owned()).collect();
 
@@ -51,7 +51,7 @@ fn remove_possibly_used(model: &Model, files: &mut Vec<String>) {
 /// Reads the Dockerfile at the path `name`. Returns `None` if it is unreadable, ignored, or not for a Kafka server.
 fn read_deployment(reader: &mut Reader<'_>, name: &str, named_files: &[String]) -> Option<Deployment> {
     let file = reader.open(name).ok()?;
-    if !reader.says(file, &SERVER_KEYWORDS) {
+    if !reader.code_contains(file, &SERVER_KEYWORDS) {
         return None;
     }
     let code = reader.code(file);
@@ -63,7 +63,7 @@ fn read_deployment(reader: &mut Reader<'_>, name: &str, named_files: &[String]) 
         services: vec![service_for_image(reader, name, &code)?],
         folder: path::parent(name).to_owned(),
         files: vec![code.file()],
-        fragment: true,
+        is_fragment: true,
         ..ComposeProject::default()
     };
     reader.log.note(name, true, "an image for Kafka");
@@ -93,7 +93,7 @@ fn service_for_image(reader: &mut Reader<'_>, name: &str, code: &Text) -> Option
     Some(ComposeService {
         build: Some(Box::new(build)),
         environment,
-        environment_incomplete: Some(InputGap::new(
+        environment_gap: Some(InputGap::new(
             place,
             GapCause::Elsewhere,
             "whoever runs this image may set more variables",
@@ -101,7 +101,7 @@ fn service_for_image(reader: &mut Reader<'_>, name: &str, code: &Text) -> Option
         network_mode: Some(Text::hole(place)),
         replicas: Some(Text::hole(place)),
         ports_incomplete: true,
-        is_prepared: true,
-        ..ComposeService::named(file_name, code.file())
+        has_pre_start_steps: true,
+        ..ComposeService::with_name(file_name, code.file())
     })
 }

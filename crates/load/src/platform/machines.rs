@@ -28,11 +28,9 @@ pub(crate) struct TemplatedMachines {
     /// The rendered client configurations and scripts.
     pub(crate) rendered: RenderedFiles,
     /// The templates behind `rendered` that no later phase needs to read.
-    // RENAME consumed_templates
-    pub(crate) used_up: Vec<FileId>,
+    pub(crate) consumed_templates: Vec<FileId>,
     /// The folders of the hosts that represent all hosts of a play, because no inventory lists the real ones.
-    // RENAME unlisted_host_folders
-    pub(crate) unlisted: HashSet<String>,
+    pub(crate) unlisted_host_folders: HashSet<String>,
     /// The firewalls, by machine.
     pub(crate) firewalls: HashMap<String, Vec<Firewall>>,
     /// Where an installer puts Kafka's tools, by the folder of the host.
@@ -52,8 +50,8 @@ impl TemplatedMachines {
         self.clients.append(&mut other.clients);
         self.rendered.clients.append(&mut other.rendered.clients);
         self.rendered.scripts.append(&mut other.rendered.scripts);
-        self.used_up.append(&mut other.used_up);
-        self.unlisted.extend(other.unlisted);
+        self.consumed_templates.append(&mut other.consumed_templates);
+        self.unlisted_host_folders.extend(other.unlisted_host_folders);
         self.firewalls.extend(other.firewalls);
         self.tool_folders.extend(other.tool_folders);
         self.deliveries.append(&mut other.deliveries);
@@ -68,15 +66,13 @@ impl TemplatedMachines {
     }
 
     /// Estimates the memory that the nodes and containers take until the checks end.
-    // RENAME estimated_bytes
-    pub(crate) fn bytes(&self) -> usize {
+    pub(crate) fn estimated_bytes(&self) -> usize {
         let node_sizes = self.nodes.iter().map(|(node, _)| copies::bytes_of_node(&node.settings));
         node_sizes.chain(self.containers().map(copies::bytes_of_process)).sum()
     }
 
     /// Returns the value of `process.roles` for each node, and for each container that looks like one. It is empty if it is not set.
-    // RENAME server_roles
-    pub(crate) fn servers(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn server_roles(&self) -> impl Iterator<Item = &str> {
         let node_roles = self
             .nodes
             .iter()
@@ -91,7 +87,7 @@ impl TemplatedMachines {
         let mounted_files = mounts.filter_map(|mount| rendered_content(mount).map(Text::file));
         let deployment_files =
             self.deployments.iter().flat_map(|deployment| deployment.files.iter().copied());
-        let other_files = self.units.iter().chain(&self.used_up).copied();
+        let other_files = self.units.iter().chain(&self.consumed_templates).copied();
 
         let files = node_files.chain(mounted_files).chain(deployment_files).chain(other_files);
         files.map(|file| sources.template_of(file)).collect()
@@ -106,7 +102,7 @@ impl TemplatedMachines {
         reader.rendered_units = self.units;
         reader.rendered = self.rendered;
         model.clients.extend(self.clients);
-        model.hosts.stand_in_folders = self.unlisted;
+        model.hosts.stand_in_folders = self.unlisted_host_folders;
         model.hosts.firewalls = self.firewalls;
         model.hosts.tool_folders.extend(self.tool_folders);
         for (host, outcomes) in self.outcomes {
@@ -127,7 +123,7 @@ impl TemplatedMachines {
 
         for (node, properties) in self.nodes {
             let file = node.anchor.file;
-            let node_ref = model.add(node);
+            let node_ref = model.add_node(node);
             if let Some(properties) = properties {
                 model.property_files.push(PropertyFile::of_node(file, properties, node_ref));
             }
@@ -147,13 +143,14 @@ fn roles_of_container(process: &Process) -> Option<&str> {
     if let Some(roles) = variable.and_then(|variable| variable.value.as_ref()) {
         return Some(roles.as_str());
     }
-    let is_server = process.variable_names().any(is_server_variable) || process.mounts.iter().any(is_property_file);
+    let is_server =
+        process.variable_names().any(is_server_variable) || process.mounts.iter().any(is_property_file);
     is_server.then_some("")
 }
 
 /// Returns `true` if `mount` provides a rendered property file. The only other files that are rendered for containers are JAAS files.
 fn is_property_file(mount: &Mount) -> bool {
-    rendered_content(mount).is_some_and(|text| jaas::sections(text.as_str()).is_none())
+    rendered_content(mount).is_some_and(|text| jaas::parse_sections(text.as_str()).is_none())
 }
 
 fn rendered_content(mount: &Mount) -> Option<&Text> {

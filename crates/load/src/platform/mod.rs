@@ -46,16 +46,16 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> (M
     let mut model = Model::default();
 
     // Ansible comes first, because a template may be named like an ordinary file, such as `compose.yml`.
-    let AnsibleResults { machines, used: ansible_files, unused: unused_inventories, variants } =
+    let AnsibleResults { machines, used_files: ansible_files, unused_inventories, variants } =
         ansible::read(reader, files);
     model.variants.inventories = variants;
     let templates = add_compose_projects_and_hosts(reader, &mut model, files, machines, ansible_files);
-    launch::read(reader, &mut model);
+    launch::record_launches(reader, &mut model);
     swarm::find_stacks(reader, &mut model);
 
-    let mut used_files = model.files_of_deployments();
+    let mut used_files = model.non_kubernetes_files();
     used_files.extend(&templates);
-    used_files.extend(&reader.sourced);
+    used_files.extend(&reader.sourced_env_files);
     let other_files: Vec<_> = files.iter().filter(|(_, file)| !used_files.contains(file)).cloned().collect();
 
     let from_workflows = workflows::deployments(reader, files);
@@ -66,7 +66,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> (M
     }
     let manifests = kubernetes::read(reader, &mut model, &other_files);
 
-    builds::link(reader, &mut model, &other_files);
+    builds::link_containers_to_builds(reader, &mut model, &other_files);
     host_paths::redirect_mounts(reader, &mut model);
     (model, PlatformResults { manifests, other_files, templates, unused_inventories })
 }
@@ -87,7 +87,7 @@ fn add_compose_projects_and_hosts(
 
     let commands = launch::list_calls(reader, &remaining_files);
     let mut projects = compose::find_projects(reader, &remaining_files, commands);
-    let env_file_hosts = env_files::read(reader, &mut projects, &remaining_files);
+    let env_file_hosts = env_files::read_per_target(reader, &mut projects, &remaining_files);
     templates.extend(env_file_hosts.nodes.iter().map(|(node, _)| node.anchor.file));
     machines.append(env_file_hosts);
 

@@ -37,8 +37,7 @@ const SIGNS: [&[&str]; 5] = [
 const KUBERNETES_SIGNS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 
 /// Stores the list of commands in `model`, along with the commands in CI jobs that start a Compose project.
-// RENAME add_to_model
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn add_to_model(reader: &Reader<'_>, model: &mut Model) {
     let mut commands = script_commands(reader, model);
     add_yaml_steps(reader, model, &mut commands);
 
@@ -56,7 +55,7 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
 fn script_commands(reader: &Reader<'_>, model: &Model) -> Vec<(CommandOrigin, Arc<Script>)> {
     let mut commands = Vec::new();
     for script in model.scripts.iter() {
-        let origin = if reader.in_containers.contains(&script.file) {
+        let origin = if reader.scripts_in_containers.contains(&script.file) {
             CommandOrigin::Container
         } else {
             CommandOrigin::of_file(reader.sources.name(script.file))
@@ -87,7 +86,7 @@ fn add_yaml_steps(reader: &Reader<'_>, model: &Model, commands: &mut Vec<(Comman
         let signs = if is_manifest { &["kubectl"] } else { all_signs.as_slice() };
         let signs_in_file =
             Vec::from_iter(signs.iter().copied().filter(|sign| contains_sign(reader, file, sign)));
-        commands.extend(reader.steps_with(file, &signs_in_file, &|_| true));
+        commands.extend(reader.steps_mentioning(file, &signs_in_file, &|_| true));
     }
 }
 

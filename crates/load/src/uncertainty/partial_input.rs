@@ -49,8 +49,8 @@ pub(crate) fn mark_programs(reader: &Reader<'_>, model: &mut Model) {
 
 /// Stops treating paths as missing if they are in a folder of which only some files are given.
 pub(crate) fn forget_missing_files(reader: &Reader<'_>, model: &mut Model) {
-    for folder in &reader.options.caveats.partial_folders {
-        model.paths.absent.retain(|name, _| !path::is_below(name, folder));
+    for folder in &reader.options.partial_input.partial_folders {
+        model.paths.missing_files.retain(|name, _| !path::is_below(name, folder));
         model.paths.new_folders.retain(|name| !path::is_below(name, folder));
     }
 }
@@ -85,7 +85,10 @@ fn add_node_doubts(doubts: &mut Doubts, model: &Model, node: &Node, partial: &Pa
 
     if partial.extent == FileCoverage::Unsure {
         let text = format!("kraftlint assumes that all settings of {node} are shown.");
-        doubts.add(Doubt::assumed(DoubtedClaim::WholeFile(node.node_ref), text), [DoubtTarget::Node(node.node_ref)]);
+        doubts.add(
+            Doubt::assumed(DoubtedClaim::WholeFile(node.node_ref), text),
+            [DoubtTarget::Node(node.node_ref)],
+        );
     }
 }
 
@@ -110,7 +113,7 @@ fn add_deployment_doubts(doubts: &mut Doubts, model: &Model, node: &Node, covera
 
 /// Returns what the caller has said about `file`, or `None` for an ordinary file on a disk.
 fn partial_file<'r>(reader: &'r Reader<'_>, file: FileId) -> Option<&'r PartialFile> {
-    reader.options.caveats.files.get(reader.sources.name(file))
+    reader.options.partial_input.files.get(reader.sources.name(file))
 }
 
 fn file_coverage(reader: &Reader<'_>, file: FileId) -> Option<FileCoverage> {

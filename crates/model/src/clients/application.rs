@@ -11,11 +11,9 @@ pub struct ApplicationCode {
     /// The application's Kafka libraries. Unless `builds_image` is true, only Spring Boot is listed.
     pub libraries: Vec<UsedLibrary>,
     /// Whether a container image is built from the application's files.
-    // RENAME builds_image
-    pub is_built: bool,
+    pub builds_image: bool,
     /// Set if the application reads the brokers' address from another variable than the one that its container sets.
-    // RENAME misnamed_variable
-    pub misnamed: Option<Box<MisnamedVariable>>,
+    pub misnamed_variable: Option<Box<MisnamedVariable>>,
     /// The code that makes the client use the protocol of Kafka before 0.11.
     pub old_protocol: Option<Span>,
     /// The features that are used by the code that names the brokers, each with its location.
@@ -37,11 +35,9 @@ pub enum ClientFeature {
 pub struct UsedLibrary {
     pub facts: &'static ClientLibrary,
     /// The library's version, or its name if the version is unknown.
-    // RENAME version_or_name
-    pub text: Text,
+    pub version_or_name: Text,
     /// Whether the library's version is known.
-    // RENAME has_known_version
-    pub is_exact: bool,
+    pub has_known_version: bool,
     /// Whether the application seems to retry if Kafka is not up yet.
     pub retries_at_startup: bool,
     /// If the brokers' address starts with a scheme that the library does not accept: the key of the address, and the scheme.
@@ -66,8 +62,7 @@ pub struct ForeignSetting {
 #[derive(Debug, Default)]
 pub struct OutgoingRequests {
     /// The requests that create connectors.
-    // RENAME connector_requests
-    pub requests: Vec<ConnectRequest>,
+    pub connector_requests: Vec<ConnectRequest>,
     /// The addresses from which the process collects metrics.
     pub scrapes: Vec<ScrapeTarget>,
     /// The Schema Registry URLs in the process's image, each as a key and its value.
@@ -85,8 +80,7 @@ pub struct ScrapeTarget {
 
 /// What the code of a [`Neighbour`](crate::Neighbour) shows: the source of a Spring application, or the statements for ksqlDB.
 #[derive(Debug, Default)]
-// RENAME NeighbourCode
-pub struct OwnCode {
+pub struct NeighbourCode {
     /// The listeners that may lack a setting. Only recorded for the first configuration file of an application.
     pub listeners: Vec<SpringListener>,
     /// The class of a serializer that needs a schema registry and is given none.
@@ -105,6 +99,5 @@ pub struct SpringListener {
     /// True if neither the code nor the settings name a consumer group.
     pub lacks_group: bool,
     /// The class of the messages and its package, if it is one of the application's own.
-    // RENAME message_class
-    pub class: Option<(Text, String)>,
+    pub message_class: Option<(Text, String)>,
 }

@@ -68,8 +68,7 @@ pub struct Client {
     /// The settings of the clients inside a service, by kind.
     pub embedded_clients: Vec<(ClientKind, KafkaSettings)>,
     /// The authentication settings of an application that has its own names for them.
-    // RENAME auth_settings
-    pub login: KafkaSettings,
+    pub auth_settings: KafkaSettings,
     /// Whether nothing else in the client's files mentions authentication or encryption.
     pub has_all_security_settings: bool,
     /// Why the client may have more settings than the files show.
@@ -104,7 +103,7 @@ impl Client {
             uses_default_bootstrap: false,
             settings: KafkaSettings::default(),
             embedded_clients: Vec::new(),
-            login: KafkaSettings::default(),
+            auth_settings: KafkaSettings::default(),
             has_all_security_settings: false,
             settings_gap: None,
             process: Some(process_ref),
@@ -178,8 +177,7 @@ pub struct ToolInvocation {
     /// The settings in the tool's configuration file, if that is available, or on its command line.
     pub settings: Option<Arc<KafkaSettings>>,
     /// Whether the tool connects to the node in whose container it runs, as a health check does. Such an address is checked separately.
-    // RENAME connects_to_own_node
-    pub asks_own_node: bool,
+    pub connects_to_own_node: bool,
 }
 
 impl ToolInvocation {

@@ -52,8 +52,7 @@ impl Connector {
     }
 
     /// Whether the connector uses `key`. Debezium's connectors for PostgreSQL and MongoDB keep no schema history.
-    // RENAME uses_key
-    pub fn reads(&self, key: &str) -> bool {
+    pub fn uses_key(&self, key: &str) -> bool {
         let database =
             self.class.as_str().strip_prefix(DEBEZIUM_PACKAGE).and_then(|rest| rest.split('.').next());
         !key.contains(".history.") || !matches!(database, Some("postgresql" | "mongodb"))
@@ -64,7 +63,7 @@ impl Connector {
         let is_debezium = self.class.as_str().contains("io.debezium.");
         let without_new_name = RENAMED_IN_DEBEZIUM_2
             .iter()
-            .filter(move |(old, new)| is_debezium && self.reads(old) && self.settings.get(new).is_none());
+            .filter(move |(old, new)| is_debezium && self.uses_key(old) && self.settings.get(new).is_none());
         without_new_name.filter_map(|(old, new)| Some((&self.settings.member(old)?.0, *new)))
     }
 
@@ -72,7 +71,7 @@ impl Connector {
     pub fn classes(&self) -> impl Iterator<Item = (&'static str, &Text)> {
         const KEYS: [&str; 3] = ["connector.class", "key.converter", "value.converter"];
         let settings = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));
-        settings.filter(|(_, value)| value.known().is_some_and(class::is_qualified_name))
+        settings.filter(|(_, value)| value.known_str().is_some_and(class::is_qualified_name))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::application::OwnCode;
+use super::application::NeighbourCode;
 use crate::deployments::process::Process;
 use crate::mention::Mention;
 use crate::table::ProcessRef;
@@ -33,11 +33,9 @@ pub struct Neighbour {
     /// Whether the start script of the vendor's image runs with these variables, unless a Dockerfile changes the script.
     pub is_started_by_image: bool,
     /// Whether one of the program's settings files is not available, or is in another format.
-    // RENAME has_unread_files
-    pub has_other_files: bool,
+    pub has_unread_files: bool,
     /// Whether something other than `settings` may decide how the program authenticates.
-    // RENAME may_authenticate_otherwise
-    pub has_other_login: bool,
+    pub may_authenticate_otherwise: bool,
     /// The location and message of a YAML syntax error in the program's file.
     pub syntax_error: Option<(Span, String)>,
     /// The JAAS file that the program is told to read, if that is available.
@@ -47,7 +45,7 @@ pub struct Neighbour {
     /// The profile that must be active for these settings to apply.
     pub profile: Option<String>,
     /// What the program's source code or statements show.
-    pub code: OwnCode,
+    pub code: NeighbourCode,
 }
 
 /// Prints the neighbour's name as a [`Mention`].
@@ -69,8 +67,7 @@ impl Neighbour {
     }
 
     /// `key` as it is written where `setting` is: a variable's name, or the key itself in a file.
-    // RENAME key_spelled_like
-    pub fn written_like(&self, setting: &Setting, key: &str) -> String {
+    pub fn key_spelled_like(&self, setting: &Setting, key: &str) -> String {
         let is_variable = setting.mapped_key.is_some() && setting.origin != SettingOrigin::File;
         if is_variable { self.program.variable_for_key(key) } else { key.to_owned() }
     }
@@ -95,7 +92,7 @@ impl Neighbour {
             return false;
         }
         let Some(setting) = self.settings.get(&format!("{key_prefix}type")) else { return false };
-        setting.value.known().is_some_and(|kind| !kind.contains("kafka"))
+        setting.value.known_str().is_some_and(|kind| !kind.contains("kafka"))
     }
 
     /// The name and value of the setting with the brokers' addresses, for each connection.
@@ -106,8 +103,7 @@ impl Neighbour {
 
     /// Whether the program ignores the `address` in its file, because that section is disabled or an argument (`-E key=value`) overrides
     /// it.
-    // RENAME ignores_address
-    pub fn ignores(&self, address: &Text, process: &Process) -> bool {
+    pub fn ignores_address(&self, address: &Text, process: &Process) -> bool {
         self.connections().any(|connection| {
             let servers = connection.servers;
             servers.value.span().contains(address.span())

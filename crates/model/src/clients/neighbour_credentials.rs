@@ -16,8 +16,7 @@ impl Neighbour {
     }
 
     /// Whether the connection in the setting called `name` has credentials, but lacks the setting that enables them. KL815 reports that.
-    // RENAME has_unused_credentials
-    pub fn has_unused_login(&self, name: &str) -> bool {
+    pub fn has_unused_credentials(&self, name: &str) -> bool {
         let Some(link) = self.connections().find(|link| link.servers.name.as_str() == name) else {
             return false;
         };
@@ -28,7 +27,7 @@ impl Neighbour {
     fn has_credentials(&self, link: &NeighbourConnection<'_>) -> bool {
         if let LoginKeys::Own(keys) = &link.connection.login {
             // Burrow defines its credentials at the top level of its file.
-            return !keys.set_for_login(link.key_prefix, &self.settings).is_empty()
+            return !keys.login_settings(link.key_prefix, &self.settings).is_empty()
                 || self.settings_matching("sasl.*.username").next().is_some();
         }
 
@@ -50,7 +49,7 @@ impl Neighbour {
             is_shared
                 && self.settings.iter().any(|s| s.key().contains(part) && is_for_one_client_kind(s.key()))
         };
-        if self.has_other_login || is_overridden("security.protocol") {
+        if self.may_authenticate_otherwise || is_overridden("security.protocol") {
             return ConnectionCredentials::UNKNOWN;
         }
         if is_overridden(".sasl.") {
@@ -61,7 +60,8 @@ impl Neighbour {
 
     /// Whether anything may set the security protocol of any of the program's connections.
     pub fn may_set_protocol(&self) -> bool {
-        self.has_other_login || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
+        self.may_authenticate_otherwise
+            || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
     }
 }
 

@@ -2,7 +2,7 @@
 //! settings of a cluster's known clients, topics and brokers.
 
 use crate::table::ClusterRef;
-use crate::uncertainty::unread::LooseLimit;
+use crate::uncertainty::unread::UnattributedSizeLimit;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::text::Text;
@@ -20,8 +20,7 @@ pub struct NamedSizeLimits {
     /// The limits that code or another tool may give to the topics of each cluster.
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
     /// For each file with a limit, the topics to which its code or its module sends.
-    // RENAME topics_by_file
-    pub sent_to: HashMap<FileId, Vec<Text>>,
+    pub topics_by_file: HashMap<FileId, Vec<Text>>,
     /// The limits of each cluster's producers that are set under a key which their library does not have.
     pub foreign_keys: HashMap<ClusterRef, Vec<ForeignKey>>,
     /// The other limits near each cluster.
@@ -100,8 +99,7 @@ pub enum ProducerDoubt {
     /// The producer's limit is for another stage or profile.
     OtherStage,
     /// The producer or the cluster is in another module, a test or an example.
-    // RENAME OtherModule
-    OtherPart,
+    OtherModule,
     /// Kustomize deploys the producer, but Compose deploys the cluster.
     OtherPlatform,
     /// The limit is in a sample, or something overrides it.
@@ -128,21 +126,20 @@ pub struct DefaultProducer {
 pub struct LikelyTopic {
     /// The topic's name; `None` if it may be any topic.
     pub name: Option<String>,
-    pub limit: LooseLimit,
+    pub limit: UnattributedSizeLimit,
 }
 
 /// The highest and lowest of the limits that may or may not apply to a cluster. A limit with an unknown value wins both.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct NearbyLimits {
     /// The highest limit that may be a producer's.
-    pub highest_producer_limit: Option<LooseLimit>,
+    pub highest_producer_limit: Option<UnattributedSizeLimit>,
     /// Whether at least one of the limits is a producer's.
     pub has_producer: bool,
     /// The lowest limit that may be a topic's or a broker's.
-    pub lowest_accepting_limit: Option<LooseLimit>,
+    pub lowest_accepting_limit: Option<UnattributedSizeLimit>,
     /// The first limit under a key that the producer's library does not have.
-    // RENAME foreign_key
-    pub foreign: Option<ForeignKey>,
+    pub foreign_key: Option<ForeignKey>,
 }
 
 impl NearbyLimits {
@@ -152,7 +149,7 @@ impl NearbyLimits {
         self.highest_producer_limit =
             producer_limits.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
         self.has_producer |= other.has_producer;
-        self.foreign = self.foreign.or(other.foreign);
+        self.foreign_key = self.foreign_key.or(other.foreign_key);
 
         // An unknown size is `None`, which sorts first.
         let accepting_limits = [self.lowest_accepting_limit, other.lowest_accepting_limit];

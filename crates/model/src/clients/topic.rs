@@ -63,6 +63,5 @@ pub struct TopicFile {
     /// The topic that the file's keys or name suggest.
     pub name: Option<String>,
     /// `max.message.bytes`.
-    // RENAME max_message_bytes
-    pub limit: Option<Text>,
+    pub max_message_bytes: Option<Text>,
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kraftlint_reading::compose::ComposeOnly;
+use kraftlint_reading::compose::ComposeOnlyPart;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -15,8 +15,7 @@ pub struct ProjectLaunch {
     /// The options with which the project was read.
     pub options: StartOptions,
     /// The word `up` in each command that leaves exactly this project running.
-    // RENAME up_commands
-    pub own_commands: Vec<Span>,
+    pub up_commands: Vec<Span>,
     /// Each `docker compose up` of the project's files. Only collected when two revisions are compared.
     pub starts: Vec<LaunchCommand>,
 }
@@ -68,16 +67,13 @@ pub struct StackDeploy {
     /// Whether another command starts the same project with Compose, and not only for a test.
     pub is_also_for_compose: bool,
     /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
-    // RENAME unloaded_dotenv_variables
-    pub skipped_variables: Vec<(String, Span)>,
+    pub unloaded_dotenv_variables: Vec<(String, Span)>,
     /// The parts of the project's files that the command rejects or misreads.
-    // RENAME unsupported_parts
-    pub compose_only: Vec<ComposeOnly>,
+    pub unsupported_parts: Vec<ComposeOnlyPart>,
     /// The `docker compose config` whose output the command gets without any edit.
     pub unedited_config: Option<Span>,
     /// The options of services that Swarm ignores.
-    // RENAME ignored_options
-    pub ignored: Vec<IgnoredOption>,
+    pub ignored_options: Vec<IgnoredOption>,
 }
 
 /// An option of a service that Swarm ignores.

@@ -15,8 +15,7 @@ pub struct ProjectName {
     /// What `${PWD}` stands for in the project's files.
     pub working_directory: WorkingDirectory,
     /// Where the project runs, if a script shows that.
-    // RENAME host_launch
-    pub site: Option<HostLaunch>,
+    pub host_launch: Option<HostLaunch>,
 }
 
 impl ProjectName {

@@ -9,8 +9,7 @@ use kraftlint_reading::source::{FileId, Span, path};
 
 /// The name of the stage that starts a base file without its only overlay, when that start is a guess. The nodes of the stage with the
 /// overlay then get no prefix.
-// RENAME BASE_ONLY_STAGE
-pub const BASE_ALONE: &str = "base";
+pub const BASE_ONLY_STAGE: &str = "base";
 
 /// One of several ways to start the same nodes.
 #[derive(Debug, Clone)]
@@ -20,8 +19,7 @@ pub struct Stage {
     /// What the stage consists of, such as `compose.yml + compose.prod.yml`.
     pub title: String,
     /// The last of the stage's files that some other stage lacks.
-    // RENAME distinguishing_file
-    pub own_file: Option<FileId>,
+    pub distinguishing_file: Option<FileId>,
     /// The project of the first stage among those that start the same nodes.
     pub first_project: DeploymentRef,
     /// The evidence that the project is started this way.
@@ -37,8 +35,8 @@ impl Stage {
 
     /// Returns `true` if the stage is named like production. Saved files that fit several stages are probably from there.
     pub fn is_production(&self) -> bool {
-        kraftlint_reading::compose::stage_in(&self.name)
-            .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))
+        kraftlint_reading::compose::stage_in_name(&self.name)
+            .is_some_and(|word| kraftlint_reading::by_name::is_production_stage(&word))
     }
 }
 
@@ -116,8 +114,7 @@ pub enum ReplacedValues {
 #[derive(Debug, Default)]
 pub struct Stages {
     /// The stage of each project. A project that has only one way to start is not listed.
-    // RENAME by_project
-    pub all: HashMap<DeploymentRef, Stage>,
+    pub by_project: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, ComposeStarts>,
     /// The values that go unchecked unless the run also assumes plain starts, which do not replace them.
@@ -125,20 +122,16 @@ pub struct Stages {
     /// For each project with profiles, the combinations of profiles that may be enabled.
     pub selections: HashMap<DeploymentRef, Vec<ProfileSelection>>,
     /// The starts of the projects with nodes. Only collected when two revisions are compared.
-    // RENAME recorded_starts
-    pub recorded: Vec<(DeploymentRef, RecordedStart)>,
+    pub recorded_starts: Vec<(DeploymentRef, RecordedStart)>,
     /// The project in the earlier revision that each project continues. Several projects may continue the same one.
-    // RENAME earlier_projects
-    pub earlier: HashMap<DeploymentRef, DeploymentRef>,
+    pub earlier_projects: HashMap<DeploymentRef, DeploymentRef>,
     /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared
     /// nor reported as removed.
     pub superseded: HashSet<DeploymentRef>,
     /// Maps the folder in the node names of each stage to that folder without the stage: `mq` for `mq/prod`.
-    // RENAME folders_without_stage
-    pub plain_folders: HashMap<String, String>,
+    pub folders_without_stage: HashMap<String, String>,
     /// For each cluster of a stage, the project of its first node.
-    // RENAME cluster_projects
-    pub of_clusters: HashMap<ClusterRef, DeploymentRef>,
+    pub cluster_projects: HashMap<ClusterRef, DeploymentRef>,
     /// For each cluster of a stage, the corresponding cluster of the first stage.
     pub first_clusters: HashMap<ClusterRef, ClusterRef>,
 }
@@ -146,16 +139,14 @@ pub struct Stages {
 impl Stages {
     /// Returns `name` without its stage: `mq/kafka1` for `mq/prod/kafka1`. kraftlint's settings refer to a node or client of any stage by
     /// this name.
-    // RENAME name_without_stage
-    pub fn plain_name(&self, name: &str) -> Option<String> {
-        let plain = path::child(self.plain_folders.get(path::parent(name))?, path::file_name(name));
+    pub fn name_without_stage(&self, name: &str) -> Option<String> {
+        let plain = path::child(self.folders_without_stage.get(path::parent(name))?, path::file_name(name));
         (plain != name).then_some(plain)
     }
 
     /// Returns `true` if `name` is the name of a container in a project with stages.
-    // RENAME is_staged_name
-    pub fn has_name(&self, name: &str) -> bool {
-        self.plain_folders.contains_key(path::parent(name))
+    pub fn is_staged_name(&self, name: &str) -> bool {
+        self.folders_without_stage.contains_key(path::parent(name))
     }
 
     /// The spans of the names of the variables that start commands pass to a project, such as `TAG` in `TAG=1 docker compose up`.
@@ -165,8 +156,7 @@ impl Stages {
     }
 
     /// Returns `true` if one start of `project` enables both services.
-    // RENAME are_enabled_together
-    pub fn are_switched_on_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
+    pub fn are_enabled_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
         self.selections
             .get(&project)
             .into_iter()
@@ -181,7 +171,7 @@ impl Stages {
 
     /// Returns `true` if the containers of `from` may reach those of `to`. A project without stages only reaches the first stage.
     pub fn may_reach(&self, from: DeploymentRef, to: DeploymentRef) -> bool {
-        match (self.all.get(&from), self.all.get(&to)) {
+        match (self.by_project.get(&from), self.by_project.get(&to)) {
             (_, None) => true,
             (None, Some(to_stage)) => to_stage.first_project == to,
             (Some(from_stage), Some(to_stage)) => from_stage.name == to_stage.name,

@@ -37,7 +37,7 @@ impl Model {
         }
         let starts = self.compose.stages.starts.get(&service_ref.deployment);
         starts.is_none_or(|starts| {
-            !starts.without_load_balancer.iter().any(|name| name == service.name.as_str())
+            !starts.services_without_load_balancer.iter().any(|name| name == service.name.as_str())
         })
     }
 
@@ -51,7 +51,7 @@ impl Model {
 pub fn host_network<'n>(networks: &'n [ComposeNetwork], instance: &Instance) -> Option<&'n Text> {
     let attached =
         networks.iter().filter(|network| instance.networks.iter().any(|key| key == network.name.as_str()));
-    attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known() == Some("host"))
+    attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known_str() == Some("host"))
 }
 
 impl Process {
@@ -60,7 +60,7 @@ impl Process {
         let mut constraints =
             self.other_options.iter().filter(|option| option.name == "deploy.placement.constraints");
         constraints.find_map(|constraint| {
-            let (attribute, host) = constraint.value.known()?.split_once("==")?;
+            let (attribute, host) = constraint.value.known_str()?.split_once("==")?;
             (attribute.trim() == "node.hostname").then_some(host.trim())
         })
     }

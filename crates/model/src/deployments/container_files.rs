@@ -12,13 +12,13 @@ impl Model {
     /// The published image whose users, folders and programs the node's container has: the image that is pulled, or the base of a
     /// Dockerfile that only copies files such as jars.
     pub fn stock_image<'m>(&'m self, node: &'m Node) -> Option<&'m Text> {
-        stock_image_of(self.process_of(node)?, node.built.as_deref())
+        stock_image_of(self.process_of(node)?, node.built_image.as_deref())
     }
 
     /// Like [`Model::stock_image`], but for any container, such as a tool.
     pub fn stock_image_at(&self, at: ProcessRef) -> Option<&Text> {
         let process = self.process(at)?;
-        let built = self.node_of(at).map_or(&process.built, |node| &node.built);
+        let built = self.node_of(at).map_or(&process.built, |node| &node.built_image);
         stock_image_of(process, built.as_deref())
     }
 }
@@ -26,7 +26,7 @@ impl Model {
 /// The image that a container pulls, or the base of its `built` image if that only adds settings. `None` for any other build.
 fn stock_image_of<'m>(process: &'m Process, built: Option<&'m BuiltImage>) -> Option<&'m Text> {
     match built {
-        Some(built) => built.only_has_settings().then_some(&built.base),
+        Some(built) => built.only_adds_configuration().then_some(&built.base),
         None if process.build.is_some() => None,
         None => process.image.as_ref(),
     }
@@ -35,7 +35,7 @@ fn stock_image_of<'m>(process: &'m Process, built: Option<&'m BuiltImage>) -> Op
 impl Node {
     /// The files that the node's Dockerfile copies.
     pub fn copied_files(&self) -> &[Mount] {
-        self.built.as_ref().map_or(&[], |built| &built.files)
+        self.built_image.as_ref().map_or(&[], |built| &built.files)
     }
 
     /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
@@ -45,6 +45,6 @@ impl Node {
 
     /// Returns `true` if a `RUN` may have added programs and files to the vendor's image.
     pub fn has_extended_image(&self) -> bool {
-        self.built.as_ref().is_some_and(|built| built.has_run_instruction)
+        self.built_image.as_ref().is_some_and(|built| built.has_run_instruction)
     }
 }

@@ -83,8 +83,7 @@ pub struct Deployment {
     pub processes: Vec<Process>,
     /// The endpoints with an unknown target, such as a Service for pods that are not in the files. All other endpoints are stored with
     /// their instances.
-    // RENAME unresolved_endpoints
-    pub other_endpoints: Vec<Endpoint>,
+    pub unresolved_endpoints: Vec<Endpoint>,
     /// The networks that the deployment declares.
     pub networks: Vec<ComposeNetwork>,
     /// The volumes that the deployment declares.
@@ -114,8 +113,7 @@ impl Deployment {
     }
 
     /// Returns `true` if different releases or overlays generated the two deployments, so that neither can refer to the other.
-    // RENAME has_other_generator_than
-    pub fn is_apart_from(&self, other: &Deployment) -> bool {
+    pub fn has_other_generator_than(&self, other: &Deployment) -> bool {
         self.generator_name().zip(other.generator_name()).is_some_and(|(own, theirs)| own != theirs)
     }
 
@@ -128,9 +126,9 @@ impl Deployment {
     pub fn is_from_shared_env_file(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
         let loads_file = |process: &&Process| {
-            process.environment.iter().any(|v| v.from_file && v.name.span().file == file)
+            process.environment.iter().any(|v| v.is_from_env_file && v.name.span().file == file)
         };
-        variable.from_file && self.processes.iter().filter(loads_file).take(2).count() == 2
+        variable.is_from_env_file && self.processes.iter().filter(loads_file).take(2).count() == 2
     }
 
     /// The volume that the deployment declares with this key.
@@ -139,8 +137,7 @@ impl Deployment {
     }
 
     /// The services in `names`, and all services that they need directly or indirectly.
-    // RENAME with_dependencies
-    pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
+    pub fn with_dependencies<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
         let services: HashMap<&str, &Process> = self.processes.iter().map(|s| (s.name.as_str(), s)).collect();
         let mut needed: HashSet<&str> = names.collect();
         let mut pending: Vec<&str> = needed.iter().copied().collect();
@@ -157,7 +154,7 @@ impl Deployment {
     pub fn network_name(&self, key: &str) -> Option<String> {
         let declared = self.networks.iter().find(|network| network.name.as_str() == key);
         match declared.and_then(|network| network.fixed_name.as_ref()) {
-            Some(name) => name.known().map(str::to_owned),
+            Some(name) => name.known_str().map(str::to_owned),
             None => Some([self.name.as_ref()?, "_", key].concat()),
         }
     }

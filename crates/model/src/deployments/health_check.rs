@@ -27,8 +27,7 @@ pub struct HealthCheck<'m> {
 
 impl<'m> HealthCheck<'m> {
     /// The program and its arguments, if the platform starts them without a shell.
-    // RENAME exec_form
-    pub fn without_shell(&self) -> Option<&'m [Text]> {
+    pub fn exec_form(&self) -> Option<&'m [Text]> {
         let HealthTest::Run(test, _) = self.test else { return None };
         match (self.kind, test.words.as_slice()) {
             (CheckKind::Readiness | CheckKind::Liveness, all) => Some(all),
@@ -97,9 +96,9 @@ fn check_of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> 
     let process = model.process(at)?;
     let (kind, test) = match process.health_words() {
         Some(words) => (CheckKind::Container, HealthTest::Run(words, process.health_script()?)),
-        None if process.health_is_off => return None,
+        None if process.is_health_check_disabled => return None,
         None => {
-            let built = model.node_of(at)?.built.as_deref()?;
+            let built = model.node_of(at)?.built_image.as_deref()?;
             (CheckKind::Dockerfile, HealthTest::Run(built.health_test.as_ref()?, built.health_script()?))
         }
     };

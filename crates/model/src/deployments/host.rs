@@ -26,8 +26,7 @@ pub struct Host {
     /// Where an inventory lists the host.
     pub place: Option<Span>,
     /// The cluster ids that the host gets, if the files do not simply state them.
-    // RENAME initial_cluster_ids
-    pub first_ids: Vec<FirstId>,
+    pub initial_cluster_ids: Vec<InitialClusterId>,
 }
 
 impl Host {
@@ -42,17 +41,20 @@ impl Host {
             address: None,
             groups: Vec::new(),
             place: None,
-            first_ids: Vec::new(),
+            initial_cluster_ids: Vec::new(),
         }
     }
 
     /// The cluster id from `source` for the node with the property file `config`. Returns `None` if the candidates disagree.
-    // RENAME initial_cluster_id
-    pub(crate) fn first_id(&self, source: IdSource, config: Option<&str>) -> Option<&FirstId> {
+    pub(crate) fn initial_cluster_id(
+        &self,
+        source: IdSource,
+        config: Option<&str>,
+    ) -> Option<&InitialClusterId> {
         let mut candidates =
-            self.first_ids.iter().filter(|candidate| candidate.id.source == source).filter(|candidate| {
-                config.is_none() || candidate.config.as_ref().map(Text::as_str) == config
-            });
+            self.initial_cluster_ids.iter().filter(|candidate| candidate.id.source == source).filter(
+                |candidate| config.is_none() || candidate.config.as_ref().map(Text::as_str) == config,
+            );
         let first = candidates.next()?;
         let all_agree = candidates
             .all(|other| other.stand_in == first.stand_in && other.known_value() == first.known_value());
@@ -78,8 +80,7 @@ pub struct Hosts {
 
 /// A cluster id that the first run of a playbook gives to a machine without data.
 #[derive(Debug, Clone)]
-// RENAME InitialClusterId
-pub struct FirstId {
+pub struct InitialClusterId {
     pub id: NodeClusterId,
     /// A token by which the id can be compared if its value is unknown.
     pub stand_in: Option<StandIn>,
@@ -87,16 +88,15 @@ pub struct FirstId {
     pub config: Option<Text>,
 }
 
-impl FirstId {
+impl InitialClusterId {
     fn known_value(&self) -> Option<&str> {
-        if let IdValue::Known(text) = &self.id.value { text.known() } else { None }
+        if let IdValue::Known(text) = &self.id.value { text.known_str() } else { None }
     }
 }
 
 /// A mismatch between the path at which a server's settings are written and the path with which its unit starts Kafka.
 #[derive(Debug)]
-// RENAME ConfigPathMismatch
-pub struct OtherFile {
+pub struct ConfigPathMismatch {
     /// The path in the task or the format command.
     pub written: Text,
     /// The path in the unit.

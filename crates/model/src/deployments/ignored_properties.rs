@@ -10,8 +10,7 @@ use kraftlint_reading::source::path;
 
 impl Model {
     /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
-    // RENAME ignored_properties_mount
-    pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
+    pub fn ignored_properties_mount<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         let entrypoint = node.entrypoint.as_ref()?;
         if !entrypoint.is_unmodified
             || entrypoint.mounted_config.is_some()
@@ -56,7 +55,7 @@ fn is_mentioned(process: &Process, mount: &Mount) -> bool {
     let target = mount.target.as_str();
     process.actions().mentions(target)
         || process.health_script().is_some_and(|script| script.mentions(target))
-        || process.values().any(|value| value.as_str().contains(target))
+        || process.variable_values().any(|value| value.as_str().contains(target))
 }
 
 /// Returns `true` if the container's command formats the storage with the mounted file.

@@ -53,8 +53,7 @@ pub struct Instance {
     /// The ports that the instance publishes on its host, in order.
     pub ports: Vec<PortMapping>,
     /// Whether the instance may publish more ports than `ports` lists.
-    // RENAME may_have_more_ports
-    pub ports_incomplete: bool,
+    pub may_have_more_ports: bool,
     /// The location of the key that lists the ports.
     pub ports_key: Option<Span>,
     /// The host names that only this instance resolves, each with its address.
@@ -79,7 +78,7 @@ impl Instance {
             networks: Vec::new(),
             endpoints: Vec::new(),
             ports: Vec::new(),
-            ports_incomplete: false,
+            may_have_more_ports: false,
             ports_key: None,
             extra_hosts: Vec::new(),
             links: Vec::new(),
@@ -144,8 +143,7 @@ pub enum Networking {
     /// Shares the addresses and ports of the host.
     Host(Text),
     /// Shares the addresses and ports of the process with this name in the same deployment.
-    // RENAME SharedWith
-    Of(String),
+    SharedWith(String),
     /// Shares the addresses and ports of the main process of the instance.
     Sidecar,
     /// Shares the addresses and ports of the container with this name, which may have been started elsewhere.

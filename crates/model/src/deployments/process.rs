@@ -46,8 +46,7 @@ pub struct Process {
     /// The fields of `healthcheck` other than `test`.
     pub health_limits: Option<Box<HealthLimits>>,
     /// Whether the health check is disabled, including one that the image defines.
-    // RENAME is_health_check_disabled
-    pub health_is_off: bool,
+    pub is_health_check_disabled: bool,
     /// `restart`, otherwise `deploy.restart_policy.condition`.
     pub restart: Option<Text>,
     pub user: Option<Text>,
@@ -62,8 +61,7 @@ pub struct Process {
     /// Whether an operator creates the container from a resource, so that the files have no image, command or variables for it.
     pub is_created_by_operator: bool,
     /// The containers that run before this one, in order, if they can leave files for it.
-    // RENAME init_containers
-    pub preparations: Vec<Process>,
+    pub init_containers: Vec<Process>,
     /// The volumes that may be shared with `init_containers`: each mount point, and the volume's name joined with the mounted subfolder.
     pub shared_volumes: Vec<(String, String)>,
     /// The image that the Dockerfile builds, for a tool or a known program. A node stores its image in `Node::built`.
@@ -79,14 +77,12 @@ pub struct Process {
     /// The Docker options that no other field holds, such as `deploy.placement.constraints`.
     pub other_options: Vec<OtherOption>,
     /// The services that this one needs through `volumes_from`, `ipc` and similar keys, but not through `links` or `network_mode`.
-    // RENAME implicit_dependencies
-    pub needs: Vec<Text>,
+    pub implicit_dependencies: Vec<Text>,
     /// The HTTP and JMX requests that the process sends.
     pub outgoing: OutgoingRequests,
     /// The commands that run at startup, if there are any. Read them through [`Process::started`].
     pub started: Option<Box<StartCommands>>,
-    // RENAME parsed_commands
-    pub parsed: ParsedCommands,
+    pub parsed_commands: ParsedCommands,
 }
 
 impl Process {
@@ -108,7 +104,7 @@ impl Process {
             depends_on: Vec::new(),
             health_test: None,
             health_limits: None,
-            health_is_off: false,
+            is_health_check_disabled: false,
             restart: None,
             user: None,
             read_only: None,
@@ -116,7 +112,7 @@ impl Process {
             has_pre_start: false,
             empty_folders: Vec::new(),
             is_created_by_operator: false,
-            preparations: Vec::new(),
+            init_containers: Vec::new(),
             shared_volumes: Vec::new(),
             built: None,
             is_job: false,
@@ -124,10 +120,10 @@ impl Process {
             scram_users: Vec::new(),
             switches: ContainerSwitches::default(),
             other_options: Vec::new(),
-            needs: Vec::new(),
+            implicit_dependencies: Vec::new(),
             outgoing: OutgoingRequests::default(),
             started: None,
-            parsed: ParsedCommands::default(),
+            parsed_commands: ParsedCommands::default(),
         }
     }
 
@@ -145,9 +141,9 @@ impl Process {
     /// Stores the commands that run at startup.
     pub fn set_started(&mut self, started: StartCommands) {
         let is_empty = started.script.commands.is_empty()
-            && started.called.is_empty()
+            && started.script_calls.is_empty()
             && started.unfiltered.code.is_empty()
-            && started.preparations.is_empty();
+            && started.init_containers.is_empty();
         self.started = (!is_empty).then(|| Box::new(started));
     }
 
@@ -158,7 +154,8 @@ impl Process {
 
     /// Returns `true` if a part of [`Process::words`] is unknown, outside of comments and messages.
     pub fn has_unknown_word(&self) -> bool {
-        self.words().any(|word| word.known().is_none() && script::without_prose(word).known().is_none())
+        self.words()
+            .any(|word| word.known_str().is_none() && script::without_prose(word).known_str().is_none())
     }
 
     /// The entrypoint and the command with which the container starts, including those that it inherits from the `built` image.
@@ -175,7 +172,7 @@ impl Process {
         if !self.has_command() {
             return &EMPTY;
         }
-        self.parsed.actions.get_or_init(|| {
+        self.parsed_commands.actions.get_or_init(|| {
             script::parse_argv(&Vec::from_iter(self.words().cloned())).without_messages().into()
         })
     }
@@ -183,7 +180,7 @@ impl Process {
     /// Like [`Process::actions`], but for [`Process::start_words`]. The result is cached, so `built` must be the image of this process.
     pub fn start_actions(&self, built: &BuiltImage) -> &Script {
         let words = self.start_words(Some(built)).flat_map(|words| &words.words);
-        self.parsed
+        self.parsed_commands
             .start_actions
             .get_or_init(|| script::parse_argv(&Vec::from_iter(words.cloned())).without_messages().into())
     }
@@ -191,13 +188,13 @@ impl Process {
     /// The words of the health check, without comments and without the messages before the first command.
     pub fn health_words(&self) -> Option<&CommandWords> {
         let test = self.health_test.as_ref()?;
-        Some(self.parsed.health_words.get_or_init(|| script::without_preamble(test.clone()).into()))
+        Some(self.parsed_commands.health_words.get_or_init(|| script::without_preamble(test.clone()).into()))
     }
 
     /// The commands of the health check.
     pub fn health_script(&self) -> Option<&Script> {
         let test = self.health_words()?;
-        Some(self.parsed.health_script.get_or_init(|| script::parse_health_test(&test.words).into()))
+        Some(self.parsed_commands.health_script.get_or_init(|| script::parse_health_test(&test.words).into()))
     }
 
     /// The commands of each `RUN` in the Dockerfile of a tool or a known program.
@@ -244,7 +241,7 @@ impl Process {
     /// The name of the other process in the deployment whose addresses and ports this one shares, if any.
     pub fn network_owner(&self) -> Option<&str> {
         match self.networking() {
-            Networking::Of(name) => Some(name),
+            Networking::SharedWith(name) => Some(name),
             Networking::Sidecar => Some(self.instance.name.as_str()),
             _ => None,
         }
@@ -252,7 +249,8 @@ impl Process {
 
     /// Returns `true` if `number` occurs in the value of an environment variable, and not just as a part of a longer number.
     pub fn mentions_number(&self, number: u16) -> bool {
-        let mut numbers = self.values().flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit()));
+        let mut numbers =
+            self.variable_values().flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit()));
         numbers.any(|n| n.parse() == Ok(number))
     }
 
@@ -267,8 +265,7 @@ impl Process {
     }
 
     /// The values of the environment variables.
-    // RENAME variable_values
-    pub fn values(&self) -> impl Iterator<Item = &Text> + Clone {
+    pub fn variable_values(&self) -> impl Iterator<Item = &Text> + Clone {
         self.environment.iter().filter_map(|variable| variable.value.as_ref())
     }
 
@@ -276,7 +273,11 @@ impl Process {
     pub fn needed_services(&self) -> impl Iterator<Item = &str> {
         let depends_on = self.depends_on.iter().map(|dependency| &dependency.service);
         let links = self.instance.links.iter().map(|(service, _)| service);
-        depends_on.chain(links).chain(&self.needs).map(Text::as_str).chain(self.network_owner())
+        depends_on
+            .chain(links)
+            .chain(&self.implicit_dependencies)
+            .map(Text::as_str)
+            .chain(self.network_owner())
     }
 }
 

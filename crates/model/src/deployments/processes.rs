@@ -15,9 +15,9 @@ use kraftlint_reading::source::path;
 
 impl Model {
     /// The requests that create connectors, each with the process that sends it, if one does.
-    // RENAME connector_requests
-    pub fn requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &ConnectRequest)> {
-        let of_processes = self.processes().map(|(at, process)| (Some(at), &process.outgoing.requests));
+    pub fn connector_requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &ConnectRequest)> {
+        let of_processes =
+            self.processes().map(|(at, process)| (Some(at), &process.outgoing.connector_requests));
         let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
         all.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
     }
@@ -47,8 +47,7 @@ impl Model {
     }
 
     /// The Kafka-related containers that have mounts and are not nodes: clients, known programs, and containers with Kafka's tools.
-    // RENAME kafka_programs_with_mounts
-    pub fn programs(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
+    pub fn kafka_programs_with_mounts(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
         let clients: HashSet<ProcessRef> = self.clients.iter().filter_map(|client| client.process).collect();
         self.processes()
             .filter(|(at, process)| !process.mounts.is_empty() && self.node_of(*at).is_none())
@@ -60,8 +59,7 @@ impl Model {
     }
 
     /// Returns `true` if the client is a tool or an application that a script runs. Such a script is only a client if it runs on the host.
-    // RENAME is_run_by_script
-    pub fn is_script(&self, client: &Client) -> bool {
+    pub fn is_run_by_script(&self, client: &Client) -> bool {
         client.process.is_none() && self.scripts.get(client.anchor.file).is_some()
     }
 

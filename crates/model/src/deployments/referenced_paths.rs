@@ -7,8 +7,7 @@ use kraftlint_reading::source::path;
 #[derive(Debug, Default)]
 pub struct ReferencedPaths {
     /// The files that are missing.
-    // RENAME missing_files
-    pub absent: HashMap<String, MissingFileFacts>,
+    pub missing_files: HashMap<String, MissingFileFacts>,
     /// The folders that nodes mount and that Docker has to create.
     pub new_folders: HashSet<String>,
     /// The files in the mounted folders of Connect workers, and of nodes and programs that name a file there. Sorted.
@@ -42,12 +41,9 @@ pub struct MissingFileFacts {
     /// The only file with the same name, in another folder.
     pub namesake: Option<String>,
     /// The folder above the project from which the same relative path leads to a file, and the correct path to that file.
-    // RENAME resolves_from
-    pub seen_from: Option<(String, String)>,
+    pub resolves_from: Option<(String, String)>,
     /// Whether a command starts Compose with the folder in `resolves_from` as `--project-directory`.
-    // RENAME is_started_from_that_folder
-    pub is_started_there: bool,
+    pub is_started_from_that_folder: bool,
     /// Whether the path leaves the repository, so that it depends on where the repository is checked out.
-    // RENAME is_outside_repository
-    pub is_outside: bool,
+    pub is_outside_repository: bool,
 }

@@ -10,13 +10,11 @@ pub struct StartCommands {
     /// The commands, without those that only print a message.
     pub script: Script,
     /// The user's scripts that the commands call, in the order of their first calls.
-    // RENAME script_calls
-    pub called: Vec<StartScriptCall>,
+    pub script_calls: Vec<StartScriptCall>,
     /// The unfiltered commands. Only collected to compare two revisions.
     pub unfiltered: UnfilteredStart,
     /// The unfiltered commands of each init container.
-    // RENAME init_containers
-    pub preparations: Vec<UnfilteredStart>,
+    pub init_containers: Vec<UnfilteredStart>,
 }
 
 /// The unfiltered start commands of a container. Unlike [`StartCommands::script`], they include messages, and the user's scripts that the

@@ -7,8 +7,7 @@ use kraftlint_reading::source::{FileEncoding, Span};
 pub struct TemplateMistake {
     /// Where to correct the mistake.
     pub span: Span,
-    // RENAME kind
-    pub mistake: TemplateMistakeKind,
+    pub kind: TemplateMistakeKind,
 }
 
 impl TemplateMistake {
@@ -16,20 +15,19 @@ impl TemplateMistake {
     pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> TemplateMistake {
         TemplateMistake {
             span,
-            mistake: TemplateMistakeKind::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() },
+            kind: TemplateMistakeKind::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() },
         }
     }
 
     /// Returns `true` if Ansible, Helm or Kustomize certainly fails because of the mistake.
-    // RENAME is_fatal
-    pub fn is_refused(&self) -> bool {
-        match self.mistake {
+    pub fn is_fatal(&self) -> bool {
+        match self.kind {
             TemplateMistakeKind::Encoding(_)
             | TemplateMistakeKind::Yaml(_)
             | TemplateMistakeKind::Ini(_)
             | TemplateMistakeKind::Jinja(_) => true,
             TemplateMistakeKind::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
-            TemplateMistakeKind::Repeated { .. } | TemplateMistakeKind::Lacks { .. } => false,
+            TemplateMistakeKind::DuplicateKey { .. } | TemplateMistakeKind::MissingVariable { .. } => false,
         }
     }
 }
@@ -42,8 +40,7 @@ pub struct TemplateMistakes {
     /// The folder of the inventory with which the mistakes were found.
     pub inventory: Option<String>,
     /// The mistakes, at most one for each location.
-    // RENAME mistakes
-    pub all: Vec<TemplateMistake>,
+    pub mistakes: Vec<TemplateMistake>,
 }
 
 /// What is wrong in a file of Ansible, Helm or Kustomize.
@@ -58,14 +55,12 @@ pub enum TemplateMistakeKind {
     /// A Jinja template does not parse, for this reason.
     Jinja(&'static str),
     /// A key replaces an earlier one.
-    // RENAME DuplicateKey
-    Repeated {
+    DuplicateKey {
         key: String,
         /// The location of the earlier key.
         first: Span,
         /// Whether both keys have the same value.
-        // RENAME has_same_value
-        is_same: bool,
+        has_same_value: bool,
     },
     /// A name is very similar to a known name.
     Misspelt {
@@ -76,15 +71,13 @@ pub enum TemplateMistakeKind {
         meant: String,
     },
     /// A host lacks a variable that another host has.
-    // RENAME MissingVariable
-    Lacks {
+    MissingVariable {
         host: String,
         variable: String,
         /// An expression that needs the variable.
         used: Span,
         /// Where the other host gets the variable.
-        // RENAME other_definition
-        elsewhere: Span,
+        other_definition: Span,
         /// Whether this host has a variable with a very similar name. If so, the mistake is reported there.
         is_misspelt: bool,
     },

@@ -5,8 +5,7 @@ use crate::kafka::node::Node;
 use crate::model::Model;
 
 /// The name of the service that represents the steps of a CI job.
-// RENAME CI_STEPS_SERVICE
-pub const STEPS: &str = "steps";
+pub const CI_STEPS_SERVICE: &str = "steps";
 
 impl Model {
     /// Returns `true` if a CI workflow starts the node for its tests.
@@ -15,10 +14,12 @@ impl Model {
     }
 
     /// Whether the node is a service of a CI job whose steps also run in a container. In that case, no client connects from the host.
-    // RENAME is_service_of_container_job
-    pub fn is_beside_job(&self, node: &Node) -> bool {
+    pub fn is_service_of_container_job(&self, node: &Node) -> bool {
         let Some(workflow) = self.workflow_of(node) else { return false };
-        workflow.processes.iter().any(|process| process.name.as_str() == STEPS && process.has_own_addresses())
+        workflow
+            .processes
+            .iter()
+            .any(|process| process.name.as_str() == CI_STEPS_SERVICE && process.has_own_addresses())
     }
 
     fn workflow_of(&self, node: &Node) -> Option<&Deployment> {

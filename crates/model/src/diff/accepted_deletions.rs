@@ -3,8 +3,7 @@
 use kraftlint_reading::source::path;
 
 /// The name of the file that lists accepted deletions. Its lines read `KL971 prod/orders: reason`.
-// RENAME DELETIONS_FILE_NAME
-pub const LIST: &str = ".kraftlint-deletions";
+pub const DELETIONS_FILE_NAME: &str = ".kraftlint-deletions";
 
 /// The accepted deletions of a run.
 #[derive(Debug, Default)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::pairing::is_superseded;
 use crate::kafka::node::Node;
-use crate::model::{Cluster, Clusters, Model, cluster_of};
+use crate::model::{Cluster, Clusters, Model, cluster_by_node};
 use crate::table::{ClusterRef, NodeRef, Table};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Sources;
@@ -41,7 +41,7 @@ pub struct ClusterChange<'m> {
 /// Matches the clusters of two revisions. Returns every cluster that has nodes in one of them, with the removed clusters last.
 pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<ClusterChange<'m>> {
     let earlier_nodes = pair_nodes(before.model, after.model);
-    let earlier_clusters = cluster_of(before.clusters, before.model);
+    let earlier_clusters = cluster_by_node(before.clusters, before.model);
     let mut is_kept: Table<NodeRef, bool> = vec![false; before.model.nodes.len()].into();
     let mut successors: HashMap<ClusterRef, Successor> = HashMap::default();
     let mut changes = Vec::new();
@@ -134,7 +134,7 @@ fn removed_nodes<'m>(
 /// no node, and steps to remove its id would hit the container.
 fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
     let has_same_id = |other: &Node| other != node && other.id() == node.id();
-    model.may_be_unused(node) && model.placed_nodes(cluster).any(has_same_id)
+    model.may_be_unused(node) && model.nodes_showing_location(cluster).any(has_same_id)
 }
 
 /// Drops the new nodes that are only a possibly unused file with the id of a removed node. Such a file is the copy of a removed container's

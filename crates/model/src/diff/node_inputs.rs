@@ -11,14 +11,12 @@ use kraftlint_reading::source::{self, FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
 /// The name of the part that holds all encrypted variables. If it differs, there is no way to tell what has changed.
-// RENAME ENCRYPTED_VARIABLES_PART
-pub const ENCRYPTED: &str = "encrypted variables";
+pub const ENCRYPTED_VARIABLES_PART: &str = "encrypted variables";
 
 /// The name of the part that holds what the platform itself compares to decide whether to recreate a container. It is never shown.
 ///
 /// While this part stays the same, the sibling values that need a restart can only differ in how they are written.
-// RENAME CONTAINER_DEFINITION_PART
-pub const DEFINITION: &str = "definition of the container";
+pub const CONTAINER_DEFINITION_PART: &str = "definition of the container";
 
 /// The inputs of a node, by their names in a plan.
 pub type InputParts = BTreeMap<String, InputPart>;
@@ -100,8 +98,7 @@ pub struct InputFile {
 
 impl InputFile {
     /// Creates the input for a file that is among the `sources`.
-    // RENAME from_sources
-    pub fn of(sources: &Sources, id: FileId) -> InputFile {
+    pub fn from_sources(sources: &Sources, id: FileId) -> InputFile {
         InputFile {
             name: sources.name(id).to_owned(),
             id: Some(id),

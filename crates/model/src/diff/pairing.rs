@@ -10,7 +10,7 @@ use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::{DeploymentRef, NodeRef};
 use kraftlint_knowledge::kafka::address;
-use kraftlint_reading::by_name::for_two_hosts;
+use kraftlint_reading::by_name::is_same_file_on_two_hosts;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::distinct;
 
@@ -19,8 +19,9 @@ pub fn pair_nodes<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &
     let (old_stages, new_stages) = (&before.compose.stages, &after.compose.stages);
     let mut pairs = pair_hosts_with_new_containers(before, after);
     // Stages have the same disks and addresses, so each is only compared with its own earlier revision.
-    for (new_project, old_project) in &new_stages.earlier {
-        if new_stages.all.contains_key(new_project) || old_stages.all.contains_key(old_project) {
+    for (new_project, old_project) in &new_stages.earlier_projects {
+        if new_stages.by_project.contains_key(new_project) || old_stages.by_project.contains_key(old_project)
+        {
             let old_nodes = before.nodes_of(*old_project).collect();
             let new_nodes = after.nodes_of(*new_project).collect();
             pairs.extend(pair_by_keys(before, old_nodes, after, new_nodes));
@@ -34,7 +35,7 @@ pub fn pair_nodes<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &
         .filter(|node| !taken.contains(&node.node_ref) && !is_superseded(node, after))
         .collect();
     let new_nodes = after.nodes.iter().filter(|node| !pairs.contains_key(&node.node_ref)).collect();
-    let continued: HashSet<&DeploymentRef> = new_stages.earlier.values().collect();
+    let continued: HashSet<&DeploymentRef> = new_stages.earlier_projects.values().collect();
     for (at, old) in pair_by_keys(before, old_nodes, after, new_nodes) {
         let new = after.node(at);
         let is_in_stage = new.is_some_and(|new| after.stage_of(new.process).is_some());
@@ -138,7 +139,8 @@ fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     if old.process.is_some() && after.may_be_unused(new) {
         return false;
     }
-    let are_on_hosts = (old.host.is_some() && new.host.is_some()) || for_two_hosts(&old.folder, &new.folder);
+    let are_on_hosts =
+        (old.host.is_some() && new.host.is_some()) || is_same_file_on_two_hosts(&old.folder, &new.folder);
     if are_on_hosts && !before.is_pod(old) && !after.is_pod(new) {
         let (old_names, new_names) = (old.machine_names(), new.machine_names());
         return old_names.is_empty()
@@ -158,7 +160,7 @@ fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
         Some(cluster) => !old_member.keeps_data || !cluster.pools.is_empty(),
         None => {
             name_without_folder(before, old) == name_without_folder(after, new)
-                && !old_member.object.is_apart_from(&new_member.object)
+                && !old_member.object.is_in_other_namespace_than(&new_member.object)
         }
     }
 }

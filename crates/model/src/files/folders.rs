@@ -48,8 +48,7 @@ impl Model {
     }
 
     /// Whether `node` is in the setup of `file`.
-    // RENAME is_in_setup_of
-    pub fn concerns(&self, file: &str, node: &Node) -> bool {
+    pub fn is_in_setup_of(&self, file: &str, node: &Node) -> bool {
         let setup = self.setup(file);
         setup.is_empty() || path::is_below(&node.folder, setup)
     }
@@ -57,6 +56,6 @@ impl Model {
 
 /// Like [`Model::setup`], for callers that run before the model has all nodes.
 pub fn setup(file: &str, has_nodes: impl Fn(&str) -> bool) -> &str {
-    let is_setup = |folder: &&str| has_nodes(folder) && !by_name::is_for_scripts(folder);
+    let is_setup = |folder: &&str| has_nodes(folder) && !by_name::is_scripts_folder(folder);
     path::folders_above(file).find(is_setup).unwrap_or("")
 }

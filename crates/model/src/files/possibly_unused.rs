@@ -13,8 +13,7 @@ impl Model {
     /// The nodes in a cluster of containers that only have a possibly unused property file, and that the containers can do without.
     ///
     /// `doubts` is a parameter because the model does not hold the doubts while loading adds to them.
-    // RENAME dispensable_file_nodes
-    pub fn files_in_doubt(&self, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
+    pub fn dispensable_file_nodes(&self, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         if !nodes.clone().any(|node| has_doubt_about_use(doubts, node)) {
             return Vec::new();
@@ -38,8 +37,10 @@ impl Model {
     }
 
     /// The nodes that show where a cluster runs. A file that may be unused does not, unless the cluster only has such files.
-    // RENAME nodes_showing_location
-    pub fn placed_nodes<'m>(&'m self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
+    pub fn nodes_showing_location<'m>(
+        &'m self,
+        cluster: &'m Cluster,
+    ) -> impl Iterator<Item = &'m Node> + use<'m> {
         let keeps_all = self.may_all_be_unused(cluster);
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         nodes.filter(move |node| keeps_all || !self.may_be_unused(node))

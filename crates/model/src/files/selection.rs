@@ -9,7 +9,7 @@ use kraftlint_reading::text::Text;
 #[derive(Debug, Default)]
 pub struct FileSelection {
     /// The files with server settings that are not checked as nodes, such as samples and backups.
-    pub set_aside: Vec<SetAside>,
+    pub set_aside: Vec<SetAsideServerFile>,
     /// The values in which an unused copy of a container's settings differs from that container.
     pub contradictions: Vec<ContradictingCopy>,
     /// The lines that set roles or voters, but are part of no node, and that nothing else reports.
@@ -34,8 +34,7 @@ pub struct ContradictingCopy {
 
 /// A file with server settings that is not checked as a node, such as a sample or a backup.
 #[derive(Debug)]
-// RENAME SetAsideServerFile
-pub struct SetAside {
+pub struct SetAsideServerFile {
     /// The span that would define the node.
     pub place: Span,
     /// What the file seems to be: `a copy of server.properties`.
@@ -50,8 +49,7 @@ pub struct OverlookedSettings {
     /// The line with the roles, the voters or the format command, or the name of the container.
     pub place: Span,
     /// Why the settings did not become a node.
-    // RENAME reason
-    pub obstacle: OverlookedReason,
+    pub reason: OverlookedReason,
     /// The container that has the settings, if any.
     pub process: Option<ProcessRef>,
     /// The hosts and ports of the voters, as far as they are written there.

@@ -14,18 +14,19 @@ pub struct JaasFile {
 impl JaasFile {
     /// Parses the file. `None` if the JVM cannot read it.
     pub fn parse(text: Text) -> Option<JaasFile> {
-        let sections = jaas::sections(text.known()?)?;
+        let sections = jaas::parse_sections(text.known_str()?)?;
         Some(JaasFile { text, sections })
     }
 
     /// Like [`JaasFile::parse`], but for a rendered template, in which quoted values may be unknown.
-    // RENAME parse_rendered
-    pub fn rendered(text: Text) -> Option<JaasFile> {
+    pub fn parse_rendered(text: Text) -> Option<JaasFile> {
         // An unknown part outside quotes could add sections or options.
-        if text.known().is_none() && jaas::has_unknown_structure(&comments::blank(".jaas", text.as_str())) {
+        if text.known_str().is_none()
+            && jaas::has_unknown_structure(&comments::blank_comments(".jaas", text.as_str()))
+        {
             return None;
         }
-        Some(JaasFile { sections: jaas::sections(text.as_str())?, text })
+        Some(JaasFile { sections: jaas::parse_sections(text.as_str())?, text })
     }
 
     pub fn text(&self) -> &Text {
@@ -33,8 +34,7 @@ impl JaasFile {
     }
 
     /// The path of the JAAS file that the JVM `options` name. If they name several, the last one applies.
-    // RENAME path_in_options
-    pub fn named_in(options: &str) -> Option<&str> {
+    pub fn path_in_options(options: &str) -> Option<&str> {
         const OPTION: &str = "-Djava.security.auth.login.config=";
         // A fast path: unlike `rsplit_once`, `contains` is nearly free for the many values that are shorter than the option.
         if !options.contains('=') || !options.contains(OPTION) {

@@ -3,7 +3,7 @@
 use super::node::Node;
 use super::setting_lookup::SettingLookup;
 use kraftlint_knowledge::kafka::listener::{
-    Listener, ListenerList, ProtocolMap, ReadListeners, ReadProtocolMap,
+    Listener, ListenerList, ParsedListeners, ParsedProtocolMap, ProtocolMap,
 };
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::{address, list};
@@ -51,28 +51,28 @@ impl Node {
     /// `listeners`, if they are set.
     pub fn listeners(&self) -> Option<(&Setting, ListenerList<'_>)> {
         let setting = self.settings.get("listeners")?;
-        let read = self.cache.listeners.get_or_init(|| ReadListeners::parse(&setting.value));
+        let read = self.cache.listeners.get_or_init(|| ParsedListeners::parse(&setting.value));
         Some((setting, read.view(&setting.value)))
     }
 
     /// `advertised.listeners`, if they are set.
     pub fn advertised(&self) -> Option<(&Setting, ListenerList<'_>)> {
         let setting = self.settings.get("advertised.listeners")?;
-        let read = self.cache.advertised.get_or_init(|| ReadListeners::parse(&setting.value));
+        let read = self.cache.advertised.get_or_init(|| ParsedListeners::parse(&setting.value));
         Some((setting, read.view(&setting.value)))
     }
 
     /// `listener.security.protocol.map`, if it is set.
     pub fn protocols(&self) -> Option<(&Setting, ProtocolMap<'_>)> {
         let setting = self.settings.get("listener.security.protocol.map")?;
-        let read = self.cache.protocols.get_or_init(|| ReadProtocolMap::parse(&setting.value));
+        let read = self.cache.protocols.get_or_init(|| ParsedProtocolMap::parse(&setting.value));
         Some((setting, read.view(&setting.value)))
     }
 
     /// The elements of `controller.listener.names`, if that key is set.
     pub fn controller_names(&self) -> Option<(&Setting, Slices<'_>)> {
         let setting = self.settings.get("controller.listener.names")?;
-        let read = || list::non_empty_elements(setting.value.slice()).map(Slice::extent).collect();
+        let read = || list::non_empty_elements(setting.value.slice()).map(Slice::to_slice_bounds).collect();
         Some((setting, Slices::new(&setting.value, self.cache.controller_names.get_or_init(read))))
     }
 
@@ -108,7 +108,7 @@ impl Node {
 
     /// The listener for traffic between brokers. `None` if that is unknown.
     pub fn inter_broker(&self) -> Option<InterBroker<'_>> {
-        let name = |setting: &Setting| Some(setting.value.known()?.trim().to_uppercase());
+        let name = |setting: &Setting| Some(setting.value.known_str()?.trim().to_uppercase());
         if let Some(setting) = self.settings.get("inter.broker.listener.name") {
             return Some(InterBroker::Named(setting, name(setting)?));
         }
@@ -123,8 +123,7 @@ impl Node {
     }
 
     /// Whether `listener` is the node's inter-broker listener. If the choice is unknown, a node's only broker listener must be the one.
-    // RENAME is_inter_broker_listener
-    pub fn is_between_brokers(&self, listener: &str) -> bool {
+    pub fn is_inter_broker_listener(&self, listener: &str) -> bool {
         match self.inter_broker() {
             Some(chosen) => chosen.name() == listener,
             None => matches!(self.broker_listeners().as_deref(), Some([only]) if only.name == listener),
@@ -153,8 +152,7 @@ impl Node {
     }
 
     /// Whether the node advertises a known address that other machines can use: neither loopback nor a wildcard.
-    // RENAME advertises_reachable_address
-    pub fn says_where_it_is(&self) -> bool {
+    pub fn advertises_reachable_address(&self) -> bool {
         let is_reachable = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
         self.advertised().is_some_and(|(setting, listeners)| {
             !setting.value.slice().has_hole() && listeners.iter().any(|l| l.host().is_some_and(is_reachable))

@@ -68,8 +68,7 @@ pub struct LoginModule<'n> {
 
 /// The credentials that a node presents to other nodes on a listener.
 #[derive(Debug)]
-// RENAME NodeCredentials
-pub struct OwnLogin<'n> {
+pub struct NodeCredentials<'n> {
     pub user: String,
     pub password: Option<String>,
     /// Where the login module is configured.
@@ -91,7 +90,7 @@ impl Node {
             return LoginResult::Unknown;
         }
         if let Some(enabled) = self.enabled_mechanisms(listener) {
-            if enabled.value.known().is_none_or(|value| value.contains("${")) {
+            if enabled.value.known_str().is_none_or(|value| value.contains("${")) {
                 return LoginResult::Unknown;
             }
             let mechanisms: Vec<&str> =
@@ -138,8 +137,7 @@ impl Node {
     }
 
     /// The user and password that the node presents to other nodes on a listener (upper case), if they are known.
-    // RENAME outgoing_credentials
-    pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
+    pub fn outgoing_credentials(&self, listener: &str, mechanism: &str) -> Option<NodeCredentials<'_>> {
         let LoginModule { entry, place, key } = self.login_module(listener, mechanism)?;
         let is_builtin_module =
             entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
@@ -147,7 +145,7 @@ impl Node {
         if !is_builtin_module || is_unresolved(user) {
             return None;
         }
-        Some(OwnLogin {
+        Some(NodeCredentials {
             user: user.to_owned(),
             password: entry.option("password").map(str::to_owned),
             place,

@@ -10,7 +10,7 @@ use super::meta_properties::MetaProperties;
 use super::release_evidence::ReleaseEvidence;
 pub(crate) use super::setting_lookup::SettingLookup;
 use crate::deployments::entrypoint::ImageEntrypoint;
-use crate::deployments::host::{FirstId, Host, HostNumbering, OtherFile};
+use crate::deployments::host::{ConfigPathMismatch, Host, HostNumbering, InitialClusterId};
 use crate::diff::deploy_effects::DeployEffects;
 use crate::diff::node_inputs::InputParts;
 use crate::kubernetes::operator::OperatorMember;
@@ -22,11 +22,11 @@ use crate::table::{NodeRef, ProcessRef};
 use kraftlint_knowledge::image::dockerfile::BuiltImage;
 use kraftlint_knowledge::image::{MissingId, RecognisedImage};
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
-use kraftlint_knowledge::kafka::listener::{ReadListeners, ReadProtocolMap};
+use kraftlint_knowledge::kafka::listener::{ParsedListeners, ParsedProtocolMap};
 use kraftlint_knowledge::kafka::role::Roles;
 use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::kafka::voter::ReadVoters;
+use kraftlint_knowledge::kafka::voter::ParsedVoters;
 use kraftlint_knowledge::script::{FormatCall, KeytoolCertificate, ServerStart};
 use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::container::Variable;
@@ -53,8 +53,7 @@ pub struct Node {
     /// The container image, if the node runs in one.
     pub image: RecognisedImage,
     /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
-    // RENAME unknown_image_span
-    pub unknown_image: Option<Span>,
+    pub unknown_image_span: Option<Span>,
     /// False for a container whose image is unknown. Such an image may contain more settings.
     pub is_image_known: bool,
     /// The Kafka releases that the node may run.
@@ -70,14 +69,11 @@ pub struct Node {
     /// For a node with a `host`: the name that all nodes of the same template share.
     pub template: Option<String>,
     /// The alias that cp-ansible is told to use for the node's host, if cp-ansible also generates the voters.
-    // RENAME cp_ansible_alias
-    pub alias: Option<Box<Text>>,
+    pub cp_ansible_alias: Option<Box<Text>>,
     /// Set if the node's systemd unit starts Kafka with another property file than the node's own.
-    // RENAME config_path_mismatch
-    pub other_file: Option<Box<OtherFile>>,
+    pub config_path_mismatch: Option<Box<ConfigPathMismatch>>,
     /// If the node is only incomplete because an installer adds settings: the keys that the installer never adds.
-    // RENAME keys_never_added_by_installer
-    pub never_added: &'static [&'static str],
+    pub keys_never_added_by_installer: &'static [&'static str],
     /// The settings that Kafka gets, each with its origin.
     pub settings: KafkaSettings,
     /// Why the node may have more settings than the files show.
@@ -112,13 +108,11 @@ pub struct Node {
     /// The JAAS file of the node's JVM, if the JVM options name one that is available.
     pub jaas: Option<Box<JaasFile>>,
     /// If all hosts of a group get the node's template unchanged: the span of the quorum setting, which lists that group.
-    // RENAME group_quorum_span
-    pub quorum_of_group: Option<Span>,
+    pub group_quorum_span: Option<Span>,
     /// The certificate in the node's key store, if that is a PEM file among the checked files.
     pub certificate: Option<Box<KeytoolCertificate>>,
     /// The contents of the node's Dockerfile, if Compose builds the image and the file is available.
-    // RENAME built_image
-    pub built: Option<Box<BuiltImage>>,
+    pub built_image: Option<Box<BuiltImage>>,
     /// The property files that are mounted into the node's container.
     pub mounted_files: Vec<FileId>,
     /// The node's `server.properties`, if it is embedded in another file.
@@ -152,8 +146,7 @@ pub struct Node {
     /// Set if the node's template numbers the hosts of one group twice: for the node ids and for the voters.
     pub numbering: Option<HostNumbering>,
     /// The places where the node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
-    // RENAME variables_set_in_examples
-    pub set_in_examples: Vec<(Span, String)>,
+    pub variables_set_in_examples: Vec<(Span, String)>,
     /// What scripts probably do on the node's machine.
     pub machine_setup: MachineSetup,
     /// The side effects of deploying and starting the node.
@@ -176,7 +169,7 @@ impl Node {
             files: Vec::new(),
             folder: folder.to_owned(),
             image: RecognisedImage::unknown(),
-            unknown_image: None,
+            unknown_image_span: None,
             is_image_known: true,
             versions,
             release_evidence: Vec::new(),
@@ -184,9 +177,9 @@ impl Node {
             operator_member: None,
             host: None,
             template: None,
-            alias: None,
-            other_file: None,
-            never_added: &[],
+            cp_ansible_alias: None,
+            config_path_mismatch: None,
+            keys_never_added_by_installer: &[],
             settings: KafkaSettings::default(),
             settings_gap: None,
             cluster_ids: Vec::new(),
@@ -202,14 +195,14 @@ impl Node {
             entrypoint: None,
             script_variables: Vec::new(),
             jaas: None,
-            quorum_of_group: None,
+            group_quorum_span: None,
             certificate: None,
-            built: None,
+            built_image: None,
             mounted_files: Vec::new(),
             inline_file: None,
             invisible_characters: Vec::new(),
             run_volumes: Vec::new(),
-            stack: NetworkStack::SomeHost,
+            stack: NetworkStack::UnknownHost,
             shows_all_files: false,
             has_known_patch: false,
             has_guarded_start: false,
@@ -220,7 +213,7 @@ impl Node {
             is_beside_jaas_file: false,
             mounted_by_voters: Vec::new(),
             numbering: None,
-            set_in_examples: Vec::new(),
+            variables_set_in_examples: Vec::new(),
             machine_setup: MachineSetup::default(),
             deploy_effects: DeployEffects::default(),
             base_images: Vec::new(),
@@ -243,17 +236,16 @@ impl Node {
     /// which cluster the node belongs to.
     pub fn written_cluster_id(&self) -> Option<&str> {
         self.cluster_ids.iter().find_map(|id| match &id.value {
-            IdValue::Known(text) if id.source != IdSource::Image => text.known().map(str::trim),
+            IdValue::Known(text) if id.source != IdSource::Image => text.known_str().map(str::trim),
             _ => None,
         })
     }
 
     /// The cluster id that the first run of the node's Ansible playbook produces, if the id is otherwise unknown.
-    // RENAME initial_cluster_id
-    pub fn first_id(&self) -> Option<&FirstId> {
+    pub fn initial_cluster_id(&self) -> Option<&InitialClusterId> {
         let [NodeClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
-        let config = self.format_calls.first().and_then(|format| format.config.as_ref()?.known());
-        self.host.as_ref()?.first_id(source, config)
+        let config = self.format_calls.first().and_then(|format| format.config.as_ref()?.known_str());
+        self.host.as_ref()?.initial_cluster_id(source, config)
     }
 
     /// The node's name for display, with its id if that is known: `kafka-2 (id 2)`.
@@ -291,11 +283,11 @@ impl fmt::Display for Node {
 pub struct NodeCache {
     id: OnceLock<Option<i32>>,
     pub(super) roles: OnceLock<Option<Roles>>,
-    pub(super) voters: OnceLock<ReadVoters>,
-    pub(super) listeners: OnceLock<ReadListeners>,
-    pub(super) advertised: OnceLock<ReadListeners>,
+    pub(super) voters: OnceLock<ParsedVoters>,
+    pub(super) listeners: OnceLock<ParsedListeners>,
+    pub(super) advertised: OnceLock<ParsedListeners>,
     pub(super) controller_names: OnceLock<Vec<SliceBounds>>,
-    pub(super) protocols: OnceLock<ReadProtocolMap>,
+    pub(super) protocols: OnceLock<ParsedProtocolMap>,
     /// For each entry of `listeners`, whether `controller.listener.names` names it.
     pub(super) controller_flags: OnceLock<Option<Box<[bool]>>>,
     pub(super) is_plaintext: OnceLock<bool>,

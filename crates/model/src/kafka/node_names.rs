@@ -42,7 +42,7 @@ impl NodeNameParts {
         for word in name.split(['-', '_', '.', ':']) {
             let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
             let number = word.strip_prefix(letters).filter(|number| !number.is_empty());
-            let prefix = by_name::before_node(letters, number.is_some());
+            let prefix = by_name::strip_node_word(letters, number.is_some());
             if let Some(prefix) = prefix {
                 // A word for a node, such as `eastkafka1`: `east` is shared, and `1` identifies the node.
                 self.stem.push_str(prefix);

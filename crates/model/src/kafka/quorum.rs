@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::node::Node;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::kafka::voter::{ReadVoters, VoterList};
+use kraftlint_knowledge::kafka::voter::{ParsedVoters, VoterList};
 use kraftlint_knowledge::kafka::{address, voter};
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::text::Text;
@@ -31,7 +31,7 @@ impl Node {
     /// The setting and the entries of the static voter list, if it is set.
     pub fn voters(&self) -> Option<(&Setting, VoterList<'_>)> {
         let setting = self.settings.get("controller.quorum.voters")?;
-        let read = self.cache.voters.get_or_init(|| ReadVoters::parse(&setting.value));
+        let read = self.cache.voters.get_or_init(|| ParsedVoters::parse(&setting.value));
         Some((setting, read.view(&setting.value)))
     }
 
@@ -49,10 +49,9 @@ impl Node {
 
     /// Whether the node is one definition for the machines of all voters, such as a template in which only the id and some names
     /// differ.
-    // RENAME is_template_for_all_voters
-    pub fn is_for_each_voter(&self) -> bool {
+    pub fn is_template_for_all_voters(&self) -> bool {
         let Some((_, voters)) = self.voters() else { return false };
-        let has_unknown_id = self.id_setting().is_some_and(|id| id.value.known().is_none());
+        let has_unknown_id = self.id_setting().is_some_and(|id| id.value.known_str().is_none());
         if self.process.is_some() || !self.is_controller() || !has_unknown_id {
             return false;
         }
@@ -80,7 +79,7 @@ impl Node {
             None => {
                 for server in voter::bootstrap_servers(self.quorum_list()?.slice()) {
                     let address = server.address?;
-                    addresses.push(ControllerAddress::new(None, address.host.known()?, address.port()?));
+                    addresses.push(ControllerAddress::new(None, address.host.known_str()?, address.port()?));
                 }
             }
         }
@@ -105,7 +104,7 @@ impl Node {
             Some((_, voters)) => voters.iter().filter_map(|voter| voter.host()).collect(),
             None => voter::bootstrap_servers(list.slice())
                 .iter()
-                .filter_map(|server| server.address?.host.known())
+                .filter_map(|server| server.address?.host.known_str())
                 .collect(),
         };
         hosts.retain(|host| !address::is_loopback(host));
@@ -137,7 +136,7 @@ impl Node {
             return true;
         }
         let migration = self.settings.get("zookeeper.metadata.migration.enable");
-        let enabled = migration.and_then(|setting| setting.value.known());
+        let enabled = migration.and_then(|setting| setting.value.known_str());
         let releases_with_migration = || VersionSet::between((3, 4, 0), (4, 0, 0));
         enabled.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
             && self.versions.intersects(releases_with_migration())

@@ -6,8 +6,7 @@ use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
-    // RENAME is_release_stated
-    pub fn is_release_told(&self) -> bool {
+    pub fn is_release_stated(&self) -> bool {
         // The kinds are ordered from strongest to weakest, and `Path` is the weakest that names a release.
         self.release_evidence.first().is_some_and(|evidence| evidence.kind <= ReleaseEvidenceKind::Path)
     }
@@ -28,7 +27,7 @@ impl Node {
 
     /// The release that the files name for a node, if the catalog does not have it yet.
     pub fn newer_release(&self) -> Option<NewerRelease> {
-        if !self.is_release_told() {
+        if !self.is_release_stated() {
             return None;
         }
         NewerRelease::named_in(&self.release_evidence.first()?.text, self.versions)

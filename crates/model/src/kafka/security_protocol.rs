@@ -10,7 +10,7 @@ impl Node {
     /// is mapped and no listener is called after a secure protocol (`KafkaConfig.effectiveListenerSecurityProtocolMap`).
     pub fn protocol_of(&self, listener: &str) -> Option<&'static str> {
         if let Some((_, map)) = self.protocols() {
-            return protocol_named(map.get(listener)?.protocol.known()?);
+            return protocol_named(map.get(listener)?.protocol.known_str()?);
         }
         if self.may_have_unknown_settings() {
             return None;
@@ -33,7 +33,7 @@ impl Node {
     pub fn requires_certificate(&self, listener: &str) -> Option<&Setting> {
         let listener_key = format!("listener.name.{}.ssl.client.auth", listener.to_lowercase());
         let setting = self.settings.get(&listener_key).or_else(|| self.settings.get("ssl.client.auth"))?;
-        (setting.value.known()?.trim() == "required").then_some(setting)
+        (setting.value.known_str()?.trim() == "required").then_some(setting)
     }
 
     /// True if the node uses neither TLS nor SASL, according to its protocol map or, without a map, the names of its listeners.

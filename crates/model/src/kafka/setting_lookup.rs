@@ -43,7 +43,7 @@ impl<'n> SettingLookup<'n> {
     /// The value, set or default, if it is known.
     pub fn known(self) -> Option<&'n str> {
         match self {
-            SettingLookup::Set(setting) => setting.value.known().map(str::trim),
+            SettingLookup::Set(setting) => setting.value.known_str().map(str::trim),
             SettingLookup::Default(value) => Some(value),
             _ => None,
         }

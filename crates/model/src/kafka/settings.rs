@@ -18,10 +18,10 @@ impl Node {
 
     /// What is known about a key that is not among the node's settings.
     fn lookup_unset(&self, key: &str) -> SettingLookup<'_> {
-        if self.settings_gap.is_some() && !self.never_added.contains(&key) {
+        if self.settings_gap.is_some() && !self.keys_never_added_by_installer.contains(&key) {
             return SettingLookup::Unknown(self.settings_gap.as_ref());
         }
-        if self.unknown_image.is_some() {
+        if self.unknown_image_span.is_some() {
             return SettingLookup::Unknown(None);
         }
         SettingLookup::default_of(ConfigScope::Server, key, self.versions)
@@ -29,12 +29,12 @@ impl Node {
 
     /// Whether a key that is not among the node's settings may still be set. An unknown image may set any key.
     pub(crate) fn may_have_unknown_settings(&self) -> bool {
-        self.settings_gap.is_some() || self.unknown_image.is_some()
+        self.settings_gap.is_some() || self.unknown_image_span.is_some()
     }
 
     /// Why the node may have more settings, unless the reason is that an installer adds them.
     pub fn gap_unless_installer(&self) -> Option<&InputGap> {
-        if self.never_added.is_empty() { self.settings_gap.as_ref() } else { None }
+        if self.keys_never_added_by_installer.is_empty() { self.settings_gap.as_ref() } else { None }
     }
 
     /// True if the node cannot have any unknown settings. Only then can kraftlint report a missing setting.
@@ -78,7 +78,7 @@ impl Node {
         };
         let entries = Vec::from_iter(editable().map(|setting| (setting.key(), setting.value.as_str())));
         let mut changed = Vec::new();
-        for (setting, is_affected) in editable().zip(edits.concerns(&entries)) {
+        for (setting, is_affected) in editable().zip(edits.may_affect_each(&entries)) {
             if is_affected {
                 changed.push(setting.clone());
             }

@@ -8,8 +8,7 @@ use crate::uncertainty::doubts::{DoubtAspect, DoubtTarget, DoubtedClaim};
 
 impl Model {
     /// How many containers or pods the node represents; `None` if that is unknown.
-    // RENAME instance_count
-    pub fn copies(&self, node: &Node) -> Option<u32> {
+    pub fn instance_count(&self, node: &Node) -> Option<u32> {
         if self.ordinal(node).is_some() { Some(1) } else { self.replicas(node) }
     }
 

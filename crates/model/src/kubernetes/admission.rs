@@ -18,23 +18,21 @@ pub struct AdmissionFacts {
 #[derive(Debug, Default)]
 pub struct UpdateLimits {
     /// The workload, and the objects that its pods depend on.
-    pub objects: Vec<FixedObject>,
+    pub objects: Vec<RestrictedObject>,
     /// Pods with a lower ordinal keep their old template, because of `rollingUpdate.partition`.
-    // RENAME first_updated_ordinal
-    pub first_updated: u32,
+    pub first_updated_ordinal: u32,
 }
 
 /// An object with fields that cannot change freely.
 #[derive(Debug)]
-// RENAME RestrictedObject
-pub struct FixedObject {
+pub struct RestrictedObject {
     pub kind: String,
     pub object: ObjectName,
     /// The restricted fields. Each kind always has the same keys, and a field that is not set has an empty value.
     pub fields: Vec<ObjectField>,
 }
 
-impl FixedObject {
+impl RestrictedObject {
     /// The value of the field `key`.
     pub fn field(&self, key: &str) -> Option<&Text> {
         self.fields.iter().find(|(name, _)| *name == key).map(|(_, value)| value)

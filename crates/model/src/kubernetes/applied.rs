@@ -24,11 +24,9 @@ pub struct AppliedManifests {
     /// The appliers of each YAML file.
     pub files: BTreeMap<String, Vec<Arc<ManifestApplier>>>,
     /// The references of each applier that could not be followed, by the title of the applier.
-    // RENAME unfollowed_references
-    pub unfollowed: HashMap<String, BTreeSet<String>>,
+    pub unfollowed_references: HashMap<String, BTreeSet<String>>,
     /// The files of the deployers whose paths are not known.
-    // RENAME deployers_with_unknown_paths
-    pub open_deployers: HashSet<String>,
+    pub deployers_with_unknown_paths: HashSet<String>,
     /// The workloads and the operator resources, by their folder and the span of their name.
     pub objects: HashMap<(String, Span), Placement>,
     /// The files of the charts and overlays that could not be rendered.
@@ -48,11 +46,9 @@ pub struct AppliedManifests {
     /// The commands and resources that deploy Kafka, as far as no rule checks them. Only collected for a plan.
     pub deployers: InputParts,
     /// The lines in other files that concern a node. Only collected for a plan.
-    // RENAME lines_in_other_files
-    pub searched: UnfollowedFiles,
+    pub lines_in_other_files: UnfollowedFiles,
     /// The assumptions that were needed to compare these files with the earlier revision.
-    // RENAME assumptions
-    pub doubts: BTreeSet<String>,
+    pub assumptions: BTreeSet<String>,
 }
 
 /// Something that applies manifests: a Flux or Argo CD resource, a command, or a kustomization that no other one includes.
@@ -96,8 +92,7 @@ pub struct HelmRelease {
     /// The name and namespace that the files give to the release.
     pub stated: ReleaseName,
     /// The name and namespace with which the chart was rendered.
-    // RENAME rendered_with
-    pub used: ReleaseName,
+    pub rendered_with: ReleaseName,
     /// The controller that installs the release.
     pub deployer: Option<Deployer>,
 }
@@ -125,8 +120,7 @@ pub struct ObjectLocation {
 pub struct SecretSource {
     pub location: ObjectLocation,
     /// `authentication.type` of a KafkaUser.
-    // RENAME authentication_type
-    pub login: Option<Text>,
+    pub authentication_type: Option<Text>,
     /// The name of the cluster of a KafkaUser.
     pub cluster: String,
 }

@@ -14,8 +14,7 @@ pub struct BitnamiRelease {
     /// Where the release is installed, or else where its values begin.
     pub place: Span,
     /// Whether the name or the namespace of the release is unknown, so that its Services may have other names.
-    // RENAME has_unknown_name
-    pub is_unnamed: bool,
+    pub has_unknown_name: bool,
     /// Whether no file installs the release, so that its values were only recognised by their keys.
     pub is_installed_by_hand: bool,
     /// The chart versions that the release may use, the oldest first.
@@ -31,7 +30,7 @@ pub struct BitnamiRelease {
 impl BitnamiRelease {
     /// Returns `true` if all values were read, and the chart version is not outside the known range.
     pub fn has_all_values(&self) -> bool {
-        matches!(self.missing_input, None | Some(MissingReleaseInput::Version))
+        matches!(self.missing_input, None | Some(MissingReleaseInput::UnpinnedVersion))
     }
 
     /// The key at `path`, if the user has set it.
@@ -63,12 +62,9 @@ pub struct ChartValue {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingReleaseInput {
     /// The chart version is not pinned.
-    // RENAME UnpinnedVersion
-    Version,
+    UnpinnedVersion,
     /// The chart version is older or newer than the versions that kraftlint knows.
-    // RENAME UnsupportedVersion
-    Knowledge,
+    UnsupportedVersion,
     /// The values that are referenced at this location cannot be read.
-    // RENAME UnreadableValues
-    Values(Span),
+    UnreadableValues(Span),
 }

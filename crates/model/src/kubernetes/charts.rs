@@ -7,8 +7,7 @@ use kraftlint_reading::text::Text;
 #[derive(Debug, Default)]
 pub struct ChartNotes {
     /// The names of the chart dependencies that are missing, but that the templates for Kafka do not need.
-    // RENAME missing_dependencies
-    pub left_out: Vec<Text>,
+    pub missing_dependencies: Vec<Text>,
     /// The misspelt keys in the values of the charts.
     pub misspelt: Vec<MisspeltValue>,
     /// The Helm release name with which a chart was rendered if the files give none, by the folder of its deployment.

@@ -15,8 +15,7 @@ pub struct ObjectName {
 
 impl ObjectName {
     /// Returns `true` if the files put the two objects into different namespaces. An object without a namespace may be in any.
-    // RENAME is_in_other_namespace_than
-    pub fn is_apart_from(&self, other: &ObjectName) -> bool {
+    pub fn is_in_other_namespace_than(&self, other: &ObjectName) -> bool {
         self.namespace.as_ref().zip(other.namespace.as_ref()).is_some_and(|(a, b)| a.as_str() != b.as_str())
     }
 }
@@ -26,8 +25,7 @@ pub type ObjectField = (&'static str, Text);
 
 /// The part of a StatefulSet that Kubernetes refuses to update, and what becomes of its claims.
 #[derive(Debug)]
-// RENAME ImmutableSpec
-pub struct FixedSpec {
+pub struct ImmutableSpec {
     /// The StatefulSet.
     pub object: ObjectName,
     /// The name of the first pod.

@@ -17,8 +17,7 @@ pub struct InvalidObject {
     /// The unknown keys, each with the name of a very similar field.
     pub misspelt: Vec<(Text, &'static str)>,
     /// The location of an earlier object with the same kind and name.
-    // RENAME duplicate_of
-    pub namesake: Option<Span>,
+    pub duplicate_of: Option<Span>,
     /// Whether the object defines nodes, is used by a node, or is meant for the operator of the nodes.
     pub is_for_nodes: bool,
 }
@@ -39,15 +38,13 @@ pub enum FieldFlaw {
     /// The value has the wrong type.
     Type { found: KubernetesType, wanted: KubernetesType },
     /// These required fields are missing.
-    // RENAME MissingFields
-    Lacks(Vec<&'static str>),
+    MissingFields(Vec<&'static str>),
     /// The value is not one of the allowed words.
     NotOneOf(String, &'static [&'static str]),
     /// This API version no longer has the field. The text says what to do instead.
     Removed(&'static str),
     /// The selector of a workload requires this label, which the workload's own pods do not have.
-    // RENAME SelectorMismatch
-    SelectsOthers(String),
+    SelectorMismatch(String),
     /// The key already occurs in the same mapping, at this location.
     Repeated(Span),
 }

@@ -84,8 +84,7 @@ impl Model {
     }
 
     /// Whether the node was derived from the values for Bitnami's chart.
-    // RENAME is_from_bitnami_values
-    pub fn is_from_values(&self, node: &Node) -> bool {
+    pub fn is_from_bitnami_values(&self, node: &Node) -> bool {
         let generator = self.deployment_of(node.process).and_then(|deployment| deployment.generator_name());
         generator.is_some()
             && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == generator)
@@ -97,8 +96,7 @@ impl Model {
     }
 
     /// Whether the node is a pod, and the program is in the same Kubernetes deployment.
-    // RENAME are_in_same_kubernetes_deployment
-    pub fn are_pods(&self, node: &Node, program: ProcessRef) -> bool {
+    pub fn are_in_same_kubernetes_deployment(&self, node: &Node, program: ProcessRef) -> bool {
         self.is_pod(node) && node.process.is_some_and(|at| at.deployment == program.deployment)
     }
 
@@ -138,7 +136,7 @@ impl Model {
         let own = self.deployment_of(node.process);
         deployments
             .filter_map(|at| self.deployments.get(*at))
-            .filter(move |other| own.is_none_or(|own| !own.is_apart_from(other)))
+            .filter(move |other| own.is_none_or(|own| !own.has_other_generator_than(other)))
             .filter_map(Deployment::resources)
     }
 

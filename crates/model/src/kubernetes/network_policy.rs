@@ -15,20 +15,19 @@ pub struct NetworkPolicy {
     /// Empty if the policy has no namespace.
     pub namespace: String,
     /// The labels that `podSelector` requires; `None` if they are unknown.
-    // RENAME pod_selector
-    pub pods: Option<Vec<(String, String)>>,
+    pub pod_selector: Option<Vec<(String, String)>>,
     pub rules: Vec<NetworkPolicyRule>,
 }
 
 impl NetworkPolicy {
     /// Returns `true` if the policy selects all pods of its namespace.
     pub fn selects_all_pods(&self) -> bool {
-        self.pods.as_ref().is_some_and(Vec::is_empty)
+        self.pod_selector.as_ref().is_some_and(Vec::is_empty)
     }
 
     /// Returns whether the policy selects pods with these labels, or `None` if that is unknown.
     pub fn selects(&self, labels: &Labels) -> Option<bool> {
-        self.pods.as_deref().map(|wanted| matches_selector(wanted, labels))
+        self.pod_selector.as_deref().map(|wanted| matches_selector(wanted, labels))
     }
 
     /// Returns `true` if the policy may allow a connection on `port` with a peer that has these labels. `None` stands for any pod.
@@ -39,7 +38,7 @@ impl NetworkPolicy {
         };
         self.rules.iter().any(|rule| {
             rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
-                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(matches_peer))
+                && rule.peers.as_ref().is_none_or(|peers| peers.iter().any(matches_peer))
         })
     }
 }
@@ -50,8 +49,7 @@ pub struct NetworkPolicyRule {
     /// The allowed ports; `None` if the rule may allow any port.
     pub ports: Option<Vec<RangeInclusive<u16>>>,
     /// The allowed peers; `None` if the rule may allow any peer.
-    // RENAME peers
-    pub from: Option<Vec<NetworkPolicyPeer>>,
+    pub peers: Option<Vec<NetworkPolicyPeer>>,
 }
 
 /// An entry of `from` or `to`.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::immutable_fields::FixedSpec;
+use super::immutable_fields::ImmutableSpec;
 use super::service::{KubernetesService, ServiceLink, ServicePort};
 use super::volume::PodVolume;
 use crate::deployments::probe::{Probe, ProbeAction};
@@ -34,8 +34,7 @@ pub struct Pod {
     /// The port that the readiness probe checks, if each pod waits until the previous one is ready.
     pub awaited_port: Option<Text>,
     /// The number of replicas.
-    // RENAME replicas
-    pub count: Option<Text>,
+    pub replicas: Option<Text>,
     /// The text of `command` and `args`, if the container has any.
     pub script: Option<String>,
     pub probes: Vec<Probe>,
@@ -44,10 +43,9 @@ pub struct Pod {
     /// The StatefulSet that numbers the pod, if its names are known.
     pub stateful_set: Option<StatefulSet>,
     /// The fields that no update can change, if the pod belongs to a StatefulSet.
-    pub fixed_spec: Option<FixedSpec>,
+    pub fixed_spec: Option<ImmutableSpec>,
     /// The references to variables that Kubernetes does not replace, with their places.
-    // RENAME unexpanded_variables
-    pub shell_variables: Vec<(Span, String)>,
+    pub unexpanded_variables: Vec<(Span, String)>,
     /// The variables that hold the name of the pod.
     pub name_variables: Vec<String>,
     /// Whether the pod may change who owns its disks: with `fsGroup`, as root, or in an init container.
@@ -86,8 +84,7 @@ impl Pod {
     }
 
     /// Returns `true` if nothing in the pod's command changes the settings of `node` in unknown ways. A patch may still add settings.
-    // RENAME has_predictable_start
-    pub fn starts_as_usual(&self, node: &Node) -> bool {
+    pub fn has_predictable_start(&self, node: &Node) -> bool {
         node.entrypoint.is_some() || !self.may_change_settings(node)
     }
 

@@ -8,8 +8,7 @@ impl Model {
     /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.
     ///
     /// Kubernetes only promises such names below a headless Service. CoreDNS also has them below others, and kube-dns does not.
-    // RENAME non_headless_service_in
-    pub fn ordinary_service_in(&self, node: &Node, host: &str) -> Option<&KubernetesService> {
+    pub fn non_headless_service_in(&self, node: &Node, host: &str) -> Option<&KubernetesService> {
         let pod = self.pod(node)?;
         let stateful_set = pod.stateful_set.as_ref()?;
         let service_name = stateful_set.service.as_str();

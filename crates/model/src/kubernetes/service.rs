@@ -26,8 +26,7 @@ pub struct KubernetesService {
     pub selector: Vec<(String, String)>,
     pub selector_place: Span,
     /// The labels in `selector` that no pod in any manifest has, or gets from an overlay.
-    // RENAME unmatched_labels
-    pub stray_labels: Vec<(String, String)>,
+    pub unmatched_labels: Vec<(String, String)>,
 }
 
 impl KubernetesService {
@@ -50,8 +49,7 @@ pub struct ServicePort {
 
 impl ServicePort {
     /// The number of the container's port; `None` if `target` is a name.
-    // RENAME target_number
-    pub fn number(&self) -> Option<u16> {
+    pub fn target_number(&self) -> Option<u16> {
         self.target.as_str().parse().ok()
     }
 }
@@ -66,6 +64,5 @@ pub struct ServiceLink {
     /// The container's image.
     pub image: Text,
     /// Whether the program reads the variable as its own port, rather than refusing it.
-    // RENAME is_read_as_port
-    pub is_port: bool,
+    pub is_read_as_port: bool,
 }

@@ -40,8 +40,7 @@ pub struct StrimziCluster {
     /// The settings for individual brokers and volumes.
     pub details: StrimziDetails,
     /// The version of Strimzi's API that the resource is written for.
-    // RENAME api_version
-    pub api: Option<Text>,
+    pub api_version: Option<Text>,
     /// `spec.kafka.version`.
     pub version: Option<Text>,
     /// `spec.kafka.metadataVersion`.
@@ -67,16 +66,14 @@ pub struct StrimziCluster {
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
     /// The release of Strimzi that the files install for the cluster, if they name only one.
-    // RENAME operator_version
-    pub operator: Option<Text>,
+    pub operator_version: Option<Text>,
     /// The addresses in the settings of programs that contain the cluster's name. If this is the only cluster, addresses with other names
     /// are included.
     pub clients: Arc<[StrimziClient]>,
     /// Whether a patch may change the resource.
     pub is_patched: bool,
     /// Whether the resource is neither patched nor a template, so that it is applied as it is written.
-    // RENAME is_applied_as_written
-    pub is_unpatched: bool,
+    pub is_applied_as_written: bool,
 }
 
 impl StrimziCluster {
@@ -108,8 +105,7 @@ impl StrimziCluster {
 
     /// Returns `true` if `address`, which contains the cluster's name, may be its Service. Returns `false` for an address in another
     /// namespace or outside Kubernetes.
-    // RENAME may_have_address
-    pub fn may_be_at(&self, address: &str) -> bool {
+    pub fn may_have_address(&self, address: &str) -> bool {
         // A Service's name has the form `service[.namespace[.svc…]]`.
         let host = address.rsplit_once(':').map_or(address, |(host, _port)| host);
         let mut labels = host.split('.').skip(1);
@@ -173,8 +169,7 @@ pub struct NodePool {
     /// Whether the manifest has a volume of the type `persistent-claim`.
     pub has_claims: bool,
     /// Whether a template, a patch or a command may decide the replicas or the roles.
-    // RENAME has_unknown_size
-    pub has_open_size: bool,
+    pub has_unknown_size: bool,
     /// `spec.replicas`.
     pub replicas: Option<Text>,
     /// `spec.roles`.
@@ -195,7 +190,7 @@ impl NodePool {
 
     /// The number of nodes in the pool that have this role, if it is certain.
     pub fn nodes_with(&self, role: &str) -> Option<u32> {
-        if self.has_open_size {
+        if self.has_unknown_size {
             return None;
         }
 

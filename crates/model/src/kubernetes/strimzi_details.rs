@@ -8,35 +8,29 @@ use kraftlint_reading::text::Text;
 pub struct StrimziDetails {
     pub listeners: Vec<ListenerHosts>,
     /// The first missing storage field of each pool.
-    // RENAME missing_storage_fields
-    pub storage_gaps: Vec<StorageGap>,
+    pub missing_storage_fields: Vec<MissingStorageField>,
     /// Whether the cluster has the annotation without which a cluster with ZooKeeper ignores its pools.
     pub enables_pools: bool,
     /// The pools that do not become part of the cluster, although it has no controllers or no brokers without them.
-    // RENAME omitted_pools
-    pub lost_pools: Vec<LostPool>,
+    pub omitted_pools: Vec<OmittedPool>,
 }
 
 /// A node pool that is in the files, but does not become a part of its cluster.
 #[derive(Debug)]
-// RENAME OmittedPool
-pub struct LostPool {
+pub struct OmittedPool {
     /// The name of the pool.
     pub name: Text,
     /// What the files lack.
-    // RENAME reason
-    pub omission: OmittedPoolReason,
+    pub reason: OmittedPoolReason,
 }
 
 /// Why a cluster does not get a pool.
 #[derive(Debug)]
 pub enum OmittedPoolReason {
     /// The pool has no label `strimzi.io/cluster`.
-    // RENAME MissingLabel
-    Label,
+    MissingLabel,
     /// The kustomization that lists the cluster does not list the pool.
-    // RENAME NotInKustomization
-    Resource {
+    NotInKustomization {
         /// The entry that `resources` lacks.
         path: String,
         /// The entry for the file of the cluster.
@@ -70,8 +64,7 @@ pub struct BrokerEntry {
 
 /// A field that the storage of a pool needs, and does not have.
 #[derive(Debug)]
-// RENAME MissingStorageField
-pub struct StorageGap {
+pub struct MissingStorageField {
     /// The name of the pool.
     pub pool: Text,
     /// The `type` of the storage or the volume.

@@ -1,7 +1,9 @@
 //! Looks up how Kubernetes updates the workload of a node.
 
 use crate::kafka::node::Node;
-pub use crate::kubernetes::admission::{AdmissionFacts, BadValue, BadValueReason, FixedObject, UpdateLimits};
+pub use crate::kubernetes::admission::{
+    AdmissionFacts, BadValue, BadValueReason, RestrictedObject, UpdateLimits,
+};
 use crate::model::Model;
 
 impl Model {
@@ -14,6 +16,8 @@ impl Model {
     /// Returns `true` if `rollingUpdate.partition` excludes the node's pod from every rollout, including `rollout restart`.
     pub fn is_held_back(&self, node: &Node) -> bool {
         let ordinal = self.process_of(node).and_then(|process| process.instance.ordinal);
-        ordinal.zip(self.updates_of(node)).is_some_and(|(ordinal, updates)| ordinal < updates.first_updated)
+        ordinal
+            .zip(self.updates_of(node))
+            .is_some_and(|(ordinal, updates)| ordinal < updates.first_updated_ordinal)
     }
 }

@@ -48,8 +48,7 @@ pub enum VolumeSource {
     /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, this is the claim of the first pod.
     Claim(String),
     /// `hostPath`: this folder of the machine.
-    // RENAME HostPath
-    Machine(String),
+    HostPath(String),
     /// The pod itself, as with an `emptyDir`.
     Pod,
     /// Something else, such as a file server.

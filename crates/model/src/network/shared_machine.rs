@@ -10,13 +10,13 @@ impl Model {
     /// Whether the files show that all nodes of the cluster run on one machine. Each pod and each Swarm task is treated as a separate
     /// machine.
     pub fn is_on_one_machine(&self, cluster: &Cluster) -> bool {
-        let nodes = Vec::from_iter(self.placed_nodes(cluster));
+        let nodes = Vec::from_iter(self.nodes_showing_location(cluster));
         let Some(first) = nodes.first() else { return false };
         let has_all_nodes = cluster.is_complete || cluster.is_declared;
 
         // A single definition may still run several times, as with `replicas: 3`.
         if nodes.len() == 1 && has_all_nodes && first.id().is_some() && !first.quorum_spans_hosts() {
-            return self.copies(first) == Some(1);
+            return self.instance_count(first) == Some(1);
         }
         if nodes.iter().any(|node| is_scheduled(self, node) || named_machine(node) != named_machine(first)) {
             return false;
@@ -32,7 +32,7 @@ impl Model {
 
     /// Whether all nodes are in one Compose project, but their list of controllers is unknown, so there may be more nodes elsewhere.
     pub fn may_be_on_one_machine(&self, cluster: &Cluster) -> bool {
-        let nodes = Vec::from_iter(self.placed_nodes(cluster));
+        let nodes = Vec::from_iter(self.nodes_showing_location(cluster));
         let Some(first) = nodes.first() else { return false };
         let Some(project) = first.project() else { return false };
         // One node without an id is usually the file for each of several hosts.
@@ -50,13 +50,13 @@ impl Model {
     /// Whether the files show that the cluster runs on several hosts or in several pods. If they show neither this nor
     /// [one machine](Model::is_on_one_machine), the answer is `false`.
     pub fn spans_machines(&self, cluster: &Cluster) -> bool {
-        let nodes = Vec::from_iter(self.placed_nodes(cluster));
+        let nodes = Vec::from_iter(self.nodes_showing_location(cluster));
         let Some((first, others)) = nodes.split_first() else { return false };
         if self.is_on_one_machine(cluster) {
             return false;
         }
         if nodes.iter().any(|node| is_scheduled(self, node)) {
-            let has_copies = self.copies(first).is_some_and(|copies| copies > 1);
+            let has_copies = self.instance_count(first).is_some_and(|copies| copies > 1);
             return !others.is_empty() || has_copies || first.quorum_spans_hosts();
         }
         if others.iter().any(|other| named_machine(other) != named_machine(first)) {
@@ -104,7 +104,9 @@ fn share_address(first: &Node, nodes: &[&Node]) -> bool {
 fn has_only_local_controllers(model: &Model, node: &Node) -> bool {
     let Some(controllers) = node.quorum_addresses() else { return false };
     controllers.iter().all(|controller| match node.process {
-        Some(_) => matches!(model.resolve(node, &controller.host), ResolvedHost::Own | ResolvedHost::Node(_)),
+        Some(_) => {
+            matches!(model.resolve(node, &controller.host), ResolvedHost::OwnStack | ResolvedHost::Node(_))
+        }
         None => address::stays_on_machine(&controller.host),
     })
 }

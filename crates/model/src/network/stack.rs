@@ -10,13 +10,11 @@ pub enum NetworkStack {
     /// The host's network stack, which all services of the project with host networking share.
     HostOfProject(DeploymentRef),
     /// The network stack of an unknown host.
-    // RENAME UnknownHost
-    SomeHost,
+    UnknownHost,
     /// The host with this name, as proved by a command in a script or by a placement constraint of Swarm.
     Host(String),
     /// The network stack of another service, as with `network_mode: service:NAME`.
-    // RENAME SharedWith
-    Of(ProcessRef),
+    SharedWith(ProcessRef),
     /// The files do not show which network stack the node uses.
     Unknown,
 }

@@ -11,8 +11,7 @@ pub enum ScriptEncodingProblem {
     /// The lines end in CRLF.
     Crlf,
     /// A byte order mark precedes the `#!`. This is a problem for the operating system, but not for a shell.
-    // RENAME ByteOrderMark
-    WithMark,
+    ByteOrderMark,
 }
 
 /// An invisible character in one of Kafka's variables.

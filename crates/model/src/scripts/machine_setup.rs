@@ -39,8 +39,7 @@ pub struct RandomClusterId {
     /// Where the id is generated.
     pub place: Span,
     /// A word in the script's path which suggests that not every host runs it.
-    // RENAME limiting_path_word
-    pub narrowed_by: Option<String>,
+    pub limiting_path_word: Option<String>,
     /// Whether the format command has `--standalone`, which is meant for one node.
     pub is_standalone: bool,
 }

@@ -26,28 +26,23 @@ pub enum StateOwner {
     /// The state belongs to a cluster that only the earlier revision has.
     Removed,
     /// The state matches several clusters equally well.
-    // RENAME Ambiguous
-    Unclear,
+    Ambiguous,
     /// The state matches no cluster, or no cluster has the name that the user gave.
-    // RENAME Unmatched
-    Nobody,
+    Unmatched,
     /// The matching cluster already has another state.
-    // RENAME ClusterHasState
-    Taken,
+    ClusterHasState,
 }
 
 impl Node {
-    /// The node's advertised listeners, or else its listeners, normalised by [`address_of`].
-    // RENAME normalised_listeners
-    pub fn address_in_files(&self) -> Option<String> {
+    /// The node's advertised listeners, or else its listeners, normalised by [`normalised_listeners`].
+    pub fn normalised_listeners(&self) -> Option<String> {
         let (setting, _) = self.advertised().or(self.listeners())?;
-        address_of(setting.value.known()?)
+        normalised_listeners(setting.value.known_str()?)
     }
 }
 
 /// Normalises a list of listeners for comparison. `None` if the list names no host, and so would match any node.
-// RENAME normalised_listeners
-pub fn address_of(listeners: &str) -> Option<String> {
+pub fn normalised_listeners(listeners: &str) -> Option<String> {
     let mut hosts = listeners
         .split(',')
         .filter_map(|listener| Some(address::split_scheme(listener)?.1.rsplit_once(':')?.0));

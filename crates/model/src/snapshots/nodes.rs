@@ -8,12 +8,10 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
 /// The name of the folder with the saved files, which has one subfolder for each node.
-// RENAME SNAPSHOT_FOLDER
-pub const FOLDER: &str = "kraftlint-nodes";
+pub const SNAPSHOT_FOLDER: &str = "kraftlint-nodes";
 
 /// The settings that decide whether a cluster forms and accepts messages. Saved files are compared with the source files on these keys.
-// RENAME CORE_KEYS
-pub const FOUNDING_KEYS: [&str; 8] = [
+pub const CORE_KEYS: [&str; 8] = [
     "node.id",
     "process.roles",
     "controller.quorum.voters",

@@ -42,8 +42,7 @@ impl Node {
     }
 
     /// The data directories that are lost with the container. `None` if a directory is unknown.
-    // RENAME dirs_lost_with_container
-    pub fn lost_dirs(&self, process: &Process) -> Option<Vec<StorageDir<'_>>> {
+    pub fn dirs_lost_with_container(&self, process: &Process) -> Option<Vec<StorageDir<'_>>> {
         let mut dirs = self.data_dirs()?;
         dirs.retain(|dir| {
             !matches!(self.backing_of(process, dir.path), DirectoryBacking::Named | DirectoryBacking::Other)
@@ -65,8 +64,8 @@ impl Node {
 
     /// The volumes that the user's Dockerfile declares, followed by [`Node::image_volume`].
     pub fn image_volumes(&self) -> impl Iterator<Item = &str> {
-        let declared = self.built.iter().flat_map(|built| dockerfile::volumes(built));
-        let folders = declared.filter_map(|folder| Some(folder.known()?.trim_end_matches('/')));
+        let declared = self.built_image.iter().flat_map(|built| dockerfile::volumes(built));
+        let folders = declared.filter_map(|folder| Some(folder.known_str()?.trim_end_matches('/')));
         folders.filter(|folder| folder.starts_with('/')).chain(self.image_volume())
     }
 

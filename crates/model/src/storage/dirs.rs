@@ -79,7 +79,7 @@ fn configured_dirs<'n>(node: &'n Node) -> Option<Vec<StorageDir<'n>>> {
     match configured_log_dirs(node) {
         Some(setting) => {
             let value_span = (setting.origin != SettingOrigin::Image).then(|| setting.value.span());
-            let value = setting.value.known()?;
+            let value = setting.value.known_str()?;
             let name = (!value.contains(',')).then(|| name_of(setting));
             dirs.extend(value.split(',').map(|dir| StorageDir {
                 path: trim_path(dir),
@@ -96,7 +96,7 @@ fn configured_dirs<'n>(node: &'n Node) -> Option<Vec<StorageDir<'n>>> {
     }
 
     if let Some(setting) = non_blank_setting(node, "metadata.log.dir") {
-        let path = trim_path(setting.value.known()?);
+        let path = trim_path(setting.value.known_str()?);
         dirs.push(StorageDir {
             path,
             value_span: Some(setting.value.span()),

@@ -81,8 +81,7 @@ impl DataDir<'_> {
     }
 
     /// Whether both directories hold the same files, if they are on one machine. `None` if that is unknown.
-    // RENAME holds_same_files
-    pub fn is_same(&self, other: &DataDir<'_>) -> Option<bool> {
+    pub fn holds_same_files(&self, other: &DataDir<'_>) -> Option<bool> {
         if self.may_start_in_other_folder(other) {
             return None;
         }

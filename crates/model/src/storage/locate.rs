@@ -35,8 +35,7 @@ impl Model {
     }
 
     /// A part of a data location, with the names of its unknown variables in place of its holes.
-    // RENAME text_with_variable_names
-    pub fn spell_out(&self, value: &Text) -> String {
+    pub fn text_with_variable_names(&self, value: &Text) -> String {
         let PartlyKnown { text, references } = PartlyKnown::new(value.slice(), &self.hole_sources);
         with_variable_names(&text, &references)
     }
@@ -54,7 +53,7 @@ impl Model {
     pub fn dirs_with_variables<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
         let mut dirs = Vec::new();
         for PartlyKnownDir { written, has_partitions } in partly_known_dirs(node) {
-            let path = match written.known() {
+            let path = match written.known_str() {
                 // A property file has `${DATA}/kafka`, which a script fills in.
                 Some(template) => PartlyKnown::parse(template),
                 None => PartlyKnown::new(written, &self.hole_sources),
@@ -73,7 +72,7 @@ impl Model {
     /// The host path of the relative mount source `written`, if a script shows where the project runs. `resolved_path` is the path that the
     /// source resolves to among the checked files.
     pub fn path_on_host(&self, node: &Node, written: &str, resolved_path: Option<&str>) -> Option<String> {
-        let site = self.project_name(node)?.site.as_ref()?;
+        let site = self.project_name(node)?.host_launch.as_ref()?;
         // In an included Compose file, relative paths start in the folder of that file.
         let starts_in_project =
             resolved_path? == path::join(&self.deployment_of(node.process)?.folder, written);

@@ -234,7 +234,7 @@ impl<'m> DiskLocator<'m, '_> {
                 let name = filled_in(name);
                 DiskLocation::root_of(Disk::Claim(name.text), name.references)
             }
-            Some(VolumeSource::Machine(folder)) => DiskLocation::on_machine(filled_in(folder)),
+            Some(VolumeSource::HostPath(folder)) => DiskLocation::on_machine(filled_in(folder)),
             Some(VolumeSource::Pod) | None if !pod.may_get_volumes => DiskLocation::in_container(),
             _ => DiskLocation::unknown(),
         };

@@ -12,9 +12,8 @@ impl Process {
     }
 
     /// The path on the host of what the container has at `path`, if that is known.
-    // RENAME host_path_of
-    pub fn file_at(&self, path: &str) -> Option<String> {
-        self.mount_at(path)?.on_host(path)
+    pub fn host_path_of(&self, path: &str) -> Option<String> {
+        self.mount_at(path)?.host_path(path)
     }
 
     /// Whether a named volume, a claim or a host folder provides `path`.

@@ -13,11 +13,10 @@ const ROOT_UID: u32 = 0;
 
 impl Process {
     /// Whether an init container of this process may change who can write to a disk. Only root can, as a new disk belongs to root.
-    // RENAME init_may_change_permissions
-    pub fn init_may_change_rights(&self) -> bool {
+    pub fn init_may_change_permissions(&self) -> bool {
         // The init containers of a patched pod are not read.
-        let has_unread_init_containers = self.has_pre_start && self.preparations.is_empty();
-        has_unread_init_containers || self.preparations.iter().any(may_change_permissions)
+        let has_unread_init_containers = self.has_pre_start && self.init_containers.is_empty();
+        has_unread_init_containers || self.init_containers.iter().any(may_change_permissions)
     }
 }
 
@@ -38,7 +37,7 @@ fn may_be_disk(mount: &Mount) -> bool {
 /// Returns `false` if the container's `user`, or else its image, is known to select another user than root.
 fn may_be_root(init: &Process) -> bool {
     if let Some(user) = &init.user {
-        return user.known().is_none_or(|user| user.split(':').next() == Some("0"));
+        return user.known_str().is_none_or(|user| user.split(':').next() == Some("0"));
     }
     let Some(reference) = init.image.as_ref().filter(|_| init.build.is_none()) else { return true };
     let image = recognise(reference, &[]);

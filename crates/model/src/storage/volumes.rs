@@ -20,8 +20,7 @@ pub struct NodeVolume<'m> {
     pub file_system: Option<&'m Text>,
     pub is_read_only: bool,
     /// Whether a new volume is filled with the files that the image has at `target`. Other mounts hide those files.
-    // RENAME is_filled_from_image
-    pub starts_as_image: bool,
+    pub is_filled_from_image: bool,
 }
 
 impl<'m> NodeVolume<'m> {
@@ -33,7 +32,7 @@ impl<'m> NodeVolume<'m> {
     fn from_mount(deployment: &'m Deployment, mount: &'m Mount) -> NodeVolume<'m> {
         let (source, declared) = match &mount.source {
             MountSource::Bind(_, Some(folder)) => (Some(folder.trim_end_matches('/')), None),
-            MountSource::Volume(key) => (key.known(), deployment.volume(key)),
+            MountSource::Volume(key) => (key.known_str(), deployment.volume(key)),
             _ => (None, None),
         };
         NodeVolume {
@@ -41,7 +40,7 @@ impl<'m> NodeVolume<'m> {
             source,
             file_system: declared.and_then(|volume| volume.file_system.as_ref()),
             is_read_only: mount.read_only,
-            starts_as_image: matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous),
+            is_filled_from_image: matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous),
         }
     }
 
@@ -55,7 +54,7 @@ impl<'m> NodeVolume<'m> {
             source,
             file_system: None,
             is_read_only: volume.is_read_only || (volume.is_config && !volume.has_sub_path),
-            starts_as_image: false,
+            is_filled_from_image: false,
         }
     }
 }
@@ -93,9 +92,9 @@ impl Deployment {
     pub fn describe_mount_source(&self, mount: &Mount) -> Option<String> {
         let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
         let key = match &mount.source {
-            MountSource::Volume(key) if key.known().is_some() => key,
+            MountSource::Volume(key) if key.known_str().is_some() => key,
             MountSource::Bind(written, resolved_path) => {
-                return on_machine(resolved_path.as_deref().unwrap_or(written.known()?));
+                return on_machine(resolved_path.as_deref().unwrap_or(written.known_str()?));
             }
             _ => return None,
         };

@@ -10,8 +10,7 @@ use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 
 /// The Kafka keys that decide whether nodes form a working cluster, such as their ids, roles and listeners.
-// RENAME CLUSTER_CRITICAL_KEYS
-pub const KEYS: [&str; 11] = [
+pub const CLUSTER_CRITICAL_KEYS: [&str; 11] = [
     "broker.id",
     "cluster.id",
     "controller.listener.names",
@@ -63,7 +62,7 @@ impl Doubt {
 
     /// Whether another text may take the place of the doubt's target.
     pub fn may_replace_text(&self) -> bool {
-        matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::Replaced)
+        matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::ReplacedValueIsUsed)
     }
 
     /// Whether the doubt may concern `node`, given the project that the doubt is limited to.
@@ -147,25 +146,20 @@ pub enum DoubtedClaim {
     /// The parts of a cluster belong together. See [`super::guessed_joins`].
     JoinedByVoter,
     /// The client or topic belongs to the cluster that it is compared with. A subject is the default host of a script.
-    // RENAME BelongsToCluster
-    Together,
+    BelongsToCluster,
     /// The doubt's target is deployed with these files, in the order in which they were read.
     Merged(Vec<FileId>),
     /// The doubt's target takes effect as it is written: the command runs, or the value is final.
     AsWritten,
     /// Someone uses this value, although each known command replaces it.
-    // RENAME ReplacedValueIsUsed
-    Replaced,
+    ReplacedValueIsUsed,
     /// A value in an example env file is meant literally, and is not a placeholder.
-    // RENAME ExampleIsLiteral
-    Example,
+    ExampleIsLiteral,
     /// The node gets the files that it was loaded with. The files are certainly meant for some node.
-    // RENAME NodeGetsFiles
-    Placed,
+    NodeGetsFiles,
     /// An excerpt of a property file next to containers has all settings of a node. Findings that span several files do not depend on
     /// this claim.
-    // RENAME ExcerptIsComplete
-    Note,
+    ExcerptIsComplete,
     /// A node runs with this property file. See [`crate::files::possibly_unused`].
     InUse,
     /// The program has no other settings.

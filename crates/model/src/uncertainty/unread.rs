@@ -26,8 +26,7 @@ pub enum UnreadKind {
     /// Input that Helm or Kustomize should have rendered.
     NotRendered {
         /// A chart, a values file or an overlay.
-        // RENAME input_kind
-        what: &'static str,
+        input_kind: &'static str,
         /// Why rendering was refused, or the tool's error message.
         reason: String,
         /// The files that the tool may quote.
@@ -57,8 +56,7 @@ pub enum UnreadKind {
 
 /// A size limit that was found by its name, without the program that it belongs to.
 #[derive(Debug, Clone, Copy)]
-// RENAME UnattributedSizeLimit
-pub struct LooseLimit {
+pub struct UnattributedSizeLimit {
     /// Where the limit is set.
     pub place: Span,
     /// The limit in bytes, if it is known.
@@ -77,8 +75,7 @@ pub struct Excerpt {
     /// Whether the lines belong to a service that runs together with the other services of its file.
     pub is_service: bool,
     /// Whether several hosts seem to get these lines, while nothing near the lines sets a node id.
-    // RENAME is_shared_by_hosts
-    pub is_shared: bool,
+    pub is_shared_by_hosts: bool,
     /// Whether something near the lines may forward another port to the controller listener.
     pub may_forward: bool,
 }

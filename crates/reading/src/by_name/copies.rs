@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::formats::{extension, is_program, is_template};
+use super::formats::{extension, is_source_code_or_sql, is_template};
 use super::{is_any_of, without_number, words};
 use crate::source::path;
 
@@ -21,8 +21,7 @@ const RETIRED_WORDS: [&str; 9] =
 const COPY_WORDS: [&str; 5] = ["copy", "kopie", "copie", "copia", "副本"];
 
 /// Words for a file that is only there to be copied.
-// RENAME SAMPLE_WORDS
-pub const SAMPLE: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
+pub const SAMPLE_WORDS: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
 
 /// What the name of a copy, such as `server.properties.bak`, says about it.
 #[derive(Debug)]
@@ -34,8 +33,7 @@ pub struct CopyName {
 }
 
 /// Splits a path after `.properties`, `.yml` or `.yaml` if more text follows: `server.properties.2` gives `server.properties` and `.2`.
-// RENAME split_after_extension
-pub fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
+pub fn split_after_extension(file: &str) -> Option<(&str, &str)> {
     let name = path::file_name(file);
     for (dot, _) in name.match_indices('.') {
         for extension in [".properties", ".yml", ".yaml"] {
@@ -51,10 +49,9 @@ pub fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
 }
 
 /// Parses the names that file managers, browsers, editors and people give to copies. Returns `None` for any other name.
-// RENAME parse_copy_name
-pub fn copy(file: &str) -> Option<CopyName> {
-    if let Some((original, suffix)) = split_at_suffix(file) {
-        let is_backup = suffix.ends_with('~') || suffix == ".default" || is_of_backup(suffix);
+pub fn parse_copy_name(file: &str) -> Option<CopyName> {
+    if let Some((original, suffix)) = split_after_extension(file) {
+        let is_backup = suffix.ends_with('~') || suffix == ".default" || is_backup_name(suffix);
         return Some(CopyName { original: original.to_owned(), is_backup });
     }
 
@@ -109,8 +106,7 @@ fn strip_last_word<'n>(stem: &'n str, candidates: &[&str]) -> Option<&'n str> {
 }
 
 /// Returns `true` if `name` contains a word for a backup, or a date.
-// RENAME is_backup_name
-pub fn is_of_backup(name: &str) -> bool {
+pub fn is_backup_name(name: &str) -> bool {
     words(name).any(|word| is_any_of(without_number(word), &BACKUP_WORDS) || is_date(word))
 }
 
@@ -122,17 +118,16 @@ pub fn is_retired(path: &str) -> bool {
 /// Returns `true` if the name suggests that the file is only there to be copied or read, as `.env.example` does.
 pub fn is_sample(file: &str) -> bool {
     words(path::file_name(file))
-        .any(|word| SAMPLE.contains(&word) || matches!(word, "j2" | "md" | "bak" | "old"))
+        .any(|word| SAMPLE_WORDS.contains(&word) || matches!(word, "j2" | "md" | "bak" | "old"))
 }
 
 /// Returns `true` for a sample, a backup or a text note. Source code, SQL and templates are excluded.
-// RENAME is_sample_backup_or_note
-pub fn is_spare(file: &str) -> bool {
-    if is_program(file) || is_template(file) {
+pub fn is_sample_backup_or_note(file: &str) -> bool {
+    if is_source_code_or_sql(file) || is_template(file) {
         return false;
     }
     is_sample(file)
-        || is_of_backup(path::file_name(file))
+        || is_backup_name(path::file_name(file))
         || matches!(extension(file), "txt" | "rst" | "adoc")
 }
 
@@ -153,7 +148,7 @@ mod tests {
     use super::*;
 
     fn parse(file: &str) -> Option<(String, bool)> {
-        copy(file).map(|copy| (copy.original, copy.is_backup))
+        parse_copy_name(file).map(|copy| (copy.original, copy.is_backup))
     }
 
     #[test]

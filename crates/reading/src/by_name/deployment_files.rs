@@ -5,8 +5,7 @@ use crate::source::path;
 use crate::words::contains_any;
 
 /// Returns `true` for a Helm values file or a file with Ansible variables.
-// RENAME is_variables_file
-pub fn has_variables(file: &str) -> bool {
+pub fn is_variables_file(file: &str) -> bool {
     path::file_name(file).contains("values") || has_ansible_variables(file)
 }
 
@@ -28,8 +27,7 @@ pub fn is_for_provisioning(file: &str) -> bool {
 }
 
 /// Returns `true` for a file that an unsupported tool may deploy: the input of a provisioning tool, or a template.
-// RENAME is_for_unsupported_tool
-pub fn is_for_other_tool(file: &str) -> bool {
+pub fn is_for_unsupported_tool(file: &str) -> bool {
     if extension(file) != "json" {
         // `.env.template` is a sample to copy, and not the input of a tool.
         return (is_template(file) && !is_env_file(file)) || is_for_provisioning(file);
@@ -42,8 +40,7 @@ pub fn is_for_other_tool(file: &str) -> bool {
 }
 
 /// Returns `true` for a general-purpose format, such as YAML or shell, in which a file may or may not deploy something.
-// RENAME has_general_purpose_format
-pub fn has_general_format(file: &str) -> bool {
+pub fn has_general_purpose_format(file: &str) -> bool {
     matches!(
         extension(file),
         "" | "sh" | "bash" | "service" | "conf" | "ini" | "json" | "properties" | "yaml" | "yml"
@@ -51,8 +48,7 @@ pub fn has_general_format(file: &str) -> bool {
 }
 
 /// Returns `true` if a lower-case path has a part that is typical for Ansible, Helm and similar deployment tools.
-// RENAME has_deployment_path
-pub fn is_among_deployers(file: &str) -> bool {
+pub fn has_deployment_path(file: &str) -> bool {
     contains_any(file, &["defaults/", "hosts", "inventor", "roles/", "templates/", "vars"])
         || contains_any(file, &["hiera", "kafka", "kustomization", "overlays/", "pulumi", "values"])
 }
@@ -68,6 +64,6 @@ pub fn may_have_settings(file: &str) -> bool {
         "toml" | "conf" | "cfg" | "ini" | "config" => true,
         // Most JSON and XML files are data, so the name of the file or its folder has to suggest settings.
         "json" | "xml" if has_settings_word() => true,
-        _ => is_env_file(file) || is_for_other_tool(file),
+        _ => is_env_file(file) || is_for_unsupported_tool(file),
     }
 }

@@ -1,33 +1,26 @@
 //! Lists of file extensions. Each list answers one question, so similar lists differ on purpose.
 
 /// The extensions of files that people write by hand, unlike keys and other files that are generated on a host.
-// RENAME HANDWRITTEN_EXTENSIONS
-pub const HANDWRITTEN: [&str; 8] =
+pub const HANDWRITTEN_EXTENSIONS: [&str; 8] =
     [".properties", ".conf", ".cfg", ".xml", ".yml", ".yaml", ".sh", ".config"];
 
 /// The extensions that are removed when a node or client is named after its file.
-// RENAME EXTENSIONS_OMITTED_FROM_NAMES
-pub const LEFT_OUT_OF_NAMES: [&str; 4] = [".properties", ".yml", ".yaml", ".json"];
+pub const EXTENSIONS_OMITTED_FROM_NAMES: [&str; 4] = [".properties", ".yml", ".yaml", ".json"];
 
 /// The extensions of files that may have settings in the form `key=value`.
-// RENAME KEY_VALUE_EXTENSIONS
-pub const PLAIN_SETTINGS: [&str; 4] = [".properties", ".conf", ".config", ".cfg"];
+pub const KEY_VALUE_EXTENSIONS: [&str; 4] = [".properties", ".conf", ".config", ".cfg"];
 
 /// The extensions of the configuration files of proxies such as nginx and HAProxy.
-// RENAME PROXY_EXTENSIONS
-pub const PROXY_SETTINGS: [&str; 2] = [".conf", ".cfg"];
+pub const PROXY_EXTENSIONS: [&str; 2] = [".conf", ".cfg"];
 
 /// The extensions of proxy configuration files and of JAAS files.
-// RENAME PROXY_OR_JAAS_EXTENSIONS
-pub const PROXY_OR_JAAS_SETTINGS: [&str; 4] = [".conf", ".config", ".cfg", ".jaas"];
+pub const PROXY_OR_JAAS_EXTENSIONS: [&str; 4] = [".conf", ".config", ".cfg", ".jaas"];
 
 /// The extensions of the source code and start scripts of JVM and .NET programs.
-// RENAME FRAMEWORK_CODE_EXTENSIONS
-pub const FRAMEWORK_CODE: [&str; 4] = [".java", ".kt", ".cs", ".sh"];
+pub const FRAMEWORK_CODE_EXTENSIONS: [&str; 4] = [".java", ".kt", ".cs", ".sh"];
 
 /// The extensions of the text files in an Ansible role that may have settings.
-// RENAME ANSIBLE_TEXT_EXTENSIONS
-pub const ANSIBLE_TEXTS: [&str; 4] = [".j2", ".yml", ".yaml", ".properties"];
+pub const ANSIBLE_TEXT_EXTENSIONS: [&str; 4] = [".j2", ".yml", ".yaml", ".properties"];
 
 /// The extensions of the settings of Spring and similar frameworks, without the dot.
 pub const APPLICATION_FORMATS: [&str; 3] = ["properties", "yml", "yaml"];

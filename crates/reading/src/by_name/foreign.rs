@@ -1,8 +1,7 @@
 //! Recognises files that are in the user's repository but are not the user's, such as vendored Go modules and editor histories.
 
 /// Returns the reason why `file` is not the user's, as `--show-files` prints it, or `None` if nothing suggests that.
-// RENAME foreign_file_reason
-pub fn why_foreign(file: &str) -> Option<&'static str> {
+pub fn foreign_file_reason(file: &str) -> Option<&'static str> {
     let mut rest = file;
     while !rest.is_empty() {
         let (name, below) = rest.split_once('/').unwrap_or((rest, ""));

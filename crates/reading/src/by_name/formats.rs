@@ -10,25 +10,22 @@ pub fn extension(file: &str) -> &str {
 }
 
 /// Returns `true` for source code in a language whose Kafka client libraries kraftlint knows.
-// RENAME is_supported_source_code
-pub fn is_code(file: &str) -> bool {
+pub fn is_supported_source_code(file: &str) -> bool {
     const EXTENSIONS: [&str; 12] =
         ["py", "js", "mjs", "cjs", "ts", "go", "java", "kt", "cs", "rb", "php", "rs"];
     EXTENSIONS.contains(&extension(file))
 }
 
 /// Returns `true` for source code, including languages such as Scala and C whose Kafka clients kraftlint does not know.
-// RENAME is_source_code
-pub fn is_source(file: &str) -> bool {
+pub fn is_source_code(file: &str) -> bool {
     const UNSUPPORTED_EXTENSIONS: [&str; 9] =
         ["scala", "groovy", "gradle", "kts", "c", "cc", "cpp", "ex", "exs"];
-    is_code(file) || UNSUPPORTED_EXTENSIONS.contains(&extension(file))
+    is_supported_source_code(file) || UNSUPPORTED_EXTENSIONS.contains(&extension(file))
 }
 
 /// Returns `true` for source code and for SQL, in which Flink and ksqlDB configure their Kafka clients.
-// RENAME is_source_code_or_sql
-pub fn is_program(file: &str) -> bool {
-    is_source(file) || file.ends_with(".sql")
+pub fn is_source_code_or_sql(file: &str) -> bool {
+    is_source_code(file) || file.ends_with(".sql")
 }
 
 /// Returns `true` for source code whose path does not suggest that it builds, deploys or operates something.
@@ -40,14 +37,14 @@ pub fn is_application_code(file: &str) -> bool {
     let is_operations_word =
         |word: &str| OPERATIONS_WORDS.split(' ').any(|candidate| candidate.eq_ignore_ascii_case(word));
 
-    let has_code = is_source(file) || matches!(extension(file), "svelte" | "h" | "hpp" | "swift" | "dart");
+    let has_code =
+        is_source_code(file) || matches!(extension(file), "svelte" | "h" | "hpp" | "swift" | "dart");
     let is_build_script = matches!(extension(file), "gradle" | "groovy" | "kts");
     has_code && !is_build_script && !words(file).any(is_operations_word)
 }
 
 /// Returns `true` for Java or Kotlin source code.
-// RENAME is_java_or_kotlin
-pub fn is_for_jvm(file: &str) -> bool {
+pub fn is_java_or_kotlin(file: &str) -> bool {
     matches!(extension(file), "java" | "kt")
 }
 
@@ -62,8 +59,7 @@ pub fn is_read_as_yaml(file: &str) -> bool {
 }
 
 /// Returns `true` for an extension such as `conf` or `txt`, which does not determine the format.
-// RENAME has_generic_extension
-pub fn has_plain_extension(name: &str) -> bool {
+pub fn has_generic_extension(name: &str) -> bool {
     is_any_of(extension(name), &["conf", "cfg", "config", "cnf", "ini", "txt", "props", "prop"])
 }
 

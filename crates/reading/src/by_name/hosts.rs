@@ -5,7 +5,7 @@
 
 use super::copies::is_retired;
 use super::purposes::{is_for_examples, is_for_tests};
-use super::stages::is_at_home;
+use super::stages::is_local_stage;
 use super::variants::SERIES_WORDS;
 use super::{is_any_of, without_number, words};
 use crate::source::path;
@@ -16,8 +16,7 @@ const MACHINE_WORDS: [&str; 7] = ["host", "node", "server", "broker", "controlle
 /// Returns `true` if two paths look like the same file on two hosts, as `host1/server.properties` and `host2/server.properties` do.
 ///
 /// The paths must differ in exactly one component, and both of its names must look like hosts.
-// RENAME is_same_file_on_two_hosts
-pub fn for_two_hosts(first: &str, second: &str) -> bool {
+pub fn is_same_file_on_two_hosts(first: &str, second: &str) -> bool {
     let mut first_names = first.split('/');
     let mut second_names = second.split('/');
     let mut difference = None;
@@ -29,14 +28,13 @@ pub fn for_two_hosts(first: &str, second: &str) -> bool {
             _ => return false,
         }
     }
-    difference.is_some_and(|(left, right)| names_host(left) && names_host(right))
+    difference.is_some_and(|(left, right)| is_host_name(left) && is_host_name(right))
 }
 
 /// Returns a pattern for each of the innermost folders of `path`, in which that folder is replaced by `*`.
 ///
 /// `prod/host1/kafka.env` gives `*/host1/kafka.env` and `prod/*/kafka.env`. Paths that share a pattern differ in at most one folder.
-// RENAME wildcard_patterns
-pub fn patterns(path: &str) -> impl Iterator<Item = String> {
+pub fn wildcard_patterns(path: &str) -> impl Iterator<Item = String> {
     const MAX_FOLDERS: usize = 4;
     let folder_ends: Vec<usize> = path.match_indices('/').map(|(offset, _)| offset).collect();
     let outer_folders = folder_ends.len().saturating_sub(MAX_FOLDERS);
@@ -47,8 +45,7 @@ pub fn patterns(path: &str) -> impl Iterator<Item = String> {
 }
 
 /// Returns `true` if a folder or file is named like a host: an IP address, or a word for a machine with a number or letter.
-// RENAME is_host_name
-pub fn names_host(name: &str) -> bool {
+pub fn is_host_name(name: &str) -> bool {
     // This is a fast path: the function is called for each folder above each node, and most are simple words.
     if name.bytes().all(|byte| byte.is_ascii_lowercase()) {
         return false;
@@ -81,8 +78,7 @@ fn strip_number_or_letter(name: &str) -> Option<&str> {
 /// Removes the word for a node from the end of `letters`, so that `eastkafka` becomes `east`. Returns `None` if there is no such word.
 ///
 /// `has_number` says whether a number follows the letters. Only then is an initial a word for a node, as in `b1` for "broker 1".
-// RENAME strip_node_word
-pub fn before_node(letters: &str, has_number: bool) -> Option<&str> {
+pub fn strip_node_word(letters: &str, has_number: bool) -> Option<&str> {
     if has_number && matches!(letters, "b" | "c" | "k" | "n") {
         return Some("");
     }
@@ -90,14 +86,12 @@ pub fn before_node(letters: &str, has_number: bool) -> Option<&str> {
 }
 
 /// Returns `true` for the name of a folder with a file for each host, such as `hosts` or `brokers`.
-// RENAME is_hosts_folder
-pub fn is_for_hosts(name: &str) -> bool {
+pub fn is_hosts_folder(name: &str) -> bool {
     name.strip_suffix('s').is_some_and(|singular| MACHINE_WORDS.contains(&singular))
 }
 
 /// Returns `true` for a folder name such as `env`, which says that the folder has variables, but not for which cluster.
-// RENAME is_variables_folder
-pub fn is_for_variables(name: &str) -> bool {
+pub fn is_variables_folder(name: &str) -> bool {
     matches!(name, "env" | "envs" | "environments" | "config" | "conf" | "vars")
 }
 
@@ -107,8 +101,7 @@ pub fn is_for_all_hosts(name: &str) -> bool {
 }
 
 /// Removes all digits from `name`, which leaves what the names of a numbered series have in common.
-// RENAME without_digits
-pub fn series(name: &str) -> String {
+pub fn without_digits(name: &str) -> String {
     name.replace(|c: char| c.is_ascii_digit(), "")
 }
 
@@ -147,15 +140,14 @@ fn is_numbered_non_host(word: &str) -> bool {
 }
 
 /// Returns the first word in the path of a script which suggests that not every host runs it, such as `bootstrap` or `join`.
-// RENAME host_restricting_word
-pub fn narrowing_word(script: &str) -> Option<&str> {
+pub fn host_restricting_word(script: &str) -> Option<&str> {
     const FIRST_HOST_WORDS: [&str; 6] = ["bootstrap", "first", "leader", "master", "primary", "seed"];
     const ADDED_OR_LONE_HOST_WORDS: [&str; 4] = ["add", "join", "single", "standalone"];
 
     // The `local` in `/usr/local/bin` does not name a stage.
     script.split("usr/local").flat_map(words).find(|word| {
         let is_other_setup =
-            is_at_home(word) || is_for_tests(word) || is_for_examples(word) || is_retired(word);
+            is_local_stage(word) || is_for_tests(word) || is_for_examples(word) || is_retired(word);
         FIRST_HOST_WORDS.contains(word) || ADDED_OR_LONE_HOST_WORDS.contains(word) || is_other_setup
     })
 }

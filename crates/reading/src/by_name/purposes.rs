@@ -16,15 +16,13 @@ pub fn is_for_tests(path: &str) -> bool {
 }
 
 /// Returns `true` for the name of a file for tests, such as `compose.e2e.yml` or `OrdersTest.java`.
-// RENAME is_test_file
-pub fn is_test(name: &str) -> bool {
+pub fn is_test_file(name: &str) -> bool {
     name.contains("Test")
         || name.split(['.', '-', '_']).any(|word| is_for_tests(word) || matches!(word, "spec" | "conftest"))
 }
 
 /// Returns `true` if the folder `name`, inside a folder called `parent_name`, holds test data.
-// RENAME is_test_data_folder
-pub fn is_for_test_data(name: &str, parent_name: &str) -> bool {
+pub fn is_test_data_folder(name: &str, parent_name: &str) -> bool {
     const NAMES: [&str; 7] =
         ["testdata", "test-data", "test_data", "fixtures", "__fixtures__", "test-fixtures", "test-resources"];
     NAMES.contains(&name)
@@ -47,15 +45,14 @@ pub fn folders_between<'f>(folder: &str, file: &'f str) -> &'f str {
 /// Returns `true` if `file` belongs to the program in `folder`, and not to its tests, examples, libraries or build output.
 ///
 /// The names of `folder` and its parents are ignored.
-// RENAME belongs_to_program
-pub fn is_own(file: &str, folder: &str) -> bool {
+pub fn belongs_to_program(file: &str, folder: &str) -> bool {
     let is_test_or_example = |name| UNIT_TEST_FOLDERS.contains(&name) || matches!(name, "examples" | "docs");
-    !is_copied_or_built(file, folder) && !folders_between(folder, file).split('/').any(is_test_or_example)
+    !is_vendored_or_generated(file, folder)
+        && !folders_between(folder, file).split('/').any(is_test_or_example)
 }
 
 /// Returns `true` if `file` is in a library that the program in `folder` only uses, or in the output of its build.
-// RENAME is_vendored_or_generated
-pub fn is_copied_or_built(file: &str, folder: &str) -> bool {
+pub fn is_vendored_or_generated(file: &str, folder: &str) -> bool {
     const VENDORED: [&str; 6] = ["vendor", "_vendor", "vendored", "third_party", "third-party", "thirdparty"];
     const GENERATED: [&str; 7] = ["node_modules", "venv", ".venv", "site-packages", "deps", "dist", "target"];
     folders_between(folder, file).split('/').any(|name| VENDORED.contains(&name) || GENERATED.contains(&name))
@@ -67,16 +64,14 @@ pub fn is_build_output(name: &str) -> bool {
 }
 
 /// Returns `true` for a folder such as `scripts`, which holds the scripts for the folders next to it.
-// RENAME is_scripts_folder
-pub fn is_for_scripts(folder: &str) -> bool {
+pub fn is_scripts_folder(folder: &str) -> bool {
     matches!(path::file_name(folder), "scripts" | "bin")
 }
 
 /// Returns the folder of the application that the files in `folder` belong to.
 ///
 /// Folders that only describe their contents are skipped, so `orders/src/main/resources` gives `orders`.
-// RENAME application_root
-pub fn home(mut folder: &str) -> &str {
+pub fn application_root(mut folder: &str) -> &str {
     const GENERIC_FOLDERS: [&[&str]; 4] = [
         &["src", "main", "test", "tests", "resources", "client"],
         &["config", "configs", "configuration", "conf", "etc", "env", "kafka", "kraft"],

@@ -6,20 +6,17 @@ use crate::source::{BYTE_ORDER_MARK, File, Role, is_makefile, path, role_of};
 use crate::words::contains_any;
 
 /// Returns `true` if the name ends in `.sh`. [`is_shell_script`] also looks at the shebang.
-// RENAME has_sh_extension
-pub fn is_sh(file: &str) -> bool {
+pub fn has_sh_extension(file: &str) -> bool {
     file.ends_with(".sh")
 }
 
 /// Removes `.sh` from the name of a script. Kafka's tools have that extension in some images, and not in others.
-// RENAME without_sh_extension
-pub fn without_sh(file: &str) -> &str {
+pub fn without_sh_extension(file: &str) -> &str {
     file.strip_suffix(".sh").unwrap_or(file)
 }
 
 /// Returns `true` if `text` starts with a shebang that names a shell, such as `#!/usr/bin/env bash`.
-// RENAME has_shell_shebang
-pub fn has_shebang(text: &[u8]) -> bool {
+pub fn has_shell_shebang(text: &[u8]) -> bool {
     let text = text.strip_prefix(BYTE_ORDER_MARK.as_bytes()).unwrap_or(text);
     let Some(after_marker) = text.strip_prefix(b"#!") else { return false };
 
@@ -29,15 +26,13 @@ pub fn has_shebang(text: &[u8]) -> bool {
 }
 
 /// Returns `true` for a shell script, by its extension or its shebang. A template such as `start.sh.j2` is not a script.
-// RENAME is_shell_script
-pub fn is_shell(file: &File) -> bool {
+pub fn is_shell_script(file: &File) -> bool {
     matches!(extension(file.name()), "sh" | "bash")
-        || (has_shebang(file.bytes()) && may_be_shell(file.name()))
+        || (has_shell_shebang(file.bytes()) && may_be_shell_script(file.name()))
 }
 
 /// Returns `true` if a file without the extension `sh` or `bash` should be checked for a shebang.
-// RENAME may_be_shell_script
-pub fn may_be_shell(file: &str) -> bool {
+pub fn may_be_shell_script(file: &str) -> bool {
     let has_candidate_extension =
         matches!(without_number(extension(file)), "" | "zsh" | "ksh" | "command" | "init" | "run");
     // Build tools generate these long scripts, so they are not the user's.
@@ -45,20 +40,17 @@ pub fn may_be_shell(file: &str) -> bool {
 }
 
 /// Returns `true` if a file that is known to contain commands is a shell script, and not a systemd unit, a makefile or YAML.
-// RENAME has_shell_script_name
-pub fn is_for_shell(file: &str) -> bool {
-    matches!(extension(file), "sh" | "bash") || (may_be_shell(file) && role_of(file).is_none())
+pub fn has_shell_script_name(file: &str) -> bool {
+    matches!(extension(file), "sh" | "bash") || (may_be_shell_script(file) && role_of(file).is_none())
 }
 
 /// Returns `true` if the file is read as a script, which includes systemd units and makefiles.
-// RENAME is_read_as_script
-pub fn is_script(file: &File) -> bool {
-    role_of(file.name()) == Some(Role::Script) || is_shell(file)
+pub fn is_read_as_script(file: &File) -> bool {
+    role_of(file.name()) == Some(Role::Script) || is_shell_script(file)
 }
 
 /// Returns `true` for a PowerShell script or a batch file.
-// RENAME is_windows_script
-pub fn is_for_windows(file: &str) -> bool {
+pub fn is_windows_script(file: &str) -> bool {
     matches!(extension(file), "ps1" | "bat" | "cmd")
 }
 
@@ -69,7 +61,7 @@ pub fn has_commands(file: &str) -> bool {
     let name = path::file_name(file);
     let stem = name.split(['.', '-', '_']).next().unwrap_or(name);
     matches!(extension(name), "sh" | "bash" | "zsh" | "bats" | "service" | "mk")
-        || is_for_windows(name)
+        || is_windows_script(name)
         || is_any_of(stem, &["makefile", "gnumakefile", "justfile", "taskfile", "jenkinsfile"])
         || name == "package.json"
         || (is_yaml(name) && contains_any(file, &PIPELINE_PATH_PARTS))
@@ -100,8 +92,7 @@ pub enum CommandRunner {
 }
 
 /// Returns the program that runs the commands in `file`, judging by its name.
-// RENAME command_runner
-pub fn runner_of(file: &str) -> Option<CommandRunner> {
+pub fn command_runner(file: &str) -> Option<CommandRunner> {
     let name = path::file_name(file);
     let is_jenkinsfile = name.split(['.', '-', '_']).any(|word| word.eq_ignore_ascii_case("jenkinsfile"));
     match name {

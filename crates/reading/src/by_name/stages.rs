@@ -17,8 +17,7 @@ pub fn is_stage(name: &str) -> bool {
 }
 
 /// Returns `true` if `name` is a lower-case name of the production stage, such as `prod`.
-// RENAME is_production_stage
-pub fn is_live(name: &str) -> bool {
+pub fn is_production_stage(name: &str) -> bool {
     PRODUCTION_STAGES.contains(&name)
 }
 
@@ -31,8 +30,7 @@ pub fn is_for_development(name: &str) -> bool {
 }
 
 /// Returns `true` if a path or name suggests development, or another stage before production, such as `staging`.
-// RENAME is_for_non_production
-pub fn is_for_trials(name: &str) -> bool {
+pub fn is_for_non_production(name: &str) -> bool {
     is_for_development(name) || (!is_for_production(name) && words(name).any(is_stage))
 }
 
@@ -51,59 +49,52 @@ pub fn is_clearly_production(name: &str) -> bool {
 /// Returns `true` for a word such as the `non` of `non-prod` or the `examples` of `examples/prod`.
 fn contradicts_production(word: &str) -> bool {
     matches!(word, "non" | "not" | "pre" | "like" | "ready" | "grade" | "demo" | "sample" | "minikube")
-        || (is_stage(word) && !is_live(word))
+        || (is_stage(word) && !is_production_stage(word))
         || is_for_examples(word)
         || is_for_tests(word)
 }
 
 /// Returns `true` for the name of a stage or profile that runs on the developer's machine.
-// RENAME is_local_stage
-pub fn is_at_home(name: &str) -> bool {
+pub fn is_local_stage(name: &str) -> bool {
     LOCAL_STAGES.contains(&name) || name == "localhost"
 }
 
 /// Returns `true` if `word` names an environment other than a developer's Compose project, such as `k8s`, `prod` or `local`.
-// RENAME is_non_compose_environment
-pub fn is_outside_compose(word: &str) -> bool {
+pub fn is_non_compose_environment(word: &str) -> bool {
     PRODUCTION_STAGES.contains(&word) || matches!(word, "staging" | "local" | "k8s" | "kubernetes" | "cloud")
 }
 
 /// Returns `true` for the name of a step in a migration, such as `phase-2`.
-// RENAME is_migration_step
-pub fn is_step(name: &str) -> bool {
+pub fn is_migration_step(name: &str) -> bool {
     let mut suffixes = ["step", "phase", "stage"].into_iter().filter_map(|word| name.strip_prefix(word));
     suffixes.any(|suffix| suffix.trim_start_matches(['-', '_']).starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Returns the profile in a file name, such as `cloud` for `application-cloud.yml`.
-// RENAME application_profile
-pub fn profile(file: &str) -> Option<&str> {
+pub fn application_profile(file: &str) -> Option<&str> {
     path::file_name(file).strip_prefix("application-")?.split('.').next()
 }
 
 /// Returns the stage in a path such as `prod/app.toml` or `appsettings.Production.json`, in lower case.
 ///
 /// The file name is searched first, and then the folders from the innermost outwards.
-// RENAME stage_in_path
-pub fn stage(file: &str) -> Option<String> {
+pub fn stage_in_path(file: &str) -> Option<String> {
     let mut words = path::file_name(file).split(['.', '-', '_']).chain(folders_between("", file).rsplit('/'));
     words.find(|word| is_stage(word)).map(str::to_ascii_lowercase)
 }
 
 /// Returns `true` for the name of a folder with the Compose file that all stages share.
-// RENAME is_base_name
-pub fn is_for_base(name: &str) -> bool {
+pub fn is_base_name(name: &str) -> bool {
     matches!(name, "base" | "common" | "shared")
 }
 
 /// Returns `true` for the name of the Compose file that all stages share, such as `compose.base.yml`.
 pub fn is_base_file(name: &str) -> bool {
-    words(name).any(is_for_base)
+    words(name).any(is_base_name)
 }
 
 /// Returns `true` for the name of a folder with the Compose overlays of one or more stages.
-// RENAME is_overlay_folder
-pub fn is_for_overlays(name: &str) -> bool {
+pub fn is_overlay_folder(name: &str) -> bool {
     is_stage(name)
         || (is_for_development(name) && words(name).count() == 1)
         || matches!(name, "overlays" | "overrides" | "stages" | "env" | "envs" | "environments")

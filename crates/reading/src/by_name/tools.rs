@@ -61,8 +61,7 @@ pub const CLIENT_JAAS_FILES: [&str; 8] = [
 ];
 
 /// The files with which direnv and mise set variables for every command in a folder.
-// RENAME FOLDER_VARIABLE_FILES
-pub const FOLDER_VARIABLES: [&str; 3] = [".envrc", ".mise.toml", "mise.toml"];
+pub const FOLDER_VARIABLE_FILES: [&str; 3] = [".envrc", ".mise.toml", "mise.toml"];
 
 /// The files that mark a folder as a project of Pulumi, the AWS or Terraform CDK, or Chef.
 pub const PROVISIONING_PROJECTS: [&str; 4] = ["Pulumi.yaml", "cdk.json", "cdktf.json", "Berksfile"];
@@ -96,8 +95,7 @@ pub const GENERAL_SETTINGS: [&str; 8] = [
 ];
 
 /// The files in which programs usually keep the address of their brokers.
-// RENAME BROKER_ADDRESS_FILES
-pub const ADDRESS_FILES: [&str; 12] = [
+pub const BROKER_ADDRESS_FILES: [&str; 12] = [
     ".env",
     "appsettings.json",
     "config.js",

@@ -21,8 +21,7 @@ pub(super) const SERIES_WORDS: [&str; 18] = [
 ];
 
 /// Returns the words in a path that name a stage, a variant, a backup or a lesson. Files that differ in them are alternatives.
-// RENAME variant_words
-pub fn variant(file: &str) -> Vec<String> {
+pub fn variant_words(file: &str) -> Vec<String> {
     // The `docker` in `docker-compose.yml` does not name a variant.
     let file = file.to_ascii_lowercase().replace("docker-compose", "compose");
     let mut words = words(&file).peekable();
@@ -82,12 +81,11 @@ pub fn differ_in_number(first: &str, second: &str) -> bool {
     let is_letter_or_slash = |c: &char| c.is_alphabetic() || *c == '/';
     first != second
         && first.chars().filter(is_letter_or_slash).eq(second.chars().filter(is_letter_or_slash))
-        && variant(first) == variant(second)
+        && variant_words(first) == variant_words(second)
 }
 
 /// Returns the first number in the name of a file.
-// RENAME number_in_file_name
-pub fn number(file: &str) -> Option<u32> {
+pub fn number_in_file_name(file: &str) -> Option<u32> {
     path::file_name(file).split(|c: char| !c.is_ascii_digit()).find_map(|digits| digits.parse().ok())
 }
 

@@ -16,8 +16,7 @@ pub const ANY_FORMAT: &str = ".conf";
 /// Returns `text` with spaces in place of its comments and docstrings, so that all other bytes keep their offsets.
 ///
 /// The extension of `file_name` selects the comment syntax.
-// RENAME blank_comments
-pub fn blank<'t>(file_name: &str, text: &'t str) -> Cow<'t, str> {
+pub fn blank_comments<'t>(file_name: &str, text: &'t str) -> Cow<'t, str> {
     scanner::without_comments(CommentSyntax::for_file_name(file_name), text)
 }
 
@@ -41,7 +40,7 @@ mod tests {
             ("pom.xml", "<a><!-- b\nc --></a>", "<a> </a>"),
             ("a.sql", "a '--' -- b", "a '--'"),
         ] {
-            let found = super::blank(name, text);
+            let found = super::blank_comments(name, text);
             assert_eq!(found.len(), text.len(), "{text}");
             assert_eq!(found.split_whitespace().collect::<Vec<_>>().join(" "), code);
         }

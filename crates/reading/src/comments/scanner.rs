@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::syntax::CommentSyntax;
-use crate::source::without_mark;
+use crate::source::without_byte_order_mark;
 
 /// The comment that marks an indirect dependency in `go.mod`. Go's tools read it, so it is kept as code.
 const GO_INDIRECT_MARKER: &str = "// indirect";
@@ -24,7 +24,7 @@ pub(super) fn scan<'t>(
     on_comment: &mut dyn FnMut(Range<usize>),
 ) -> Cow<'t, str> {
     let mut code = Cow::Borrowed(text.as_bytes());
-    let body_start = text.len() - without_mark(text).len();
+    let body_start = text.len() - without_byte_order_mark(text).len();
     let mut position = body_start;
     while let Some(start) = find_token_start(text, position) {
         let code_before = code.get(body_start..start).unwrap_or_default();

@@ -29,7 +29,7 @@ impl CommentSyntax {
             "xml" => &XML,
             "properties" => &PROPERTIES,
             "conf" | "config" | "cfg" | "ini" | "service" | "container" => &CONFIG,
-            _ if by_name::is_source(name) => &C,
+            _ if by_name::is_source_code(name) => &C,
             _ => &SHELL,
         }
     }

@@ -5,7 +5,7 @@
 
 use crate::by_name;
 use crate::comment_signs::{self, CommentSigns, JINJA};
-use crate::source::{File, FileId, Span, TemplateOptions, without_mark};
+use crate::source::{File, FileId, Span, TemplateOptions, without_byte_order_mark};
 
 /// The delimiters of a comment that removes the whitespace after it: its line break, and the indentation of the next line.
 const TRIMMING_COMMENT: CommentSigns = CommentSigns { close: "-#}", ..JINJA };
@@ -27,8 +27,8 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
     let mut directives = Vec::new();
     let mut line_start = 0;
     for line in file.as_str().split_inclusive('\n') {
-        let text = without_mark(line).trim_ascii();
-        if comment_signs::split(text).is_some_and(|(signs, _)| signs == JINJA) {
+        let text = without_byte_order_mark(line).trim_ascii();
+        if comment_signs::split_directive(text).is_some_and(|(signs, _)| signs == JINJA) {
             let end = line_start + line.trim_ascii_end().len();
             directives.push(Span::new(id, end - text.len()..end));
         }
@@ -40,8 +40,7 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
 /// Returns a line with a comment that contains `text`, to insert at the byte offset `line_start`. The line has no line break.
 ///
 /// Returns `None` if a comment there could change the rendered output.
-// RENAME comment_line_above
-pub fn line_above(file: &File, line_start: usize, text: &str) -> Option<String> {
+pub fn comment_line_above(file: &File, line_start: usize, text: &str) -> Option<String> {
     let before = file.text(0..line_start);
     let after = file.text(line_start..file.bytes().len());
     let next_line = after.lines().next().unwrap_or_default();
@@ -50,7 +49,7 @@ pub fn line_above(file: &File, line_start: usize, text: &str) -> Option<String> 
 
     // A tag such as `{{-` would only remove the whitespace back to the new comment.
     let next_tag_trims = ["{{-", "{%-", "{#-"].iter().any(|tag| after.trim_start().starts_with(tag));
-    if options.has_other_signs
+    if options.has_custom_comment_delimiters
         || next_tag_trims
         || ends_in_tag_or_raw_block(&before)
         || keeps_carriage_returns(file)
@@ -61,12 +60,12 @@ pub fn line_above(file: &File, line_start: usize, text: &str) -> Option<String> 
     // A tag such as `-%}` removes all whitespace up to the next line's text, so the comment must do the same.
     let previous_tag_trims = ["-}}", "-%}", "-#}"].iter().any(|tag| before.trim_end().ends_with(tag));
     if previous_tag_trims {
-        return Some(format!("{indent}{}", TRIMMING_COMMENT.around(text)?));
+        return Some(format!("{indent}{}", TRIMMING_COMMENT.format_comment(text)?));
     }
 
     // `trim_blocks` removes the line break after the comment. The comment is not indented, because Jinja would print the indentation.
     if !options.keeps_line_ends {
-        return JINJA.around(text);
+        return JINJA.format_comment(text);
     }
 
     // The comment's own indentation replaces the indentation that it trims. That fails if the next line is blank, which would be
@@ -75,7 +74,7 @@ pub fn line_above(file: &File, line_start: usize, text: &str) -> Option<String> 
     if is_next_line_blank || (options.strips_indents && !indent.is_empty()) {
         return None;
     }
-    Some(format!("{indent}{}", TRIMMING_COMMENT.around(text)?))
+    Some(format!("{indent}{}", TRIMMING_COMMENT.format_comment(text)?))
 }
 
 /// Returns the options of the task that renders `file`, combined with those of a header such as `#jinja2: trim_blocks: False` at the
@@ -87,7 +86,7 @@ fn effective_options(file: &File, text: &str) -> TemplateOptions {
     let mut options = file.template.unwrap_or_default();
     options.keeps_line_ends |= header.contains("trim_blocks") && !header.contains("trim_blocks:True");
     options.strips_indents |= header.contains("lstrip_blocks") && !header.contains("lstrip_blocks:False");
-    options.has_other_signs |= header.contains("comment_");
+    options.has_custom_comment_delimiters |= header.contains("comment_");
     options
 }
 

@@ -13,9 +13,9 @@ use crate::yaml::NodeId;
 /// Merges the `build` values of a service, with later ones overriding earlier ones. Returns `None` if the service is not built.
 pub(super) fn read(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<ServiceBuild> {
     let mut build: Option<ServiceBuild> = None;
-    for layer in service.of(Field::Build).filter(|layer| layer.drops.is_none()) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        let node = layer.at.node;
+    for layer in service.layers_of(Field::Build).filter(|layer| layer.reset_layer_count.is_none()) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        let node = layer.value.node;
 
         if values.tree().is_mapping(node) {
             // Without a `context`, Compose builds the folder in which relative paths start.
@@ -70,13 +70,13 @@ fn context_folder(
     context: &Text,
 ) -> Option<String> {
     // `$PWD/app` can be resolved although the value of the variable is unknown.
-    let Some(written) = context.known() else { return values.below_working_directory(context) };
+    let Some(written) = context.known_str() else { return values.resolve_pwd_path(context) };
     if written.contains("://") || written.starts_with("git@") {
         return None;
     }
 
     let folder = path::join(&values.scope.folder, written);
-    Some(windows_paths::follow(loader, context, folder, windows_paths::PathUse::Reference))
+    Some(windows_paths::resolve_backslashes(loader, context, folder, windows_paths::PathUse::Reference))
 }
 
 /// Returns the names and values in `build.args`, which is a mapping or a list of `NAME=value`. A name may have no value.

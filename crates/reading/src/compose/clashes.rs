@@ -16,17 +16,18 @@ use crate::yaml::NodeId;
 type Conflict = (Span, String);
 
 /// Returns the conflicts among the settings of a service.
-// RENAME find_conflicts
-pub(super) fn find(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Conflict> {
+pub(super) fn find_conflicts(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Conflict> {
     let mut conflicts = Vec::new();
     let mut settings = MergedSettings::default();
 
-    for layer in service.layers.iter().filter(|layer| layer.drops.is_none() && can_conflict(layer.field)) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in
+        service.layers.iter().filter(|layer| layer.reset_layer_count.is_none() && can_conflict(layer.field))
+    {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if layer.field.name() == "develop" {
-            conflicts.extend(check_watch_targets(&values, layer.at.node));
+            conflicts.extend(check_watch_targets(&values, layer.value.node));
         } else {
-            settings.merge(&values, layer.field, layer.at.node);
+            settings.merge(&values, layer.field, layer.value.node);
         }
     }
 
@@ -76,7 +77,7 @@ impl MergedSettings {
 
     fn check_scale(&self) -> Option<Conflict> {
         let (scale, replicas) = (self.scale.as_ref()?, self.replicas.as_ref()?);
-        if scalar::atoi(scale.known()?)? == scalar::atoi(replicas.known()?)? {
+        if scalar::parse_decimal(scale.known_str()?)? == scalar::parse_decimal(replicas.known_str()?)? {
             return None;
         }
         Some((scale.span(), "`scale` and `deploy.replicas` differ".to_owned()))
@@ -92,7 +93,7 @@ impl MergedSettings {
 
     fn check_health_test(&self) -> Option<Conflict> {
         let test_type = self.health_test_type.as_ref()?;
-        if matches!(test_type.known()?, "CMD" | "CMD-SHELL" | "NONE") {
+        if matches!(test_type.known_str()?, "CMD" | "CMD-SHELL" | "NONE") {
             return None;
         }
         let message = "the `test` of a health check must start with `CMD`, `CMD-SHELL` or `NONE`";
@@ -125,7 +126,7 @@ fn lacks_required_target(values: &InterpolatedFile, trigger: NodeId) -> bool {
     }
 
     let Some(action) = get("action") else { return true };
-    action.known().is_some_and(|action| !matches!(action, "rebuild" | "restart"))
+    action.known_str().is_some_and(|action| !matches!(action, "rebuild" | "restart"))
 }
 
 /// A resource limit that can be set both in a `field` of the service and in `deploy.resources.<section>.<key>`.
@@ -146,8 +147,8 @@ impl DuplicatedLimit {
     /// Returns a conflict if the field is not zero and differs from its counterpart in `deploy`.
     fn check(&self, loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<Conflict> {
         let Self { field, section, key } = self;
-        let layer = service.named(field).next_back()?;
-        let text = loader.values(layer.at.file, layer.at.scope).text(layer.at.node)?;
+        let layer = service.value_layers_by_name(field).next_back()?;
+        let text = loader.interpolated_file(layer.value.file, layer.value.scope).text(layer.value.node)?;
         let amount = self.parse_amount(&text)?;
 
         if amount == 0.0 || amount == self.amount_in_deploy(loader, service)? {
@@ -162,10 +163,10 @@ impl DuplicatedLimit {
         let mut amount = Some(0.0);
         let mut has_section = false;
 
-        for layer in service.of(Field::Deploy).filter(|layer| layer.drops.is_none()) {
-            let values = loader.values(layer.at.file, layer.at.scope);
+        for layer in service.layers_of(Field::Deploy).filter(|layer| layer.reset_layer_count.is_none()) {
+            let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let tree = values.tree();
-            let Some(resources) = tree.get(layer.at.node, "resources") else { continue };
+            let Some(resources) = tree.get(layer.value.node, "resources") else { continue };
             let Some(section) = tree.get(resources.value, self.section) else { continue };
 
             has_section = true;
@@ -177,7 +178,7 @@ impl DuplicatedLimit {
     }
 
     fn parse_amount(&self, text: &Text) -> Option<f64> {
-        let written = text.known()?;
-        if self.field == "cpus" { written.parse().ok() } else { size::docker(written) }
+        let written = text.known_str()?;
+        if self.field == "cpus" { written.parse().ok() } else { size::parse_docker_size(written) }
     }
 }

@@ -23,16 +23,14 @@ pub struct CommandLine<'w> {
     /// The name and value of each option that has a value.
     options: Vec<(&'w str, &'w str)>,
     /// The index of the verb among the words. It is out of range if the command has no verb.
-    // RENAME verb_index
-    pub verb: usize,
+    pub verb_index: usize,
     /// Whether the command is `docker stack deploy`.
     pub(super) is_stack: bool,
 }
 
 impl<'w> CommandLine<'w> {
     /// Parses a command such as `docker compose -f a.yml up`. Returns `None` if neither of the first two words names Compose.
-    // RENAME parse
-    pub fn of(words: &[&'w str]) -> Option<CommandLine<'w>> {
+    pub fn parse(words: &[&'w str]) -> Option<CommandLine<'w>> {
         let program = words.iter().take(2).position(|word| is_compose_program(word))?;
         Some(CommandLine::from_options(words, program + 1))
     }
@@ -51,7 +49,7 @@ impl<'w> CommandLine<'w> {
             }
             index += if takes_value { 2 } else { 1 };
         }
-        CommandLine { options, verb: index, is_stack: false }
+        CommandLine { options, verb_index: index, is_stack: false }
     }
 
     /// Returns the value of each occurrence of `option`.
@@ -68,8 +66,7 @@ impl<'w> CommandLine<'w> {
 /// Parses `docker stack deploy` or its alias `docker stack up`. Returns `None` for other commands, and if no compose file is named.
 ///
 /// The options come after the verb here. Each file in `-c a.yml,b.yml` is recorded as a `-f` option.
-// RENAME parse_stack_deploy
-pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
+pub fn parse_stack_deploy<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
     let mut pairs = words.windows(2).take(MAX_WORDS_BEFORE_STACK + 1);
     let verb = pairs.position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
 
@@ -89,7 +86,7 @@ pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
     if options.is_empty() {
         return None;
     }
-    Some(CommandLine { options, verb, is_stack: true })
+    Some(CommandLine { options, verb_index: verb, is_stack: true })
 }
 
 /// Returns `true` for the word that precedes the options of Compose, such as `compose` or `/usr/bin/docker-compose`.

@@ -89,8 +89,7 @@ impl Field {
     }
 
     /// Returns `true` if a later value of the field replaces an earlier one, so that the earlier layer can be dropped.
-    // RENAME is_replaced_on_merge
-    pub(super) fn is_replaced(self) -> bool {
+    pub(super) fn is_replaced_on_merge(self) -> bool {
         matches!(
             self,
             Field::ContainerName | Field::Hostname | Field::Image | Field::NetworkMode | Field::Scale

@@ -19,8 +19,7 @@ pub(super) struct ComposeFileCache<'a> {
     /// The entries of `file_uses`, to detect duplicates.
     recorded_uses: HashSet<(FileId, &'static str)>,
     /// Each file with what it was read as, such as `"env file"`, in the order of first use.
-    // RENAME file_uses
-    pub(super) used: Vec<(FileId, &'static str)>,
+    pub(super) file_uses: Vec<(FileId, &'static str)>,
     /// The comments that may be directives for kraftlint.
     pub(super) comments: Vec<Span>,
 }
@@ -39,14 +38,13 @@ impl<'a> ComposeFileCache<'a> {
             env_files: ParsedFiles::new(),
             raw_env_files: ParsedFiles::new(),
             recorded_uses: HashSet::default(),
-            used: Vec::new(),
+            file_uses: Vec::new(),
             comments: Vec::new(),
         }
     }
 
     /// Frees the YAML tree of a file. The file is parsed again if it is needed later.
-    // RENAME drop_tree
-    pub(super) fn forget(&mut self, file: FileId) {
+    pub(super) fn drop_tree(&mut self, file: FileId) {
         self.compose_files.remove(file);
     }
 
@@ -56,8 +54,7 @@ impl<'a> ComposeFileCache<'a> {
     }
 
     /// Returns `true` if `path` is a file or a folder.
-    // RENAME exists
-    pub(super) fn is_there(&self, path: &str) -> bool {
+    pub(super) fn exists(&self, path: &str) -> bool {
         matches!(self.files.kind(path), source::Kind::File | source::Kind::Directory)
     }
 
@@ -78,7 +75,7 @@ impl<'a> ComposeFileCache<'a> {
         let source = self.sources.file(file);
         let mut parsed = ParsedComposeFile::new(file, source.content(), source.may_have_directive());
         // Only the rules make allowances for templates. Compose itself does not support them.
-        parsed.has_template &= self.view == ProjectView::Rules;
+        parsed.is_template &= self.view == ProjectView::Rules;
         self.comments.extend(parsed.tree.comments());
         self.compose_files.insert(file, parsed)
     }
@@ -100,10 +97,9 @@ impl<'a> ComposeFileCache<'a> {
     }
 
     /// Records that a file was read in a `role`, such as `"compose file"`.
-    // RENAME record_use
-    pub(super) fn note(&mut self, file: FileId, role: &'static str) {
+    pub(super) fn record_use(&mut self, file: FileId, role: &'static str) {
         if self.recorded_uses.insert((file, role)) {
-            self.used.push((file, role));
+            self.file_uses.push((file, role));
         }
     }
 }

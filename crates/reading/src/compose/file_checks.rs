@@ -19,8 +19,8 @@ pub(super) fn report_syntax_errors(
 ) {
     let file = parsed.tree.file();
     let content = sources.file(file).content();
-    if let Some(invalid_bytes) = content.first_invalid()
-        && !content.is_full_of_nuls()
+    if let Some(invalid_bytes) = content.first_invalid_byte()
+        && !content.looks_like_unmarked_utf16()
     {
         let span = Span::new(file, invalid_bytes);
         problems.add(span, ComposeProblem::NotUtf8 { span });
@@ -28,16 +28,16 @@ pub(super) fn report_syntax_errors(
     }
 
     for problem in parsed.tree.problems() {
-        let span = parsed.tree.place(problem);
+        let span = parsed.tree.problem_span(problem);
         let is_duplicate_key = matches!(problem, YamlProblem::DuplicateKey { .. });
 
         // Compose drops a value with `!reset` before it decodes the value.
-        let arises_in_decoding = is_duplicate_key || matches!(problem, YamlProblem::NoValue { .. });
-        if arises_in_decoding && parsed.resets.iter().any(|reset| reset.contains(span)) {
+        let arises_in_decoding = is_duplicate_key || matches!(problem, YamlProblem::Undecodable { .. });
+        if arises_in_decoding && parsed.reset_spans.iter().any(|reset| reset.contains(span)) {
             continue;
         }
 
-        if parsed.has_template && !is_duplicate_key {
+        if parsed.is_template && !is_duplicate_key {
             // A template may only become valid YAML when it is rendered.
             problems.add_gap(Some(InputGap::new(span, GapCause::Placeholder, "this file is a template")));
         } else {
@@ -47,10 +47,10 @@ pub(super) fn report_syntax_errors(
 }
 
 fn to_compose_problem(tree: &YamlTree, problem: &YamlProblem, span: Span) -> ComposeProblem {
-    let syntax_error = |message: String| ComposeProblem::Syntax { span, message, inside: None };
+    let syntax_error = |message: String| ComposeProblem::Syntax { span, message, enclosing_span: None };
     match problem {
         YamlProblem::Syntax { message, inside, .. } => {
-            ComposeProblem::Syntax { span, message: message.clone(), inside: *inside }
+            ComposeProblem::Syntax { span, message: message.clone(), enclosing_span: *inside }
         }
         YamlProblem::DuplicateKey { first, second } => ComposeProblem::DuplicateKey {
             first: tree.span(*first),
@@ -64,7 +64,7 @@ fn to_compose_problem(tree: &YamlTree, problem: &YamlProblem, span: Span) -> Com
         YamlProblem::CyclicAlias { .. } => {
             syntax_error("an alias is inside the value that it refers to".to_owned())
         }
-        YamlProblem::NoValue { message, .. } | YamlProblem::Refused { message, .. } => {
+        YamlProblem::Undecodable { message, .. } | YamlProblem::Refused { message, .. } => {
             syntax_error(message.clone())
         }
     }
@@ -114,7 +114,7 @@ pub(super) fn report_interpolation_problems(
                 ancestors.push(Ancestor { node, visited_children: 0 })
             }
             YamlKind::Scalar(written)
-                if written.contains('$') && tree.plain(node) == Some(ScalarType::String) =>
+                if written.contains('$') && tree.scalar_type(node) == Some(ScalarType::String) =>
             {
                 check_string(values, node, written, &ancestors, problems);
             }
@@ -132,19 +132,19 @@ fn check_string(
 ) {
     let variables = &values.scope.variables;
     let is_set = |name: &str| matches!(variables.lookup(name), VariableValue::Set(_));
-    if interpolate::is_settled(written, is_set) {
+    if interpolate::has_only_set_variables(written, is_set) {
         return;
     }
 
     let Some(text) = values.tree().text(node) else { return };
-    let (_, interpolation_problems) = values.replaced(text);
+    let (_, interpolation_problems) = values.interpolate_text(text);
     if !interpolation_problems.is_empty() {
         let location = ValueLocation::new(values.tree(), ancestors);
         problems.add_interpolation(
             &interpolation_problems,
             &location.path,
             location.service.as_deref(),
-            variables.has_file,
+            variables.has_env_file,
         );
     }
 }
@@ -202,7 +202,7 @@ pub(super) fn report_non_finite_numbers(
             }
             YamlKind::Sequence(items) => pending.extend(items),
             YamlKind::Scalar(text)
-                if tree.plain(node) == Some(ScalarType::Float) && scalar::is_unbounded(text) =>
+                if tree.scalar_type(node) == Some(ScalarType::Float) && scalar::is_infinity_or_nan(text) =>
             {
                 problems.refuse(
                     values.span(node),

@@ -17,8 +17,7 @@ pub(super) struct ProjectFinder<'a> {
     pub(super) options: &'a Options,
     view: ProjectView,
     /// The compose files that the user or a `.env` names.
-    // RENAME named_files
-    pub(super) named: HashSet<FileId>,
+    pub(super) named_files: HashSet<FileId>,
     /// The variables that were read last. The projects of a folder are loaded one after another, and usually share them.
     cached_variables: Option<(VariableSource, Rc<ProjectVariables>)>,
     /// The candidates that are not used as compose files, each with the reason.
@@ -48,7 +47,7 @@ impl<'a> ProjectFinder<'a> {
             files,
             options,
             view,
-            named: HashSet::default(),
+            named_files: HashSet::default(),
             cached_variables: None,
             skipped: Vec::new(),
         }
@@ -65,7 +64,7 @@ impl<'a> ProjectFinder<'a> {
         loaded.starts.all.push(ComposeStart {
             env_files: spec.env_files.clone(),
             profiles: spec.profiles.clone(),
-            ..ComposeStart::of(&loaded.project, evidence)
+            ..ComposeStart::from_project(&loaded.project, evidence)
         });
         loaded
     }
@@ -73,7 +72,7 @@ impl<'a> ProjectFinder<'a> {
     /// Returns the variables of a project, reusing those of the previous project if they have the same source.
     fn project_variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
         let depends_on_command =
-            !spec.variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv;
+            !spec.shell_variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv;
         if depends_on_command {
             return self.read_project_variables(spec);
         }
@@ -85,7 +84,7 @@ impl<'a> ProjectFinder<'a> {
                 VariableSource::EnvFiles { project_folder, start_folder, env_files } => {
                     has_env_file
                         && *project_folder == spec.folder
-                        && *start_folder == spec.home
+                        && *start_folder == spec.start_folder
                         && *env_files == spec.env_files
                 }
             };
@@ -98,7 +97,7 @@ impl<'a> ProjectFinder<'a> {
         let source = if has_env_file {
             VariableSource::EnvFiles {
                 project_folder: spec.folder.clone(),
-                start_folder: spec.home.clone(),
+                start_folder: spec.start_folder.clone(),
                 env_files: spec.env_files.clone(),
             }
         } else {
@@ -109,20 +108,19 @@ impl<'a> ProjectFinder<'a> {
     }
 
     fn read_project_variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
-        Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec))
+        Rc::new(project_env_files::read_project_variables(&mut self.store, self.options, self.view, spec))
     }
 
     /// Returns `true` if the project may get variables from a `.env`, from an example of one, or from `--env-file`.
     fn may_have_env_file(&self, spec: &ProjectSpec) -> bool {
-        spec.home.is_some()
+        spec.start_folder.is_some()
             || !spec.env_files.is_empty()
             || !self.files.lacks(&spec.folder, &[".env"])
             || self.options.run.dotenv_examples.contains_key(&spec.folder)
     }
 
     /// Opens the compose files at `paths`, and returns the specification of a project in the folder of the first one.
-    // RENAME spec_from_paths
-    pub(super) fn named(
+    pub(super) fn spec_from_paths(
         &mut self,
         paths: &[String],
         env_files: &[String],
@@ -140,24 +138,22 @@ impl<'a> ProjectFinder<'a> {
             }
             match self.store.open(&normalised) {
                 Ok(file) => spec.files.push(file),
-                Err(reason) => spec.unreadable.push((normalised, reason)),
+                Err(reason) => spec.unreadable_files.push((normalised, reason)),
             }
         }
         spec
     }
 
     /// Returns the paths in `COMPOSE_FILE`, if `--env` or the `.env` in `folder` sets that variable.
-    // RENAME compose_file_paths_in_folder
-    pub(super) fn compose_file(&mut self, folder: &str) -> Option<Vec<String>> {
-        self.compose_file_of(&ProjectSpec { folder: folder.to_owned(), ..ProjectSpec::default() })
+    pub(super) fn compose_file_paths_in_folder(&mut self, folder: &str) -> Option<Vec<String>> {
+        self.compose_file_paths(&ProjectSpec { folder: folder.to_owned(), ..ProjectSpec::default() })
     }
 
     /// Returns the paths in `COMPOSE_FILE`, if the variables of the project in `spec` include it.
-    // RENAME compose_file_paths
-    pub(super) fn compose_file_of(&mut self, spec: &ProjectSpec) -> Option<Vec<String>> {
+    pub(super) fn compose_file_paths(&mut self, spec: &ProjectSpec) -> Option<Vec<String>> {
         let project_variables = self.project_variables(spec);
         let variables = &project_variables.variables;
-        let list = variables.known("COMPOSE_FILE")?;
+        let list = variables.known_value("COMPOSE_FILE")?;
 
         // To Compose, an empty path means the folder itself, which it rejects. For the rules, empty paths are ignored.
         let is_lenient = self.view == ProjectView::Rules;
@@ -165,7 +161,7 @@ impl<'a> ProjectFinder<'a> {
             return None;
         }
 
-        let separator = match variables.known("COMPOSE_PATH_SEPARATOR") {
+        let separator = match variables.known_value("COMPOSE_PATH_SEPARATOR") {
             Some(separator) if !separator.is_empty() => separator,
             // `a.yml;b.yml` is written for Windows.
             _ if is_lenient && list.contains(';') => ";",

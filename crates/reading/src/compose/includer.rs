@@ -2,12 +2,12 @@
 //!
 //! Such a file may declare what the project lacks, even if it is not among the files that are checked.
 
-use super::commands::with_holes;
+use super::commands::replace_placeholders_with_holes;
 use super::consistency::UndeclaredItem;
 use super::recognise::default_files;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{Files, ReadError, Sources, path};
-use crate::text::{Holes as _, fits};
+use crate::text::{Holes as _, matches_with_holes};
 use crate::yaml::{self, NodeId, YamlTree};
 
 /// The maximum number of files that are read for one including project. Any further file is assumed to declare anything.
@@ -114,7 +114,7 @@ impl Includer {
                 self.declared.extend(keys.map(|key| (section, key.to_owned())));
             }
             for written in included_paths(&tree, *root) {
-                included.push(path::join(path::parent(name), &with_holes(written)));
+                included.push(path::join(path::parent(name), &replace_placeholders_with_holes(written)));
             }
         }
         included
@@ -123,7 +123,7 @@ impl Includer {
     /// Returns `true` if `file` is one of the project's files, or matches a path that has a variable.
     fn includes(&self, file: &str) -> bool {
         self.paths.contains(file)
-            || self.paths.iter().any(|pattern| pattern.has_hole() && fits(pattern, file))
+            || self.paths.iter().any(|pattern| pattern.has_hole() && matches_with_holes(pattern, file))
     }
 }
 
@@ -146,7 +146,7 @@ fn included_paths(tree: &YamlTree, root: NodeId) -> Vec<&str> {
     let mut paths = Vec::new();
     for item in tree.items(include.value) {
         let value = tree.get(*item, "path").map_or(*item, |path| path.value);
-        for path in tree.listed(&value) {
+        for path in tree.items_or_self(&value) {
             paths.extend(tree.str(*path));
         }
     }

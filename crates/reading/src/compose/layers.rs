@@ -19,41 +19,37 @@ pub(super) fn starts_new_include(
     if layer.is_base {
         return false;
     }
-    let earlier_layers = service.of(layer.field).take_while(|other| !std::ptr::eq(*other, layer));
+    let earlier_layers = service.layers_of(layer.field).take_while(|other| !std::ptr::eq(*other, layer));
     let Some(previous) = earlier_layers.last() else { return false };
 
     // Each include has its own variables, nested in those of the including file.
-    let (previous_scope, scope) = (loader.scope(previous.at.scope), loader.scope(layer.at.scope));
+    let (previous_scope, scope) = (loader.scope(previous.value.scope), loader.scope(layer.value.scope));
     !ComposeVariables::is_inside(&previous_scope.variables, &scope.variables)
 }
 
 /// Returns `true` if `layer` is from a base, and the extending service sets the field in the same file.
 ///
 /// Compose merges the two values as they are written, without expanding short forms first.
-// RENAME is_merged_in_short_form
-pub(super) fn stays_short(service: &RawService, layer: &FieldLayer) -> bool {
-    has_own(service, layer)
-        && next_layer_in_document(service, layer).is_some_and(|next| next.at.file == layer.at.file)
+pub(super) fn is_merged_in_short_form(service: &RawService, layer: &FieldLayer) -> bool {
+    extending_service_has_value(service, layer)
+        && next_layer_in_document(service, layer).is_some_and(|next| next.value.file == layer.value.file)
 }
 
 /// Returns `true` if `layer` is from a base, and the extending service gives the field a value other than null.
-// RENAME extending_service_has_value
-pub(super) fn has_own(service: &RawService, layer: &FieldLayer) -> bool {
+pub(super) fn extending_service_has_value(service: &RawService, layer: &FieldLayer) -> bool {
     layer.is_base && next_layer_in_document(service, layer).is_some_and(|next| !next.is_null)
 }
 
 /// Returns `true` if `layer` is from a base, and the extending service has the field too, even as null.
-// RENAME extending_service_has_field
-pub(super) fn has_next(service: &RawService, layer: &FieldLayer) -> bool {
+pub(super) fn extending_service_has_field(service: &RawService, layer: &FieldLayer) -> bool {
     layer.is_base && next_layer_in_document(service, layer).is_some()
 }
 
 /// Returns `true` if `layer` is from a base in another file than the one that first defines `service`.
 ///
 /// Compose expands such a layer to the long form before it validates the layer against the schema.
-// RENAME is_base_in_other_file
-pub(super) fn is_long(service: &RawService, layer: &FieldLayer) -> bool {
-    layer.is_base && layer.at.file != service.key.file
+pub(super) fn is_base_in_other_file(service: &RawService, layer: &FieldLayer) -> bool {
+    layer.is_base && layer.value.file != service.key.file
 }
 
 /// Reports a null `layer`, such as `ports:` without a value (`schema/compose-spec.json`). The caller checks that no
@@ -67,7 +63,7 @@ pub(super) fn refuse_null(
     service_name: &str,
     problems: &mut ComposeProblems,
 ) {
-    if has_next(service, layer) {
+    if extending_service_has_field(service, layer) {
         return;
     }
     let message = format!("`{}` has no value", layer.field.name());
@@ -76,6 +72,6 @@ pub(super) fn refuse_null(
 
 /// Returns the next layer of the same field, if it was merged as part of the same YAML document.
 fn next_layer_in_document<'l>(service: &'l RawService, layer: &FieldLayer) -> Option<&'l FieldLayer> {
-    let next = service.of(layer.field).skip_while(|other| !std::ptr::eq(*other, layer)).nth(1);
+    let next = service.layers_of(layer.field).skip_while(|other| !std::ptr::eq(*other, layer)).nth(1);
     next.filter(|next| next.document == layer.document)
 }

@@ -1,7 +1,7 @@
 //! The checks that Compose makes for any field of a service that is a list, such as `ports`, `networks` or `depends_on`.
 
 use super::field::Field;
-use super::layers::{has_own, refuse_null};
+use super::layers::{extending_service_has_value, refuse_null};
 use super::merged_files::{FieldLayer, RawService};
 use super::project_loader::ProjectLoader;
 use super::schema;
@@ -14,8 +14,7 @@ use crate::yaml::NodeId;
 ///
 /// Also charges the layer's entries to the project's limit, and reports a value of the wrong type. `earlier_layers` is the number
 /// of layers of this field that were not skipped.
-// RENAME should_skip_list_layer
-pub(super) fn is_skipped(
+pub(super) fn should_skip_list_layer(
     loader: &mut ProjectLoader<'_, '_>,
     values: &InterpolatedFile,
     service: &RawService,
@@ -23,8 +22,8 @@ pub(super) fn is_skipped(
     service_name: &str,
     earlier_layers: usize,
 ) -> bool {
-    let node = layer.at.node;
-    if !loader.spend(values, node) {
+    let node = layer.value.node;
+    if !loader.spend_entries(values, node) {
         return true;
     }
     if values.is_null(node) {
@@ -42,11 +41,11 @@ pub(super) fn is_skipped(
 
     let is_ignored_if_scalar = if layer.field == Field::ExtraHosts {
         // `extra_hosts: 1` adds nothing when it is merged with another layer.
-        let is_merged = earlier_layers > 0 || has_own(service, layer);
+        let is_merged = earlier_layers > 0 || extending_service_has_value(service, layer);
         is_merged && values.string(node).is_none()
     } else {
         // `ports: 1` in a base is replaced by the `ports` of the extending service.
-        !accepts_mapping && has_own(service, layer)
+        !accepts_mapping && extending_service_has_value(service, layer)
     };
     if is_ignored_if_scalar && !is_mapping {
         return true;
@@ -54,7 +53,7 @@ pub(super) fn is_skipped(
 
     // On top of an earlier layer, `networks: lan` means `networks: [lan]` (compose-go `override/merge.go`, `convertIntoSequence`).
     let is_single_entry = || accepts_mapping && earlier_layers > 0 && values.string(node).is_some();
-    if !is_unknown(values, node) && !is_single_entry() {
+    if !is_unknown_value(values, node) && !is_single_entry() {
         let message = format!("`{}` is not a list", layer.field.name());
         loader.problems.refuse(values.span(node), Some(service_name), message);
     }
@@ -62,8 +61,7 @@ pub(super) fn is_skipped(
 }
 
 /// Returns `true` if the value at `node` is a template such as `{{ ports }}`, or a string with an unknown part.
-// RENAME is_unknown_value
-pub(super) fn is_unknown(values: &InterpolatedFile, node: NodeId) -> bool {
+pub(super) fn is_unknown_value(values: &InterpolatedFile, node: NodeId) -> bool {
     values.is_template(node) || values.string(node).is_some_and(|text| text.slice().has_hole())
 }
 
@@ -81,7 +79,7 @@ pub(super) fn refuse_non_string(
     service_name: &str,
     field: Field,
 ) {
-    if !values.file.has_template {
+    if !values.file.is_template {
         let message = format!("an entry of `{}` is not a string", field.name());
         loader.problems.refuse(values.span(item), Some(service_name), message);
     }
@@ -101,7 +99,7 @@ pub(super) fn refuse_bad_names<'t>(
         return;
     }
     for entry in entries {
-        if entry.known().is_some_and(|name| !schema::is_name(name)) {
+        if entry.known_str().is_some_and(|name| !schema::is_valid_name(name)) {
             let message = format!("`{entry}` is not allowed in `{}`", layer.field.name());
             loader.problems.refuse(entry.span(), Some(service_name), message);
         }
@@ -117,7 +115,7 @@ pub(super) fn refuse_repeated<'t>(
 ) {
     let mut earlier_entries = HashSet::default();
     for entry in entries {
-        if !earlier_entries.insert(entry.as_str()) && entry.known().is_some() {
+        if !earlier_entries.insert(entry.as_str()) && entry.known_str().is_some() {
             let message = format!("`{entry}` is repeated in `{}`", field.name());
             loader.problems.refuse(entry.span(), Some(service_name), message);
         }

@@ -24,44 +24,37 @@ pub(super) struct LoadedProject {
     pub(super) project: ComposeProject,
     pub(super) starts: ComposeStarts,
     /// The references to services, networks, volumes and the like that the project does not declare.
-    // RENAME undeclared_uses
-    pub(super) lacks: Vec<UndeclaredUse>,
+    pub(super) undeclared_uses: Vec<UndeclaredUse>,
     /// Whether part of the project could not be read. That part may declare what seems to be undeclared.
-    // RENAME is_partly_read
-    pub(super) partly_seen: bool,
+    pub(super) is_partly_read: bool,
     /// The items of the top-level sections, which the project can provide to files that are joined with it.
     pub(super) declared: Vec<UndeclaredItem>,
     /// The names of the services that have an `image` or a `build`.
-    // RENAME services_with_image
-    pub(super) complete: Vec<String>,
+    pub(super) services_with_image: Vec<String>,
     /// The files that the project refers to, each with `true` for `include` and `false` for `extends`.
-    // RENAME referenced_files
-    pub(super) referred: Vec<(FileId, bool)>,
+    pub(super) referenced_files: Vec<(FileId, bool)>,
     /// The file and name of each service that a service of this project extends.
-    // RENAME extended_services
-    pub(super) bases: HashSet<(FileId, String)>,
+    pub(super) extended_services: HashSet<(FileId, String)>,
 }
 
 impl LoadedProject {
     /// Returns `true` if one of the project's starts is known from this kind of `evidence`.
-    // RENAME has_start_with_evidence
-    pub(super) fn has_basis(&self, evidence: StartEvidence) -> bool {
-        self.starts.all.iter().any(|start| start.basis == evidence)
+    pub(super) fn has_start_with_evidence(&self, evidence: StartEvidence) -> bool {
+        self.starts.all.iter().any(|start| start.evidence == evidence)
     }
 
     /// Returns the files that the project only reads through `include`.
-    // RENAME included_files
-    pub(super) fn included(&self) -> impl Iterator<Item = FileId> {
-        self.referred
+    pub(super) fn included_files(&self) -> impl Iterator<Item = FileId> {
+        self.referenced_files
             .iter()
             .filter(|(file, is_included)| *is_included && !self.project.files.contains(file))
             .map(|(file, _)| *file)
     }
 
     /// Returns `true` if the user or `COMPOSE_FILE` in a `.env` names the project's files.
-    // RENAME has_explicit_files
-    pub(super) fn is_chosen(&self) -> bool {
-        self.has_basis(StartEvidence::User) || self.has_basis(StartEvidence::Dotenv)
+    pub(super) fn has_explicit_files(&self) -> bool {
+        self.has_start_with_evidence(StartEvidence::User)
+            || self.has_start_with_evidence(StartEvidence::Dotenv)
     }
 }
 
@@ -74,16 +67,16 @@ pub(super) fn load(
     variables: &ProjectVariables,
 ) -> LoadedProject {
     let mut loader = create_loader(file_cache, options, view, spec, variables);
-    let model = loader.model(&spec.files, MAIN_SCOPE);
+    let model = loader.merge_files(&spec.files, MAIN_SCOPE);
     let ProjectServices { mut services, without_load_balancer } = read_services(&mut loader, &model, options);
 
-    let mut undeclared_uses = consistency::lacks(&model, &services);
+    let mut undeclared_uses = consistency::find_undeclared_uses(&model, &services);
     // Loaded projects may be kept until all folders are read.
     undeclared_uses.shrink_to_fit();
     let services_with_image = names_of_services_with_image(&services);
 
-    services.retain(|entry| loader.is_on(&entry.service.profiles));
-    let has_active_profiles = loader.active.is_some();
+    services.retain(|entry| loader.is_enabled(&entry.service.profiles));
+    let has_active_profiles = loader.active_profiles.is_some();
     consistency::check(&services, has_active_profiles, &mut loader.problems);
     resources::check_all(&mut loader, &model);
 
@@ -92,14 +85,18 @@ pub(super) fn load(
     profiles::mark_template_services(&loader, &selected_profiles, &mut project.services);
 
     LoadedProject {
-        partly_seen: project.problems.iter().any(may_hide_declarations),
+        is_partly_read: project.problems.iter().any(may_hide_declarations),
         project,
-        starts: ComposeStarts { selected_profiles, without_load_balancer, ..ComposeStarts::default() },
-        lacks: undeclared_uses,
-        declared: consistency::declared(&model),
-        complete: services_with_image,
-        referred: loader.referred,
-        bases: loader.bases,
+        starts: ComposeStarts {
+            selected_profiles,
+            services_without_load_balancer: without_load_balancer,
+            ..ComposeStarts::default()
+        },
+        undeclared_uses,
+        declared: consistency::declared_resources(&model),
+        services_with_image,
+        referenced_files: loader.referenced_files,
+        extended_services: loader.extended_services,
     }
 }
 
@@ -120,17 +117,17 @@ fn create_loader<'r, 'a>(
     loader.problems = problems;
     loader.has_raw_env_files = spec.has_raw_env_files;
     if spec.is_for_host {
-        loader.of_host.extend(spec.env_files.iter().cloned());
+        loader.host_env_files.extend(spec.env_files.iter().cloned());
     }
-    loader.active = profiles::active_profiles(&loader, options, spec);
+    loader.active_profiles = profiles::active_profiles(&loader, options, spec);
     loader
 }
 
 /// Returns a problem for each unreadable compose file, followed by the problems in the env files.
 fn initial_problems(spec: &ProjectSpec, variables: &ProjectVariables) -> ComposeProblems {
     let mut problems = variables.problems.clone();
-    let unreadable_files = spec.unreadable.iter().cloned();
-    let to_problem = |(path, reason)| ComposeProblem::Unreadable { asked: None, path, reason };
+    let unreadable_files = spec.unreadable_files.iter().cloned();
+    let to_problem = |(path, reason)| ComposeProblem::Unreadable { referenced_at: None, path, reason };
     problems.list.splice(0..0, unreadable_files.map(to_problem));
     problems
 }
@@ -147,7 +144,7 @@ fn read_services(
     model: &MergedFiles,
     options: &Options,
 ) -> ProjectServices {
-    let mut services = Vec::with_capacity(model.services.places());
+    let mut services = Vec::with_capacity(model.services.slot_count());
     let mut without_load_balancer = Vec::new();
     for (name, raw) in model.services.iter() {
         let Some(mut entry) = service::read(loader, model, name, raw) else { continue };
@@ -159,7 +156,7 @@ fn read_services(
         };
         entry.service.other_options.extend(other_options);
 
-        if entry.service.swarm.is_some() && !service::has_load_balancer(loader, raw) {
+        if entry.service.swarm_only_setting.is_some() && !service::has_load_balancer(loader, raw) {
             without_load_balancer.push(entry.service.name.to_string());
         }
         services.push(entry);
@@ -188,7 +185,7 @@ fn assemble_project(
     services.shrink_to_fit();
 
     let scope = loader.scope(MAIN_SCOPE);
-    let name = scope.variables.known(PROJECT_NAME_VARIABLE).map(str::to_owned);
+    let name = scope.variables.known_value(PROJECT_NAME_VARIABLE).map(str::to_owned);
     let unknown_name = match scope.variables.lookup(PROJECT_NAME_VARIABLE) {
         VariableValue::Set(text) if name.is_none() => Some(text.clone()),
         _ => None,
@@ -198,13 +195,13 @@ fn assemble_project(
         name,
         unknown_name,
         folder: spec.folder.clone(),
-        home: spec.home.clone(),
+        start_folder: spec.start_folder.clone(),
         files: spec.files.clone(),
         env_files: variables.files.clone(),
         services,
         networks: network::read_top_level_networks(loader, model),
-        volumes: volumes::declared(loader, model),
-        fragment: false,
+        volumes: volumes::read_declared(loader, model),
+        is_fragment: false,
         problems: std::mem::take(&mut loader.problems.list),
     }
 }
@@ -213,8 +210,8 @@ fn assemble_project(
 fn may_hide_declarations(problem: &ComposeProblem) -> bool {
     match problem {
         // An env file only has variables.
-        ComposeProblem::MissingReference { what: key, .. } => *key != "env_file",
-        ComposeProblem::NotSeen(gap) => !gap.only_hides_variables(),
+        ComposeProblem::MissingReference { referring_key: key, .. } => *key != "env_file",
+        ComposeProblem::UnreadInput(gap) => !gap.only_hides_variables(),
         ComposeProblem::Syntax { .. }
         | ComposeProblem::NotUtf8 { .. }
         | ComposeProblem::Unreadable { .. } => true,

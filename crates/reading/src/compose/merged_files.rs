@@ -13,16 +13,16 @@ use crate::yaml::NodeId;
 #[derive(Debug, Clone, Default)]
 pub(super) struct MergedFiles {
     pub(super) services: NamedItems<RawService>,
-    pub(super) networks: NamedItems<RawTop>,
-    pub(super) volumes: NamedItems<RawTop>,
-    pub(super) configs: NamedItems<RawTop>,
-    pub(super) secrets: NamedItems<RawTop>,
-    pub(super) models: NamedItems<RawTop>,
+    pub(super) networks: NamedItems<RawResource>,
+    pub(super) volumes: NamedItems<RawResource>,
+    pub(super) configs: NamedItems<RawResource>,
+    pub(super) secrets: NamedItems<RawResource>,
+    pub(super) models: NamedItems<RawResource>,
 }
 
 impl MergedFiles {
     /// Returns the sections other than `services`, each with the word for one of its items.
-    pub(super) fn resources(&self) -> [(TopLevelSection, &'static str, &NamedItems<RawTop>); 5] {
+    pub(super) fn resources(&self) -> [(TopLevelSection, &'static str, &NamedItems<RawResource>); 5] {
         [
             (TopLevelSection::Networks, "network", &self.networks),
             (TopLevelSection::Volumes, "volume", &self.volumes),
@@ -33,8 +33,7 @@ impl MergedFiles {
     }
 
     /// Returns the items of `section`. Callers handle `services` themselves, whose items have another type.
-    // RENAME resources_mut
-    pub(super) fn top(&mut self, section: TopLevelSection) -> &mut NamedItems<RawTop> {
+    pub(super) fn resources_mut(&mut self, section: TopLevelSection) -> &mut NamedItems<RawResource> {
         match section {
             TopLevelSection::Services | TopLevelSection::Networks => &mut self.networks,
             TopLevelSection::Volumes => &mut self.volumes,
@@ -45,15 +44,14 @@ impl MergedFiles {
     }
 
     /// Merges `later` into `self`, so that the values of `later` take precedence.
-    // RENAME merge_later
-    pub(super) fn over(&mut self, later: MergedFiles) {
+    pub(super) fn merge_later(&mut self, later: MergedFiles) {
         // The first document needs no merging. The result must equal that of the loop below, which skips removed items
         // and starts each service with its `extends` unresolved.
         if self.is_empty() && !later.has_removed_items() {
             *self = later;
-            for service in self.services.each() {
-                service.state = ExtendsState::New;
-                service.links = 0;
+            for service in self.services.values_mut() {
+                service.extends_state = ExtendsState::Unresolved;
+                service.extends_depth = 0;
             }
             return;
         }
@@ -61,22 +59,21 @@ impl MergedFiles {
         for (name, service) in later.services.iter() {
             let without_layers = || RawService {
                 is_null: service.is_null,
-                is_cut: service.is_cut,
+                may_lack_fields: service.may_lack_fields,
                 unread_base: service.unread_base,
                 ..RawService::new(service.key)
             };
-            if let Some(merged) = self.services.entry(name, without_layers) {
-                merged.over(&service.layers);
+            if let Some(merged) = self.services.get_or_insert_with(name, without_layers) {
+                merged.append_layers(&service.layers);
             }
         }
         self.merge_resources(&later, |layers, later_layers| layers.extend_from_slice(later_layers));
     }
 
     /// Merges `earlier` into `self`, so that the values of `self` take precedence.
-    // RENAME merge_earlier
-    pub(super) fn under(&mut self, earlier: &MergedFiles) {
+    pub(super) fn merge_earlier(&mut self, earlier: &MergedFiles) {
         for (name, service) in earlier.services.iter() {
-            if let Some(merged) = self.services.entry(name, || RawService::new(service.key)) {
+            if let Some(merged) = self.services.get_or_insert_with(name, || RawService::new(service.key)) {
                 merged.is_null &= service.is_null;
                 merged.layers.splice(0..0, service.layers.iter().copied());
             }
@@ -87,17 +84,16 @@ impl MergedFiles {
     }
 
     /// Removes what a later document marks with `!reset` or `!override` (compose-go `loader/reset.go`, `Apply`).
-    // RENAME apply_resets
-    pub(super) fn apply(&mut self, resets: &[TagReset]) {
+    pub(super) fn apply_resets(&mut self, resets: &[TagReset]) {
         for reset in resets {
             match reset {
                 TagReset::Section(TopLevelSection::Services) => self.services.clear(),
-                TagReset::Section(section) => self.top(*section).clear(),
+                TagReset::Section(section) => self.resources_mut(*section).clear(),
                 TagReset::Item(TopLevelSection::Services, name) => self.services.remove(name),
-                TagReset::Item(section, name) => self.top(*section).remove(name),
+                TagReset::Item(section, name) => self.resources_mut(*section).remove(name),
                 TagReset::Field(name, _) | TagReset::Entry(name, _) => {
                     if let Some(service) = self.services.get_mut(name) {
-                        apply_one(&mut service.layers, reset);
+                        apply_reset_to_layers(&mut service.layers, reset);
                     }
                 }
             }
@@ -105,7 +101,8 @@ impl MergedFiles {
     }
 
     fn is_empty(&self) -> bool {
-        self.services.places() == 0 && self.resources().iter().all(|(_, _, items)| items.places() == 0)
+        self.services.slot_count() == 0
+            && self.resources().iter().all(|(_, _, items)| items.slot_count() == 0)
     }
 
     fn has_removed_items(&self) -> bool {
@@ -121,8 +118,8 @@ impl MergedFiles {
     ) {
         for (section, _, resources) in other.resources() {
             for (name, resource) in resources.iter() {
-                let without_layers = || RawTop { key: resource.key, layers: Vec::new() };
-                if let Some(merged) = self.top(section).entry(name, without_layers) {
+                let without_layers = || RawResource { key: resource.key, layers: Vec::new() };
+                if let Some(merged) = self.resources_mut(section).get_or_insert_with(name, without_layers) {
                     add_layers(&mut merged.layers, &resource.layers);
                 }
             }
@@ -142,8 +139,7 @@ pub(super) enum TopLevelSection {
 }
 
 impl TopLevelSection {
-    // RENAME from_key
-    pub(super) fn named(key: &str) -> Option<TopLevelSection> {
+    pub(super) fn from_key(key: &str) -> Option<TopLevelSection> {
         Some(match key {
             "services" => TopLevelSection::Services,
             "networks" => TopLevelSection::Networks,
@@ -163,16 +159,13 @@ pub(super) struct RawService {
     pub(super) key: ScopedNode,
     /// The layers of all fields, in merge order.
     pub(super) layers: Vec<FieldLayer>,
-    // RENAME extends_state
-    pub(super) state: ExtendsState,
+    pub(super) extends_state: ExtendsState,
     /// The length of the service's chain of `extends`.
-    // RENAME extends_depth
-    pub(super) links: u32,
+    pub(super) extends_depth: u32,
     /// Whether the first definition has no value, as in `kafka:`. Compose accepts that in later definitions.
     pub(super) is_null: bool,
     /// Whether fields may be missing, for example because the extended service could not be read.
-    // RENAME may_lack_fields
-    pub(super) is_cut: bool,
+    pub(super) may_lack_fields: bool,
     /// The location of the `file` in an `extends` that could not be followed.
     pub(super) unread_base: Option<Span>,
 }
@@ -186,45 +179,44 @@ impl RawService {
         RawService {
             key,
             layers: Vec::new(),
-            state: ExtendsState::New,
-            links: 0,
+            extends_state: ExtendsState::Unresolved,
+            extends_depth: 0,
             is_null: false,
-            is_cut: false,
+            may_lack_fields: false,
             unread_base: None,
         }
     }
 
     /// Returns the layers of `field` in merge order, including those that only reset an entry.
-    // RENAME layers_of
-    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
+    pub(super) fn layers_of(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
         self.layers.iter().filter(move |layer| layer.field == field)
     }
 
     /// Returns the layers of `field` in merge order, without those that only reset an entry.
     pub(super) fn value_layers(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
-        self.of(field).filter(|layer| !layer.is_reset())
+        self.layers_of(field).filter(|layer| !layer.is_reset())
     }
 
     /// Like [`RawService::value_layers`], for the [`Field::Other`] called `name`.
-    // RENAME value_layers_by_name
-    pub(super) fn named<'s>(&'s self, name: &'s str) -> impl DoubleEndedIterator<Item = &'s FieldLayer> {
+    pub(super) fn value_layers_by_name<'s>(
+        &'s self,
+        name: &'s str,
+    ) -> impl DoubleEndedIterator<Item = &'s FieldLayer> {
         self.layers.iter().filter(move |layer| {
             !layer.is_reset() && matches!(layer.field, Field::Other(_)) && layer.field.name() == name
         })
     }
 
     /// Returns `true` if any layer sets `field`, even to null.
-    // RENAME has_field
-    pub(super) fn has(&self, field: Field) -> bool {
+    pub(super) fn has_field(&self, field: Field) -> bool {
         self.value_layers(field).next().is_some()
     }
 
     /// Adds the `later` layers, which take precedence over the existing ones.
-    // RENAME append_layers
-    pub(super) fn over(&mut self, later: &[FieldLayer]) {
+    pub(super) fn append_layers(&mut self, later: &[FieldLayer]) {
         if self.layers.len() > Self::MAX_LAYERS_WITHOUT_PRUNING {
             let is_set_later = |field: Field| later.iter().any(|layer| layer.field == field);
-            self.layers.retain(|layer| !(layer.field.is_replaced() && is_set_later(layer.field)));
+            self.layers.retain(|layer| !(layer.field.is_replaced_on_merge() && is_set_later(layer.field)));
         }
         self.layers.extend_from_slice(later);
     }
@@ -234,12 +226,9 @@ impl RawService {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum ExtendsState {
     #[default]
-    // RENAME Unresolved
-    New,
-    // RENAME Resolving
-    Busy,
-    // RENAME Resolved
-    Done,
+    Unresolved,
+    Resolving,
+    Resolved,
 }
 
 /// One place that sets a field of a service, such as the `ports` in an override file.
@@ -248,40 +237,35 @@ pub(super) struct FieldLayer {
     pub(super) field: Field,
     /// The key of the field or, in a layer that resets an entry, the key of that entry.
     pub(super) key: NodeId,
-    // RENAME value
-    pub(super) at: ScopedNode,
+    pub(super) value: ScopedNode,
     /// Whether the value is null. For most fields, that keeps the earlier value.
     pub(super) is_null: bool,
     /// If the layer only resets an entry of a mapping (`A: !reset null`), the number of earlier layers that lose the entry.
-    // RENAME reset_layer_count
-    pub(super) drops: Option<u32>,
+    pub(super) reset_layer_count: Option<u32>,
     /// Whether the layer came through `extends`. Compose merges it with the extending service before it validates either.
     pub(super) is_base: bool,
     /// The number of the layer's YAML document, counted from 1 across all files; 0 until the document is merged.
     pub(super) document: u32,
     /// The number of the document in a main file that has or includes the layer; 0 until that document is merged.
-    // RENAME main_document
-    pub(super) main: u32,
+    pub(super) main_document: u32,
 }
 
 impl FieldLayer {
     /// Returns `true` if the layer only resets an entry of a mapping, and has no value to read.
     pub(super) fn is_reset(&self) -> bool {
-        self.drops.is_some()
+        self.reset_layer_count.is_some()
     }
 
     /// Returns a number that a document shares with all of its includes. Compose merges these with each other first, and
     /// then merges the result into the earlier documents.
-    // RENAME merge_group
-    pub(super) fn group(&self) -> u32 {
-        if self.main == 0 { self.document } else { self.main }
+    pub(super) fn merge_group(&self) -> u32 {
+        if self.main_document == 0 { self.document } else { self.main_document }
     }
 }
 
 /// A top-level network, volume, config, secret or model whose fields have not been read yet.
 #[derive(Debug, Clone)]
-// RENAME RawResource
-pub(super) struct RawTop {
+pub(super) struct RawResource {
     /// The resource's key in its section, where it is first defined.
     pub(super) key: ScopedNode,
     /// The definitions of the resource, in merge order.
@@ -311,15 +295,14 @@ pub(super) enum TagReset {
 }
 
 /// Applies the reset of a field or of an entry to the `layers` of one service. Ignores other resets.
-// RENAME apply_reset_to_layers
-pub(super) fn apply_one(layers: &mut Vec<FieldLayer>, reset: &TagReset) {
+pub(super) fn apply_reset_to_layers(layers: &mut Vec<FieldLayer>, reset: &TagReset) {
     match reset {
         TagReset::Field(_, field) => layers.retain(|layer| layer.field != *field),
         TagReset::Entry(_, reset_layer) => {
             let count =
                 layers.iter().filter(|layer| layer.field == reset_layer.field && !layer.is_reset()).count();
             if count > 0 {
-                layers.push(FieldLayer { drops: u32::try_from(count).ok(), ..*reset_layer });
+                layers.push(FieldLayer { reset_layer_count: u32::try_from(count).ok(), ..*reset_layer });
             }
         }
         TagReset::Section(_) | TagReset::Item(..) => {}

@@ -84,22 +84,23 @@ mod stack_format;
 #[cfg(test)]
 mod tests;
 
-pub use command_line::{CommandLine, stack_deploy_line};
+pub use command_line::{CommandLine, parse_stack_deploy};
 pub use commands::{ComposeCommand, PlainAssignment, sets_project_directory};
 pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
-pub use mount_syntax::mount;
+pub use mount_syntax::parse_short_mount;
 pub use options::{DotenvExample, Options, ProjectFiles, RunOptions};
-pub use port_syntax::ports;
+pub use port_syntax::parse_short_ports;
 pub use problem::{ComposeProblem, WindowsPath};
 pub use project::{
     ComposeNetwork, ComposeProject, ComposeService, ComposeVolume, HealthLimits, NetworkAttachment,
     ServiceBuild, ServiceDependency,
 };
-pub use project_name::{name_from_folder, names_project};
+pub use project_name::{normalise_project_name, sets_project_name};
 pub use projects::{
-    ComposeProjects, ResolvedProject, project, project_with_profiles, projects, projects_with_starts, resolve,
+    ComposeProjects, ResolvedProject, read_host_project, read_host_project_with_profiles, read_projects,
+    read_projects_with_starts, resolve_project,
 };
 pub use recognise::{default_files, is_default_file};
-pub use stack_format::{ComposeOnly, UnsupportedStackFeature, compose_only_parts};
-pub use start::{ComposeStart, ComposeStarts, CreatedContainers, StartEvidence, stage_in};
+pub use stack_format::{ComposeOnlyPart, UnsupportedStackFeature, compose_only_parts};
+pub use start::{ComposeStart, ComposeStarts, CreatedContainers, StartEvidence, stage_in_name};
 pub use starts::{StartKnowledge, VariablePurpose};

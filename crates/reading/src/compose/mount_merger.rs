@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use super::layers::{has_own, starts_new_include, stays_short};
+use super::layers::{extending_service_has_value, is_merged_in_short_form, starts_new_include};
 use super::merge_identity::deduplicate_by_key;
 use super::merged_files::{FieldLayer, RawService};
 use super::mount_syntax::ParsedMount;
@@ -41,8 +41,8 @@ impl MountMerger {
     ) {
         self.layer_starts_include = starts_new_include(loader, service, layer);
         let is_main_part =
-            Rc::ptr_eq(&loader.scope(layer.at.scope).variables, &loader.scope(MAIN_SCOPE).variables);
-        let starts_group = self.group != Some(layer.group());
+            Rc::ptr_eq(&loader.scope(layer.value.scope).variables, &loader.scope(MAIN_SCOPE).variables);
+        let starts_group = self.group != Some(layer.merge_group());
 
         if starts_group || self.layer_starts_include || is_main_part != self.is_main_part {
             self.finish_part();
@@ -50,7 +50,7 @@ impl MountMerger {
         if starts_group {
             self.finish_group();
         }
-        self.group = Some(layer.group());
+        self.group = Some(layer.merge_group());
         self.is_main_part = is_main_part;
 
         if !self.awaits_extending_service {
@@ -65,13 +65,13 @@ impl MountMerger {
         layer: &FieldLayer,
         mut mounts: Vec<ParsedMount>,
     ) {
-        let is_expanded_base = layer.is_base && !stays_short(service, layer);
+        let is_expanded_base = layer.is_base && !is_merged_in_short_form(service, layer);
         if self.layer_starts_include || is_expanded_base {
             mounts = expand_and_deduplicate(mounts);
         }
         self.part.append_new(mounts);
 
-        self.awaits_extending_service = has_own(service, layer);
+        self.awaits_extending_service = extending_service_has_value(service, layer);
         if !self.awaits_extending_service && !self.is_main_part {
             self.part.mounts = expand_and_deduplicate(std::mem::take(&mut self.part.mounts));
         }

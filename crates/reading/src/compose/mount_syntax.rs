@@ -77,7 +77,7 @@ pub(super) fn parse_volume_entry(values: &InterpolatedFile, item: NodeId) -> Res
         return parse_long_form(values, item);
     }
     let text = values.string(item).ok_or("an entry of `volumes` is not a string")?;
-    short(&text, &values.scope.folder)
+    parse_short_form(&text, &values.scope.folder)
 }
 
 /// Parses a mapping such as `{type: bind, source: ./data, target: /data}`.
@@ -86,10 +86,10 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> Result<ParsedMoun
     let mount_type = text_of("type").ok_or("a volume without `type`")?;
     let target = text_of("target").ok_or("a volume without `target`")?;
     // In a bind mount, an empty source means the project's folder. In other mounts, it means no source.
-    let is_bind = mount_type.known() == Some("bind");
+    let is_bind = mount_type.known_str() == Some("bind");
     let source = text_of("source").filter(|source| is_bind || !source.as_str().is_empty());
 
-    let mut parsed = match (mount_type.known(), source) {
+    let mut parsed = match (mount_type.known_str(), source) {
         (Some("bind"), Some(source)) => ParsedMount::bind(target, source, &values.scope.folder),
         (Some("bind"), None) => ParsedMount {
             bind_without_source: Some(values.span(item)),
@@ -107,25 +107,22 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> Result<ParsedMoun
         (None, _) => ParsedMount::new(target, MountSource::Other, UNKNOWN_TYPE),
     };
     parsed.mount.read_only =
-        text_of("read_only").is_some_and(|text| scalar::boolean(text.as_str()) == Some(true));
+        text_of("read_only").is_some_and(|text| scalar::parse_bool(text.as_str()) == Some(true));
     Ok(parsed)
 }
 
 /// Parses a mount in the short form, which `docker run -v` also takes. Returns `None` if it is not valid.
-// RENAME parse_short_mount
-pub fn mount(text: &Text, folder: &str) -> Option<Mount> {
-    short(text, folder).ok().map(|parsed| parsed.mount)
+pub fn parse_short_mount(text: &Text, folder: &str) -> Option<Mount> {
+    parse_short_form(text, folder).ok().map(|parsed| parsed.mount)
 }
 
 /// Returns the merge key of a mount in the short form, which is its target as written. Returns `None` if the mount is not valid.
-// RENAME short_form_merge_key
-pub(super) fn short_key(text: &Text, folder: &str) -> Option<String> {
-    short(text, folder).ok().map(|parsed| parsed.identity.key)
+pub(super) fn short_form_merge_key(text: &Text, folder: &str) -> Option<String> {
+    parse_short_form(text, folder).ok().map(|parsed| parsed.identity.key)
 }
 
 /// Parses `[source:]target[:options]`. A relative source starts at `folder`.
-// RENAME parse_short_form
-pub(super) fn short(text: &Text, folder: &str) -> Result<ParsedMount, String> {
+pub(super) fn parse_short_form(text: &Text, folder: &str) -> Result<ParsedMount, String> {
     let spec = text.slice();
     let written = spec.as_str();
     if written.is_empty() {
@@ -211,7 +208,7 @@ fn is_drive_letter(text: &str) -> bool {
 
 /// Joins the path `source` to `folder`. Returns `None` if it has an unknown part, starts with `~` or is an absolute Windows path.
 pub(super) fn resolve_host_path(source: &Text, folder: &str) -> Option<String> {
-    let source = source.known()?;
+    let source = source.known_str()?;
     if source.starts_with('~') || is_absolute_windows_path(source) {
         return None;
     }
@@ -244,7 +241,7 @@ mod tests {
 
     fn describe(input: &str) -> String {
         let text = Text::literal(input, Span::new(FileId(0), 0..input.len()), ValueEncoding::default());
-        match short(&text, "d") {
+        match parse_short_form(&text, "d") {
             Err(_) => "refused".to_owned(),
             Ok(ParsedMount { mount, .. }) => {
                 let source = match mount.source {

@@ -3,7 +3,7 @@
 //! `secrets` are skipped, because kraftlint never reads what is in them.
 
 use super::field::Field;
-use super::layers::{has_next, has_own, refuse_null};
+use super::layers::{extending_service_has_field, extending_service_has_value, refuse_null};
 use super::merge_identity::MergeIdentity;
 use super::merged_files::{FieldLayer, MergedFiles, RawService};
 use super::mount_configs::parse_config_entry;
@@ -27,7 +27,7 @@ pub(super) fn read(
 ) -> Vec<ParsedMount> {
     let mut mounts = Vec::new();
     for field in [Field::Volumes, Field::Configs, Field::Tmpfs] {
-        let has_several_layers = service.of(field).nth(1).is_some();
+        let has_several_layers = service.layers_of(field).nth(1).is_some();
         let mut reader = MountFieldReader { loader, model, service_name, service, field, has_several_layers };
         append_mounts(&mut mounts, reader.read_field());
     }
@@ -36,8 +36,7 @@ pub(super) fn read(
 
 /// Returns the location of the first target that is mounted twice, and a message. Compose rejects this in an enabled
 /// service (`loader/validate.go`).
-// RENAME find_duplicate_target
-pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
+pub(super) fn find_duplicate_target(mounts: &[Mount]) -> Option<(Span, String)> {
     let tmpfs_mounts = mounts.iter().filter(|mount| mount.kind == MountKind::Tmpfs);
     let volume_mounts = mounts.iter().filter(|mount| matches!(mount.kind, MountKind::Volume(_)));
 
@@ -72,15 +71,15 @@ impl MountFieldReader<'_, '_, '_> {
         let mut merger = MountMerger::default();
         let mut layers_with_value = 0;
         for layer in service.value_layers(self.field) {
-            let values = self.loader.values(layer.at.file, layer.at.scope);
-            if values.is_null(layer.at.node) {
+            let values = self.loader.interpolated_file(layer.value.file, layer.value.scope);
+            if values.is_null(layer.value.node) {
                 if layers_with_value == 0 {
                     refuse_null(&values, service, layer, self.service_name, &mut self.loader.problems);
                 }
                 continue;
             }
             layers_with_value += 1;
-            if !self.loader.spend(&values, layer.at.node) {
+            if !self.loader.spend_entries(&values, layer.value.node) {
                 continue;
             }
 
@@ -108,7 +107,7 @@ impl MountFieldReader<'_, '_, '_> {
         layer: &'v FieldLayer,
         is_first_layer: bool,
     ) -> Option<&'v [NodeId]> {
-        let node = layer.at.node;
+        let node = layer.value.node;
         if values.tree().is_sequence(node) {
             return Some(values.tree().items(node));
         }
@@ -116,19 +115,19 @@ impl MountFieldReader<'_, '_, '_> {
         if self.field == Field::Tmpfs {
             // `tmpfs: /run` is a single entry. Any other value is only validated if it is not merged, because merging
             // turns a mapping into a list of strings, and ignores the rest.
-            let is_unmerged = is_first_layer && !has_next(self.service, layer);
+            let is_unmerged = is_first_layer && !extending_service_has_field(self.service, layer);
             if values.string(node).is_some() || is_unmerged {
-                return Some(std::slice::from_ref(&layer.at.node));
+                return Some(std::slice::from_ref(&layer.value.node));
             }
             return None;
         }
 
         // `volumes: 1` in a base is replaced by the `volumes` of the extending service.
-        if has_own(self.service, layer) && !values.tree().is_mapping(node) {
+        if extending_service_has_value(self.service, layer) && !values.tree().is_mapping(node) {
             return None;
         }
         let is_unknown =
-            values.file.has_template || values.string(node).is_some_and(|text| text.slice().has_hole());
+            values.file.is_template || values.string(node).is_some_and(|text| text.slice().has_hole());
         if !is_unknown {
             self.refuse(values.span(node), format!("`{}` is not a list", self.field.name()));
         }
@@ -148,13 +147,14 @@ impl MountFieldReader<'_, '_, '_> {
         for &item in items {
             match self.parse_item(values, item) {
                 Ok(mount) => mounts.push(mount),
-                Err(_) if values.file.has_template => {}
+                Err(_) if values.file.is_template => {}
                 Err(message) => {
-                    let replaced_items = replaced_items
-                        .get_or_insert_with(|| canonical::replaced(self.loader, self.service, layer));
+                    let replaced_items = replaced_items.get_or_insert_with(|| {
+                        canonical::overridden_entries(self.loader, self.service, layer)
+                    });
                     if !replaced_items.contains(&item) {
                         self.refuse(values.span(item), message);
-                    } else if let Some(key) = canonical::key(values, self.field.name(), item) {
+                    } else if let Some(key) = canonical::list_entry_key(values, self.field.name(), item) {
                         mounts.push(placeholder_mount(key, values.span(item)));
                     }
                 }
@@ -189,9 +189,9 @@ impl MountFieldReader<'_, '_, '_> {
     ) -> Option<String> {
         let path = match parsed_path {
             Some(path) => path,
-            None => values.below_working_directory(source).filter(|path| self.loader.store.is_there(path))?,
+            None => values.resolve_pwd_path(source).filter(|path| self.loader.file_cache.exists(path))?,
         };
-        Some(windows_paths::follow(self.loader, source, path, windows_paths::PathUse::Mount))
+        Some(windows_paths::resolve_backslashes(self.loader, source, path, windows_paths::PathUse::Mount))
     }
 
     fn refuse(&mut self, span: Span, message: impl Into<String>) {
@@ -215,8 +215,8 @@ fn comparable_value(values: &InterpolatedFile, item: NodeId, mount: &Mount) -> S
 
     // `read_only: "true"` equals `read_only: true`.
     let cast_boolean = |key: &str, text: &str| match key {
-        "read_only" | "nocopy" => scalar::boolean(text).map(|value| value.to_string()),
+        "read_only" | "nocopy" => scalar::parse_bool(text).map(|value| value.to_string()),
         _ => None,
     };
-    format!("{} {folder}", values.deep_after(item, cast_boolean))
+    format!("{} {folder}", values.comparison_key_with_casts(item, cast_boolean))
 }

@@ -30,39 +30,35 @@ impl<T> Default for NamedItems<T> {
 
 impl<T> NamedItems<T> {
     pub(super) fn get(&self, name: &str) -> Option<&T> {
-        self.at(self.find_slot(name)?)
+        self.get_by_index(self.find_slot(name)?)
     }
 
     pub(super) fn get_mut(&mut self, name: &str) -> Option<&mut T> {
         let index = self.find_slot(name)?;
-        self.at_mut(index)
+        self.get_by_index_mut(index)
     }
 
-    // RENAME contains
-    pub(super) fn has(&self, name: &str) -> bool {
+    pub(super) fn contains(&self, name: &str) -> bool {
         self.position(name).is_some()
     }
 
     /// Returns the index of the item called `name`, unless it was removed.
     pub(super) fn position(&self, name: &str) -> Option<usize> {
-        self.find_slot(name).filter(|index| self.at(*index).is_some())
+        self.find_slot(name).filter(|index| self.get_by_index(*index).is_some())
     }
 
-    // RENAME get_by_index
-    pub(super) fn at(&self, index: usize) -> Option<&T> {
+    pub(super) fn get_by_index(&self, index: usize) -> Option<&T> {
         self.slots.get(index)?.item.as_ref()
     }
 
-    // RENAME get_by_index_mut
-    pub(super) fn at_mut(&mut self, index: usize) -> Option<&mut T> {
+    pub(super) fn get_by_index_mut(&mut self, index: usize) -> Option<&mut T> {
         self.slots.get_mut(index)?.item.as_mut()
     }
 
     /// Returns the item called `name`, after adding the result of `create` if there is none.
     ///
     /// The result is always `Some`; the `Option` only avoids indexing that could panic.
-    // RENAME get_or_insert_with
-    pub(super) fn entry(&mut self, name: &str, create: impl FnOnce() -> T) -> Option<&mut T> {
+    pub(super) fn get_or_insert_with(&mut self, name: &str, create: impl FnOnce() -> T) -> Option<&mut T> {
         let index = self.find_slot(name).unwrap_or_else(|| self.add_slot(name));
         self.slots.get_mut(index).map(|slot| slot.item.get_or_insert_with(create))
     }
@@ -91,14 +87,12 @@ impl<T> NamedItems<T> {
         self.slots.iter().filter_map(|slot| Some((&*slot.name, slot.item.as_ref()?)))
     }
 
-    // RENAME values_mut
-    pub(super) fn each(&mut self) -> impl Iterator<Item = &mut T> {
+    pub(super) fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.slots.iter_mut().filter_map(|slot| slot.item.as_mut())
     }
 
     /// Returns the number of slots, including those of removed items.
-    // RENAME slot_count
-    pub(super) fn places(&self) -> usize {
+    pub(super) fn slot_count(&self) -> usize {
         self.slots.len()
     }
 

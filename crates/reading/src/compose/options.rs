@@ -77,8 +77,7 @@ pub(super) enum ProjectView {
 
 impl ProjectView {
     /// Returns what replaces a variable that has no value.
-    // RENAME unset_replacement
-    pub(super) fn unset(self) -> UnsetReplacement {
+    pub(super) fn unset_replacement(self) -> UnsetReplacement {
         match self {
             ProjectView::Rules => UnsetReplacement::Hole,
             ProjectView::Compose => UnsetReplacement::Empty,
@@ -92,18 +91,15 @@ pub(super) struct ProjectSpec {
     /// The project directory, where relative paths start.
     pub(super) folder: String,
     /// The folder in which Compose runs, if it may differ from `folder`. A `.env` there takes precedence over the project's own.
-    // RENAME start_folder
-    pub(super) home: Option<String>,
+    pub(super) start_folder: Option<String>,
     /// The compose files, in merge order.
     pub(super) files: Vec<FileId>,
     /// The paths of the compose files that were named but cannot be read, each with the reason.
-    // RENAME unreadable_files
-    pub(super) unreadable: Vec<(String, ReadError)>,
+    pub(super) unreadable_files: Vec<(String, ReadError)>,
     /// The env files that are used instead of `.env`.
     pub(super) env_files: Vec<String>,
     /// The names and values of the shell's variables, which take precedence over env files.
-    // RENAME shell_variables
-    pub(super) variables: Vec<(Text, Text)>,
+    pub(super) shell_variables: Vec<(Text, Text)>,
     /// Whether the project is read for one of several hosts. The last env file is then specific to that host.
     pub(super) is_for_host: bool,
     /// Whether the project's `.env` is ignored, as it is by `docker stack deploy`.

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use super::field::Field;
-use super::merged_files::{FieldLayer, MergedFiles, RawService, RawTop, TopLevelSection};
+use super::merged_files::{FieldLayer, MergedFiles, RawResource, RawService, TopLevelSection};
 use super::project::ComposeService;
 use super::project_loader::ProjectLoader;
 use super::service::ServiceWithReferences;
 use super::values::InterpolatedFile;
-use crate::container::{FORM_OF, OtherOption};
+use crate::container::{FORM_OPTION_PREFIX, OtherOption};
 use crate::interpolate::VariableValue;
 use crate::source::path;
 use crate::text::Text;
@@ -77,13 +77,13 @@ pub(super) fn read_for_rules(
     service: &ComposeService,
 ) -> Vec<OtherOption> {
     let mut collector = OptionCollector::new(loader);
-    collector.add_layers(raw.named("expose"));
-    collector.add_layers(raw.named("working_dir"));
+    collector.add_layers(raw.value_layers_by_name("expose"));
+    collector.add_layers(raw.value_layers_by_name("working_dir"));
     if service.ports_incomplete {
-        collector.add_layers(raw.of(Field::Ports));
+        collector.add_layers(raw.layers_of(Field::Ports));
     }
-    if service.swarm.is_some() {
-        collector.add_layers(raw.of(Field::Deploy));
+    if service.swarm_only_setting.is_some() {
+        collector.add_layers(raw.layers_of(Field::Deploy));
     }
     collector.into_options()
 }
@@ -110,8 +110,8 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
     }
 
     fn add_layer(&mut self, layer: &FieldLayer) {
-        let values = self.loader.values(layer.at.file, layer.at.scope);
-        let (field_name, node) = (layer.field.name(), layer.at.node);
+        let values = self.loader.interpolated_file(layer.value.file, layer.value.scope);
+        let (field_name, node) = (layer.field.name(), layer.value.node);
         if layer.is_reset() {
             self.remove_with_children(&format!(
                 "{field_name}.{}",
@@ -145,9 +145,10 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
     ///
     /// That makes no difference to the container, but it changes the hash that Compose computes for the service.
     fn add_written_forms(&mut self, values: &InterpolatedFile, layer: &FieldLayer) {
-        let (tree, node) = (values.tree(), layer.at.node);
+        let (tree, node) = (values.tree(), layer.value.node);
         let mut set_form = |entry_name: &str, form: &str| {
-            let name = format!("{FORM_OF}{} {}", layer.field.name(), entry_name.trim_end_matches('/'));
+            let name =
+                format!("{FORM_OPTION_PREFIX}{} {}", layer.field.name(), entry_name.trim_end_matches('/'));
             self.set(OtherOption::new(name, Text::decoded(form, values.span(node))));
         };
 
@@ -177,7 +178,7 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
             // A `Mount` has `ro` and `rw`, but not the `z` of `./data:/data:z`.
             let mode = short_form.as_str().split(':').nth(2).unwrap_or("rw");
             let has_other_mode = field == Field::Volumes && !matches!(mode, "ro" | "rw");
-            if short_form.known().is_none() || has_other_mode {
+            if short_form.known_str().is_none() || has_other_mode {
                 self.append(OtherOption::new(field.name(), short_form));
             }
             return;
@@ -187,7 +188,7 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
         let target = tree.get(item, "target").and_then(|entry| tree.str(entry.value)).unwrap_or_default();
         for entry in tree.entries(item) {
             let key = tree.str(entry.key).unwrap_or_default();
-            let is_known = values.text(entry.value).is_some_and(|text| text.known().is_some());
+            let is_known = values.text(entry.value).is_some_and(|text| text.known_str().is_some());
             if !is_known || !MODELLED_KEYS.contains(&key) {
                 self.add_value(values, &format!("{}[{target}].{key}", field.name()), entry.value, MAX_DEPTH);
             }
@@ -195,10 +196,10 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
     }
 
     /// Adds the settings of a top-level `resource`, if it is declared. Their names start with `title`, such as `network lan`.
-    fn add_resource(&mut self, section: TopLevelSection, title: &str, resource: Option<&RawTop>) {
+    fn add_resource(&mut self, section: TopLevelSection, title: &str, resource: Option<&RawResource>) {
         let Some(resource) = resource else { return };
         for layer in &resource.layers {
-            let values = self.loader.values(layer.file, layer.scope);
+            let values = self.loader.interpolated_file(layer.file, layer.scope);
             for entry in values.tree().entries(layer.node) {
                 let key = values.tree().str(entry.key).unwrap_or_default();
                 match (key, values.text(entry.value)) {
@@ -218,7 +219,7 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
 
     /// Adds an option for each scalar in `node`, with names such as `name`, `name.key` and `name[0].key`.
     fn add_value(&mut self, values: &InterpolatedFile, name: &str, node: NodeId, depth_left: usize) {
-        if depth_left == 0 || values.is_null(node) || !self.loader.spend(values, node) {
+        if depth_left == 0 || values.is_null(node) || !self.loader.spend_entries(values, node) {
             return;
         }
         if let Some(text) = values.text(node) {
@@ -286,9 +287,9 @@ fn mount_target_and_form(values: &InterpolatedFile, item: NodeId) -> Option<(Str
 
 /// Returns an option whose value is the path `written`, and which refers to that file if its location is known.
 fn option_for_file(values: &InterpolatedFile, name: &str, written: Text) -> OtherOption {
-    let file = match written.known() {
+    let file = match written.known_str() {
         Some(known) => Some(path::join(&values.scope.folder, known)),
-        None => values.below_working_directory(&written),
+        None => values.resolve_pwd_path(&written),
     };
     OtherOption { file, ..OtherOption::new(name, written) }
 }

@@ -12,31 +12,24 @@ const OVERRIDE_TAG: &str = "!override";
 pub(super) struct ParsedComposeFile {
     pub(super) tree: YamlTree,
     /// Whether the file contains `!reset` or `!override`.
-    // RENAME has_merge_tags
-    pub(super) has_tags: bool,
+    pub(super) has_merge_tags: bool,
     /// The nodes inside an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
-    // RENAME nodes_inside_override
-    pub(super) below_override: HashSet<NodeId>,
+    pub(super) nodes_inside_override: HashSet<NodeId>,
     /// The location of each node that a `!reset` removes.
-    // RENAME reset_spans
-    pub(super) resets: Vec<Span>,
+    pub(super) reset_spans: Vec<Span>,
     /// The mapping entries that a `!reset` removed from the tree, sorted by their mapping.
     reset_entries: Vec<ResetEntry>,
     /// Whether all strings are used as written, because the file is ASCII and has no `$`, `{` or backslash.
-    // RENAME has_only_literal_strings
-    pub(super) is_fixed: bool,
+    pub(super) has_only_literal_strings: bool,
     /// Whether the file contains a `$`, or an escape sequence for one.
     pub(super) has_dollar: bool,
     /// Whether the file contains `.inf` or `.nan`.
-    // RENAME has_infinity_or_nan
-    pub(super) has_unbounded: bool,
+    pub(super) has_infinity_or_nan: bool,
     /// Whether the file contains `{{`.
-    // RENAME has_double_braces
-    pub(super) has_braces: bool,
+    pub(super) has_double_braces: bool,
     /// Whether the file is a template: it contains `{%`, or an unquoted value that starts with `{{` or `{$`. A quoted
     /// `"{{.Name}}"` does not count, because Docker itself expands it.
-    // RENAME is_template
-    pub(super) has_template: bool,
+    pub(super) is_template: bool,
 }
 
 #[derive(Debug)]
@@ -51,7 +44,8 @@ impl ParsedComposeFile {
     pub(super) fn new(file: FileId, source: &FileContent, with_comments: bool) -> ParsedComposeFile {
         let mut tree = yaml::parse(file, source, with_comments);
         // Most files have none of these characters, which saves the searches below.
-        let (has_exclamation_mark, has_brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
+        let (has_exclamation_mark, has_brace, has_dollar) =
+            (tree.contains_byte(b'!'), tree.contains_byte(b'{'), tree.contains_byte(b'$'));
 
         let has_tags =
             has_exclamation_mark && [RESET_TAG, OVERRIDE_TAG].iter().any(|tag| tree.source().contains(tag));
@@ -62,23 +56,25 @@ impl ParsedComposeFile {
         let text = tree.source();
         let bytes = text.as_bytes();
         ParsedComposeFile {
-            has_tags,
-            below_override: tags.inside_override,
-            resets: tags.reset_spans,
+            has_merge_tags: has_tags,
+            nodes_inside_override: tags.inside_override,
+            reset_spans: tags.reset_spans,
             reset_entries,
-            is_fixed: !has_dollar && !has_brace && !tree.has(b'\\') && text.is_ascii(),
+            has_only_literal_strings: !has_dollar
+                && !has_brace
+                && !tree.contains_byte(b'\\')
+                && text.is_ascii(),
             has_dollar,
-            has_unbounded: contains_infinity_or_nan(bytes),
-            has_braces: has_brace && text.contains("{{"),
-            has_template: has_brace
+            has_infinity_or_nan: contains_infinity_or_nan(bytes),
+            has_double_braces: has_brace && text.contains("{{"),
+            is_template: has_brace
                 && memchr::memchr_iter(b'{', bytes).any(|index| starts_template(bytes, index)),
             tree,
         }
     }
 
     /// Returns the key and the value of each entry that a `!reset` removed from `mapping`.
-    // RENAME reset_entries_of
-    pub(super) fn removed(&self, mapping: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub(super) fn reset_entries_of(&self, mapping: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> {
         let mapping = self.tree.resolve(mapping).unwrap_or(mapping);
         let first = self.reset_entries.partition_point(|entry| entry.mapping < mapping);
         let entries = self.reset_entries.iter().skip(first).take_while(move |entry| entry.mapping == mapping);
@@ -127,7 +123,7 @@ impl TaggedNodes {
 
 /// Removes the nodes with a `!reset`, and aliases to them (`loader/reset.go`, `resolveReset`). Returns the removed mapping entries.
 fn remove_reset_nodes(tree: &mut YamlTree, inside_override: &HashSet<NodeId>) -> Vec<ResetEntry> {
-    let removed = tree.take_out(|tree, node| {
+    let removed = tree.remove_values(|tree, node| {
         let is_reset = |node| has_tag(tree, node, RESET_TAG);
         !inside_override.contains(&node) && (is_reset(node) || tree.resolve(node).is_some_and(is_reset))
     });

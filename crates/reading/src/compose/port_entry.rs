@@ -75,7 +75,7 @@ impl PortItem<'_> {
         let short_form = self.values.text(self.node);
 
         for (index, port) in ports.into_iter().enumerate() {
-            let long_form_key = port_syntax::key(&port, self.published_is_number);
+            let long_form_key = port_syntax::port_merge_key(&port, self.published_is_number);
             // Until it is expanded, a short form is identified by its text. The index keeps the ports of a range apart.
             let (key, written_fields) = match &short_form {
                 Some(text) => (format!("{} {index}", text.as_str()), None),
@@ -98,10 +98,10 @@ impl PortItem<'_> {
     fn comparable_value(&self) -> String {
         // `target: "9092"` equals `target: 9092`.
         let cast_target = |key: &str, text: &str| match key {
-            "target" => scalar::atoi(text).map(|number| number.to_string()),
+            "target" => scalar::parse_decimal(text).map(|number| number.to_string()),
             _ => None,
         };
-        self.values.deep_after(self.node, cast_target)
+        self.values.comparison_key_with_casts(self.node, cast_target)
     }
 
     fn long_form_fields(&self) -> LongFormFields {
@@ -111,9 +111,9 @@ impl PortItem<'_> {
             let key = values.tree().str(entry.key).unwrap_or("").to_owned();
             let text = match values.text(entry.value) {
                 Some(scalar) => scalar.as_str().to_owned(),
-                None => values.deep(entry.value),
+                None => values.comparison_key(entry.value),
             };
-            let is_number = values.plain(entry.value) != Some(ScalarType::String);
+            let is_number = values.scalar_type(entry.value) != Some(ScalarType::String);
             fields.insert(key, LongFormValue { text, is_number });
         }
         fields

@@ -26,8 +26,7 @@ pub(super) enum ParsedPort {
 }
 
 /// Parses an entry of `ports`, in the short or the long form.
-// RENAME parse_port_entry
-pub(super) fn entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
+pub(super) fn parse_port_entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     if values.tree().is_mapping(item) {
         if values.is_template(item) {
             return ParsedPort::Unknown;
@@ -38,7 +37,7 @@ pub(super) fn entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     let Some(text) = values.text(item) else {
         return ParsedPort::Refused("a port cannot be a list".to_owned());
     };
-    match values.plain(item) {
+    match values.scalar_type(item) {
         Some(ScalarType::String | ScalarType::Integer) => parse_short_form(&text),
         Some(ScalarType::Null) => ParsedPort::Refused("a port cannot be empty".to_owned()),
         _ => ParsedPort::Refused(format!("`{text}` is not a port")),
@@ -46,8 +45,7 @@ pub(super) fn entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
 }
 
 /// Parses ports in the short form, which `docker run -p` also takes. Returns `None` if they are invalid or unknown.
-// RENAME parse_short_ports
-pub fn ports(text: &Text) -> Option<Vec<PortMapping>> {
+pub fn parse_short_ports(text: &Text) -> Option<Vec<PortMapping>> {
     match parse_short_form(text) {
         ParsedPort::Ports(ports, _) => Some(ports),
         ParsedPort::Unknown | ParsedPort::Refused(_) => None,
@@ -115,7 +113,7 @@ impl<'t> ShortForm<'t> {
             published_unknown: self.published.has_hole(),
             target,
             protocol,
-            long: None,
+            long_form: None,
         })
     }
 
@@ -207,7 +205,7 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     let text_of =
         |key: &str| node_of(key).filter(|node| !values.is_null(*node)).and_then(|node| values.text(node));
     let is_integer =
-        |key: &str| node_of(key).and_then(|node| values.plain(node)) == Some(ScalarType::Integer);
+        |key: &str| node_of(key).and_then(|node| values.scalar_type(node)) == Some(ScalarType::Integer);
 
     let Some(target_text) = text_of("target") else {
         return ParsedPort::Refused("a port without `target`".to_owned());
@@ -218,7 +216,7 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     let target = if is_integer("target") {
         target_text.as_str().parse().ok()
     } else {
-        scalar::atoi(target_text.as_str())
+        scalar::parse_decimal(target_text.as_str())
     };
     let Some(target) = target else {
         return ParsedPort::Refused(format!("`{target_text}` is not a valid container port"));
@@ -236,31 +234,30 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     let published = written_range.and_then(parse_range);
 
     let mapping = PortMapping {
-        text: values.whole(item),
+        text: values.source_text(item),
         host_ip: if host_ip_unknown { None } else { host_ip.map(|address| address.as_str().to_owned()) },
         host_ip_unknown,
         published,
         published_unknown: written_range.is_some() && published.is_none(),
         // Compose accepts `target: 70000`, which only the engine rejects. `LongPort` keeps the number as written.
         target: single_port(u16::try_from(target).unwrap_or(0)),
-        long: Some(Box::new(LongPort { target, published: published_text, mode: text_of("mode") })),
+        long_form: Some(Box::new(LongPort { target, published: published_text, mode: text_of("mode") })),
         protocol: protocol.map_or_else(|| "tcp".to_owned(), |protocol| protocol.as_str().to_owned()),
     };
     ParsedPort::Ports(vec![mapping], is_integer("published"))
 }
 
 /// Returns the key by which a port replaces an earlier one when files are merged (compose-go `override/uncity.go`, `portIndexer`).
-// RENAME port_merge_key
-pub(super) fn key(port: &PortMapping, published_is_number: bool) -> String {
+pub(super) fn port_merge_key(port: &PortMapping, published_is_number: bool) -> String {
     let host_ip = port.host_ip.as_deref().unwrap_or("0.0.0.0");
-    let published = match &port.long {
+    let published = match &port.long_form {
         Some(long) => long.published.as_ref().map(|text| text.as_str().to_owned()),
         None => port.published.map(format_range),
     };
     let published = published.as_deref().unwrap_or("-");
 
     // The `target` of a long form may be too large for a port.
-    let first_target = port.long.as_ref().map_or(i64::from(port.target.start), |long| long.target);
+    let first_target = port.long_form.as_ref().map_or(i64::from(port.target.start), |long| long.target);
     let last_target = port.target.end;
 
     // Ports with an unknown part only have the same key if their texts are equal.

@@ -4,8 +4,8 @@ use std::net::IpAddr;
 
 use super::canonical;
 use super::field::Field;
-use super::layers::{has_own, starts_new_include, stays_short};
-use super::lists::is_skipped;
+use super::layers::{extending_service_has_value, is_merged_in_short_form, starts_new_include};
+use super::lists::should_skip_list_layer;
 use super::merge_identity::deduplicate_by_key;
 use super::merged_files::{FieldLayer, RawService};
 use super::port_entry::{PortEntry, PortItem, expand_and_deduplicate};
@@ -45,22 +45,24 @@ struct MergedPorts {
 /// The fast path for nearly all services: a single layer with a few valid, distinct ports in the short form. Returns `None`
 /// for anything else.
 fn read_without_merging(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<MergedPorts> {
-    let mut layers = service.of(Field::Ports);
+    let mut layers = service.layers_of(Field::Ports);
     let layer = layers.next()?;
     if layer.is_reset() || layers.next().is_some() {
         return None;
     }
-    let values = loader.values(layer.at.file, layer.at.scope);
-    let items = values.tree().items(layer.at.node);
+    let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+    let items = values.tree().items(layer.value.node);
     if items.is_empty() || items.len() > MAX_FAST_PATH_PORTS {
         return None;
     }
 
     let mut ports: Vec<PortMapping> = Vec::with_capacity(items.len());
     for item in items {
-        let ParsedPort::Ports(mappings, _) = port_syntax::entry(&values, *item) else { return None };
+        let ParsedPort::Ports(mappings, _) = port_syntax::parse_port_entry(&values, *item) else {
+            return None;
+        };
         for port in mappings {
-            if port.long.is_some()
+            if port.long_form.is_some()
                 || ports.len() > MAX_FAST_PATH_PORTS
                 || ports.iter().any(|earlier| may_have_same_key(earlier, &port))
             {
@@ -70,7 +72,7 @@ fn read_without_merging(loader: &mut ProjectLoader<'_, '_>, service: &RawService
         }
     }
 
-    if !loader.spend(&values, layer.at.node) {
+    if !loader.spend_entries(&values, layer.value.node) {
         return Some(MergedPorts::default());
     }
     Some(MergedPorts { ports, is_incomplete: false, key_span: Some(values.tree().span(layer.key)) })
@@ -104,7 +106,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
             loader,
             service_name,
             service,
-            has_several_layers: service.of(Field::Ports).nth(1).is_some(),
+            has_several_layers: service.layers_of(Field::Ports).nth(1).is_some(),
             layers_read: 0,
             entries: Vec::new(),
             known_values: HashSet::default(),
@@ -116,13 +118,20 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
 
     fn merge_layers(mut self) -> MergedPorts {
         for layer in self.service.value_layers(Field::Ports) {
-            let values = self.loader.values(layer.at.file, layer.at.scope);
-            if is_skipped(self.loader, &values, self.service, layer, self.service_name, self.layers_read) {
+            let values = self.loader.interpolated_file(layer.value.file, layer.value.scope);
+            if should_skip_list_layer(
+                self.loader,
+                &values,
+                self.service,
+                layer,
+                self.service_name,
+                self.layers_read,
+            ) {
                 continue;
             }
             self.layers_read += 1;
             self.key_span = Some(values.tree().span(layer.key));
-            self.is_incomplete |= !values.tree().is_sequence(layer.at.node);
+            self.is_incomplete |= !values.tree().is_sequence(layer.value.node);
             self.merge_layer(&values, layer);
         }
 
@@ -153,7 +162,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
         }
 
         let mut new_entries = self.parse_layer(values, layer);
-        let is_expanded_base = layer.is_base && !stays_short(self.service, layer);
+        let is_expanded_base = layer.is_base && !is_merged_in_short_form(self.service, layer);
         if starts_include || is_expanded_base {
             new_entries = expand_and_deduplicate(new_entries);
         }
@@ -163,7 +172,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
         self.append_new(new_entries);
 
         // Compose validates a service only after it has been merged with its base.
-        self.awaits_extending_service = has_own(self.service, layer);
+        self.awaits_extending_service = extending_service_has_value(self.service, layer);
         if !self.awaits_extending_service {
             let defaults =
                 if is_on_top_of_includes { IncludeDefaults::Added } else { IncludeDefaults::NotAdded };
@@ -176,8 +185,8 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
         let mut entries = Vec::new();
         // Only computed if an entry is invalid.
         let mut replaced_items = None;
-        for &node in values.tree().items(layer.at.node) {
-            match port_syntax::entry(values, node) {
+        for &node in values.tree().items(layer.value.node) {
+            match port_syntax::parse_port_entry(values, node) {
                 ParsedPort::Ports(ports, published_is_number) => {
                     let item = PortItem {
                         values,
@@ -191,9 +200,10 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
                 ParsedPort::Unknown => self.is_incomplete = true,
                 ParsedPort::Refused(message) => {
                     self.is_incomplete = true;
-                    let replaced_items = replaced_items
-                        .get_or_insert_with(|| canonical::replaced(self.loader, self.service, layer));
-                    if !values.file.has_template && !replaced_items.contains(&node) {
+                    let replaced_items = replaced_items.get_or_insert_with(|| {
+                        canonical::overridden_entries(self.loader, self.service, layer)
+                    });
+                    if !values.file.is_template && !replaced_items.contains(&node) {
                         self.loader.problems.refuse(values.span(node), Some(self.service_name), message);
                     }
                 }
@@ -224,7 +234,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
     /// (`validation/validation.go`, `checkIPAddress`).
     fn check_host_addresses(&mut self) {
         for entry in &self.entries {
-            if entry.port.long.is_some()
+            if entry.port.long_form.is_some()
                 && let Some(host) = &entry.port.host_ip
                 && host.parse::<IpAddr>().is_err()
             {
@@ -241,5 +251,5 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
 
 /// Returns `true` if `layer` is in an included file, and did not come through `extends`.
 fn is_from_include(layer: &FieldLayer) -> bool {
-    layer.at.scope != MAIN_SCOPE && !layer.is_base
+    layer.value.scope != MAIN_SCOPE && !layer.is_base
 }

@@ -15,8 +15,7 @@ pub enum ComposeProblem {
     /// A file that could not be read or is not text.
     Unreadable {
         /// The location of the `include` or other entry that refers to the file, if there is one.
-        // RENAME referenced_at
-        asked: Option<Span>,
+        referenced_at: Option<Span>,
         /// The path of the file, as shown to the user.
         path: String,
         /// Why the file could not be read.
@@ -34,8 +33,7 @@ pub enum ComposeProblem {
         /// The description of the problem.
         message: String,
         /// The YAML construct that contains the problem.
-        // RENAME enclosing_span
-        inside: Option<Span>,
+        enclosing_span: Option<Span>,
     },
     /// A key that appears twice in one mapping.
     DuplicateKey {
@@ -62,8 +60,7 @@ pub enum ComposeProblem {
         /// The service that uses the variable.
         service: Option<String>,
         /// Whether the project has a `.env` or an `--env-file`.
-        // RENAME has_env_file
-        has_env: bool,
+        has_env_file: bool,
     },
     /// A `${X:?message}` whose variable has no value. Compose fails unless the shell sets it.
     Required {
@@ -99,8 +96,7 @@ pub enum ComposeProblem {
     },
     /// Two services with the same `container_name`. compose-go accepts this, but `docker compose` does not
     /// (`CheckContainerNameUnicity`).
-    // RENAME DuplicateContainerName
-    ContainerNameTwice {
+    DuplicateContainerName {
         /// The `container_name` of the second service.
         span: Span,
         /// The name of the container.
@@ -135,14 +131,12 @@ pub enum ComposeProblem {
         /// The path of the missing file.
         path: String,
         /// The key that refers to the file, such as `env_file`, `extends` or `include`.
-        // RENAME referring_key
-        what: &'static str,
+        referring_key: &'static str,
     },
     /// A path with backslashes, which only leads to its file or folder on Windows.
     WindowsPath(WindowsPath),
     /// Input that could not be read, such as a remote `include`, so that the project is incomplete.
-    // RENAME UnreadInput
-    NotSeen(InputGap),
+    UnreadInput(InputGap),
 }
 
 /// A path that only leads to its file or folder on Windows.
@@ -160,7 +154,7 @@ impl ComposeProblem {
     /// Returns the message and the location with which compose-go rejects the project, or `None` if it tolerates this problem.
     pub fn refusal(&self, sources: &Sources) -> Option<(String, Option<Span>)> {
         Some(match self {
-            ComposeProblem::Unreadable { asked, path, reason } => {
+            ComposeProblem::Unreadable { referenced_at: asked, path, reason } => {
                 let start = sources.find(path).map(|file| Span { file, start: 0, end: 0 });
                 (format!("{path} cannot be read: {reason}"), asked.or(start))
             }
@@ -178,17 +172,17 @@ impl ComposeProblem {
             ComposeProblem::Invalid { span, message, .. }
             | ComposeProblem::Undeclared { span, message, .. }
             | ComposeProblem::Dotenv { span, message } => (message.clone(), Some(*span)),
-            ComposeProblem::MissingReference { span, path, what } => {
+            ComposeProblem::MissingReference { span, path, referring_key: what } => {
                 (format!("the {what} {path} does not exist"), Some(*span))
             }
             ComposeProblem::WindowsPath(path) => {
                 (format!("{} only exists on Windows", path.written), Some(path.span))
             }
             ComposeProblem::Unset { .. }
-            | ComposeProblem::ContainerNameTwice { .. }
+            | ComposeProblem::DuplicateContainerName { .. }
             | ComposeProblem::DuplicateVariable { .. }
             | ComposeProblem::QuotedValue { .. }
-            | ComposeProblem::NotSeen(_) => return None,
+            | ComposeProblem::UnreadInput(_) => return None,
         })
     }
 }
@@ -211,7 +205,7 @@ impl ComposeProblems {
 
     pub(super) fn add_gap(&mut self, gap: Option<InputGap>) {
         if let Some(gap) = gap {
-            self.add(gap.span, ComposeProblem::NotSeen(gap));
+            self.add(gap.span, ComposeProblem::UnreadInput(gap));
         }
     }
 
@@ -241,7 +235,7 @@ impl ComposeProblems {
                     span,
                     name: name.clone(),
                     service: service.map(str::to_owned),
-                    has_env: has_env_file,
+                    has_env_file: has_env_file,
                 },
                 InterpolationProblemKind::Required { name, .. } => {
                     ComposeProblem::Required { span, name: name.clone() }

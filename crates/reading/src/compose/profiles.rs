@@ -24,7 +24,7 @@ pub(super) fn active_profiles(
     }
 
     let scope = loader.scope(MAIN_SCOPE);
-    let profiles = scope.variables.known(PROFILES_VARIABLE).unwrap_or("").split(',').map(str::trim);
+    let profiles = scope.variables.known_value(PROFILES_VARIABLE).unwrap_or("").split(',').map(str::trim);
     let is_set_by_user = options.env.iter().any(|(name, _)| name == PROFILES_VARIABLE);
     let user_selects_profile = is_set_by_user && profiles.clone().any(|profile| !profile.is_empty());
     if loader.view == ProjectView::Rules && !user_selects_profile {
@@ -37,11 +37,11 @@ pub(super) fn active_profiles(
 
 /// Returns the profiles that the project is started with: the active profiles, or else those in `COMPOSE_PROFILES`.
 pub(super) fn selected_profiles(loader: &ProjectLoader<'_, '_>) -> Vec<String> {
-    if let Some(active) = &loader.active {
+    if let Some(active) = &loader.active_profiles {
         return active.clone();
     }
     let scope = loader.scope(MAIN_SCOPE);
-    let profiles = scope.variables.known(PROFILES_VARIABLE).unwrap_or("");
+    let profiles = scope.variables.known_value(PROFILES_VARIABLE).unwrap_or("");
     profiles.split_terminator(',').map(|profile| profile.trim().to_owned()).collect()
 }
 
@@ -53,11 +53,12 @@ pub(super) fn mark_template_services(
     selected: &[String],
     services: &mut [ComposeService],
 ) {
-    if loader.bases.is_empty() {
+    if loader.extended_services.is_empty() {
         return;
     }
-    let is_extended =
-        |service: &ComposeService| loader.bases.contains(&(service.file, service.name.as_str().to_owned()));
+    let is_extended = |service: &ComposeService| {
+        loader.extended_services.contains(&(service.file, service.name.as_str().to_owned()))
+    };
 
     let profiles_of_other_services: HashSet<String> = services
         .iter()
@@ -73,8 +74,10 @@ pub(super) fn mark_template_services(
     for service in services {
         let has_profile_in_use = service.profiles.iter().any(|profile| is_in_use(profile.as_str()));
         // With active profiles, the disabled services have already been removed.
-        let is_disabled = loader.active.is_none() && !service.profiles.is_empty() && !has_profile_in_use;
-        let has_no_replicas = service.replicas.as_ref().is_some_and(|replicas| replicas.known() == Some("0"));
-        service.template = (is_disabled || has_no_replicas) && is_extended(service);
+        let is_disabled =
+            loader.active_profiles.is_none() && !service.profiles.is_empty() && !has_profile_in_use;
+        let has_no_replicas =
+            service.replicas.as_ref().is_some_and(|replicas| replicas.known_str() == Some("0"));
+        service.is_template = (is_disabled || has_no_replicas) && is_extended(service);
     }
 }

@@ -18,8 +18,7 @@ pub struct ComposeProject {
     pub folder: String,
     /// The folder in which Compose runs, if it may differ from `folder`. The `.env` files of several such folders may name the
     /// same compose files.
-    // RENAME start_folder
-    pub home: Option<String>,
+    pub start_folder: Option<String>,
     /// The compose files in merge order; the first one names the project.
     pub files: Vec<FileId>,
     /// The `.env` files that were read for interpolation.
@@ -32,26 +31,24 @@ pub struct ComposeProject {
     pub volumes: Vec<ComposeVolume>,
     /// Whether the project refers to things that neither it nor a file next to it declares. It is then assumed to be used with
     /// other files, so the missing declarations are not errors.
-    // RENAME is_fragment
-    pub fragment: bool,
+    pub is_fragment: bool,
     /// Problems in the files themselves.
     pub problems: Vec<ComposeProblem>,
 }
 
 impl ComposeProject {
     /// Returns `true` if `variable` is from an env file that several services read. Each of them may need only a part of that file.
-    // RENAME is_from_shared_env_file
-    pub fn shares(&self, variable: &Variable) -> bool {
+    pub fn is_from_shared_env_file(&self, variable: &Variable) -> bool {
         let env_file = variable.name.span().file;
-        let is_from_env_file = |other: &Variable| other.from_file && other.name.span().file == env_file;
+        let is_from_env_file =
+            |other: &Variable| other.is_from_env_file && other.name.span().file == env_file;
         let mut readers =
             self.services.iter().filter(|service| service.environment.iter().any(is_from_env_file));
-        variable.from_file && readers.nth(1).is_some()
+        variable.is_from_env_file && readers.nth(1).is_some()
     }
 
     /// Returns `names`, and the names of all services that these depend on, directly or indirectly.
-    // RENAME with_dependencies
-    pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
+    pub fn with_dependencies<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
         let services_by_name: HashMap<&str, &ComposeService> =
             self.services.iter().map(|service| (service.name.as_str(), service)).collect();
 
@@ -72,7 +69,7 @@ impl ComposeProject {
     pub fn network_name(&self, key: &str) -> Option<String> {
         let declared = self.networks.iter().find(|network| network.name.as_str() == key);
         match declared.and_then(|network| network.fixed_name.as_ref()) {
-            Some(name) => name.known().map(str::to_owned),
+            Some(name) => name.known_str().map(str::to_owned),
             None => Some([self.name.as_ref()?, "_", key].concat()),
         }
     }
@@ -84,8 +81,7 @@ pub struct ComposeNetwork {
     /// The network's key in `networks`.
     pub name: Text,
     /// Whether services of other projects can join the network, because it has `external: true` or a fixed `name:`.
-    // RENAME is_shared
-    pub shared: bool,
+    pub is_shared: bool,
     /// The name that is the same in all projects: `name:`, or the key of an external network without one.
     pub fixed_name: Option<Text>,
     /// Whether published ports reach the containers on the network; `None` if another project may create it or the driver is unknown.
@@ -127,8 +123,7 @@ pub struct ComposeService {
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
-    // RENAME environment_gap
-    pub environment_incomplete: Option<InputGap>,
+    pub environment_gap: Option<InputGap>,
     /// `ports`, in order.
     pub ports: Vec<PortMapping>,
     /// Whether `ports` may lack a port, for example because an entry is invalid or has an unknown part.
@@ -165,8 +160,7 @@ pub struct ComposeService {
     /// The timing and the retries of `healthcheck`.
     pub health_limits: Option<Box<HealthLimits>>,
     /// Whether health checks are disabled, including one that the image defines.
-    // RENAME is_health_check_disabled
-    pub health_is_off: bool,
+    pub is_health_check_disabled: bool,
     /// `restart`, otherwise `deploy.restart_policy.condition`.
     pub restart: Option<Text>,
     /// `user`.
@@ -174,38 +168,32 @@ pub struct ComposeService {
     /// `read_only`: the container can only write to its mounts.
     pub read_only: Option<Text>,
     /// `deploy.resources.limits.memory`, otherwise `mem_limit`.
-    // RENAME memory_limit
-    pub memory: Option<Text>,
+    pub memory_limit: Option<Text>,
     /// Whether the service has `pre_start` steps, which may prepare its volumes.
-    // RENAME has_pre_start_steps
-    pub is_prepared: bool,
+    pub has_pre_start_steps: bool,
     /// Flags that are derived from options such as `group_add`, `secrets` and `tmpfs`.
     pub switches: ContainerSwitches,
     /// The options that the other fields do not describe in full. This only has those that rules read, unless
     /// [`keeps_other_options`](super::RunOptions::keeps_other_options) is set.
     pub other_options: Vec<OtherOption>,
     /// The location of a setting in `deploy` that only Swarm uses, such as `placement`.
-    // RENAME swarm_only_setting
-    pub swarm: Option<Span>,
+    pub swarm_only_setting: Option<Span>,
     /// The services whose volumes or namespaces this one shares, through `volumes_from`, `ipc`, `pid`, `uts` or `cgroup`.
-    // RENAME shared_services
-    pub needs: Vec<Text>,
+    pub shared_services: Vec<Text>,
     /// Whether the service is never started itself, and only exists for others to extend.
-    // RENAME is_template
-    pub template: bool,
+    pub is_template: bool,
 }
 
 impl ComposeService {
     /// Creates a service that has nothing but a name.
-    // RENAME with_name
-    pub fn named(name: Text, file: FileId) -> ComposeService {
+    pub fn with_name(name: Text, file: FileId) -> ComposeService {
         ComposeService {
             name,
             file,
             image: None,
             build: None,
             environment: Vec::new(),
-            environment_incomplete: None,
+            environment_gap: None,
             ports: Vec::new(),
             ports_incomplete: false,
             ports_key: None,
@@ -223,17 +211,17 @@ impl ComposeService {
             depends_on: Vec::new(),
             health_test: None,
             health_limits: None,
-            health_is_off: false,
+            is_health_check_disabled: false,
             restart: None,
             user: None,
             read_only: None,
-            memory: None,
-            is_prepared: false,
+            memory_limit: None,
+            has_pre_start_steps: false,
             switches: ContainerSwitches::default(),
             other_options: Vec::new(),
-            swarm: None,
-            needs: Vec::new(),
-            template: false,
+            swarm_only_setting: None,
+            shared_services: Vec::new(),
+            is_template: false,
         }
     }
 
@@ -243,27 +231,23 @@ impl ComposeService {
     }
 
     /// Returns the words of the `entrypoint`, followed by those of the `command`.
-    // RENAME command_words
-    pub fn words(&self) -> impl Iterator<Item = &Text> {
+    pub fn command_words(&self) -> impl Iterator<Item = &Text> {
         [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|command| &command.words)
     }
 
     /// Returns `true` if other containers reach the service as `host` on any of its networks, ignoring case.
-    // RENAME has_host_name
-    pub fn is_called(&self, host: &str) -> bool {
-        self.names().any(|name| name.eq_ignore_ascii_case(host))
+    pub fn has_host_name(&self, host: &str) -> bool {
+        self.host_names().any(|name| name.eq_ignore_ascii_case(host))
     }
 
     /// Returns the names by which other containers reach the service: its aliases, its key, `container_name` and `hostname`.
-    // RENAME host_names
-    pub fn names(&self) -> impl Iterator<Item = &str> {
+    pub fn host_names(&self) -> impl Iterator<Item = &str> {
         let aliases = self.networks.iter().flat_map(|network| &network.aliases);
         aliases.chain([&self.name]).chain(&self.container_name).chain(&self.hostname).map(Text::as_str)
     }
 
     /// Returns `true` if the value of an environment variable contains `number`, as `kafka:9092` contains 9092 but not 92.
-    // RENAME environment_mentions_number
-    pub fn names_number(&self, number: u16) -> bool {
+    pub fn environment_mentions_number(&self, number: u16) -> bool {
         self.environment
             .iter()
             .filter_map(|variable| variable.value.as_ref())
@@ -277,7 +261,7 @@ impl ComposeService {
         let links = self.links.iter().map(|(service, _)| service);
         let network_owner =
             self.network_mode.iter().filter_map(|mode| mode.as_str().strip_prefix("service:"));
-        depends_on.chain(links).chain(&self.needs).map(Text::as_str).chain(network_owner)
+        depends_on.chain(links).chain(&self.shared_services).map(Text::as_str).chain(network_owner)
     }
 }
 
@@ -333,10 +317,9 @@ pub struct ServiceBuild {
 
 impl ServiceBuild {
     /// Returns the path of the Dockerfile, or `None` if its name or the build context is unknown.
-    // RENAME dockerfile_path
-    pub fn file(&self) -> Option<String> {
+    pub fn dockerfile_path(&self) -> Option<String> {
         let name = match &self.dockerfile {
-            Some(name) => name.known()?,
+            Some(name) => name.known_str()?,
             None => crate::by_name::DOCKERFILE,
         };
         if name.starts_with('/') {

@@ -23,15 +23,14 @@ pub(super) struct ProjectVariables {
 }
 
 /// Reads the variables of the project that `spec` describes. The result does not depend on its compose files.
-// RENAME read_project_variables
-pub(super) fn of_project(
+pub(super) fn read_project_variables(
     file_cache: &mut ComposeFileCache<'_>,
     options: &Options,
     view: ProjectView,
     spec: &ProjectSpec,
 ) -> ProjectVariables {
     let mut shell_variables = variables_from_env_option(file_cache, options);
-    for (name, value) in &spec.variables {
+    for (name, value) in &spec.shell_variables {
         shell_variables.set(name.as_str(), value.clone());
     }
     let selection = select_env_files(options, spec, &shell_variables);
@@ -46,7 +45,7 @@ pub(super) fn of_project(
 
     // The `.env` of the folder in which Compose runs takes precedence over that of the project.
     if matches!(selection, EnvFileSelection::Default | EnvFileSelection::SkipProjectDotenv)
-        && let Some(start_folder) = &spec.home
+        && let Some(start_folder) = &spec.start_folder
         && *start_folder != spec.folder
     {
         // A missing or unreadable file is ignored here.
@@ -63,7 +62,7 @@ pub(super) fn of_project(
         EnvFileSelection::Default => reader.read_default_file(&spec.folder, options),
         EnvFileSelection::Disabled | EnvFileSelection::SkipProjectDotenv => {}
     }
-    reader.variables.unknown.extend(spec.unknown_variables.iter().cloned());
+    reader.variables.names_with_unknown_value.extend(spec.unknown_variables.iter().cloned());
     if !is_explicit {
         reader.discard_if_disabled();
     }
@@ -87,7 +86,7 @@ fn select_env_files(
     spec: &ProjectSpec,
     shell_variables: &ComposeVariables,
 ) -> EnvFileSelection {
-    if matches!(shell_variables.known(DISABLE_ENV_FILE_VARIABLE), Some("1" | "true" | "TRUE")) {
+    if matches!(shell_variables.known_value(DISABLE_ENV_FILE_VARIABLE), Some("1" | "true" | "TRUE")) {
         return EnvFileSelection::Disabled;
     }
     if let Some(paths) = [&spec.env_files, &options.env_files].into_iter().find(|paths| !paths.is_empty()) {
@@ -96,7 +95,7 @@ fn select_env_files(
     if spec.skips_dotenv {
         return EnvFileSelection::SkipProjectDotenv;
     }
-    match shell_variables.known("COMPOSE_ENV_FILES") {
+    match shell_variables.known_value("COMPOSE_ENV_FILES") {
         None | Some("") => EnvFileSelection::Default,
         Some(paths) => EnvFileSelection::Explicit(paths.split(',').map(path::normalise).collect()),
     }
@@ -112,7 +111,8 @@ struct ProjectEnvReader<'r, 'a> {
 
 impl ProjectEnvReader<'_, '_> {
     fn read_file(&mut self, path: &str) -> Result<(), ReadError> {
-        let file = read_one(self.file_cache, &mut self.problems, self.view, path, &mut self.variables)?;
+        let file =
+            read_project_env_file(self.file_cache, &mut self.problems, self.view, path, &mut self.variables)?;
         self.files.push(file);
         Ok(())
     }
@@ -143,7 +143,7 @@ impl ProjectEnvReader<'_, '_> {
     /// Reads a file such as `.env.example`. Its problems are not reported, because Compose never reads it.
     fn read_example(&mut self, example: &DotenvExample) {
         let Ok(file) = self.file_cache.open(&example.path) else { return };
-        self.file_cache.note(file, "example of a missing .env");
+        self.file_cache.record_use(file, "example of a missing .env");
         self.files.push(file);
 
         let mut parsed = Rc::unwrap_or_clone(self.file_cache.dotenv(file, false));
@@ -162,7 +162,7 @@ impl ProjectEnvReader<'_, '_> {
             &parsed,
             &|name| outer.lookup(name),
             &|name| variables.lookup(name),
-            self.view.unset(),
+            self.view.unset_replacement(),
         );
         for (name, value) in resolved.variables {
             if let Some(value) = value {
@@ -173,7 +173,7 @@ impl ProjectEnvReader<'_, '_> {
 
     fn report_unreadable(&mut self, path: String, reason: ReadError) {
         self.variables.set_incomplete();
-        self.problems.list.push(ComposeProblem::Unreadable { asked: None, path, reason });
+        self.problems.list.push(ComposeProblem::Unreadable { referenced_at: None, path, reason });
     }
 
     /// If `COMPOSE_DISABLE_ENV_FILE` is true, discards the variables that were just read, except for `COMPOSE_*`, and returns `true`.
@@ -181,9 +181,9 @@ impl ProjectEnvReader<'_, '_> {
     /// A `.env` can disable itself, because Compose applies its `COMPOSE_*` variables before anything else
     /// (docker compose `cmd/compose/compose.go`, `setEnvWithDotEnv`).
     fn discard_if_disabled(&mut self) -> bool {
-        let is_disabled = self.variables.known(DISABLE_ENV_FILE_VARIABLE).is_some_and(is_true_for_go);
+        let is_disabled = self.variables.known_value(DISABLE_ENV_FILE_VARIABLE).is_some_and(is_true_for_go);
         if is_disabled {
-            self.variables.keep(|name| name.starts_with("COMPOSE_"));
+            self.variables.retain(|name| name.starts_with("COMPOSE_"));
         }
         is_disabled
     }
@@ -222,8 +222,7 @@ fn variables_from_env_option(file_cache: &mut ComposeFileCache<'_>, options: &Op
 }
 
 /// Reads the env file at `path` into `variables`, where it overrides the files read before it (compose-go `dotenv/env.go`).
-// RENAME read_project_env_file
-pub(super) fn read_one(
+pub(super) fn read_project_env_file(
     file_cache: &mut ComposeFileCache<'_>,
     problems: &mut ComposeProblems,
     view: ProjectView,
@@ -231,11 +230,11 @@ pub(super) fn read_one(
     variables: &mut ComposeVariables,
 ) -> Result<FileId, ReadError> {
     let file = file_cache.open(path)?;
-    file_cache.note(file, ".env");
-    variables.has_file = true;
+    file_cache.record_use(file, ".env");
+    variables.has_env_file = true;
 
     // A file such as `env.sh` is sourced by a shell, so it may have commands between its assignments.
-    let parsed = if by_name::is_sh(path) {
+    let parsed = if by_name::has_sh_extension(path) {
         dotenv::parse_sourced(file, file_cache.sources.file(file).content()).into()
     } else {
         file_cache.dotenv(file, false)
@@ -247,7 +246,7 @@ pub(super) fn read_one(
         &parsed,
         &|name| outer.lookup(name),
         &|name| variables.lookup(name),
-        view.unset(),
+        view.unset_replacement(),
     );
     problems.add_gap(gap);
     let has_env_file = true;

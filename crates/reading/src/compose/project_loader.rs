@@ -40,52 +40,41 @@ pub(super) enum MergeStage {
 
 /// The state while one project is loaded.
 pub(super) struct ProjectLoader<'r, 'a> {
-    // RENAME file_cache
-    pub(super) store: &'r mut ComposeFileCache<'a>,
+    pub(super) file_cache: &'r mut ComposeFileCache<'a>,
     pub(super) view: ProjectView,
     /// The folders and variables with which files are interpolated, starting with [`MAIN_SCOPE`].
     pub(super) scopes: Vec<Rc<InterpolationScope>>,
     pub(super) problems: ComposeProblems,
     /// If the project is read for one of several hosts, the paths of its env files. The last one is specific to that host.
-    // RENAME host_env_files
-    pub(super) of_host: Vec<String>,
+    pub(super) host_env_files: Vec<String>,
     /// Whether the lines of an `env_file` reach the container as written, as they do with `docker stack deploy`.
     pub(super) has_raw_env_files: bool,
     /// The files that `extends` names, and the documents whose `extends` are being resolved.
     pub(super) models: Vec<MergedFiles>,
     /// The index in `models` of each extended file, by the file and the index of its scope.
-    // RENAME extended_model_indexes
-    pub(super) extended: HashMap<(FileId, u32), usize>,
+    pub(super) extended_model_indexes: HashMap<(FileId, u32), usize>,
     /// What the tags in the last document of an extended file remove, by the index in `models`.
     pub(super) extended_resets: HashMap<usize, Rc<Vec<TagReset>>>,
     /// The files that the project refers to, each with `true` for `include` and `false` for `extends`.
-    // RENAME referenced_files
-    pub(super) referred: Vec<(FileId, bool)>,
+    pub(super) referenced_files: Vec<(FileId, bool)>,
     /// The file and name of each service that another one extends.
-    // RENAME extended_services
-    pub(super) bases: HashSet<(FileId, String)>,
+    pub(super) extended_services: HashSet<(FileId, String)>,
     /// The included files that are being read, the outermost first.
-    // RENAME include_stack
-    pub(super) including: Vec<FileId>,
+    pub(super) include_stack: Vec<FileId>,
     /// The number of `include` entries so far.
-    // RENAME include_count
-    pub(super) includes: u32,
+    pub(super) include_count: u32,
     /// The profiles whose services are read, or `None` to read the services of all profiles.
-    // RENAME active_profiles
-    pub(super) active: Option<Vec<String>>,
+    pub(super) active_profiles: Option<Vec<String>>,
     /// How much has been merged so far.
     pub(super) stage: MergeStage,
     /// The top-level keys that have been merged.
-    // RENAME top_level_keys
-    pub(super) top: HashSet<String>,
+    pub(super) top_level_keys: HashSet<String>,
     /// The last value of each top-level `x-` key.
     pub(super) extensions: HashMap<String, ScopedNode>,
     /// The names in the top-level `jobs` section.
-    // RENAME job_names
-    pub(super) jobs: HashSet<String>,
+    pub(super) job_names: HashSet<String>,
     /// The number of documents that have been merged.
-    // RENAME document_count
-    pub(super) numbered: u32,
+    pub(super) document_count: u32,
     /// How many of [`MAX_ENTRIES`] are left.
     entries_left: usize,
 }
@@ -98,42 +87,40 @@ impl<'r, 'a> ProjectLoader<'r, 'a> {
         variables: ComposeVariables,
     ) -> ProjectLoader<'r, 'a> {
         ProjectLoader {
-            store,
+            file_cache: store,
             view,
             scopes: vec![Rc::new(InterpolationScope { folder, variables: Rc::new(variables) })],
             problems: ComposeProblems::default(),
-            of_host: Vec::new(),
+            host_env_files: Vec::new(),
             has_raw_env_files: false,
             models: Vec::new(),
-            extended: HashMap::default(),
+            extended_model_indexes: HashMap::default(),
             extended_resets: HashMap::default(),
-            referred: Vec::new(),
-            bases: HashSet::default(),
-            including: Vec::new(),
-            includes: 0,
-            active: None,
+            referenced_files: Vec::new(),
+            extended_services: HashSet::default(),
+            include_stack: Vec::new(),
+            include_count: 0,
+            active_profiles: None,
             stage: MergeStage::Complete,
-            top: HashSet::default(),
+            top_level_keys: HashSet::default(),
             extensions: HashMap::default(),
-            jobs: HashSet::default(),
-            numbered: 0,
+            job_names: HashSet::default(),
+            document_count: 0,
             entries_left: MAX_ENTRIES,
         }
     }
 
     /// Returns `true` if other documents may still be merged on top. The checks that Compose makes at the very end are then skipped.
-    // RENAME is_partly_merged
-    pub(super) fn is_draft(&self) -> bool {
+    pub(super) fn is_partly_merged(&self) -> bool {
         self.stage != MergeStage::Complete
     }
 
     /// Returns `true` if a service with these `profiles` is enabled. A profile with an unknown name is assumed to be active.
-    // RENAME is_enabled
-    pub(super) fn is_on(&self, profiles: &[Text]) -> bool {
-        let Some(active_profiles) = &self.active else { return true };
+    pub(super) fn is_enabled(&self, profiles: &[Text]) -> bool {
+        let Some(active_profiles) = &self.active_profiles else { return true };
         let is_active =
             |profile: &str| active_profiles.iter().any(|active| active == "*" || active == profile);
-        profiles.is_empty() || profiles.iter().any(|profile| profile.known().is_none_or(is_active))
+        profiles.is_empty() || profiles.iter().any(|profile| profile.known_str().is_none_or(is_active))
     }
 
     /// Returns the scope at `index`. An invalid index gives the main scope, so that loading never panics.
@@ -160,8 +147,7 @@ impl<'r, 'a> ProjectLoader<'r, 'a> {
     /// Charges the entries of the list or mapping at `node` to the project's limit. A scalar is charged as one entry.
     ///
     /// If that exceeds [`MAX_ENTRIES`], records a gap and returns `false`, and the caller must not read the value.
-    // RENAME spend_entries
-    pub(super) fn spend(&mut self, values: &InterpolatedFile, node: NodeId) -> bool {
+    pub(super) fn spend_entries(&mut self, values: &InterpolatedFile, node: NodeId) -> bool {
         let tree = values.tree();
         let count = match tree.resolve(node).map(|id| tree.kind(id)) {
             Some(yaml::YamlKind::Mapping(pairs)) => pairs.len(),
@@ -175,13 +161,13 @@ impl<'r, 'a> ProjectLoader<'r, 'a> {
 
         self.entries_left = 0;
         let span = values.span(node);
-        self.problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::OverLimit, TOO_LARGE)));
+        self.problems
+            .add(span, ComposeProblem::UnreadInput(InputGap::new(span, GapCause::OverLimit, TOO_LARGE)));
         false
     }
 
     /// Returns `file`, parsed and ready to be interpolated in the scope with the index `scope`.
-    // RENAME interpolated_file
-    pub(super) fn values(&mut self, file: FileId, scope: u32) -> InterpolatedFile {
-        InterpolatedFile { file: self.store.yaml(file), scope: self.scope(scope), view: self.view }
+    pub(super) fn interpolated_file(&mut self, file: FileId, scope: u32) -> InterpolatedFile {
+        InterpolatedFile { file: self.file_cache.yaml(file), scope: self.scope(scope), view: self.view }
     }
 }

@@ -51,16 +51,14 @@ pub(super) fn set_project_name(
 
 /// Returns `name` in lower case, without the characters that a project name cannot have: `_My.App` becomes `myapp`
 /// (compose-go `loader/loader.go`, `NormalizeProjectName`).
-// RENAME normalise_project_name
-pub fn name_from_folder(name: &str) -> String {
+pub fn normalise_project_name(name: &str) -> String {
     let is_allowed = |c: &char| matches!(c, 'a'..='z' | '0'..='9' | '_' | '-');
     let allowed: String = name.to_lowercase().chars().filter(is_allowed).collect();
     allowed.trim_start_matches(['_', '-']).to_owned()
 }
 
 /// Returns `true` if `env_file` sets `COMPOSE_PROJECT_NAME` to a value that is not empty.
-// RENAME sets_project_name
-pub fn names_project(env_file: &FileContent) -> bool {
+pub fn sets_project_name(env_file: &FileContent) -> bool {
     let mut assignments = env_file.body().lines().filter_map(|line| line.split_once(['=', ':']));
     assignments.any(|(name, value)| {
         name.trim().trim_start_matches("export ") == PROJECT_NAME_VARIABLE
@@ -70,8 +68,8 @@ pub fn names_project(env_file: &FileContent) -> bool {
 
 /// Reports a `COMPOSE_PROJECT_NAME` such as `My.App`. Compose normalises the top-level `name`, but not this variable.
 fn check_name_in_variable(name: &Text, problems: &mut ComposeProblems) {
-    if let Some(known) = name.known()
-        && name_from_folder(known) != known
+    if let Some(known) = name.known_str()
+        && normalise_project_name(known) != known
     {
         problems.refuse(name.span(), None, format!("`{known}` is not a valid project name"));
     }
@@ -99,16 +97,19 @@ fn read_top_level_name(
     }
 
     // Compose ignores a name such as `...`, unless the first document of a file has a `name` (`cli/options.go`, `prepare`).
-    name.filter(|name| any_first_document_has_name || !name_from_folder(name.as_str()).is_empty())
+    name.filter(|name| any_first_document_has_name || !normalise_project_name(name.as_str()).is_empty())
 }
 
 /// Returns the value of `name` in the document at `root`, unless it is missing or empty.
 fn find_name_node(parsed: &ParsedComposeFile, root: NodeId) -> Option<NodeId> {
     let tree = &parsed.tree;
     let node = match tree.get(root, "name") {
-        Some(entry) if tree.plain(entry.value) != Some(ScalarType::Null) => entry.value,
+        Some(entry) if tree.scalar_type(entry.value) != Some(ScalarType::Null) => entry.value,
         // Compose reads the name before it applies tags, so `name: !reset app` still names the project.
-        _ => parsed.removed(root).find(|(key, _)| tree.str(*key) == Some("name")).map(|(_, value)| value)?,
+        _ => parsed
+            .reset_entries_of(root)
+            .find(|(key, _)| tree.str(*key) == Some("name"))
+            .map(|(_, value)| value)?,
     };
     if tree.str(node)?.is_empty() { None } else { Some(node) }
 }
@@ -140,7 +141,7 @@ fn normalise_top_level_name(written: &Text, problems: &mut ComposeProblems) -> T
         return Text::hole(written.place());
     }
 
-    let normalised = name_from_folder(written.as_str());
+    let normalised = normalise_project_name(written.as_str());
     if normalised.is_empty() {
         problems.refuse(written.place(), None, "`name` has no character that is allowed in a project name");
     }
@@ -155,7 +156,7 @@ fn default_name(folder: &str, span: Span, view: ProjectView, problems: &mut Comp
         return Text::hole(span);
     }
 
-    let name = name_from_folder(folder_name);
+    let name = normalise_project_name(folder_name);
     // The rules accept this, because the user may start the project with `-p` or `COMPOSE_PROJECT_NAME`.
     if name.is_empty() && view == ProjectView::Compose {
         let message =
@@ -171,8 +172,8 @@ mod tests {
 
     #[test]
     fn normalises_names() {
-        assert_eq!(name_from_folder("_My.App"), "myapp");
-        assert_eq!(name_from_folder("kafka-1"), "kafka-1");
-        assert_eq!(name_from_folder("..."), "");
+        assert_eq!(normalise_project_name("_My.App"), "myapp");
+        assert_eq!(normalise_project_name("kafka-1"), "kafka-1");
+        assert_eq!(normalise_project_name("..."), "");
     }
 }

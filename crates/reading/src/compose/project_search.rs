@@ -45,8 +45,8 @@ impl ProjectFinder<'_> {
 
         let ExplicitProjects { mut projects, files: claimed_files } =
             self.load_explicit_projects(&candidates);
-        self.named.extend(&claimed_files);
-        self.named
+        self.named_files.extend(&claimed_files);
+        self.named_files
             .extend(candidates.iter().filter(|candidate| candidate.is_named).map(|candidate| candidate.file));
 
         candidates.retain(|candidate| !claimed_files.contains(&candidate.file));
@@ -67,14 +67,14 @@ impl ProjectFinder<'_> {
         }
 
         let projects = self.join_across_folders(projects);
-        let projects = self.start_all(projects, knowledge);
+        let projects = self.expand_into_starts(projects, knowledge);
         self.mark_fragments(projects)
     }
 
     /// Loads the project of `-f`, and records the other compose files among `candidates` as skipped.
     fn load_files_from_command_line(&mut self, candidates: &[ComposeCandidate]) -> LoadedProject {
         let options = self.options;
-        let spec = self.named(&options.files, &[], &[]);
+        let spec = self.spec_from_paths(&options.files, &[], &[]);
         for &ComposeCandidate { file, .. } in candidates {
             if !spec.files.contains(&file) && self.accept_if_compose_file(file) {
                 self.skipped.push((file, "not named by `-f`".to_owned()));
@@ -88,7 +88,7 @@ impl ProjectFinder<'_> {
         let options = self.options;
         let mut explicit = ExplicitProjects::default();
         for project in &options.projects {
-            let spec = self.named(&project.files, &project.env_files, &project.profiles);
+            let spec = self.spec_from_paths(&project.files, &project.env_files, &project.profiles);
             explicit.files.extend(&spec.files);
             explicit.projects.push(self.load_chosen(&spec, StartEvidence::User));
         }
@@ -126,7 +126,7 @@ impl ProjectFinder<'_> {
             let may_be_joined = folder.as_ref().is_some_and(|folder| may_join(&folder.projects));
             if !may_be_joined {
                 for candidate in group {
-                    self.store.forget(candidate.file);
+                    self.store.drop_tree(candidate.file);
                 }
             }
             folders.extend(folder);
@@ -168,7 +168,7 @@ impl ProjectFinder<'_> {
 
         let Err(reason) = result else { return true };
         self.skipped.push((file, reason.to_owned()));
-        self.store.forget(file);
+        self.store.drop_tree(file);
         false
     }
 
@@ -183,11 +183,11 @@ impl ProjectFinder<'_> {
             self.add_sibling_projects(&path, &mut projects, claimed_files);
         }
 
-        let mut joined = self.join(projects);
+        let mut joined = self.join_within_folder(projects);
         // A sibling that completes no fragment is dropped again, because the user did not ask for it.
         joined.retain(|loaded| loaded.project.files.iter().any(|file| files.contains(file)));
         for file in files {
-            self.store.forget(file);
+            self.store.drop_tree(file);
         }
         joined
     }

@@ -2,7 +2,7 @@
 
 use super::finder::ProjectFinder;
 use super::options::ProjectSpec;
-use super::recognise::{OVERRIDE, is_default_file};
+use super::recognise::{OVERRIDE_FILES, is_default_file};
 use crate::by_name::COMPOSE_FILES;
 use crate::hash::HashSet;
 use crate::sort::StableSort as _;
@@ -26,17 +26,17 @@ impl ProjectFinder<'_> {
     pub(super) fn spec_for_location(&mut self, location: &str) -> Option<ProjectSpec> {
         let options = self.options;
         if !options.files.is_empty() {
-            return Some(self.named(&options.files, &[], &[]));
+            return Some(self.spec_from_paths(&options.files, &[], &[]));
         }
         if self.files.kind(location) == Kind::File {
-            return Some(self.named(&[location.to_owned()], &[], &[]));
+            return Some(self.spec_from_paths(&[location.to_owned()], &[], &[]));
         }
 
-        let spec = match self.compose_file(location) {
-            Some(paths) => self.named(&paths, &[], &[]),
+        let spec = match self.compose_file_paths_in_folder(location) {
+            Some(paths) => self.spec_from_paths(&paths, &[], &[]),
             None => self.find_default_files_upwards(location)?,
         };
-        Some(ProjectSpec { home: Some(location.to_owned()), ..spec })
+        Some(ProjectSpec { start_folder: Some(location.to_owned()), ..spec })
     }
 
     /// Returns the project of the nearest folder at or above `start` that has a file such as `compose.yaml`.
@@ -44,7 +44,7 @@ impl ProjectFinder<'_> {
         let mut folder = start.to_owned();
         for _ in 0..MAX_SEARCHED_FOLDERS {
             if let Some(main_file) = self.open_first_of(&folder, &COMPOSE_FILES) {
-                let override_file = self.open_first_of(&folder, &OVERRIDE);
+                let override_file = self.open_first_of(&folder, &OVERRIDE_FILES);
                 let files = [main_file].into_iter().chain(override_file).collect();
                 return Some(ProjectSpec { folder, files, ..ProjectSpec::default() });
             }
@@ -80,10 +80,10 @@ impl ProjectFinder<'_> {
             if !is_set_by_user && !self.dotenv_mentions_compose_file(&folder) {
                 continue;
             }
-            let Some(paths) = self.compose_file(&folder) else { continue };
-            let spec = self.named(&paths, &[], &[]);
+            let Some(paths) = self.compose_file_paths_in_folder(&folder) else { continue };
+            let spec = self.spec_from_paths(&paths, &[], &[]);
             if !spec.files.is_empty() {
-                specs.push(ProjectSpec { home: Some(folder), ..spec });
+                specs.push(ProjectSpec { start_folder: Some(folder), ..spec });
             }
         }
         specs
@@ -136,15 +136,18 @@ impl ProjectFinder<'_> {
 
     /// Returns `main_file`, followed by the override file of `folder` if there is one.
     fn with_override_file(&mut self, folder: &str, main_file: FileId) -> Vec<FileId> {
-        let override_file =
-            if self.files.lacks(folder, &OVERRIDE) { None } else { self.open_first_of(folder, &OVERRIDE) };
+        let override_file = if self.files.lacks(folder, &OVERRIDE_FILES) {
+            None
+        } else {
+            self.open_first_of(folder, &OVERRIDE_FILES)
+        };
         [main_file].into_iter().chain(override_file).collect()
     }
 
     /// Removes the override files from `files`, and records them as skipped. Compose reads at most one, and none with `-f`.
     fn skip_override_files(&mut self, files: &mut Vec<FileId>) {
         let is_override =
-            |file: &mut FileId| OVERRIDE.contains(&path::file_name(self.store.sources.name(*file)));
+            |file: &mut FileId| OVERRIDE_FILES.contains(&path::file_name(self.store.sources.name(*file)));
         for file in files.extract_if(.., is_override) {
             self.skipped.push((file, "an override file that Compose does not read here".to_owned()));
         }

@@ -38,7 +38,7 @@ pub(super) fn mark_templates_across_projects(
                 && project.files.contains(&service.file)
                 && extended.contains(&service_key(service))
             {
-                service.template = true;
+                service.is_template = true;
             }
         }
     }
@@ -46,7 +46,7 @@ pub(super) fn mark_templates_across_projects(
 
 /// Returns the services that a project extends in files other than its own.
 fn bases_in_other_files(loaded: &LoadedProject) -> impl Iterator<Item = &ServiceKey> {
-    loaded.bases.iter().filter(|(file, _)| !loaded.project.files.contains(file))
+    loaded.extended_services.iter().filter(|(file, _)| !loaded.project.files.contains(file))
 }
 
 /// Returns the services that a project with a main file such as `compose.yaml` extends in its subfolders.

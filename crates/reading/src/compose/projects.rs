@@ -28,32 +28,30 @@ pub struct ComposeProjects {
 /// Reads the projects among `candidates`, and the files that they refer to. Unknown parts of values become holes.
 ///
 /// Each candidate is a file in `sources`, with `true` if the user named it.
-// RENAME read_projects
-pub fn projects(
+pub fn read_projects(
     files: &dyn Files,
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
 ) -> ComposeProjects {
-    let (projects, _) = projects_with_starts(files, sources, candidates, options, &StartKnowledge::default());
+    let (projects, _) =
+        read_projects_with_starts(files, sources, candidates, options, &StartKnowledge::default());
     projects
 }
 
 /// Like [`read_projects`], but also returns the ways to start each project, in the order of the projects.
-// RENAME read_projects_with_starts
-pub fn projects_with_starts(
+pub fn read_projects_with_starts(
     files: &dyn Files,
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
     knowledge: &StartKnowledge,
 ) -> (ComposeProjects, Vec<ComposeStarts>) {
-    read(files, sources, candidates, options, ProjectView::Rules, knowledge)
+    read_projects_in_view(files, sources, candidates, options, ProjectView::Rules, knowledge)
 }
 
 /// Like [`read_projects_with_starts`], for either `view`.
-// RENAME read_projects_in_view
-pub(super) fn read(
+pub(super) fn read_projects_in_view(
     files: &dyn Files,
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
@@ -64,7 +62,7 @@ pub(super) fn read(
     let candidates = candidates.iter().map(|&(file, is_named)| ComposeCandidate { file, is_named }).collect();
     let mut finder = ProjectFinder::new(files, sources, options, view);
     let mut loaded_projects = finder.load_all_projects(candidates, knowledge);
-    mark_templates_across_projects(&mut loaded_projects, finder.store.sources, &finder.named);
+    mark_templates_across_projects(&mut loaded_projects, finder.store.sources, &finder.named_files);
 
     let mut projects = Vec::with_capacity(loaded_projects.len());
     for mut loaded in loaded_projects {
@@ -72,7 +70,7 @@ pub(super) fn read(
         projects.push((loaded.project, loaded.starts));
     }
 
-    let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
+    let (skipped, used, comments) = (finder.skipped, finder.store.file_uses, finder.store.comments);
     let sort_key = |(project, starts): &(ComposeProject, ComposeStarts)| {
         file_to_sort_by(project, starts, knowledge).map(|file| sources.name(file))
     };
@@ -84,16 +82,16 @@ pub(super) fn read(
 /// Adds a problem for each reference to something that the project does not declare.
 fn report_undeclared_uses(loaded: &mut LoadedProject, sources: &Sources) {
     // The declaration may be in a file that could not be read.
-    if loaded.partly_seen {
+    if loaded.is_partly_read {
         return;
     }
 
-    for undeclared in std::mem::take(&mut loaded.lacks) {
+    for undeclared in std::mem::take(&mut loaded.undeclared_uses) {
         let (mut span, mut message, service) = (undeclared.span, undeclared.message, undeclared.service);
         // If the reference is in a base in another file, that file may well have the declaration. The problem is then in the
         // extending service, because `extends` only copies the service.
-        if let Some(extending_service) = undeclared.extending
-            && loaded.bases.iter().any(|(file, _)| *file == span.file)
+        if let Some(extending_service) = undeclared.extending_service
+            && loaded.extended_services.iter().any(|(file, _)| *file == span.file)
             && loaded.project.files.contains(&extending_service.file)
             && !loaded.project.files.contains(&span.file)
         {
@@ -118,13 +116,12 @@ fn file_to_sort_by(
     let has_node = |file: &FileId| {
         project.services.iter().any(|service| service.file == *file && (knowledge.is_node)(service))
     };
-    starts.independent.iter().copied().find(has_node).or(project.files.first().copied())
+    starts.independent_files.iter().copied().find(has_node).or(project.files.first().copied())
 }
 
 /// Reads the project that `compose_files` make on one host. The `env_files` are used instead of `.env`, and the last one is
 /// specific to that host.
-// RENAME read_host_project
-pub fn project(
+pub fn read_host_project(
     files: &dyn Files,
     sources: &mut Sources,
     options: &Options,
@@ -132,13 +129,13 @@ pub fn project(
     compose_files: &[FileId],
     env_files: &[String],
 ) -> ComposeProject {
-    let (project, _) = project_with_profiles(files, sources, options, folder, compose_files, env_files);
+    let (project, _) =
+        read_host_project_with_profiles(files, sources, options, folder, compose_files, env_files);
     project
 }
 
 /// Like [`read_host_project`], but also returns the profiles that the user or `COMPOSE_PROFILES` selects.
-// RENAME read_host_project_with_profiles
-pub fn project_with_profiles(
+pub fn read_host_project_with_profiles(
     files: &dyn Files,
     sources: &mut Sources,
     options: &Options,
@@ -155,7 +152,7 @@ pub fn project_with_profiles(
     };
     let mut loaded = ProjectFinder::new(files, sources, options, ProjectView::Rules).load(&spec);
     // Another file on the host may have the missing declarations, so they are not reported.
-    loaded.project.fragment = !loaded.partly_seen && !loaded.lacks.is_empty();
+    loaded.project.is_fragment = !loaded.is_partly_read && !loaded.undeclared_uses.is_empty();
     (loaded.project, loaded.starts.selected_profiles)
 }
 
@@ -170,8 +167,7 @@ pub struct ResolvedProject {
 
 /// Reads the project that `docker compose` would read for `location`, a compose file or the folder in which it runs. `-f` in
 /// `options` takes precedence. Returns `None` if there is no compose file.
-// RENAME resolve_project
-pub fn resolve(
+pub fn resolve_project(
     files: &dyn Files,
     sources: &mut Sources,
     location: &str,
@@ -183,8 +179,8 @@ pub fn resolve(
 
     let mut project = loaded.project;
     // A declaration that seems to be missing may be in a file that could not be read.
-    if !loaded.partly_seen {
-        for undeclared in loaded.lacks {
+    if !loaded.is_partly_read {
+        for undeclared in loaded.undeclared_uses {
             project.problems.push(ComposeProblem::Invalid {
                 span: undeclared.span,
                 message: undeclared.message,

@@ -8,8 +8,7 @@ use crate::source::{self, path};
 use crate::yaml::{MappingEntry, NodeId, YamlTree};
 
 /// The names of the override file that Compose reads by default, in the order in which it tries them.
-// RENAME OVERRIDE_FILES
-pub(super) const OVERRIDE: [&str; 4] = [
+pub(super) const OVERRIDE_FILES: [&str; 4] = [
     "compose.override.yml",
     "compose.override.yaml",
     "docker-compose.override.yml",
@@ -23,12 +22,12 @@ const SERVICES_KEY: &str = "services";
 
 /// Returns the names of the files that Compose reads without `-f`.
 pub fn default_files() -> impl Iterator<Item = &'static str> {
-    COMPOSE_FILES.into_iter().chain(OVERRIDE)
+    COMPOSE_FILES.into_iter().chain(OVERRIDE_FILES)
 }
 
 /// Returns `true` if Compose reads a file called `name` without `-f`.
 pub fn is_default_file(name: &str) -> bool {
-    COMPOSE_FILES.contains(&name) || OVERRIDE.contains(&name)
+    COMPOSE_FILES.contains(&name) || OVERRIDE_FILES.contains(&name)
 }
 
 /// Returns `true` if a file is worth parsing, because it is named like a compose file or seems to have a `services` key.
@@ -77,7 +76,7 @@ pub(super) fn recognise_compose_file(
     if is_list && !is_default_file(path::file_name(file_path)) {
         return Err("a list, not a compose file");
     }
-    if parsed.has_template {
+    if parsed.is_template {
         return Err("a template without readable services");
     }
     if tree.problems().is_empty() {
@@ -133,7 +132,7 @@ fn has_service_with_known_field(tree: &YamlTree, services: NodeId) -> bool {
 /// service that Compose could run.
 fn is_for_other_program(tree: &YamlTree, root: NodeId, services: NodeId) -> bool {
     let is_compose_section = |key: &str| {
-        TopLevelSection::named(key).is_some()
+        TopLevelSection::from_key(key).is_some()
             || matches!(key, "version" | "name" | "include")
             || key.starts_with("x-")
     };
@@ -149,7 +148,7 @@ fn is_for_other_program(tree: &YamlTree, root: NodeId, services: NodeId) -> bool
 
 /// Returns `true` if `text`, which is not valid YAML, has a line `services:` and a line that starts with `image:` or `build:`.
 fn has_compose_lines(text: &str) -> bool {
-    let lines = source::without_mark(text).lines();
+    let lines = source::without_byte_order_mark(text).lines();
     lines.clone().any(|line| line.trim_end() == "services:")
         && lines.map(str::trim_start).any(|line| line.starts_with("image:") || line.starts_with("build:"))
 }

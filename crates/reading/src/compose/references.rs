@@ -1,8 +1,8 @@
 //! Reads what a service refers to by name: other services, secrets and models.
 
 use super::field::Field;
-use super::layers::is_long;
-use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated};
+use super::layers::is_base_in_other_file;
+use super::lists::{refuse_bad_names, refuse_non_string, refuse_repeated, should_skip_list_layer};
 use super::merged_files::{FieldLayer, RawService};
 use super::named::NamedItems;
 use super::project::ServiceDependency;
@@ -20,19 +20,21 @@ const SHARING_FIELDS: [&str; 5] = ["volumes_from", "ipc", "pid", "uts", "cgroup"
 const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_completed_successfully"];
 
 /// Returns the services whose images the build of `service` uses, as in `additional_contexts: {base: "service:app"}`.
-// RENAME read_build_context_services
-pub(super) fn contexts(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+pub(super) fn read_build_context_services(
+    loader: &mut ProjectLoader<'_, '_>,
+    service: &RawService,
+) -> Vec<Text> {
     let mut contexts: NamedItems<Text> = NamedItems::default();
     // A later context replaces an earlier one with the same name.
     let mut set_context = |name: &str, context| {
         contexts.remove(name);
-        contexts.entry(name, || context);
+        contexts.get_or_insert_with(name, || context);
     };
 
     for layer in service.value_layers(Field::Build) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let tree = values.tree();
-        let Some(additional) = tree.get(layer.at.node, "additional_contexts") else { continue };
+        let Some(additional) = tree.get(layer.value.node, "additional_contexts") else { continue };
 
         // The value is a mapping, or a list of `name=context`.
         for entry in tree.entries(additional.value) {
@@ -51,8 +53,7 @@ pub(super) fn contexts(loader: &mut ProjectLoader<'_, '_>, service: &RawService)
 
 /// Returns the services whose volumes or namespaces `service` shares, as in `volumes_from: [db]` or `ipc: service:db`
 /// (`loader/normalize.go`).
-// RENAME read_shared_services
-pub(super) fn needs(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+pub(super) fn read_shared_services(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
     let mut names = Vec::new();
     for layer in &service.layers {
         let is_sharing_field =
@@ -60,10 +61,10 @@ pub(super) fn needs(loader: &mut ProjectLoader<'_, '_>, service: &RawService) ->
         if layer.is_reset() || !is_sharing_field {
             continue;
         }
-        let values = loader.values(layer.at.file, layer.at.scope);
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
 
         // An item of `volumes_from` is `db`, `db:ro`, or `container:db` for a container outside the project.
-        for item in values.tree().items(layer.at.node).iter().filter_map(|item| values.string(*item)) {
+        for item in values.tree().items(layer.value.node).iter().filter_map(|item| values.string(*item)) {
             if !item.as_str().starts_with("container:") {
                 names.push(
                     item.slice().split_once(b':').map_or_else(|| item.clone(), |(name, _)| name.to_text()),
@@ -72,10 +73,10 @@ pub(super) fn needs(loader: &mut ProjectLoader<'_, '_>, service: &RawService) ->
         }
 
         // A string such as `ipc: service:db` replaces the earlier value, so only the last layer applies.
-        let last_layer = service.of(layer.field).last();
-        let is_last =
-            last_layer.is_some_and(|last| last.at.node == layer.at.node && last.at.file == layer.at.file);
-        if is_last && let Some(value) = values.string(layer.at.node) {
+        let last_layer = service.layers_of(layer.field).last();
+        let is_last = last_layer
+            .is_some_and(|last| last.value.node == layer.value.node && last.value.file == layer.value.file);
+        if is_last && let Some(value) = values.string(layer.value.node) {
             names.extend(strip_service_prefix(&value));
         }
     }
@@ -92,30 +93,28 @@ fn strip_service_prefix(value: &Text) -> Option<Text> {
 }
 
 /// Returns the names in the `models` of `service`, which is a list or a mapping.
-// RENAME read_model_names
-pub(super) fn models(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+pub(super) fn read_model_names(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
     let mut names = Vec::new();
-    for layer in service.named("models") {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in service.value_layers_by_name("models") {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let tree = values.tree();
-        names.extend(tree.items(layer.at.node).iter().filter_map(|item| values.string(*item)));
-        names.extend(tree.entries(layer.at.node).iter().filter_map(|entry| tree.text(entry.key)));
+        names.extend(tree.items(layer.value.node).iter().filter_map(|item| values.string(*item)));
+        names.extend(tree.entries(layer.value.node).iter().filter_map(|entry| tree.text(entry.key)));
     }
     names
 }
 
 /// Returns the names in the `secrets` and `build.secrets` of `service`.
-// RENAME read_secret_names
-pub(super) fn secrets(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+pub(super) fn read_secret_names(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
     let mut names = Vec::new();
     for layer in &service.layers {
         if layer.is_reset() || !matches!(layer.field, Field::Secrets | Field::Build) {
             continue;
         }
-        let values = loader.values(layer.at.file, layer.at.scope);
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let list = match layer.field {
-            Field::Build => values.tree().get(layer.at.node, "secrets").map(|entry| entry.value),
-            _ => Some(layer.at.node),
+            Field::Build => values.tree().get(layer.value.node, "secrets").map(|entry| entry.value),
+            _ => Some(layer.value.node),
         };
         if let Some(list) = list {
             names.extend(values.tree().items(list).iter().filter_map(|item| secret_name(&values, *item)));
@@ -129,22 +128,21 @@ fn secret_name(values: &InterpolatedFile, item: NodeId) -> Option<Text> {
     match values.tree().get(item, "source") {
         Some(source) => values.string(source.value),
         // Without `source`, the name is empty, and is later reported as undeclared.
-        None if values.tree().is_mapping(item) => Some(Text::at(values.span(item))),
+        None if values.tree().is_mapping(item) => Some(Text::empty_at(values.span(item))),
         None => values.string(item),
     }
 }
 
 /// Returns the `depends_on` of `service`, merged from all files that set it.
-// RENAME read_depends_on
-pub(super) fn depends_on(
+pub(super) fn read_depends_on(
     loader: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
 ) -> Vec<ServiceDependency> {
     let mut merged = MergedDependencies::default();
     let mut layers_read = 0;
-    for layer in service.of(Field::DependsOn) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in service.layers_of(Field::DependsOn) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if layer.is_reset() {
             merged.pending_resets.extend(values.tree().str(layer.key).map(str::to_owned));
             continue;
@@ -153,13 +151,13 @@ pub(super) fn depends_on(
             merged.apply_pending_resets();
             merged.rebuild_index();
         }
-        if is_skipped(loader, &values, service, layer, service_name, layers_read) {
+        if should_skip_list_layer(loader, &values, service, layer, service_name, layers_read) {
             continue;
         }
         layers_read += 1;
 
-        if values.tree().is_mapping(layer.at.node) {
-            for entry in values.tree().entries(layer.at.node) {
+        if values.tree().is_mapping(layer.value.node) {
+            for entry in values.tree().entries(layer.value.node) {
                 check_condition(loader, &values, entry.value, service_name);
                 merged.add_long_form(&values, &entry);
             }
@@ -183,15 +181,15 @@ fn read_short_forms(
     layer: &FieldLayer,
     service_name: &str,
 ) -> Vec<Text> {
-    let items = values.tree().listed(&layer.at.node);
+    let items = values.tree().items_or_self(&layer.value.node);
     let names: Vec<Text> = items.iter().filter_map(|item| values.string(*item)).collect();
 
-    let is_only_layer = service.of(Field::DependsOn).nth(1).is_none();
-    if is_only_layer && !is_long(service, layer) {
+    let is_only_layer = service.layers_of(Field::DependsOn).nth(1).is_none();
+    if is_only_layer && !is_base_in_other_file(service, layer) {
         refuse_repeated(loader, names.iter(), service_name, Field::DependsOn);
     }
     refuse_bad_names(loader, service, layer, names.iter(), service_name);
-    for &item in values.tree().items(layer.at.node) {
+    for &item in values.tree().items(layer.value.node) {
         if values.string(item).is_none() {
             refuse_non_string(loader, values, item, service_name, Field::DependsOn);
         }
@@ -244,7 +242,7 @@ impl MergedDependencies {
             dependency.condition = Some(condition);
         }
         if let Some(required) = text_of("required") {
-            dependency.required = scalar::boolean(required.as_str()) != Some(false);
+            dependency.required = scalar::parse_bool(required.as_str()) != Some(false);
         }
     }
 

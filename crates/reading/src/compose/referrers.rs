@@ -29,7 +29,7 @@ impl ProjectReferrers {
         let mut referrers = ProjectReferrers::default();
         for (index, loaded) in projects.enumerate() {
             let project_files = &loaded.project.files;
-            for &(file, is_included) in &loaded.referred {
+            for &(file, is_included) in &loaded.referenced_files {
                 if !project_files.contains(&file) {
                     let kind = if is_included { ReferenceKind::Include } else { ReferenceKind::Extends };
                     referrers.referrers_by_file.entry((file, kind)).or_default().push(index);
@@ -38,7 +38,7 @@ impl ProjectReferrers {
 
             referrers.projects.push(ProjectReferences {
                 first_file: project_files.first().copied(),
-                referenced_files: loaded.referred.iter().map(|(file, _)| *file).collect(),
+                referenced_files: loaded.referenced_files.iter().map(|(file, _)| *file).collect(),
             });
         }
         referrers

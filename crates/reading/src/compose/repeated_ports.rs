@@ -28,7 +28,7 @@ pub(super) fn refuse_repeated_ports(
     defaults: IncludeDefaults,
 ) {
     // Equal short forms have the same key, so merging has already removed them.
-    if loader.view == ProjectView::Rules || entries.iter().all(|entry| entry.port.long.is_none()) {
+    if loader.view == ProjectView::Rules || entries.iter().all(|entry| entry.port.long_form.is_none()) {
         return;
     }
     let is_hashed = count_list_items(entries) > MAX_UNHASHED_ITEMS;

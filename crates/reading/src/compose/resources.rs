@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::merged_files::{MergedFiles, RawTop, ScopedNode};
+use super::merged_files::{MergedFiles, RawResource, ScopedNode};
 use super::project_loader::{MAIN_SCOPE, MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::{scalar, schema};
@@ -18,7 +18,7 @@ pub(super) fn check_all(loader: &mut ProjectLoader<'_, '_>, model: &MergedFiles)
     for (_, kind, resources) in model.resources() {
         for (name, resource) in resources.iter() {
             check(loader, kind, name, resource, MergeStage::Complete);
-            two_names(loader, kind, name, resource, MAIN_SCOPE);
+            check_conflicting_names(loader, kind, name, resource, MAIN_SCOPE);
         }
     }
 }
@@ -26,17 +26,16 @@ pub(super) fn check_all(loader: &mut ProjectLoader<'_, '_>, model: &MergedFiles)
 /// Reports `external: {name: a}`, the old way to write `name`, if the resource also has `name: b` (`transform/external.go`).
 ///
 /// Only the definitions in `scope` are reported, because Compose reduces an include to one name before it merges anything on top.
-// RENAME check_conflicting_names
-pub(super) fn two_names(
+pub(super) fn check_conflicting_names(
     loader: &mut ProjectLoader<'_, '_>,
     kind: &str,
     name: &str,
-    resource: &RawTop,
+    resource: &RawResource,
     scope: u32,
 ) {
     let mut earlier_name: Option<Text> = None;
     for layer in &resource.layers {
-        let values = loader.values(layer.file, layer.scope);
+        let values = loader.interpolated_file(layer.file, layer.scope);
         let name_in = |node| values.tree().get(node, "name").and_then(|entry| values.text(entry.value));
         let current_name = name_in(layer.node).or(earlier_name);
         let external_name = values.tree().get(layer.node, "external").and_then(|entry| name_in(entry.value));
@@ -60,7 +59,7 @@ pub(super) fn check(
     loader: &mut ProjectLoader<'_, '_>,
     kind: &str,
     name: &str,
-    resource: &RawTop,
+    resource: &RawResource,
     stage: MergeStage,
 ) {
     let mut checker = ResourceChecker { loader, kind, name, resource };
@@ -79,7 +78,7 @@ pub(super) fn check(
 
 /// Returns `true` if `node`, the value of `external`, is anything but false. That includes `{name: lan}` and unknown values.
 pub(super) fn is_external_value(values: &InterpolatedFile, node: NodeId) -> bool {
-    values.text(node).is_none_or(|text| scalar::boolean(text.as_str()) != Some(false))
+    values.text(node).is_none_or(|text| scalar::parse_bool(text.as_str()) != Some(false))
 }
 
 /// What all definitions of a resource set together.
@@ -114,7 +113,7 @@ struct Definition {
 
 impl Definition {
     fn new(loader: &mut ProjectLoader<'_, '_>, layer: &ScopedNode) -> Definition {
-        Definition { values: loader.values(layer.file, layer.scope), node: layer.node }
+        Definition { values: loader.interpolated_file(layer.file, layer.scope), node: layer.node }
     }
 
     /// Returns the values of `ipam` and of `ipam.config` in a network.
@@ -128,7 +127,7 @@ struct ResourceChecker<'s, 'r, 'a> {
     loader: &'s mut ProjectLoader<'r, 'a>,
     kind: &'s str,
     name: &'s str,
-    resource: &'s RawTop,
+    resource: &'s RawResource,
 }
 
 impl ResourceChecker<'_, '_, '_> {
@@ -139,7 +138,7 @@ impl ResourceChecker<'_, '_, '_> {
         for (index, layer) in self.resource.layers.iter().enumerate() {
             let definition = Definition::new(self.loader, layer);
             let values = &definition.values;
-            if values.file.has_template {
+            if values.file.is_template {
                 return None;
             }
 
@@ -168,9 +167,10 @@ impl ResourceChecker<'_, '_, '_> {
         let earlier: Vec<Definition> =
             layers.iter().take(index).map(|layer| Definition::new(self.loader, layer)).collect();
 
-        let is_set_earlier = |path: &[&str]| earlier.iter().any(|other| other.values.has(other.node, path));
+        let is_set_earlier =
+            |path: &[&str]| earlier.iter().any(|other| other.values.has_value_at(other.node, path));
         let violation =
-            schema::resource(&definition.values, self.kind, definition.node, &is_set_earlier, is_last);
+            schema::check_resource(&definition.values, self.kind, definition.node, &is_set_earlier, is_last);
         if violation.is_some() || self.kind != "network" {
             return violation;
         }
@@ -217,7 +217,7 @@ impl ResourceChecker<'_, '_, '_> {
     fn last_value(&mut self, key: &str) -> Option<Text> {
         let mut last = None;
         for layer in &self.resource.layers {
-            let values = self.loader.values(layer.file, layer.scope);
+            let values = self.loader.interpolated_file(layer.file, layer.scope);
             if let Some(entry) = values.tree().get(layer.node, key)
                 && let Some(text) = values.text(entry.value)
                 && !values.is_null(entry.value)
@@ -245,7 +245,9 @@ fn find_unmergeable_ipam_config(network: &Definition, earlier: &[Definition]) ->
 
     // An identical definition in an include is not merged (`loader/include.go`, `importResource`).
     let is_from_other_scope = !Rc::ptr_eq(&previous.values.scope, &network.values.scope);
-    if is_from_other_scope && previous.values.deep(previous.node) == network.values.deep(network.node) {
+    if is_from_other_scope
+        && previous.values.comparison_key(previous.node) == network.values.comparison_key(network.node)
+    {
         return None;
     }
 

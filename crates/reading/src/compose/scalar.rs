@@ -24,7 +24,7 @@ pub(super) fn format_like_go(scalar_type: ScalarType, text: &str) -> Option<Stri
         ScalarType::Integer => parse_go_integer(&digits()).map_or_else(|| text.to_owned(), |n| n.to_string()),
         // YAML reads `-0` as a float, which keeps its sign.
         ScalarType::Float if matches!(text, "-0" | "-0.0") => "-0".to_owned(),
-        ScalarType::Float if is_unbounded(text) => format_infinity_or_nan(text).to_owned(),
+        ScalarType::Float if is_infinity_or_nan(text) => format_infinity_or_nan(text).to_owned(),
         ScalarType::Float => digits().parse::<f64>().map_or_else(|_| text.to_owned(), format_float),
         ScalarType::Timestamp => format_timestamp(text)?,
     })
@@ -36,8 +36,7 @@ pub(super) fn is_canonical_integer(text: &str) -> bool {
 }
 
 /// Returns `true` for `.inf`, `.nan` and their variants, which JSON cannot represent.
-// RENAME is_infinity_or_nan
-pub(super) fn is_unbounded(text: &str) -> bool {
+pub(super) fn is_infinity_or_nan(text: &str) -> bool {
     let word = text.trim_start_matches(['+', '-']);
     matches!(word, ".inf" | ".Inf" | ".INF" | ".nan" | ".NaN" | ".NAN")
 }
@@ -68,8 +67,7 @@ pub(super) fn parse_go_integer(text: &str) -> Option<i128> {
 }
 
 /// Converts a string where Compose expects a whole number (`loader/interpolate.go`, `toInt`).
-// RENAME parse_decimal
-pub(super) fn atoi(text: &str) -> Option<i64> {
+pub(super) fn parse_decimal(text: &str) -> Option<i64> {
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
@@ -78,8 +76,7 @@ pub(super) fn atoi(text: &str) -> Option<i64> {
 }
 
 /// Converts a string where Compose expects a boolean (`loader/interpolate.go`, `toBoolean`).
-// RENAME parse_bool
-pub(super) fn boolean(text: &str) -> Option<bool> {
+pub(super) fn parse_bool(text: &str) -> Option<bool> {
     match text.to_ascii_lowercase().as_str() {
         "true" | "y" | "yes" | "on" => Some(true),
         "false" | "n" | "no" | "off" => Some(false),
@@ -182,7 +179,7 @@ mod tests {
     use super::*;
 
     fn formatted(text: &str) -> String {
-        format_like_go(crate::yaml::plain(text), text).unwrap_or_else(|| "unknown".to_owned())
+        format_like_go(crate::yaml::plain_scalar_type(text), text).unwrap_or_else(|| "unknown".to_owned())
     }
 
     #[test]

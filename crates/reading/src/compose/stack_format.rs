@@ -10,8 +10,7 @@ use crate::yaml::{NodeId, ScalarType, YamlKind, YamlTree};
 
 /// A part of a compose file that `docker stack deploy` rejects or misreads.
 #[derive(Debug)]
-// RENAME ComposeOnlyPart
-pub struct ComposeOnly {
+pub struct ComposeOnlyPart {
     /// The Compose feature that the part uses.
     pub feature: UnsupportedStackFeature,
     /// The key that the part belongs to, or the tag for [`UnsupportedStackFeature::MergeTag`].
@@ -97,9 +96,9 @@ const NUMBER_PATHS: [&str; 4] = [
 ];
 
 /// Returns the parts of a file that only Compose understands. A template or invalid YAML has none.
-pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnly> {
+pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnlyPart> {
     let parsed = ParsedComposeFile::new(file, content, false);
-    if parsed.has_template || !parsed.tree.problems().is_empty() {
+    if parsed.is_template || !parsed.tree.problems().is_empty() {
         return Vec::new();
     }
     let Some(&root) = parsed.tree.documents().first() else { return Vec::new() };
@@ -110,7 +109,7 @@ pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnl
     search.check_long_forms();
     search.check_types();
     search.check_variables_and_tags();
-    for span in &parsed.resets {
+    for span in &parsed.reset_spans {
         search.add(UnsupportedStackFeature::MergeTag, "!reset", *span);
     }
     search.parts
@@ -127,7 +126,7 @@ struct Field<'t> {
 struct Search<'t> {
     tree: &'t YamlTree,
     root: Field<'t>,
-    parts: Vec<ComposeOnly>,
+    parts: Vec<ComposeOnlyPart>,
 }
 
 impl<'t> Search<'t> {
@@ -168,12 +167,12 @@ impl<'t> Search<'t> {
 
     fn check_types(&mut self) {
         for field in self.fields_at(&NON_BOOLEAN_PATHS) {
-            if self.tree.plain(field.value) == Some(ScalarType::Bool) {
+            if self.tree.scalar_type(field.value) == Some(ScalarType::Bool) {
                 self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
         for field in self.fields_at(&STRING_PATHS) {
-            if matches!(self.tree.plain(field.value), Some(ScalarType::Integer | ScalarType::Float)) {
+            if matches!(self.tree.scalar_type(field.value), Some(ScalarType::Integer | ScalarType::Float)) {
                 self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
@@ -236,7 +235,7 @@ impl<'t> Search<'t> {
 
     /// Returns the text of a string, and `None` for other scalars such as numbers.
     fn string(&self, node: NodeId) -> Option<&'t str> {
-        self.tree.str(node).filter(|_| self.tree.plain(node) == Some(ScalarType::String))
+        self.tree.str(node).filter(|_| self.tree.scalar_type(node) == Some(ScalarType::String))
     }
 
     fn add_field(&mut self, feature: UnsupportedStackFeature, field: Field<'_>) {
@@ -244,7 +243,7 @@ impl<'t> Search<'t> {
     }
 
     fn add(&mut self, feature: UnsupportedStackFeature, key: &str, span: Span) {
-        self.parts.push(ComposeOnly { feature, key: key.to_owned(), span });
+        self.parts.push(ComposeOnlyPart { feature, key: key.to_owned(), span });
     }
 }
 

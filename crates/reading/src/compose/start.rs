@@ -11,13 +11,11 @@ use crate::text::Text;
 #[derive(Debug, Clone, Default)]
 pub struct ComposeStart {
     /// What shows that the project is started this way.
-    // RENAME evidence
-    pub basis: StartEvidence,
+    pub evidence: StartEvidence,
     /// The project directory.
     pub folder: String,
     /// The folder in which Compose runs, if the `.env` in that folder names the compose files.
-    // RENAME working_directory
-    pub home: Option<String>,
+    pub working_directory: Option<String>,
     /// The compose files, in merge order.
     pub files: Vec<FileId>,
     /// The env files that are read in place of `.env`, as with `--env-file`.
@@ -26,8 +24,7 @@ pub struct ComposeStart {
     pub named_env_files: Vec<String>,
     /// Whether the last of `env_files` belongs to one host. It then also stands in for a service's `env_file` that is
     /// called `.env` or has a variable in its name.
-    // RENAME has_host_env_file
-    pub is_copied: bool,
+    pub has_host_env_file: bool,
     /// The names and values of the shell variables that the compose files use.
     pub variables: Vec<(Text, Text)>,
     /// The values of `--profile`. The services of other profiles are still read.
@@ -35,24 +32,19 @@ pub struct ComposeStart {
     /// The path of the file that contains the command, and the make target or CI job in that file.
     pub routine: Option<(String, String)>,
     /// The span of the word `up`, if the command was parsed rather than found by a text search.
-    // RENAME verb_span
-    pub place: Option<Span>,
+    pub verb_span: Option<Span>,
     /// The services that the command names. Compose starts them regardless of their profiles.
     pub services: Vec<String>,
     /// The span of the first `up` in a series of commands in one script, whose containers all run at the same time.
-    // RENAME series_start
-    pub series: Option<Span>,
+    pub series_start: Option<Span>,
     /// Whether the shell may get more variables from a source that was not read.
-    // RENAME may_have_unread_variables
-    pub has_open_variables: bool,
+    pub may_have_unread_variables: bool,
     /// Whether the command names no files, and may get a `COMPOSE_FILE` or an override file that was not read.
     pub may_lack_files: bool,
     /// The containers that the command creates.
-    // RENAME created_containers
-    pub creates: CreatedContainers,
+    pub created_containers: CreatedContainers,
     /// Whether the command is `docker stack deploy`.
-    // RENAME is_stack_deploy
-    pub is_stack: bool,
+    pub is_stack_deploy: bool,
     /// Whether the project's `.env` is ignored. Unlike Compose, `docker stack deploy` does not load that file.
     pub skips_dotenv: bool,
     /// Whether the lines of an `env_file` reach the container as written, because only `docker stack deploy` starts the files.
@@ -75,20 +67,18 @@ pub struct ComposeStart {
 
 impl ComposeStart {
     /// Returns a start with the files and folders of `project`, and no options.
-    // RENAME from_project
-    pub fn of(project: &ComposeProject, evidence: StartEvidence) -> ComposeStart {
+    pub fn from_project(project: &ComposeProject, evidence: StartEvidence) -> ComposeStart {
         ComposeStart {
-            basis: evidence,
+            evidence,
             folder: project.folder.clone(),
-            home: project.home.clone(),
+            working_directory: project.start_folder.clone(),
             files: project.files.clone(),
             ..ComposeStart::default()
         }
     }
 
     /// Returns `true` if the start has env files or shell variables.
-    // RENAME has_env_files_or_variables
-    pub fn has_values(&self) -> bool {
+    pub fn has_env_files_or_variables(&self) -> bool {
         !self.env_files.is_empty() || !self.variables.is_empty()
     }
 
@@ -110,8 +100,7 @@ impl ComposeStart {
     }
 
     /// Returns `true` if the start gets values from the file at `path`, by `--env-file` or through the shell.
-    // RENAME gets_values_from
-    pub fn reads(&self, path: &str, sources: &Sources) -> bool {
+    pub fn gets_values_from(&self, path: &str, sources: &Sources) -> bool {
         self.env_files.iter().any(|file| file == path)
             || self.variables.iter().any(|(name, _)| sources.name(name.file()) == path)
     }
@@ -120,12 +109,12 @@ impl ComposeStart {
     pub(super) fn spec(&self) -> ProjectSpec {
         ProjectSpec {
             folder: self.folder.clone(),
-            home: self.home.clone(),
+            start_folder: self.working_directory.clone(),
             files: self.files.clone(),
             env_files: self.env_files.clone(),
-            variables: self.variables.clone(),
+            shell_variables: self.variables.clone(),
             unknown_variables: self.unknown_variables.clone(),
-            is_for_host: self.is_copied,
+            is_for_host: self.has_host_env_file,
             skips_dotenv: self.skips_dotenv,
             has_raw_env_files: self.has_raw_env_files,
             ..ProjectSpec::default()
@@ -189,24 +178,20 @@ pub struct ComposeStarts {
     /// The starts, or none if nothing names the files. The project was read with the env files and variables of the first.
     pub all: Vec<ComposeStart>,
     /// The files that are only guessed to be used together.
-    // RENAME guessed_files
-    pub guessed: Vec<FileId>,
+    pub guessed_files: Vec<FileId>,
     /// The files that would be separate projects if no command combined them.
-    // RENAME independent_files
-    pub independent: Vec<FileId>,
+    pub independent_files: Vec<FileId>,
     /// Whether this is the only project of its files, and they have unset variables without its env files.
     pub needs_env_files: bool,
     /// The profiles that the user or `COMPOSE_PROFILES` had enabled when the project was read.
     pub selected_profiles: Vec<String>,
     /// The services whose name may resolve to their containers in Swarm, as with `endpoint_mode: dnsrr`.
-    // RENAME services_without_load_balancer
-    pub without_load_balancer: Vec<String>,
+    pub services_without_load_balancer: Vec<String>,
 }
 
 impl ComposeStarts {
     /// Returns the first start, with whose values the project was read, if every start has a missing env file.
-    // RENAME start_with_missing_env_file
-    pub fn without_an_env_file(&self) -> Option<&ComposeStart> {
+    pub fn start_with_missing_env_file(&self) -> Option<&ComposeStart> {
         self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
     }
 
@@ -218,19 +203,17 @@ impl ComposeStarts {
     /// Returns `true` if the project only exists because of an [assumed](ComposeStart::is_assumed) start.
     pub fn is_assumed(&self) -> bool {
         self.all.iter().any(|start| start.is_assumed)
-            && self.all.iter().all(|start| start.is_assumed || start.basis == StartEvidence::BaseAlone)
+            && self.all.iter().all(|start| start.is_assumed || start.evidence == StartEvidence::BaseAlone)
     }
 
     /// Returns the strongest evidence of any start, or [`StartEvidence::Stacked`] if there are no starts.
-    // RENAME strongest_evidence
-    pub fn basis(&self) -> StartEvidence {
-        self.all.iter().map(|start| start.basis).min().unwrap_or_default()
+    pub fn strongest_evidence(&self) -> StartEvidence {
+        self.all.iter().map(|start| start.evidence).min().unwrap_or_default()
     }
 }
 
 /// Returns the last word of a path or name that names a stage, in lower case: `prod` for `compose.Prod.yml`.
-// RENAME stage_in_name
-pub fn stage_in(name: &str) -> Option<String> {
+pub fn stage_in_name(name: &str) -> Option<String> {
     name.rsplit(|c: char| !c.is_ascii_alphanumeric())
         .find(|word| by_name::is_stage(word))
         .map(str::to_ascii_lowercase)

@@ -11,8 +11,7 @@ impl ComposeStart {
     /// Reads the project of this start. `project_name` is the value of `-p`.
     ///
     /// Returns the project with the files and comments that were read for it, and the profiles that are selected.
-    // RENAME read_project
-    pub fn read(
+    pub fn read_project(
         &self,
         project_name: Option<&str>,
         files: &dyn Files,
@@ -26,7 +25,7 @@ impl ComposeStart {
         let projects = ComposeProjects {
             projects: vec![project],
             skipped: Vec::new(),
-            used: finder.store.used,
+            used: finder.store.file_uses,
             comments: finder.store.comments,
         };
         (projects, starts.selected_profiles)

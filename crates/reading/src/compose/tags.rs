@@ -9,8 +9,7 @@ use crate::yaml::{NodeId, YamlKind, YamlTree};
 /// Adds a reset for each tag in the mappings that `<<` merges into a service.
 ///
 /// Such a tag applies to the service even if the service overrides the value (`loader/reset.go`, `resolveReset`).
-// RENAME collect_merged_tags
-pub(super) fn tags_below_merge(
+pub(super) fn collect_merged_tags(
     values: &InterpolatedFile,
     service_name: &str,
     service: NodeId,
@@ -30,15 +29,14 @@ pub(super) fn tags_below_merge(
                 resets.push(TagReset::Field(service_name.into(), field));
             } else if tree.get(service, key).is_none_or(|effective| effective.value != entry.value) {
                 // The caller only sees the effective value of a field, so it would miss the tags in an overridden one.
-                tags_of_entries(values, service_name, field, entry.value, scope, resets);
+                collect_entry_tags(values, service_name, field, entry.value, scope, resets);
             }
         }
     }
 }
 
 /// Adds a reset for each tagged entry in the `mapping` of a field, such as `A: !reset null` in `environment`.
-// RENAME collect_entry_tags
-pub(super) fn tags_of_entries(
+pub(super) fn collect_entry_tags(
     values: &InterpolatedFile,
     service_name: &str,
     field: Field,
@@ -57,12 +55,12 @@ pub(super) fn tags_of_entries(
         let layer = FieldLayer {
             field,
             key: entry.key,
-            at: ScopedNode { file: tree.file(), node: entry.key, scope },
+            value: ScopedNode { file: tree.file(), node: entry.key, scope },
             is_null: false,
-            drops: Some(0),
+            reset_layer_count: Some(0),
             is_base: false,
             document: 0,
-            main: 0,
+            main_document: 0,
         };
         resets.push(TagReset::Entry(service_name.into(), layer));
     }
@@ -108,7 +106,7 @@ fn written_entries(values: &InterpolatedFile, mapping: NodeId) -> impl Iterator<
         is_reset: false,
     });
     let removed =
-        values.file.removed(mapping).map(|(key, value)| WrittenEntry { key, value, is_reset: true });
+        values.file.reset_entries_of(mapping).map(|(key, value)| WrittenEntry { key, value, is_reset: true });
     kept.chain(removed)
 }
 

@@ -1,7 +1,7 @@
 //! Tests that read whole Compose projects from files in memory. The expected results are those of compose-go v2.16.2.
 
 use super::options::ProjectView;
-use super::projects::read;
+use super::projects::read_projects_in_view;
 use super::{
     ComposeProblem, ComposeProject, ComposeProjects, ComposeService, Options, ProjectFiles, StartKnowledge,
 };
@@ -26,7 +26,9 @@ fn read_projects_with(
         .filter(|(name, _)| role_of(name) == Some(Role::Yaml) && (named.is_empty() || named.contains(name)))
         .map(|(name, text)| (sources.add(name, text.as_bytes()), !named.is_empty()))
         .collect();
-    let result = read(&memory, &mut sources, &candidates, options, view, &StartKnowledge::default()).0;
+    let result =
+        read_projects_in_view(&memory, &mut sources, &candidates, options, view, &StartKnowledge::default())
+            .0;
     (result, sources)
 }
 
@@ -45,7 +47,7 @@ fn single_project(files: &[(&str, &str)]) -> ComposeProject {
 fn files_by_project(files: &[(&str, &str)]) -> Vec<String> {
     let (result, sources) = read_projects(files);
     let names = |p: &ComposeProject| p.files.iter().map(|f| sources.name(*f)).collect::<Vec<_>>().join("+");
-    result.projects.iter().map(|p| names(p) + if p.fragment { " (fragment)" } else { "" }).collect()
+    result.projects.iter().map(|p| names(p) + if p.is_fragment { " (fragment)" } else { "" }).collect()
 }
 
 fn service<'p>(project: &'p ComposeProject, name: &str) -> &'p ComposeService {
@@ -67,7 +69,7 @@ fn messages(project: &ComposeProject) -> Vec<String> {
         ComposeProblem::Invalid { message, .. } | ComposeProblem::Undeclared { message, .. } => {
             message.clone()
         }
-        ComposeProblem::NotSeen(gap) => format!("not seen: {}", gap.why),
+        ComposeProblem::UnreadInput(gap) => format!("not seen: {}", gap.reason),
         other => format!("{other:?}").split([' ', '{']).next().unwrap_or("").to_owned(),
     };
     project.problems.iter().map(describe).collect()
@@ -112,13 +114,13 @@ fn variables_come_from_env_files_and_leave_holes() {
     assert_eq!(image.as_str(), "apache/kafka:3.9.0");
     let version = image.slice().range(13..18);
     assert_eq!((sources.name(version.span().file), &*sources.text(version.span())), ("d/.env", "3.9.0"));
-    assert_eq!(&*sources.text(version.uses().next().unwrap().span), "${V}");
+    assert_eq!(&*sources.text(version.variable_references().next().unwrap().span), "${V}");
     assert_eq!(k.hostname.as_ref().unwrap().as_str(), "d-k");
     let unset: Vec<_> = project
         .problems
         .iter()
         .map(|p| match p {
-            ComposeProblem::Unset { span, name, service, has_env } => {
+            ComposeProblem::Unset { span, name, service, has_env_file: has_env } => {
                 (sources.text(*span).into_owned(), name.as_str(), service.as_deref(), *has_env)
             }
             other => panic!("{other:?}"),
@@ -170,12 +172,12 @@ fn environment_overrides_env_files() {
     let project = single_project(&files);
     let k = service(&project, "k");
     assert_eq!(environment(k), "X=inline Y=2 NUL REF=dot-inline Z=2 R=\"$X\"");
-    assert!(k.environment_incomplete.is_none());
-    let flags: Vec<_> = k.environment.iter().map(|v| (v.from_file, v.overrides.len())).collect();
+    assert!(k.environment_gap.is_none());
+    let flags: Vec<_> = k.environment.iter().map(|v| (v.is_from_env_file, v.overrides.len())).collect();
     assert_eq!(flags, [(false, 1), (true, 1), (false, 1), (true, 0), (true, 0), (true, 0)]);
-    assert!(service(&project, "l").environment_incomplete.is_some());
+    assert!(service(&project, "l").environment_gap.is_some());
     assert!(
-        matches!(&project.problems[..], [ComposeProblem::MissingReference { path, what: "env_file", .. }] if path == "d/missing.env")
+        matches!(&project.problems[..], [ComposeProblem::MissingReference { path, referring_key: "env_file", .. }] if path == "d/missing.env")
     );
 }
 
@@ -246,7 +248,7 @@ volumes: {data: {}, data2: {}}
         k.networks.iter().map(|n| (n.name.as_str(), n.aliases.len(), n.address.is_some())).collect();
     assert_eq!(networks, [("n1", 0, false), ("n2", 1, true)]);
     assert_eq!(k.profiles.len(), 2);
-    assert_eq!(project.networks.iter().map(|n| n.shared).collect::<Vec<_>>(), [false, true]);
+    assert_eq!(project.networks.iter().map(|n| n.is_shared).collect::<Vec<_>>(), [false, true]);
     assert_eq!(service(&project, "c").networks[0].name, "default");
 }
 
@@ -464,7 +466,7 @@ fn fragments_are_merged_with_files_in_other_folders() {
 fn services_that_only_serve_as_a_base_are_templates() {
     let templates = |files: &[(&str, &str)]| {
         let (result, _) = read_projects(files);
-        let all = result.projects.iter().flat_map(|p| &p.services).filter(|s| s.template);
+        let all = result.projects.iter().flat_map(|p| &p.services).filter(|s| s.is_template);
         all.map(|s| s.name.as_str().to_owned()).collect::<Vec<_>>().join(" ")
     };
     let main = "services: {k: {extends: {file: common.yml, service: base}}}\n";
@@ -531,7 +533,7 @@ fn options_select_the_files_of_a_project() {
     let (result, _) = read_projects_with(&files, &[], &options, ProjectView::Rules);
     assert_eq!(result.projects.len(), 1);
     assert!(
-        matches!(&result.projects[0].problems[..], [ComposeProblem::Unreadable { asked: None, path, .. }] if path == "d/no.yml")
+        matches!(&result.projects[0].problems[..], [ComposeProblem::Unreadable { referenced_at: None, path, .. }] if path == "d/no.yml")
     );
     assert_eq!(result.skipped.len(), 2);
 }
@@ -621,7 +623,7 @@ fn reading_stops_at_the_entry_limit() {
     let project = single_project(&[("d/compose.yaml", &text)]);
     let read: usize = project.services.iter().map(|s| s.environment.len()).sum();
     assert!(read <= 500_000);
-    assert!(project.services.last().unwrap().environment_incomplete.is_some());
+    assert!(project.services.last().unwrap().environment_gap.is_some());
     assert!(messages(&project).iter().all(|m| m.starts_with("not seen")));
 }
 
@@ -639,6 +641,6 @@ fn backslashes_separate_folders_only_for_the_rules() {
     let (result, _) = read_projects_with(&files, &[], &Options::default(), ProjectView::Compose);
     assert!(matches!(
         &result.projects[0].problems[..],
-        [ComposeProblem::MissingReference { what: "env_file", .. }]
+        [ComposeProblem::MissingReference { referring_key: "env_file", .. }]
     ));
 }

@@ -38,19 +38,17 @@ impl InterpolatedFile {
     }
 
     /// Returns the type of a scalar, or `None` for a collection.
-    // RENAME scalar_type
-    pub(super) fn plain(&self, node: NodeId) -> Option<ScalarType> {
-        self.tree().plain(node)
+    pub(super) fn scalar_type(&self, node: NodeId) -> Option<ScalarType> {
+        self.tree().scalar_type(node)
     }
 
     /// Returns `true` for an empty value, `null` or `~`.
     pub(super) fn is_null(&self, node: NodeId) -> bool {
-        self.tree().plain(node) == Some(ScalarType::Null)
+        self.tree().scalar_type(node) == Some(ScalarType::Null)
     }
 
     /// Returns `true` if following the keys in `path` from `node` leads to a value other than null.
-    // RENAME has_value_at
-    pub(super) fn has(&self, node: NodeId, path: &[&str]) -> bool {
+    pub(super) fn has_value_at(&self, node: NodeId, path: &[&str]) -> bool {
         let value = path.iter().try_fold(node, |parent, key| Some(self.tree().get(parent, key)?.value));
         value.is_some_and(|node| !self.is_null(node))
     }
@@ -58,7 +56,7 @@ impl InterpolatedFile {
     /// Returns `true` for an unquoted `{{ … }}`, which YAML parses as a mapping, but which is meant as a template.
     /// Templates are only recognised in [`ProjectView::Rules`].
     pub(super) fn is_template(&self, node: NodeId) -> bool {
-        if !self.file.has_braces {
+        if !self.file.has_double_braces {
             return false;
         }
 
@@ -71,8 +69,7 @@ impl InterpolatedFile {
 
     /// Resolves a path written as `$PWD/…`, assuming that Compose is started in the project's folder, as is usual.
     /// Returns `None` for any other path, and if `PWD` has a known value.
-    // RENAME resolve_pwd_path
-    pub(super) fn below_working_directory(&self, text: &Text) -> Option<String> {
+    pub(super) fn resolve_pwd_path(&self, text: &Text) -> Option<String> {
         let rest = text.as_str().strip_prefix(HOLE)?.strip_prefix('/').filter(|rest| !rest.contains(HOLE))?;
         let written = self.file.source(text.span());
         let starts_with_pwd = ["$PWD/", "${PWD}/"].iter().any(|pwd| written.starts_with(pwd));
@@ -81,10 +78,10 @@ impl InterpolatedFile {
 
     /// Returns a scalar as Compose sees it, with variables interpolated, or `None` for a collection.
     pub(super) fn text(&self, node: NodeId) -> Option<Text> {
-        let scalar_type = self.tree().plain(node)?;
+        let scalar_type = self.tree().scalar_type(node)?;
         let text = self.tree().text(node)?;
         Some(match scalar_type {
-            ScalarType::String | ScalarType::Merge => self.replaced(text).0,
+            ScalarType::String | ScalarType::Merge => self.interpolate_text(text).0,
             ScalarType::Integer if scalar::is_canonical_integer(text.as_str()) => text,
             // Compose parses other scalars and formats them again, so `010` becomes `8`.
             _ => match scalar::format_like_go(scalar_type, text.as_str()) {
@@ -97,16 +94,15 @@ impl InterpolatedFile {
 
     /// Returns a string with variables interpolated, or `None` for a value of any other type.
     pub(super) fn string(&self, node: NodeId) -> Option<Text> {
-        match self.tree().plain(node)? {
-            ScalarType::String => Some(self.replaced(self.tree().text(node)?).0),
+        match self.tree().scalar_type(node)? {
+            ScalarType::String => Some(self.interpolate_text(self.tree().text(node)?).0),
             _ => None,
         }
     }
 
     /// Interpolates the variables in `text`, and returns the result with any problems.
-    // RENAME interpolate_text
-    pub(super) fn replaced(&self, text: Text) -> (Text, Vec<InterpolationProblem>) {
-        let templated = if self.view == ProjectView::Rules && self.file.has_braces {
+    pub(super) fn interpolate_text(&self, text: Text) -> (Text, Vec<InterpolationProblem>) {
+        let templated = if self.view == ProjectView::Rules && self.file.has_double_braces {
             replace_templates_with_holes(&text)
         } else {
             None
@@ -116,11 +112,11 @@ impl InterpolatedFile {
 
         if !self.file.has_dollar || memchr::memchr(b'$', text.as_str().as_bytes()).is_none() {
             // A fix that writes a `$` into this text must still escape it.
-            return (text.layered(|e| ValueEncoding { dollar: true, ..e }), Vec::new());
+            return (text.map_encoding(|e| ValueEncoding { is_interpolated: true, ..e }), Vec::new());
         }
 
         let lookup = |name: &str| self.scope.variables.lookup(name);
-        let mut result = interpolate(text.slice(), &lookup, self.view.unset());
+        let mut result = interpolate(text.slice(), &lookup, self.view.unset_replacement());
         // The template is rendered before Compose sees it, so the interpolation errors may not be real.
         if is_template {
             result.problems.clear();
@@ -129,24 +125,25 @@ impl InterpolatedFile {
     }
 
     /// Returns `true` if a quick check shows that a scalar is used as written, with no variables and no unknown parts.
-    // RENAME is_literal
-    pub(super) fn is_fixed(&self, node: NodeId) -> bool {
+    pub(super) fn is_literal(&self, node: NodeId) -> bool {
         let is_literal =
             |text: &str| text.is_ascii() && memchr::memchr2(b'$', b'{', text.as_bytes()).is_none();
-        self.file.is_fixed || self.tree().str(node).is_some_and(is_literal)
+        self.file.has_only_literal_strings || self.tree().str(node).is_some_and(is_literal)
     }
 
     /// Serialises a value with its types, for comparison. Keys are sorted, so equal values give equal strings.
-    // RENAME comparison_key
-    pub(super) fn deep(&self, node: NodeId) -> String {
-        self.deep_after(node, |_, _| None)
+    pub(super) fn comparison_key(&self, node: NodeId) -> String {
+        self.comparison_key_with_casts(node, |_, _| None)
     }
 
     /// Like [`InterpolatedFile::comparison_key`], but with the type conversions that Compose makes on loading.
     ///
     /// `cast` gets the key and the string value of each mapping entry, and returns the converted value, if there is one.
-    // RENAME comparison_key_with_casts
-    pub(super) fn deep_after(&self, node: NodeId, cast: fn(&str, &str) -> Option<String>) -> String {
+    pub(super) fn comparison_key_with_casts(
+        &self,
+        node: NodeId,
+        cast: fn(&str, &str) -> Option<String>,
+    ) -> String {
         let tree = self.tree();
         match tree.resolve(node).map(|id| tree.kind(id)) {
             Some(YamlKind::Mapping(_)) => {
@@ -156,10 +153,11 @@ impl InterpolatedFile {
                 format!("{{{}}}", entries.join(", "))
             }
             Some(YamlKind::Sequence(items)) => {
-                let items = Vec::from_iter(items.iter().map(|item| self.deep_after(*item, cast)));
+                let items =
+                    Vec::from_iter(items.iter().map(|item| self.comparison_key_with_casts(*item, cast)));
                 format!("[{}]", items.join(", "))
             }
-            _ => match (self.plain(node), self.text(node)) {
+            _ => match (self.scalar_type(node), self.text(node)) {
                 (Some(ScalarType::String | ScalarType::Merge), Some(text)) => format!("{:?}", text.as_str()),
                 (_, text) => text.map_or_else(String::new, |text| text.as_str().to_owned()),
             },
@@ -170,27 +168,26 @@ impl InterpolatedFile {
     fn serialise_entry(&self, entry: &MappingEntry, cast: fn(&str, &str) -> Option<String>) -> String {
         let key = self.tree().str(entry.key).unwrap_or("");
         let converted = self.string(entry.value).and_then(|text| cast(key, text.as_str()));
-        let value = converted.unwrap_or_else(|| self.deep_after(entry.value, cast));
+        let value = converted.unwrap_or_else(|| self.comparison_key_with_casts(entry.value, cast));
         format!("{key:?}: {value}")
     }
 
     /// Formats a value like Go's `%v`, such as `map[a:1 b:2]`. This is how a list or mapping becomes a string when it is merged.
-    // RENAME format_like_go
-    pub(super) fn printed(&self, node: NodeId) -> String {
+    pub(super) fn format_like_go(&self, node: NodeId) -> String {
         let tree = self.tree();
         match tree.resolve(node).map(|id| tree.kind(id)) {
             Some(YamlKind::Mapping(_)) => {
                 let mut pairs: Vec<(&str, String)> = tree
                     .entries(node)
                     .iter()
-                    .map(|entry| (tree.str(entry.key).unwrap_or(""), self.printed(entry.value)))
+                    .map(|entry| (tree.str(entry.key).unwrap_or(""), self.format_like_go(entry.value)))
                     .collect();
                 pairs.order();
                 let entries = Vec::from_iter(pairs.into_iter().map(|(key, value)| format!("{key}:{value}")));
                 format!("map[{}]", entries.join(" "))
             }
             Some(YamlKind::Sequence(items)) => {
-                let items = Vec::from_iter(items.iter().map(|item| self.printed(*item)));
+                let items = Vec::from_iter(items.iter().map(|item| self.format_like_go(*item)));
                 format!("[{}]", items.join(" "))
             }
             _ if self.is_null(node) => "<nil>".to_owned(),
@@ -199,8 +196,7 @@ impl InterpolatedFile {
     }
 
     /// Returns the source text of a node, without interpolation.
-    // RENAME source_text
-    pub(super) fn whole(&self, node: NodeId) -> Text {
+    pub(super) fn source_text(&self, node: NodeId) -> Text {
         let span = self.span(node);
         Text::literal(self.file.source(span), span, ValueEncoding::default())
     }
@@ -214,8 +210,8 @@ impl InterpolatedFile {
     pub(super) fn is_override(&self, node: NodeId) -> bool {
         let tree = self.tree();
         let has_tag = |id| tree.tag(id).is_some_and(|(tag, _)| tag == "!override");
-        self.file.has_tags
-            && !self.file.below_override.contains(&node)
+        self.file.has_merge_tags
+            && !self.file.nodes_inside_override.contains(&node)
             && (has_tag(node) || tree.resolve(node).is_some_and(has_tag))
     }
 }
@@ -225,7 +221,7 @@ fn replace_templates_with_holes(text: &Text) -> Option<Text> {
     let mut result = None;
     let mut position = 0;
     while let Some(template) = find_template(text.as_str(), position) {
-        let result = result.get_or_insert_with(|| Text::at(text.place()));
+        let result = result.get_or_insert_with(|| Text::empty_at(text.place()));
         result.push(text.slice().range(position..template.start));
         position = template.end;
         result.push_hole(text.slice().range(template).span());

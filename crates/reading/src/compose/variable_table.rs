@@ -18,8 +18,7 @@ pub(super) struct VariableTable {
     /// The positions by name. Empty until there are [`MIN_INDEXED_LEN`] variables.
     index: HashMap<Box<str>, usize>,
     /// The number of the layer that is being read.
-    // RENAME current_layer
-    pub(super) place: u32,
+    pub(super) current_layer: u32,
 }
 
 impl VariableTable {
@@ -37,7 +36,7 @@ impl VariableTable {
             self.push(variable);
             return None;
         };
-        let old_layer = self.set_by_layer.get_mut(position)?.replace(self.place);
+        let old_layer = self.set_by_layer.get_mut(position)?.replace(self.current_layer);
         let slot = self.variables.get_mut(position)?;
         let old = std::mem::replace(slot, variable);
         // A variable that was removed does not count as overridden.
@@ -46,7 +45,7 @@ impl VariableTable {
         let name_span = old.name.span();
         slot.overrides.push(old.value.as_ref().map_or(name_span, Text::span));
         slot.overrides.extend(old.overrides);
-        if old_layer != self.place {
+        if old_layer != self.current_layer {
             return None;
         }
         Some(old.value.as_ref().map_or(name_span, |value| name_span.cover(value.place())))
@@ -77,7 +76,7 @@ impl VariableTable {
             self.index.insert(variable.name.as_str().into(), self.variables.len());
         }
         self.variables.push(variable);
-        self.set_by_layer.push(Some(self.place));
+        self.set_by_layer.push(Some(self.current_layer));
         if self.variables.len() == MIN_INDEXED_LEN {
             self.index = self.present().map(|(i, variable)| (variable.name.as_str().into(), i)).collect();
         }

@@ -20,29 +20,26 @@ pub(super) struct ComposeVariables {
     /// Whether an env file could not be read, so that any other variable may be set as well.
     is_incomplete: bool,
     /// The names of variables that are set, but whose value is unknown unless an env file provides it.
-    // RENAME names_with_unknown_value
-    pub(super) unknown: HashSet<String>,
+    pub(super) names_with_unknown_value: HashSet<String>,
     /// Whether there is a `.env`, or a file named by `--env-file`.
-    // RENAME has_env_file
-    pub(super) has_file: bool,
+    pub(super) has_env_file: bool,
 }
 
 impl ComposeVariables {
     /// Creates an empty scope inside `outer`.
     pub(super) fn inside(outer: Rc<ComposeVariables>) -> ComposeVariables {
-        let has_file = outer.has_file;
-        ComposeVariables { outer: Some(outer), has_file, ..ComposeVariables::default() }
+        let has_file = outer.has_env_file;
+        ComposeVariables { outer: Some(outer), has_env_file: has_file, ..ComposeVariables::default() }
     }
 
     /// Sets a variable, replacing any earlier value in this scope.
     pub(super) fn set(&mut self, name: &str, value: Text) {
         self.local.remove(name);
-        self.local.entry(name, || value);
+        self.local.get_or_insert_with(name, || value);
     }
 
     /// Keeps only the variables of this scope whose name `should_keep` accepts. Outer scopes are not affected.
-    // RENAME retain
-    pub(super) fn keep(&mut self, should_keep: impl Fn(&str) -> bool) {
+    pub(super) fn retain(&mut self, should_keep: impl Fn(&str) -> bool) {
         self.local.retain(should_keep);
     }
 
@@ -62,8 +59,7 @@ impl ComposeVariables {
     }
 
     /// Returns the innermost scope that contains both scopes, or `first` if they are unrelated.
-    // RENAME common_scope
-    pub(super) fn common(
+    pub(super) fn common_scope(
         first: &Rc<ComposeVariables>,
         second: &Rc<ComposeVariables>,
     ) -> Rc<ComposeVariables> {
@@ -82,7 +78,9 @@ impl ComposeVariables {
         let outer = self.outer.as_deref().map_or(VariableValue::Unset, |outer| outer.lookup(name));
         match (outer, self.local.get(name)) {
             (VariableValue::Unset, Some(text)) => VariableValue::Set(text),
-            (VariableValue::Unset, None) if self.is_incomplete || self.unknown.contains(name) => {
+            (VariableValue::Unset, None)
+                if self.is_incomplete || self.names_with_unknown_value.contains(name) =>
+            {
                 VariableValue::Unknown
             }
             (outer, _) => outer,
@@ -90,10 +88,9 @@ impl ComposeVariables {
     }
 
     /// Returns the value of a variable, if it is set and has no unknown parts.
-    // RENAME known_value
-    pub(super) fn known(&self, name: &str) -> Option<&str> {
+    pub(super) fn known_value(&self, name: &str) -> Option<&str> {
         match self.lookup(name) {
-            VariableValue::Set(text) => text.known(),
+            VariableValue::Set(text) => text.known_str(),
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
 //! Reads the volumes that a project declares at the top level.
 
-use super::merged_files::{MergedFiles, RawTop};
+use super::merged_files::{MergedFiles, RawResource};
 use super::project::ComposeVolume;
 use super::project_loader::ProjectLoader;
 use super::scalar;
@@ -9,21 +9,21 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// Reads each entry of the top-level `volumes` section.
-// RENAME read_declared
-pub(super) fn declared(loader: &mut ProjectLoader<'_, '_>, merged: &MergedFiles) -> Vec<ComposeVolume> {
-    let mut volumes = Vec::with_capacity(merged.volumes.places());
+pub(super) fn read_declared(loader: &mut ProjectLoader<'_, '_>, merged: &MergedFiles) -> Vec<ComposeVolume> {
+    let mut volumes = Vec::with_capacity(merged.volumes.slot_count());
     volumes.extend(merged.volumes.iter().filter_map(|(_, raw)| read_volume(loader, raw)));
     volumes
 }
 
 /// Merges all declarations of one volume. Later values override earlier ones.
-fn read_volume(loader: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeVolume> {
-    let name = loader.values(raw.key.file, raw.key.scope).tree().text(raw.key.node)?;
+fn read_volume(loader: &mut ProjectLoader<'_, '_>, raw: &RawResource) -> Option<ComposeVolume> {
+    let name = loader.interpolated_file(raw.key.file, raw.key.scope).tree().text(raw.key.node)?;
     let mut starts_empty = true;
     let (mut file_system, mut device, mut fixed_name) = (None, None, None);
 
     for layer in &raw.layers {
-        let declaration = Declaration { values: loader.values(layer.file, layer.scope), node: layer.node };
+        let declaration =
+            Declaration { values: loader.interpolated_file(layer.file, layer.scope), node: layer.node };
         let is_external = declaration.is_external();
         starts_empty &=
             !is_external && declaration.has_local_driver() && declaration.get("driver_opts").is_none();
@@ -49,12 +49,14 @@ impl Declaration {
     /// Returns `true` if `external` is present and not false. This includes the old form `external: {name: data}`.
     fn is_external(&self) -> bool {
         let Some(external) = self.get("external") else { return false };
-        self.values.text(external).is_none_or(|text| scalar::boolean(text.as_str()) != Some(false))
+        self.values.text(external).is_none_or(|text| scalar::parse_bool(text.as_str()) != Some(false))
     }
 
     fn has_local_driver(&self) -> bool {
         let Some(driver) = self.get("driver") else { return true };
-        self.values.text(driver).is_some_and(|text| matches!(text.known(), Some("" | "local" | "default")))
+        self.values
+            .text(driver)
+            .is_some_and(|text| matches!(text.known_str(), Some("" | "local" | "default")))
     }
 
     /// Returns the value of `name`, or else that of `external.name`.

@@ -21,20 +21,19 @@ pub(super) enum PathUse {
 /// Returns the path that `written` is meant to refer to, and reports a problem if it exists with backslashes read as separators.
 ///
 /// `joined` is `written` joined to its folder, with the backslashes left as they are.
-// RENAME resolve_backslashes
-pub(super) fn follow(
+pub(super) fn resolve_backslashes(
     state: &mut ProjectLoader<'_, '_>,
     written: &Text,
     joined: String,
     usage: PathUse,
 ) -> String {
-    let is_windows_path = written.known().is_some_and(is_relative_with_backslash);
+    let is_windows_path = written.known_str().is_some_and(is_relative_with_backslash);
     if !is_windows_path || state.view == ProjectView::Compose {
         return joined;
     }
 
     let with_slashes = path::normalise(&joined.replace('\\', "/"));
-    if state.store.is_there(&with_slashes) {
+    if state.file_cache.exists(&with_slashes) {
         let span = written.span();
         let path =
             WindowsPath { span, written: written.as_str().to_owned(), is_mounted: usage == PathUse::Mount };
@@ -43,7 +42,7 @@ pub(super) fn follow(
     }
 
     // A file may really be called `odd\name.env`. A folder with such a name is ignored, because Docker creates one for a missing mount.
-    let has_backslash_in_name = state.store.is_there(&joined) && !state.store.is_folder(&joined);
+    let has_backslash_in_name = state.file_cache.exists(&joined) && !state.file_cache.is_folder(&joined);
     if has_backslash_in_name { joined } else { with_slashes }
 }
 

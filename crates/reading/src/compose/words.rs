@@ -169,7 +169,7 @@ impl WordBuilder<'_> {
     fn current_word(&mut self, offset: usize) -> &mut PartialWord {
         let source = self.source;
         self.current.get_or_insert_with(|| PartialWord {
-            text: Text::at(source.range(offset..offset).span()),
+            text: Text::empty_at(source.range(offset..offset).span()),
             is_kept: false,
         })
     }
@@ -192,7 +192,7 @@ impl WordBuilder<'_> {
         let slice = self.source.range(pending.clone());
         // The word may be inside quotes, so text that a fix writes into it must not need quoting.
         let as_shell_word = |encoding| ValueEncoding { base: FileGrammar::Shell, ..encoding };
-        self.current_word(pending.start).text.push_slice(slice, as_shell_word);
+        self.current_word(pending.start).text.push_with_encoding(slice, as_shell_word);
     }
 }
 

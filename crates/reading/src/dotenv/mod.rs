@@ -55,7 +55,7 @@ pub fn changes_no_variable(line: &[u8]) -> bool {
 
 /// Returns a problem on the first line if the file is in UTF-16.
 fn utf16_problem(file: FileId, content: &FileContent) -> Option<DotenvProblem> {
-    let is_utf16 = content.encoding().is_utf16() || content.is_full_of_nuls();
+    let is_utf16 = content.encoding().is_utf16() || content.looks_like_unmarked_utf16();
     if !is_utf16 {
         return None;
     }
@@ -67,7 +67,7 @@ fn utf16_problem(file: FileId, content: &FileContent) -> Option<DotenvProblem> {
 
 /// Returns the file's text without its byte order mark. The text is empty for UTF-16 without such a mark, which is not decoded.
 fn body_text(file: FileId, content: &FileContent) -> Text {
-    let body = if content.is_full_of_nuls() { "" } else { content.body() };
-    let start = content.mark_len();
+    let body = if content.looks_like_unmarked_utf16() { "" } else { content.body() };
+    let start = content.byte_order_mark_len();
     Text::literal(body, Span::new(file, start..start + body.len()), ValueEncoding::default())
 }

@@ -139,7 +139,7 @@ impl<'a> DotenvParser<'a> {
             '"' => (FileGrammar::EnvDouble, DotenvQuote::Double),
             _ => (FileGrammar::EnvSingle, DotenvQuote::Single),
         };
-        let mut text = Text::at(self.span(start..start));
+        let mut text = Text::empty_at(self.span(start..start));
         let (mut literal_start, mut position) = (start + 1, start + 1);
         loop {
             position += self.text_from(position).find([quote, '\\'])?;
@@ -161,7 +161,7 @@ impl<'a> DotenvParser<'a> {
 
         let end = position + 1;
         Some(ParsedValue {
-            value: RawValue { text: text.placed(self.span(start..end)), quote: quote_kind },
+            value: RawValue { text: text.with_place(self.span(start..end)), quote: quote_kind },
             end,
         })
     }
@@ -169,15 +169,18 @@ impl<'a> DotenvParser<'a> {
     /// Copies `range` to `text`, and records the `grammar` that an edit of that part must follow.
     fn push_literal(&self, range: Range<usize>, grammar: FileGrammar, text: &mut Text) {
         if !range.is_empty() {
-            text.push_slice(self.slice(range), |encoding| ValueEncoding { base: grammar, ..encoding });
+            text.push_with_encoding(self.slice(range), |encoding| ValueEncoding {
+                base: grammar,
+                ..encoding
+            });
         }
     }
 
     /// Returns the name or the unquoted value in `range`.
     fn unquoted_text(&self, range: Range<usize>) -> Text {
         let slice = self.slice(range);
-        let mut text = Text::at(slice.span());
-        text.push_slice(slice, |encoding| ValueEncoding { base: FileGrammar::EnvPlain, ..encoding });
+        let mut text = Text::empty_at(slice.span());
+        text.push_with_encoding(slice, |encoding| ValueEncoding { base: FileGrammar::EnvPlain, ..encoding });
         text
     }
 
@@ -242,7 +245,7 @@ fn is_name_char(character: char) -> bool {
     let is_allowed = is_blank(character)
         || character.is_alphanumeric()
         || matches!(character, '_' | '.' | '-' | '[' | ']');
-    is_allowed && !stand_in::is(character)
+    is_allowed && !stand_in::is_stand_in(character)
 }
 
 /// A backslash sequence in a quoted value.

@@ -9,7 +9,7 @@ pub(super) fn parse_lines(source: &Text, dotenv: &mut Dotenv) {
     for line in source.slice().split(b'\n') {
         let line = trim_line(line);
         // The decoder has replaced invalid bytes with stand-in characters.
-        if line.as_str().contains(stand_in::is) {
+        if line.as_str().contains(stand_in::is_stand_in) {
             dotenv.problems.push(DotenvProblem { span: line.span(), kind: DotenvProblemKind::NotUtf8 });
         }
 

@@ -156,7 +156,7 @@ fn the_raw_format_has_no_quotes_or_variables() {
 fn invalid_utf8_is_kept_in_values_but_rejected_in_names() {
     let parsed = parse(FILE, b"A=a\xffb\n\xc3(=1\nB=2\n");
     let value = &parsed.entries[0].value.as_ref().unwrap().text;
-    assert_eq!(stand_in::shown(value.as_str()), "aÿb");
+    assert_eq!(stand_in::text_for_display(value.as_str()), "aÿb");
     assert_eq!(value.slice().range(5..6).span(), Span::new(FILE, 7..8));
     assert_eq!(parsed.problems[0].span, Span::new(FILE, 9..13));
     assert_eq!(parsed.entries[1].key.as_str(), "B");

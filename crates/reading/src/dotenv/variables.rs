@@ -98,8 +98,11 @@ fn value_from_environment<'v>(name: &Text, environment: &dyn Fn(&str) -> Variabl
         VariableValue::Unset => None,
         VariableValue::Unknown => Some(Text::hole(name.span())),
         VariableValue::Set(text) => {
-            let mut value = Text::at(name.span());
-            value.push_use(text.slice(), VariableReference { span: name.span(), name: name.as_str().into() });
+            let mut value = Text::empty_at(name.span());
+            value.push_variable_value(
+                text.slice(),
+                VariableReference { span: name.span(), name: name.as_str().into() },
+            );
             Some(value)
         }
     }
@@ -115,7 +118,7 @@ impl InsertionLimit {
     /// Counts `value` and returns it, or returns [`VariableValue::Unknown`] in place of a set value once the limit is exceeded.
     fn charge<'v>(&self, value: VariableValue<'v>) -> VariableValue<'v> {
         let VariableValue::Set(text) = value else { return value };
-        self.inserted_bytes.set(self.inserted_bytes.get().saturating_add(text.weight()));
+        self.inserted_bytes.set(self.inserted_bytes.get().saturating_add(text.memory_size()));
         if self.is_exceeded() { VariableValue::Unknown } else { value }
     }
 

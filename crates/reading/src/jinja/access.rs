@@ -25,14 +25,14 @@ impl<'t> EvaluationPass<'_, '_, 't> {
 
     /// Returns `container[key]`.
     pub(super) fn get_item(&mut self, container: &JinjaValue, key: &JinjaValue) -> JinjaValue {
-        let text_length = container.source().len() + key.source().len();
+        let text_length = container.raw_text().len() + key.raw_text().len();
         if !self.evaluator.limits.spend(text_length / INDEXED_BYTES_PER_STEP) {
             return JinjaValue::Unknown;
         }
 
         match (container, key) {
             (JinjaValue::List(_), JinjaValue::Integer(index, _)) => {
-                let items = container.listed();
+                let items = container.as_list();
                 let item = resolve_index(*index, items.len()).and_then(|index| items.get(index));
                 item.cloned().unwrap_or(JinjaValue::Undefined)
             }
@@ -67,7 +67,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             return Some(stand_in);
         }
 
-        let length = match sequence.items() {
+        let length = match sequence.loop_items() {
             Some(items) => items.len(),
             None => sequence.as_str()?.chars().count(),
         };
@@ -80,7 +80,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
 
         Some(match sequence.as_str() {
             Some(text) => JinjaValue::string(String::from_iter(text.chars().take(stop).skip(start)), place),
-            None => JinjaValue::list(sequence.listed().iter().take(stop).skip(start).cloned()),
+            None => JinjaValue::list(sequence.as_list().iter().take(stop).skip(start).cloned()),
         })
     }
 

@@ -48,7 +48,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     /// Assigns the items of `value` to `targets`, as in `for key, item in …`. If the lengths differ, all targets become unknown.
     fn unpack(&mut self, targets: &[Expr<'t>], value: &JinjaValue) {
         self.evaluator.limits.spend(value.entries().count());
-        let items = value.items().filter(|items| items.len() == targets.len()).unwrap_or_default();
+        let items = value.loop_items().filter(|items| items.len() == targets.len()).unwrap_or_default();
         for (index, target) in targets.iter().enumerate() {
             let item = items.get(index).cloned().unwrap_or(JinjaValue::Unknown);
             self.assign(target, item, ValueAliasing::MayBeShared);

@@ -117,7 +117,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             }
             ("items", JinjaValue::Map(_), []) => Some(receiver.entries_as_pairs()),
             ("index", JinjaValue::List(_), [needle]) => match self.search_list(receiver, needle, place)? {
-                ListSearch::FoundAt(index) => Some(JinjaValue::count(index, place)),
+                ListSearch::FoundAt(index) => Some(JinjaValue::from_count(index, place)),
                 ListSearch::Absent => None,
             },
             // `','.join(items)` is the same as `items | join(',')`.
@@ -178,10 +178,10 @@ impl<'t> EvaluationPass<'_, '_, 't> {
 fn changed_copy(method: &str, receiver: &JinjaValue, arguments: &JinjaArguments<'_>) -> Option<JinjaValue> {
     match (method, receiver, arguments.positional.as_slice()) {
         ("append", JinjaValue::List(_), [item]) => {
-            Some(JinjaValue::list(receiver.listed().iter().chain([item]).cloned()))
+            Some(JinjaValue::list(receiver.as_list().iter().chain([item]).cloned()))
         }
         ("extend", JinjaValue::List(_), [added]) => {
-            Some(JinjaValue::list(receiver.listed().iter().chain(&*added.items()?).cloned()))
+            Some(JinjaValue::list(receiver.as_list().iter().chain(&*added.loop_items()?).cloned()))
         }
         ("update", JinjaValue::Map(_), [added]) if arguments.keywords.is_empty() => {
             Some(receiver.updated_with(added))

@@ -13,17 +13,17 @@ pub(super) fn apply(
     arguments: &JinjaArguments<'_>,
     place: Span,
 ) -> Option<JinjaValue> {
-    let items = value.items()?;
+    let items = value.loop_items()?;
     let has_no_keywords = arguments.keywords.is_empty();
 
     match (name, value, arguments.positional.as_slice()) {
         ("list", ..) => Some(JinjaValue::list(items.into_owned())),
-        ("length" | "count", ..) => Some(JinjaValue::count(items.len(), place)),
+        ("length" | "count", ..) => Some(JinjaValue::from_count(items.len(), place)),
         ("first", ..) => Some(items.first().cloned().unwrap_or(JinjaValue::Undefined)),
         ("last", ..) => Some(items.last().cloned().unwrap_or(JinjaValue::Undefined)),
         ("join", _, [] | [_]) if has_no_keywords => join(&items, arguments.positional.first(), place),
-        ("zip", _, [other]) => Some(zip(&items, &other.items()?)),
-        ("product", _, [other]) if has_no_keywords => Some(product(&items, &other.items()?)),
+        ("zip", _, [other]) => Some(zip(&items, &other.loop_items()?)),
+        ("product", _, [other]) if has_no_keywords => Some(product(&items, &other.loop_items()?)),
         ("flatten", JinjaValue::List(_), []) if has_no_keywords => flatten(value).map(JinjaValue::list),
         ("combine", JinjaValue::Map(_), _) => combine(value, arguments),
         ("items", JinjaValue::Map(_), []) => Some(value.entries_as_pairs()),
@@ -36,7 +36,7 @@ pub(super) fn apply(
 
 /// Joins `items` into one string. Returns `None` if an item is undefined.
 fn join(items: &[JinjaValue], separator: Option<&JinjaValue>, place: Span) -> Option<JinjaValue> {
-    let separator = separator.map(|separator| separator.text(place));
+    let separator = separator.map(|separator| separator.to_traced_text(place));
     let mut joined = TracedText::new("", place);
     for (index, item) in items.iter().enumerate() {
         if item.is_defined() == Some(false) {
@@ -47,7 +47,7 @@ fn join(items: &[JinjaValue], separator: Option<&JinjaValue>, place: Span) -> Op
         {
             joined.push_str(separator.as_str());
         }
-        joined.push(&item.text(place), None);
+        joined.push(&item.to_traced_text(place), None);
     }
     Some(joined.into())
 }
@@ -71,7 +71,7 @@ fn flatten(value: &JinjaValue) -> Option<Vec<JinjaValue>> {
     match value {
         JinjaValue::List(_) => {
             let mut leaves = Vec::new();
-            for item in value.listed() {
+            for item in value.as_list() {
                 leaves.extend(flatten(item)?);
             }
             Some(leaves)
@@ -88,12 +88,12 @@ fn flatten(value: &JinjaValue) -> Option<Vec<JinjaValue>> {
 fn combine(dictionary: &JinjaValue, arguments: &JinjaArguments<'_>) -> Option<JinjaValue> {
     let is_recursive = match arguments.keywords.as_slice() {
         [] => false,
-        [("recursive", recursive)] => recursive.truth()?,
+        [("recursive", recursive)] => recursive.truthiness()?,
         _ => return None,
     };
 
     let mut combined = dictionary.clone();
-    for added in arguments.positional.iter().flat_map(JinjaValue::listed) {
+    for added in arguments.positional.iter().flat_map(JinjaValue::as_list) {
         combined = combined.combine(added, is_recursive);
     }
     Some(combined)

@@ -54,8 +54,7 @@ impl<'s> JinjaEvaluator<'s> {
     }
 
     /// Renders a file as Ansible's `template` module does. Returns `None` if the file is invalid, unsupported or beyond a limit.
-    // RENAME render_file
-    pub fn file(&mut self, template: Slice<'_>) -> Option<RenderedTemplate> {
+    pub fn render_file(&mut self, template: Slice<'_>) -> Option<RenderedTemplate> {
         let Some(output) = EvaluationPass::new(self, template, None, JinjaSourceKind::File).run_template()
         else {
             // The file may define a node. If a limit silently dropped it, the rest of the cluster would get false findings.
@@ -64,26 +63,23 @@ impl<'s> JinjaEvaluator<'s> {
         };
         Some(RenderedTemplate {
             text: output.text,
-            uncertain: std::mem::take(&mut self.conditional_texts),
+            conditional_texts: std::mem::take(&mut self.conditional_texts),
             unknown_filter: self.unknown_filter.take(),
         })
     }
 
     /// Returns `value` with all templates in it rendered.
-    // RENAME render_value
-    pub fn value(&mut self, value: &JinjaValue) -> JinjaValue {
+    pub fn render_value(&mut self, value: &JinjaValue) -> JinjaValue {
         self.render_for_host(value, None)
     }
 
     /// Returns the rendered value of the task's variable `name`.
-    // RENAME evaluate_variable
-    pub fn variable(&mut self, name: &str) -> JinjaValue {
+    pub fn evaluate_variable(&mut self, name: &str) -> JinjaValue {
         self.evaluate_host_variable(None, name)
     }
 
     /// Returns the value of an expression without braces, as in `when`.
-    // RENAME evaluate_expression
-    pub fn expression(&mut self, source: &Text) -> JinjaValue {
+    pub fn evaluate_expression(&mut self, source: &Text) -> JinjaValue {
         let kind = JinjaSourceKind::Expression;
         if !self.limits.pay_for_parsing(source.as_str(), kind, &SyntaxConfig::default()) {
             return JinjaValue::Unknown;
@@ -106,13 +102,13 @@ impl<'s> JinjaEvaluator<'s> {
         // This entry ends the recursion for a variable that refers to itself, such as `port: "{{ port }}"`.
         self.cached_values.insert(key.clone(), JinjaValue::Unknown);
 
-        let earlier_failures = self.failures.missing.len();
+        let earlier_failures = self.failures.undefined_variables.len();
         if matches!(written, JinjaValue::Undefined) {
             self.failures.record_undefined([UndefinedVariable { host, name: name.to_owned(), place: None }]);
         }
         let value = self.render_for_host(&written, host);
 
-        if let Some(undefined) = self.failures.missing.get(earlier_failures) {
+        if let Some(undefined) = self.failures.undefined_variables.get(earlier_failures) {
             self.cached_failures.insert(key.clone(), undefined.clone());
         }
         self.cached_values.insert(key, value.clone());
@@ -135,7 +131,7 @@ impl<'s> JinjaEvaluator<'s> {
                     .map_or(JinjaValue::Unknown, |output| output.into_value())
             }
             JinjaValue::List(_) => {
-                JinjaValue::list(value.listed().iter().map(|item| self.render_for_host(item, host)))
+                JinjaValue::list(value.as_list().iter().map(|item| self.render_for_host(item, host)))
             }
             // The only other value that can contain templates is a dictionary.
             _ => JinjaValue::map(

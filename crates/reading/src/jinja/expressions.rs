@@ -20,12 +20,12 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             return JinjaValue::Unknown;
         }
         let place = self.expression_place(expression);
-        let earlier_failures = self.evaluator.failures.missing.len();
+        let earlier_failures = self.evaluator.failures.undefined_variables.len();
         let value = self.evaluate_node(expression, place).unwrap_or(JinjaValue::Unknown);
         self.evaluator.limits.leave();
 
         // An undefined variable is no failure in code that may not run, or in an expression such as `port | default(9092)`.
-        let undefined = &mut self.evaluator.failures.missing;
+        let undefined = &mut self.evaluator.failures.undefined_variables;
         let has_new_failures = undefined.len() > earlier_failures;
         if has_new_failures && (self.is_conditional || !propagates_undefined(expression, &value)) {
             undefined.truncate(earlier_failures);
@@ -41,10 +41,10 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     ///
     /// This is for values that the template may test before it uses them, as after `{% set port = kafka_port %}`.
     pub(super) fn evaluate_allowing_undefined(&mut self, expression: &Expr<'t>) -> JinjaValue {
-        let earlier_failures = self.evaluator.failures.missing.len();
+        let earlier_failures = self.evaluator.failures.undefined_variables.len();
         let value = self.evaluate(expression);
         if value.has_undefined() {
-            self.evaluator.failures.missing.truncate(earlier_failures);
+            self.evaluator.failures.undefined_variables.truncate(earlier_failures);
         }
         value
     }
@@ -57,7 +57,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         if let (JinjaValue::Undefined, Expr::Var(variable)) = (&value, expression)
             && let Some(stand_in) = self.evaluator.scope.given(self.host, variable.id)
         {
-            return stand_in.at(self.expression_place(expression));
+            return stand_in.to_value(self.expression_place(expression));
         }
         value
     }
@@ -148,7 +148,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
 
     /// Evaluates `a if condition else b`.
     fn evaluate_if(&mut self, conditional: &IfExpr<'t>, place: Span) -> JinjaValue {
-        match (self.evaluate(&conditional.test_expr).truth(), &conditional.false_expr) {
+        match (self.evaluate(&conditional.test_expr).truthiness(), &conditional.false_expr) {
             (Some(true), _) => self.evaluate(&conditional.true_expr),
             (Some(false), Some(false_expr)) => self.evaluate(false_expr),
             (Some(false), None) => JinjaValue::Omitted,
@@ -157,7 +157,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
                 let false_value = false_expr.as_ref().map(|branch| self.evaluate_conditionally(branch));
 
                 // A branch such as `',SSL://:9094' if tls` adds list entries or lines, which a single hole does not allow for.
-                let has_separator = |value: &JinjaValue| value.source().contains([',', '\n']);
+                let has_separator = |value: &JinjaValue| value.raw_text().contains([',', '\n']);
                 if has_separator(&true_value) || false_value.as_ref().is_some_and(has_separator) {
                     JinjaValue::string(ANY_LINES, place)
                 } else {

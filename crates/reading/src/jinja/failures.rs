@@ -16,23 +16,21 @@ const MAX_UNDEFINED_VARIABLES: usize = 16;
 #[derive(Debug, Default)]
 pub struct JinjaFailures {
     /// The place and message of the first syntax error.
-    // RENAME syntax_error
-    pub syntax: Option<(Span, &'static str)>,
+    pub syntax_error: Option<(Span, &'static str)>,
     /// The variables that are needed, but not defined.
-    // RENAME undefined_variables
-    pub missing: Vec<UndefinedVariable>,
+    pub undefined_variables: Vec<UndefinedVariable>,
 }
 
 impl JinjaFailures {
     /// Adds the failures of another evaluator.
     pub fn append(&mut self, other: JinjaFailures) {
-        self.syntax = self.syntax.or(other.syntax);
-        self.record_undefined(other.missing);
+        self.syntax_error = self.syntax_error.or(other.syntax_error);
+        self.record_undefined(other.undefined_variables);
     }
 
     pub(super) fn record_undefined(&mut self, variables: impl IntoIterator<Item = UndefinedVariable>) {
-        self.missing.extend(variables);
-        self.missing.truncate(MAX_UNDEFINED_VARIABLES);
+        self.undefined_variables.extend(variables);
+        self.undefined_variables.truncate(MAX_UNDEFINED_VARIABLES);
     }
 }
 

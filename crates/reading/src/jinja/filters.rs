@@ -64,7 +64,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         let input_size = value.size() + arguments.size();
         // `combine` makes a new dictionary for each one that it adds.
         let copies = if name == "combine" {
-            arguments.positional.iter().flat_map(JinjaValue::listed).count()
+            arguments.positional.iter().flat_map(JinjaValue::as_list).count()
         } else {
             0
         };
@@ -93,7 +93,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     fn apply_extract(&mut self, key: &JinjaValue, arguments: &JinjaArguments<'t>) -> Option<JinjaValue> {
         let (container, nested_keys) = arguments.positional.split_first()?;
         let mut current = self.get_item(container, key);
-        for nested_key in nested_keys.iter().flat_map(JinjaValue::listed) {
+        for nested_key in nested_keys.iter().flat_map(JinjaValue::as_list) {
             current = self.get_item(&current, nested_key);
         }
         Some(current)
@@ -106,7 +106,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         arguments: &JinjaArguments<'t>,
         place: Span,
     ) -> Option<JinjaValue> {
-        let items = value.items()?;
+        let items = value.loop_items()?;
         let filter_arguments = arguments.without_first(1);
 
         let mut mapped = Vec::new();
@@ -141,7 +141,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         let keeps_matches = name.starts_with("select");
         let path = if name.ends_with("attr") { Some(arguments.positional.first()?) } else { None };
         let test_position = usize::from(path.is_some());
-        let items = value.items()?;
+        let items = value.loop_items()?;
         let test_arguments = arguments.without_first(test_position + 1);
 
         let mut kept = Vec::new();
@@ -153,7 +153,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             let subject = path.map_or_else(|| item.clone(), |path| self.get_by_path(item, path, place));
             let is_match = match arguments.positional.get(test_position) {
                 Some(test) => self.apply_test(test.as_str()?, &subject, &test_arguments, place)?,
-                None => subject.truth()?,
+                None => subject.truthiness()?,
             };
             if is_match == keeps_matches {
                 kept.push(item.clone());
@@ -165,8 +165,8 @@ impl<'t> EvaluationPass<'_, '_, 't> {
 
 /// Applies `default(default_value, boolean)`. If `boolean` is true, the default also replaces a falsy value such as `''`.
 fn apply_default(value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> Option<JinjaValue> {
-    let replaces_falsy = arguments.get(1, "boolean").map_or(Some(false), JinjaValue::truth)?;
-    let keeps_value = value.is_defined()? && (!replaces_falsy || value.truth()?);
+    let replaces_falsy = arguments.get(1, "boolean").map_or(Some(false), JinjaValue::truthiness)?;
+    let keeps_value = value.is_defined()? && (!replaces_falsy || value.truthiness()?);
     if keeps_value {
         return Some(value.clone());
     }
@@ -176,6 +176,6 @@ fn apply_default(value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span
 /// Applies `condition | ternary(true_val, false_val)`.
 fn apply_ternary(condition: &JinjaValue, arguments: &JinjaArguments<'_>) -> Option<JinjaValue> {
     let chosen =
-        if condition.truth()? { arguments.get(0, "true_val") } else { arguments.get(1, "false_val") };
+        if condition.truthiness()? { arguments.get(0, "true_val") } else { arguments.get(1, "false_val") };
     chosen.cloned()
 }

@@ -13,7 +13,7 @@ use super::value::JinjaValue;
 pub(super) fn estimate_operator_result(op: BinOpKind, left: &JinjaValue, right: &JinjaValue) -> usize {
     match op {
         BinOpKind::Mul => repeated_size(left, right).max(repeated_size(right, left)),
-        BinOpKind::Rem => formatted_size(left.source(), right.size()),
+        BinOpKind::Rem => formatted_size(left.raw_text(), right.size()),
         _ => 0,
     }
 }
@@ -21,8 +21,8 @@ pub(super) fn estimate_operator_result(op: BinOpKind, left: &JinjaValue, right: 
 /// Estimates the size of the result of the filter or method `name`.
 pub(super) fn estimate_call_result(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>) -> usize {
     match name {
-        "format" => formatted_size(value.source(), arguments.size()),
-        "join" => value.items().map_or(0, |items| items.len()).saturating_mul(arguments.size()),
+        "format" => formatted_size(value.raw_text(), arguments.size()),
+        "join" => value.loop_items().map_or(0, |items| items.len()).saturating_mul(arguments.size()),
         "product" | "replace" | "regex_replace" => value.size().saturating_mul(arguments.size()),
         _ => 0,
     }

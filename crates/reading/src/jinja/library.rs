@@ -46,7 +46,7 @@ pub(super) fn apply_operator(
         return apply_filter(
             "format",
             left,
-            &JinjaArguments::from_positional(right.listed().to_vec()),
+            &JinjaArguments::from_positional(right.as_list().to_vec()),
             place,
         );
     }
@@ -85,7 +85,7 @@ pub(super) fn apply_test(
     let result = call(value, arguments, place, |state, inputs| {
         state.perform_test(name, inputs).ok().map(LibraryValue::from)
     })?;
-    result.truth()
+    result.truthiness()
 }
 
 /// Returns `value.name(arguments)` for a Python method, such as `split`.
@@ -151,7 +151,7 @@ impl Converter {
             JinjaValue::Text(text) => LibraryValue::from(text.known()?),
             JinjaValue::List(_) => {
                 let mut items = Vec::new();
-                for item in value.listed() {
+                for item in value.as_list() {
                     items.push(self.export(item)?);
                 }
                 LibraryValue::from(items)

@@ -50,13 +50,13 @@ impl<'b> EvaluationLimits<'b> {
 
     /// Takes `steps` from the budget. Once the budget is exhausted, all later charges fail too.
     pub(super) fn spend(&mut self, steps: usize) -> bool {
-        self.budget.spend(steps)
+        self.budget.spend_steps(steps)
     }
 
     /// Takes the steps and the memory for a new value of `size` from the budget.
     pub(super) fn allocate(&mut self, size: usize) -> bool {
         let bytes = size.saturating_mul(MEMORY_BYTES_PER_UNIT);
-        if !self.spend(size) || !self.budget.keep(bytes) {
+        if !self.spend(size) || !self.budget.spend_bytes(bytes) {
             return false;
         }
         self.reserved_bytes += bytes;
@@ -76,7 +76,7 @@ impl<'b> EvaluationLimits<'b> {
             self.allocate(value.size())
         } else {
             // Most uses of a string search it for holes.
-            self.spend(value.source().len() / SEARCHED_BYTES_PER_STEP)
+            self.spend(value.raw_text().len() / SEARCHED_BYTES_PER_STEP)
         };
         if is_paid && self.check_size(value.size()) && self.check(value.depth() <= MAX_DEPTH, TOO_DEEP) {
             return value;
@@ -125,7 +125,7 @@ impl<'b> EvaluationLimits<'b> {
     fn check(&mut self, is_within_limit: bool, limit: BudgetLimit) -> bool {
         if !is_within_limit {
             self.last_exceeded = Some(limit);
-            self.budget.note(limit);
+            self.budget.note_limit(limit);
         }
         is_within_limit
     }
@@ -133,6 +133,6 @@ impl<'b> EvaluationLimits<'b> {
 
 impl Drop for EvaluationLimits<'_> {
     fn drop(&mut self) {
-        self.budget.give_back(self.reserved_bytes);
+        self.budget.refund_bytes(self.reserved_bytes);
     }
 }

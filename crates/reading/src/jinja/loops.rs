@@ -27,7 +27,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         let place = self.expression_place(&for_loop.iter);
 
         self.local_scopes.push(HashMap::default());
-        match iterable.items().and_then(|items| self.filter_loop_items(for_loop, &items)) {
+        match iterable.loop_items().and_then(|items| self.filter_loop_items(for_loop, &items)) {
             Some(items) if items.is_empty() => self.run_block(&for_loop.else_body, output)?,
             Some(items) => {
                 for (index, item) in items.iter().enumerate() {
@@ -68,7 +68,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         let mut kept = Vec::new();
         for item in items {
             self.begin_iteration(&for_loop.target, item.clone(), JinjaValue::Unknown);
-            if self.evaluate(condition).truth()? {
+            if self.evaluate(condition).truthiness()? {
                 kept.push(item.clone());
             }
         }
@@ -97,11 +97,11 @@ fn loop_variable(items: &[JinjaValue], index: usize, place: Span) -> JinjaValue 
     let remaining = items.len() - index;
     let previous = index.checked_sub(1).and_then(|previous| items.get(previous));
     let attributes = [
-        ("index0", Some(JinjaValue::count(index, place))),
-        ("index", Some(JinjaValue::count(index + 1, place))),
-        ("revindex0", Some(JinjaValue::count(remaining - 1, place))),
-        ("revindex", Some(JinjaValue::count(remaining, place))),
-        ("length", Some(JinjaValue::count(items.len(), place))),
+        ("index0", Some(JinjaValue::from_count(index, place))),
+        ("index", Some(JinjaValue::from_count(index + 1, place))),
+        ("revindex0", Some(JinjaValue::from_count(remaining - 1, place))),
+        ("revindex", Some(JinjaValue::from_count(remaining, place))),
+        ("length", Some(JinjaValue::from_count(items.len(), place))),
         ("first", Some(JinjaValue::Bool(index == 0, place))),
         ("last", Some(JinjaValue::Bool(remaining == 1, place))),
         ("previtem", previous.cloned()),

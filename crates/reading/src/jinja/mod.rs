@@ -41,8 +41,9 @@ pub use failures::{JinjaFailures, UndefinedVariable};
 pub use output::RenderedTemplate;
 pub use scope::JinjaScope;
 pub use skeleton::{
-    TemplateSkeleton, TemplateSyntax, has_tags, is_for_terraform, is_template, render, with_holes,
+    TemplateSkeleton, TemplateSyntax, has_jinja_extension, has_tags, is_terraform_template, parse_skeleton,
+    replace_tags_with_holes,
 };
-pub use stand_in::{StandIn, StandInKind, draws};
+pub use stand_in::{StandIn, StandInKind, prints_random_string};
 pub use traced::{ANY_LINES, TracedText};
 pub use value::JinjaValue;

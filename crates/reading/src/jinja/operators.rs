@@ -20,7 +20,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     pub(super) fn evaluate_unary(&mut self, unary: &UnaryOp<'t>, place: Span) -> Option<JinjaValue> {
         let operand = self.evaluate(&unary.expr);
         match unary.op {
-            UnaryOpKind::Not => Some(JinjaValue::Bool(!operand.truth()?, place)),
+            UnaryOpKind::Not => Some(JinjaValue::Bool(!operand.truthiness()?, place)),
             UnaryOpKind::Neg => {
                 library::apply_operator(BinOpKind::Sub, &JinjaValue::Integer(0, place), &operand, place)
             }
@@ -51,7 +51,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         // A true operand decides `or`, and a false operand decides `and`.
         let deciding_truth = matches!(binary.op, BinOpKind::ScOr);
         let left = self.evaluate(&binary.left);
-        match left.truth() {
+        match left.truthiness() {
             Some(truth) if truth == deciding_truth => Some(left),
             Some(_) => Some(self.evaluate(&binary.right)),
             None => {
@@ -97,7 +97,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             CompareOpKind::In => (BinOpKind::In, false),
             CompareOpKind::NotIn => (BinOpKind::In, true),
         };
-        let truth = self.apply_operator(operator, left, right, place)?.truth()?;
+        let truth = self.apply_operator(operator, left, right, place)?.truthiness()?;
         Some(truth != is_negated)
     }
 
@@ -124,12 +124,12 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             | (BinOpKind::Add, JinjaValue::Text(_), JinjaValue::Text(_) | JinjaValue::Unknown)
             | (BinOpKind::Add, JinjaValue::Unknown, JinjaValue::Text(_)) => {
                 let mut joined = TracedText::new("", place);
-                joined.push(&left.text(place), None);
-                joined.push(&right.text(place), None);
+                joined.push(&left.to_traced_text(place), None);
+                joined.push(&right.to_traced_text(place), None);
                 Some(joined.into())
             }
             (BinOpKind::Add, JinjaValue::List(_), JinjaValue::List(_)) => {
-                Some(JinjaValue::list(left.listed().iter().chain(right.listed()).cloned()))
+                Some(JinjaValue::list(left.as_list().iter().chain(right.as_list()).cloned()))
             }
             (BinOpKind::In, _, JinjaValue::List(_)) => {
                 let is_found = matches!(self.search_list(right, left, place)?, ListSearch::FoundAt(_));
@@ -168,10 +168,10 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         place: Span,
     ) -> Option<ListSearch> {
         let needle_string = needle.as_str();
-        for (index, item) in list.listed().iter().enumerate() {
+        for (index, item) in list.as_list().iter().enumerate() {
             let is_equal = match (item.as_str(), needle_string) {
                 (Some(item), Some(needle)) => item == needle,
-                _ => self.apply_operator(BinOpKind::Eq, item, needle, place)?.truth()?,
+                _ => self.apply_operator(BinOpKind::Eq, item, needle, place)?.truthiness()?,
             };
             if is_equal {
                 return Some(ListSearch::FoundAt(index));

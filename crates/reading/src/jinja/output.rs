@@ -11,30 +11,27 @@ pub struct RenderedTemplate {
     /// The text, with holes for unknown parts.
     pub text: TracedText,
     /// The texts that branches and loops with an unknown condition may have printed. In `text`, they are holes.
-    // RENAME conditional_texts
-    pub uncertain: Vec<String>,
+    pub conditional_texts: Vec<String>,
     /// The place and name of the first filter that gave no result for a known value.
     pub unknown_filter: Option<(Span, String)>,
 }
 
 impl RenderedTemplate {
     /// Wraps a text that has no conditional parts.
-    // RENAME unconditional
-    pub fn certain(text: TracedText) -> RenderedTemplate {
-        RenderedTemplate { text, uncertain: Vec::new(), unknown_filter: None }
+    pub fn unconditional(text: TracedText) -> RenderedTemplate {
+        RenderedTemplate { text, conditional_texts: Vec::new(), unknown_filter: None }
     }
 
     /// Wraps a file that is copied without being rendered. Carriage returns at line ends are dropped.
     pub fn verbatim(file: Slice<'_>) -> RenderedTemplate {
         let mut text = TracedText::new("", file.span());
         text.push_lines(file);
-        RenderedTemplate::certain(text)
+        RenderedTemplate::unconditional(text)
     }
 
     /// Returns the approximate memory that the result takes.
-    // RENAME estimated_bytes
-    pub fn bytes(&self) -> usize {
-        self.text.bytes() + self.uncertain.iter().map(String::len).sum::<usize>()
+    pub fn estimated_bytes(&self) -> usize {
+        self.text.estimated_bytes() + self.conditional_texts.iter().map(String::len).sum::<usize>()
     }
 }
 
@@ -68,7 +65,7 @@ impl TemplateOutput {
     /// Appends the value of the expression at `place`. As in Ansible, `none` prints nothing.
     pub(super) fn print_value(&mut self, value: JinjaValue, place: Span) {
         if !matches!(value, JinjaValue::Null) {
-            self.text.push(&value.text(place), Some(place));
+            self.text.push(&value.to_traced_text(place), Some(place));
         }
         self.piece_count += 1;
         self.has_undefined |= matches!(value, JinjaValue::Undefined);

@@ -20,7 +20,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         place: Span,
     ) -> Option<bool> {
         let text_length: usize =
-            arguments.positional.iter().chain([value]).map(|input| input.source().len()).sum();
+            arguments.positional.iter().chain([value]).map(|input| input.raw_text().len()).sum();
         if !self.evaluator.limits.spend(text_length / PARSED_BYTES_PER_STEP) {
             return None;
         }
@@ -35,8 +35,8 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             ("sequence" | "iterable", _) => {
                 Some(matches!(value, JinjaValue::Text(_) | JinjaValue::List(_) | JinjaValue::Map(_)))
             }
-            ("in", [container]) => self.apply_operator(BinOpKind::In, value, container, place)?.truth(),
-            ("contains", [item]) => self.apply_operator(BinOpKind::In, item, value, place)?.truth(),
+            ("in", [container]) => self.apply_operator(BinOpKind::In, value, container, place)?.truthiness(),
+            ("contains", [item]) => self.apply_operator(BinOpKind::In, item, value, place)?.truthiness(),
             ("match", [_]) => {
                 let regex = self.compile_regex(arguments)?;
                 Some(regex.find(value.as_str()?).is_some_and(|first_match| first_match.start() == 0))
@@ -66,7 +66,7 @@ fn compare_versions(left: &JinjaValue, operator: &str, right: &JinjaValue, place
 /// Returns the list `[3, 9, 1]` for `3.9.1`, or `None` if a component is not an integer.
 fn version_components(version: &JinjaValue, place: Span) -> Option<JinjaValue> {
     let mut components = Vec::new();
-    for component in version.text(place).as_str().split('.') {
+    for component in version.to_traced_text(place).as_str().split('.') {
         components.push(JinjaValue::Integer(component.parse().ok()?, place));
     }
     Some(JinjaValue::list(components))

@@ -14,8 +14,7 @@ impl JinjaValue {
     /// Converts the value as Python's `str` does, or to a hole if the result is unknown.
     ///
     /// `place` is used for a value that has no place of its own, such as a list.
-    // RENAME to_traced_text
-    pub fn text(&self, place: Span) -> Cow<'_, TracedText> {
+    pub fn to_traced_text(&self, place: Span) -> Cow<'_, TracedText> {
         match self {
             JinjaValue::Text(text) => Cow::Borrowed(text),
             JinjaValue::Omitted => Cow::Owned(TracedText::new("", place)),
@@ -30,8 +29,7 @@ impl JinjaValue {
     }
 
     /// Converts the value to JSON, which is also valid YAML. Unknown values become strings with a hole.
-    // RENAME to_json
-    pub fn json(&self, place: Span) -> TracedText {
+    pub fn to_json(&self, place: Span) -> TracedText {
         let mut json = TracedText::new("", place);
         write_json(self, &mut json);
         json
@@ -57,7 +55,7 @@ fn python_repr(value: &JinjaValue) -> Option<String> {
         }
         JinjaValue::List(_) => {
             let mut items = Vec::new();
-            for item in value.listed() {
+            for item in value.as_list() {
                 items.push(python_repr(item)?);
             }
             Some(format!("[{}]", items.join(", ")))
@@ -80,10 +78,10 @@ fn write_json(value: &JinjaValue, json: &mut TracedText) {
         JinjaValue::Bool(truth, value_place) => {
             json.push(&TracedText::new(truth.to_string(), *value_place), None)
         }
-        JinjaValue::Integer(..) | JinjaValue::Float(..) => json.push(&value.text(place), None),
+        JinjaValue::Integer(..) | JinjaValue::Float(..) => json.push(&value.to_traced_text(place), None),
         JinjaValue::List(_) => {
             json.push_str("[");
-            for (index, item) in value.listed().iter().enumerate() {
+            for (index, item) in value.as_list().iter().enumerate() {
                 if index > 0 {
                     json.push_str(", ");
                 }
@@ -109,7 +107,7 @@ fn write_json(value: &JinjaValue, json: &mut TracedText) {
 
 /// Writes the text of `value` as a quoted JSON string.
 fn write_json_string(value: &JinjaValue, json: &mut TracedText) {
-    let mut text = value.text(json.place()).into_owned();
+    let mut text = value.to_traced_text(json.place()).into_owned();
     for (character, escape) in JSON_ESCAPES {
         let ranges =
             Vec::from_iter(text.as_str().match_indices(character).map(|(start, _)| start..start + 1));

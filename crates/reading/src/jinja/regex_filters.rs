@@ -27,7 +27,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         place: Span,
     ) -> Option<JinjaValue> {
         let regex = self.compile_regex(arguments)?;
-        let text = value.text(place);
+        let text = value.to_traced_text(place);
         let text = text.known()?;
         // In Python, `$` also matches before a trailing newline.
         if text.ends_with('\n') {

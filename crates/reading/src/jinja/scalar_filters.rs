@@ -27,7 +27,7 @@ pub(super) fn apply(
     }
 
     let input_place = value.place().unwrap_or(place);
-    let text = value.text(place);
+    let text = value.to_traced_text(place);
     Some(match (name, value) {
         ("string", JinjaValue::Undefined) => JinjaValue::Undefined,
         ("string", JinjaValue::Unknown) => JinjaValue::Unknown,
@@ -57,7 +57,7 @@ pub(super) fn apply(
 
 /// Converts `value` to JSON, unless the JSON has holes or other non-ASCII characters, which Python would escape.
 fn to_ascii_json(value: &JinjaValue, place: Span) -> Option<JinjaValue> {
-    let json = value.json(place);
+    let json = value.to_json(place);
     if json.as_str().is_ascii() { Some(json.into()) } else { None }
 }
 

@@ -27,18 +27,16 @@ pub struct TemplateSkeleton<'t> {
     /// The text, with a hole for each tag other than a comment. A whole block, such as a condition or a loop, is one hole.
     pub text: Text,
     /// The texts inside blocks, which may or may not be printed.
-    // RENAME conditional_texts
-    pub uncertain: Vec<Slice<'t>>,
+    pub conditional_texts: Vec<Slice<'t>>,
     /// The tags that open blocks, in order.
-    // RENAME block_starts
-    pub blocks: Vec<Span>,
+    pub block_starts: Vec<Span>,
 }
 
 impl<'t> TemplateSkeleton<'t> {
     /// Adds literal text that is nested in `block_depth` blocks.
     fn push_literal(&mut self, literal: Slice<'t>, block_depth: usize) {
         if block_depth > 0 {
-            self.uncertain.push(literal);
+            self.conditional_texts.push(literal);
         } else {
             self.text.push(literal);
         }
@@ -46,8 +44,7 @@ impl<'t> TemplateSkeleton<'t> {
 }
 
 /// Reads a template without its variables. Everything after an unclosed tag is unknown.
-// RENAME parse_skeleton
-pub fn render(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'_> {
+pub fn parse_skeleton(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'_> {
     let (header, mut rest) = JinjaHeader::split_off(template);
     let delimiters = TagDelimiters::from_header(header);
     let split_at_tag = |text| match syntax {
@@ -55,8 +52,11 @@ pub fn render(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'
         TemplateSyntax::Terraform => split_at_terraform_tag(text),
     };
 
-    let mut skeleton =
-        TemplateSkeleton { text: Text::at(template.span()), uncertain: Vec::new(), blocks: Vec::new() };
+    let mut skeleton = TemplateSkeleton {
+        text: Text::empty_at(template.span()),
+        conditional_texts: Vec::new(),
+        block_starts: Vec::new(),
+    };
     let mut block_depth = 0_usize;
     while let Some(TagSplit { before, tag, after }) = split_at_tag(rest) {
         rest = after;
@@ -66,15 +66,15 @@ pub fn render(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'
         }
 
         if is_unclosed_expression(tag.as_str()) {
-            skeleton.blocks.push(tag.span());
-            skeleton.uncertain.push(tag);
+            skeleton.block_starts.push(tag.span());
+            skeleton.conditional_texts.push(tag);
             block_depth += 1;
         } else if let Some(statement) = statement_in_tag(tag.as_str(), &delimiters) {
             let keyword = first_word(statement);
             // `{% set name %}…{% endset %}` is a block, but `{% set name = 1 %}` is not.
             let is_set_block = keyword == "set" && !statement.contains('=');
             if BLOCK_KEYWORDS.contains(&keyword) || is_set_block {
-                skeleton.blocks.push(tag.span());
+                skeleton.block_starts.push(tag.span());
                 block_depth += 1;
             } else if keyword.starts_with("end") {
                 block_depth = block_depth.saturating_sub(1);
@@ -86,9 +86,12 @@ pub fn render(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'
 }
 
 /// Returns `value` with a hole for everything that Jinja or Helm fills in.
-// RENAME replace_tags_with_holes
-pub fn with_holes(value: &Text) -> Text {
-    if has_tags(value.as_str()) { render(value.slice(), TemplateSyntax::Jinja).text } else { value.clone() }
+pub fn replace_tags_with_holes(value: &Text) -> Text {
+    if has_tags(value.as_str()) {
+        parse_skeleton(value.slice(), TemplateSyntax::Jinja).text
+    } else {
+        value.clone()
+    }
 }
 
 /// Returns `true` if Jinja or Helm would fill in a part of `text`.
@@ -97,15 +100,13 @@ pub fn has_tags(text: &str) -> bool {
 }
 
 /// Returns `true` if a file name has a Jinja extension, such as `.j2`, in any case.
-// RENAME has_jinja_extension
-pub fn is_template(name: &str) -> bool {
+pub fn has_jinja_extension(name: &str) -> bool {
     let Some((_, extension)) = name.rsplit_once('.') else { return false };
     ["j2", "jinja", "jinja2"].iter().any(|candidate| extension.eq_ignore_ascii_case(candidate))
 }
 
 /// Returns `true` if a file name has an extension that is common for Terraform templates.
-// RENAME is_terraform_template
-pub fn is_for_terraform(name: &str) -> bool {
+pub fn is_terraform_template(name: &str) -> bool {
     ends_with_any(name, &[".tftpl", ".tpl", ".tmpl"])
 }
 
@@ -157,7 +158,7 @@ mod tests {
         ] {
             let text = Text::decoded(template, Span::new(FileId(0), 0..template.len()));
             assert_eq!(
-                render(text.slice(), TemplateSyntax::Jinja).text.as_str().replace(HOLE, "?"),
+                parse_skeleton(text.slice(), TemplateSyntax::Jinja).text.as_str().replace(HOLE, "?"),
                 certain,
                 "{template}"
             );

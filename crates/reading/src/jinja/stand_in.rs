@@ -50,14 +50,12 @@ impl StandIn {
     }
 
     /// Returns the stand-in as a string value at `place`.
-    // RENAME to_value
-    pub fn at(self, place: Span) -> JinjaValue {
+    pub fn to_value(self, place: Span) -> JinjaValue {
         JinjaValue::string(format!("{self}{HOLE}"), place)
     }
 
     /// Returns the stand-ins in `text`, each with the offset after its name, where its hole is.
-    // RENAME find_all
-    pub fn all_in(text: &str) -> impl Iterator<Item = (StandIn, usize)> {
+    pub fn find_all(text: &str) -> impl Iterator<Item = (StandIn, usize)> {
         text.match_indices(NAME_PREFIX).filter_map(|(name_start, _)| {
             let kind_start = name_start + NAME_PREFIX.len();
             let hash_start = kind_start + 1;
@@ -71,9 +69,8 @@ impl StandIn {
     }
 
     /// Returns one stand-in for the whole of `text`, or `None` if the text has no stand-ins or has other holes.
-    // RENAME for_whole_text
-    pub fn of(text: &str) -> Option<StandIn> {
-        let stand_ins = Vec::from_iter(StandIn::all_in(text));
+    pub fn for_whole_text(text: &str) -> Option<StandIn> {
+        let stand_ins = Vec::from_iter(StandIn::find_all(text));
         for (hole, _) in text.match_indices(HOLE) {
             if stand_ins.binary_search_by_key(&hole, |(_, name_end)| *name_end).is_err() {
                 return None;
@@ -98,8 +95,7 @@ impl fmt::Display for StandIn {
 }
 
 /// Returns `true` if the shell `command` prints a random string, as `kafka-storage.sh random-uuid` does.
-// RENAME prints_random_string
-pub fn draws(command: &str) -> bool {
+pub fn prints_random_string(command: &str) -> bool {
     const RANDOM_SOURCES: [&str; 6] =
         ["random-uuid", "uuidgen", "kernel/random/uuid", "/dev/urandom", "openssl rand", "uuid4("];
     // With options such as `--md5`, `uuidgen` hashes a name.

@@ -53,7 +53,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
         }
         if let Some(error) = find_syntax_error(source) {
             let place = self.source.range(error.range).span();
-            self.evaluator.failures.syntax.get_or_insert((place, error.message));
+            self.evaluator.failures.syntax_error.get_or_insert((place, error.message));
         }
     }
 
@@ -113,7 +113,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     }
 
     fn run_if(&mut self, conditional: &IfCond<'t>, output: &mut TemplateOutput) -> Option<()> {
-        match self.evaluate(&conditional.expr).truth() {
+        match self.evaluate(&conditional.expr).truthiness() {
             Some(true) => self.run_block(&conditional.true_body, output),
             Some(false) => self.run_block(&conditional.false_body, output),
             None => {

@@ -69,8 +69,7 @@ impl TracedText {
     }
 
     /// Returns the places of all parts, followed by the place of the whole string.
-    // RENAME source_places
-    pub fn sources(&self) -> impl Iterator<Item = Span> {
+    pub fn source_places(&self) -> impl Iterator<Item = Span> {
         self.parts.iter().map(|part| part.source).chain([self.place])
     }
 
@@ -80,8 +79,7 @@ impl TracedText {
     }
 
     /// Returns the approximate memory that the string takes.
-    // RENAME estimated_bytes
-    pub fn bytes(&self) -> usize {
+    pub fn estimated_bytes(&self) -> usize {
         self.string.len() + self.parts.len() * size_of::<Part>()
     }
 
@@ -167,7 +165,7 @@ impl TracedText {
             place_by_byte.get_mut(part.range.clone()).unwrap_or_default().fill(part.source);
         }
 
-        let mut text = Text::at(self.place);
+        let mut text = Text::empty_at(self.place);
         let mut start = 0;
         for run in place_by_byte.chunk_by(Span::eq) {
             let place = run.first().copied().unwrap_or(self.place);
@@ -184,13 +182,12 @@ impl TracedText {
     }
 
     /// Adds the string to `sources` as a file that was rendered from the file of its place, and returns the new file.
-    // RENAME add_as_rendered_file
-    pub fn to_file(&self, sources: &mut Sources) -> FileId {
+    pub fn add_as_rendered_file(&self, sources: &mut Sources) -> FileId {
         let file = sources.add_rendered(self.place.file, &self.string);
         let origins = self.parts.iter().map(|part| RenderedOrigin {
             rendered: Span::new(file, part.range.clone()),
             source: part.source,
-            through: part.through,
+            use_in_template: part.through,
         });
         sources.set_origins(file, None, origins.collect());
         file

@@ -90,8 +90,7 @@ impl JinjaValue {
     }
 
     /// Wraps a string from a file of variables or tasks. A string with a tag becomes a template.
-    // RENAME string_or_template
-    pub fn written(text: Text) -> JinjaValue {
+    pub fn string_or_template(text: Text) -> JinjaValue {
         if contains_any(text.as_str(), &["{{", "{%", "{#"]) {
             JinjaValue::Template(Rc::new(text))
         } else {
@@ -126,8 +125,7 @@ impl JinjaValue {
     }
 
     /// Creates an integer from a length or an index.
-    // RENAME from_count
-    pub fn count(count: usize, place: Span) -> JinjaValue {
+    pub fn from_count(count: usize, place: Span) -> JinjaValue {
         i64::try_from(count).map_or(JinjaValue::Unknown, |count| JinjaValue::Integer(count, place))
     }
 
@@ -155,8 +153,7 @@ impl JinjaValue {
     }
 
     /// Returns the approximate memory that the value takes if it shares none with other values.
-    // RENAME estimated_bytes
-    pub fn bytes(&self) -> usize {
+    pub fn estimated_bytes(&self) -> usize {
         self.size().saturating_mul(MEMORY_BYTES_PER_UNIT)
     }
 
@@ -202,8 +199,7 @@ impl JinjaValue {
     }
 
     /// Returns a string or template with its tags and holes, and an empty string for any other value.
-    // RENAME raw_text
-    pub fn source(&self) -> &str {
+    pub fn raw_text(&self) -> &str {
         match self {
             JinjaValue::Text(text) => text.as_str(),
             JinjaValue::Template(text) => text.as_str(),
@@ -229,8 +225,7 @@ impl JinjaValue {
     }
 
     /// Returns the items of a list, nothing for `none`, and the value itself for anything else.
-    // RENAME as_list
-    pub fn listed(&self) -> &[JinjaValue] {
+    pub fn as_list(&self) -> &[JinjaValue] {
         match self {
             JinjaValue::List(list) => &list.contents,
             JinjaValue::Null => &[],
@@ -255,8 +250,7 @@ impl JinjaValue {
     }
 
     /// Returns what a loop iterates over: the items of a list, or the keys of a dictionary.
-    // RENAME loop_items
-    pub fn items(&self) -> Option<Cow<'_, [JinjaValue]>> {
+    pub fn loop_items(&self) -> Option<Cow<'_, [JinjaValue]>> {
         match self {
             JinjaValue::List(list) => Some(Cow::Borrowed(&list.contents)),
             JinjaValue::Map(_) => Some(self.entries().map(|(key, _)| key.clone()).collect()),
@@ -292,7 +286,7 @@ impl JinjaValue {
 
     /// Returns `true` for a string that consists only of holes. Such a string may also stand for a value of another type.
     fn is_all_hole(&self) -> bool {
-        !self.source().is_empty() && self.source().chars().all(|c| c == HOLE)
+        !self.raw_text().is_empty() && self.raw_text().chars().all(|c| c == HOLE)
     }
 
     /// Returns `true` if the value is certainly defined, and is not a string that consists only of holes.
@@ -309,8 +303,7 @@ impl JinjaValue {
     }
 
     /// Returns whether a condition treats the value as true, or `None` if that is unknown.
-    // RENAME truthiness
-    pub fn truth(&self) -> Option<bool> {
+    pub fn truthiness(&self) -> Option<bool> {
         match self {
             JinjaValue::Unknown | JinjaValue::Undefined | JinjaValue::Template(_) => None,
             JinjaValue::Omitted | JinjaValue::Null => Some(false),

@@ -38,8 +38,7 @@ pub struct Property {
 impl Property {
     /// Returns the span of the value, or `None` if that span starts before the separator or is in another file. This happens
     /// when the value comes from a variable, as in a here-document.
-    // RENAME inline_value_span
-    pub fn written(&self) -> Option<Span> {
+    pub fn inline_value_span(&self) -> Option<Span> {
         let span = self.value.span();
         (span.file == self.separator.file && span.start >= self.separator.start).then_some(span)
     }
@@ -73,8 +72,7 @@ pub enum PropertiesProblem {
     },
     /// The input of [`parse_value`] or [`parse_text`] ends with a backslash, so a line that is appended later becomes
     /// part of the last value.
-    // RENAME TrailingBackslash
-    OpenEnd {
+    TrailingBackslash {
         /// The backslash.
         span: Span,
         /// The key that was passed to [`parse_value`] if the backslash ends its value, and otherwise empty.
@@ -103,7 +101,7 @@ impl Properties {
 /// Parses a property file.
 pub fn parse_file(file: FileId, content: &FileContent) -> Properties {
     let mut lexer = PropertiesLexer::new(PropertiesInput::File(file), content.bytes());
-    lexer.skip_bytes(content.mark_len());
+    lexer.skip_bytes(content.byte_order_mark_len());
     let mut parsed = lexer.read_to_end();
 
     if let Some(problem) = byte_order_mark_problem(file, content, parsed.properties.first()) {
@@ -132,8 +130,7 @@ pub fn parse_value(key: Text, value: &Text) -> Properties {
 /// # Errors
 /// Gives `value` back if [`parse_value`] must read it: it is empty, starts with a blank, is not ASCII, or has a backslash
 /// or a line break.
-// RENAME try_verbatim_value
-pub fn plain_value(value: Text) -> Result<Text, Text> {
+pub fn try_verbatim_value(value: Text) -> Result<Text, Text> {
     let bytes = value.as_str().as_bytes();
     let needs_decoding = !bytes.is_ascii() || memchr::memchr3(b'\\', b'\r', b'\n', bytes).is_some();
     if needs_decoding || bytes.first().copied().is_none_or(is_blank) {
@@ -142,8 +139,8 @@ pub fn plain_value(value: Text) -> Result<Text, Text> {
 
     let place = value.span();
     Ok(value
-        .placed(place)
-        .layered(|encoding| ValueEncoding { properties: Some(PropertyPart::Value), ..encoding }))
+        .with_place(place)
+        .map_encoding(|encoding| ValueEncoding { properties: Some(PropertyPart::Value), ..encoding }))
 }
 
 /// Returns the problem of a UTF-16 file, or of a byte order mark that Java reads as part of the key of `first_property`.
@@ -152,7 +149,7 @@ fn byte_order_mark_problem(
     content: &FileContent,
     first_property: Option<&Property>,
 ) -> Option<PropertiesProblem> {
-    let mark_length = content.mark_len();
+    let mark_length = content.byte_order_mark_len();
     let span = Span::new(file, 0..mark_length);
     if content.encoding().is_utf16() {
         return Some(PropertiesProblem::Utf16 { span });

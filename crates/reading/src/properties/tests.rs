@@ -133,8 +133,8 @@ fn drops_and_reports_invisible_characters() {
 #[test]
 fn a_value_may_become_several_properties() {
     let key = Text::literal("listeners", Span::new(FILE, 0..9), ValueEncoding::default());
-    let base = ValueEncoding { base: FileGrammar::YamlBlock, dollar: true, properties: None };
-    let mut value = Text::at(Span::new(FILE, 10..60));
+    let base = ValueEncoding { base: FileGrammar::YamlBlock, is_interpolated: true, properties: None };
+    let mut value = Text::empty_at(Span::new(FILE, 10..60));
     let string = " # A://:1\\\n ,B\\u003a9\nnode.id=7\n# c\nhost=";
     value.push_literal(string, Span::new(FILE, 10..10 + string.len()), base);
     value.push_hole(Span::new(FILE, 80..87));
@@ -155,15 +155,15 @@ fn a_value_may_become_several_properties() {
     assert_eq!(pairs(&unfinished), [("listeners", "C:")]);
     assert_eq!(
         unfinished.problems,
-        [PropertiesProblem::OpenEnd { span: Span::new(FILE, 22..23), key: "listeners".into() }]
+        [PropertiesProblem::TrailingBackslash { span: Span::new(FILE, 22..23), key: "listeners".into() }]
     );
     let mojibake = parse_value(key.clone(), &text("\u{e9}"));
     assert_eq!(pairs(&mojibake), [("listeners", "\u{c3}\u{a9}")]);
     let empty = parse_value(key.clone(), &text(""));
     assert_eq!(pairs(&empty), [("listeners", "")]);
-    let plain = plain_value(text("C:")).unwrap();
+    let plain = try_verbatim_value(text("C:")).unwrap();
     assert_eq!(plain.edit(0..1, "\\").unwrap().replacement, "\\\\");
-    assert!(["", " a", "a\nb", "\u{e9}", "\\"].iter().all(|s| plain_value(text(s)).is_err()));
+    assert!(["", " a", "a\nb", "\u{e9}", "\\"].iter().all(|s| try_verbatim_value(text(s)).is_err()));
     // An unknown part may complete an escape.
     let mut partial_escape = text("\\u00");
     partial_escape.push_hole(Span::new(FILE, 30..34));

@@ -77,21 +77,19 @@ impl FileContent {
 
     /// Returns the text without a byte order mark.
     pub fn body(&self) -> &str {
-        without_mark(&self.text)
+        without_byte_order_mark(&self.text)
     }
 
     /// Returns the text with spaces in place of a byte order mark, so that all offsets stay the same.
-    // RENAME with_blanked_byte_order_mark
-    pub fn with_blank_mark(&self) -> Cow<'_, str> {
-        match self.mark_len() {
+    pub fn with_blanked_byte_order_mark(&self) -> Cow<'_, str> {
+        match self.byte_order_mark_len() {
             0 => self.as_str().into(),
             length => (" ".repeat(length) + self.body()).into(),
         }
     }
 
     /// Returns the length of the byte order mark in the text, or 0 if there is none.
-    // RENAME byte_order_mark_len
-    pub fn mark_len(&self) -> usize {
+    pub fn byte_order_mark_len(&self) -> usize {
         self.text.len() - self.body().len()
     }
 
@@ -101,18 +99,16 @@ impl FileContent {
     }
 
     /// Returns the range of the [`stand_in`] for the first byte that is not valid UTF-8.
-    // RENAME first_invalid_byte
-    pub fn first_invalid(&self) -> Option<Range<usize>> {
+    pub fn first_invalid_byte(&self) -> Option<Range<usize>> {
         if self.encoding != FileEncoding::InvalidUtf8 {
             return None;
         }
-        self.text.find(stand_in::is).map(|start| start..start + stand_in::LEN)
+        self.text.find(stand_in::is_stand_in).map(|start| start..start + stand_in::LEN)
     }
 
     /// Returns `true` if every other byte at the start is NUL, as in UTF-16 without a byte order mark. No reader
     /// understands such a text.
-    // RENAME looks_like_unmarked_utf16
-    pub fn is_full_of_nuls(&self) -> bool {
+    pub fn looks_like_unmarked_utf16(&self) -> bool {
         matches!(self.bytes(), [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..])
     }
 
@@ -122,8 +118,7 @@ impl FileContent {
     }
 
     /// Returns the bytes of the file in its original encoding.
-    // RENAME to_disk_bytes
-    pub fn to_disk(&self) -> Vec<u8> {
+    pub fn to_disk_bytes(&self) -> Vec<u8> {
         self.encode(&self.text).unwrap_or_default()
     }
 
@@ -142,13 +137,13 @@ impl FileContent {
     /// A character that the file already has in UTF-8 stays UTF-8. Any other character is saved as Latin-1.
     fn encode_mixed(&self, text: &str) -> Option<Vec<u8>> {
         let utf8_characters: HashSet<char> =
-            self.text.chars().filter(|c| !c.is_ascii() && !stand_in::is(*c)).collect();
+            self.text.chars().filter(|c| !c.is_ascii() && !stand_in::is_stand_in(*c)).collect();
         let mut bytes = Vec::with_capacity(text.len());
         for c in text.chars() {
             if utf8_characters.contains(&c) {
                 bytes.extend(c.encode_utf8(&mut [0; 4]).bytes());
             } else {
-                bytes.push(u8::try_from(stand_in::letter(c)).ok()?);
+                bytes.push(u8::try_from(stand_in::char_for_display(c)).ok()?);
             }
         }
         Some(bytes)
@@ -156,8 +151,7 @@ impl FileContent {
 }
 
 /// Returns `text` without the byte order mark at its start.
-// RENAME without_byte_order_mark
-pub fn without_mark(text: &str) -> &str {
+pub fn without_byte_order_mark(text: &str) -> &str {
     text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text)
 }
 
@@ -181,15 +175,18 @@ mod tests {
         ];
         for (bytes, text, encoding) in cases {
             let content = FileContent::decode(bytes);
-            assert_eq!((&*stand_in::shown(content.as_str()), content.encoding()), (text, encoding));
+            assert_eq!(
+                (&*stand_in::text_for_display(content.as_str()), content.encoding()),
+                (text, encoding)
+            );
         }
     }
 
     #[test]
     fn finds_the_first_invalid_byte() {
-        assert_eq!(FileContent::decode(b"a\xc3\xa9").first_invalid(), None);
-        assert_eq!(FileContent::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(3..7));
-        assert_eq!(FileContent::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..8));
+        assert_eq!(FileContent::decode(b"a\xc3\xa9").first_invalid_byte(), None);
+        assert_eq!(FileContent::decode(b"a\xc3\xa9\xe9").first_invalid_byte(), Some(3..7));
+        assert_eq!(FileContent::decode(b"\xef\xbb\xbfa\xe9").first_invalid_byte(), Some(4..8));
     }
 
     #[test]
@@ -199,14 +196,14 @@ mod tests {
         assert_eq!(content.encode("€"), None);
 
         let with_real_letter = ["\u{106fc}".as_bytes(), b"\xfc"].concat();
-        assert_eq!(FileContent::decode(&with_real_letter).to_disk(), with_real_letter);
+        assert_eq!(FileContent::decode(&with_real_letter).to_disk_bytes(), with_real_letter);
     }
 
     proptest::proptest! {
         #[test]
         fn loses_no_byte(mark in 0..4_usize, rest: Vec<u8>) {
             let bytes = [[&b""[..], b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"][mark], &rest].concat();
-            assert_eq!(FileContent::decode(&bytes).to_disk(), bytes);
+            assert_eq!(FileContent::decode(&bytes).to_disk_bytes(), bytes);
         }
     }
 }

@@ -45,7 +45,7 @@ impl Candidate {
     /// Returns the candidate for a file that the user has named. Such a file is read whatever its name is.
     pub(super) fn named_by_user(path: &str) -> Candidate {
         let role = match role_of(path) {
-            Some(Role::Lookalike) | None => role_of_named(path, b""),
+            Some(Role::Lookalike) | None => role_of_named_file(path, b""),
             Some(role) => role,
         };
         Candidate { path: path.to_owned(), role, named: true }
@@ -90,8 +90,7 @@ pub fn role_of(path: &str) -> Option<Role> {
 /// Returns the role of a file that the user has named, which is always read.
 ///
 /// An inner extension counts too, so `compose.yml.txt` is YAML. If the name tells nothing, `text` decides, and the default is properties.
-// RENAME role_of_named_file
-pub fn role_of_named(path: &str, text: &[u8]) -> Role {
+pub fn role_of_named_file(path: &str, text: &[u8]) -> Role {
     match role_of(path) {
         Some(_) if is_user_data(path) && skip_byte_order_mark(text).starts_with(b"#!") => Role::Script,
         Some(Role::Lookalike) | None if is_cloud_config(text) => Role::Yaml,
@@ -230,7 +229,7 @@ mod tests {
         ] {
             assert_eq!(role_of_text(text.as_bytes()), role, "{text}");
         }
-        assert_eq!(role_of_named("stack", b"services:\n"), Role::Yaml);
-        assert_eq!(role_of_named("a.properties.old", b"services:\n"), Role::Properties);
+        assert_eq!(role_of_named_file("stack", b"services:\n"), Role::Yaml);
+        assert_eq!(role_of_named_file("a.properties.old", b"services:\n"), Role::Properties);
     }
 }

@@ -50,7 +50,7 @@ impl ExcludePatterns {
             return true;
         }
 
-        let patterns = self.nested.at(path::parent(name)).unwrap_or(&self.patterns);
+        let patterns = self.nested.for_path(path::parent(name)).unwrap_or(&self.patterns);
         patterns.iter().any(|AnchoredGlob { folder, glob }| {
             let from_folder = path::relative(&self.absolute(name), folder);
             // For a path outside its folder, as in `kraftlint ../other`, a pattern is relative to `root`.
@@ -85,14 +85,12 @@ impl ExcludePatterns {
 /// Makes the patterns of `nested` the only ones that apply inside `folders`.
 ///
 /// Whether one of `folders` is itself skipped is still decided by the patterns above it.
-// RENAME add_nested_excludes
-pub fn exclude_within(excluded: &mut ExcludePatterns, folders: &[String], nested: ExcludePatterns) {
+pub fn add_nested_excludes(excluded: &mut ExcludePatterns, folders: &[String], nested: ExcludePatterns) {
     excluded.nested.add(folders, nested.patterns);
 }
 
 /// Returns `true` if `excluded` has at least one pattern, for any folder.
-// RENAME has_exclude_patterns
-pub fn excludes_something(excluded: &ExcludePatterns) -> bool {
+pub fn has_exclude_patterns(excluded: &ExcludePatterns) -> bool {
     !excluded.patterns.is_empty() || excluded.nested.values().iter().any(|patterns| !patterns.is_empty())
 }
 

@@ -76,8 +76,7 @@ pub(super) fn pattern_matches(pattern: &Pattern, path: &str, entry_type: EntryTy
 }
 
 /// Turns the pattern `./prod` into `/prod`. Users write `./` for the current folder, but to git such a pattern matches nothing.
-// RENAME without_dot_before_slash
-pub fn without_dot(pattern: &str) -> &str {
+pub fn without_dot_before_slash(pattern: &str) -> &str {
     match pattern.strip_prefix('.') {
         Some(rest) if rest.starts_with('/') && rest.len() > 1 => rest,
         _ => pattern,

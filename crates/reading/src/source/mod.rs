@@ -38,32 +38,34 @@ mod tracked;
 mod unchanged;
 mod untracked;
 
-pub use content::{BYTE_ORDER_MARK, FileContent, FileEncoding, without_mark};
+pub use content::{BYTE_ORDER_MARK, FileContent, FileEncoding, without_byte_order_mark};
 pub use discovery::{
-    Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
+    Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named_file, role_of_text,
 };
 pub use disk::{
-    DiskFiles, has_more_entries, recording_in, unreadable_on, with_named_paths, without_untracked,
+    DiskFiles, has_more_entries_than, recording_reads_in, unreadable_paths_on, with_named_paths,
+    without_untracked,
 };
-pub use excluded::{ExcludePatterns, exclude_within, excludes_something};
+pub use excluded::{ExcludePatterns, add_nested_excludes, has_exclude_patterns};
 pub use failures::UnreadablePaths;
 pub use files::{Files, Kind, has_ignore_pattern};
 pub use filtered::FilteredFiles;
 pub use git::{
-    GitFiles, MissingGitObject, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in,
-    main_branch_without_head, newer_commit_of_main, sparse, start_of_range, untracked_around,
+    GitFiles, MissingGitObject, commit_hash, is_changed_behind_filter, is_in_git, is_unchanged,
+    main_branch_behind_head, merge_base_of_range, missing_objects_in, newly_merged_main_commit, sparse,
+    untracked_files_around,
 };
-pub use glob::{Glob, without_dot};
+pub use glob::{Glob, without_dot_before_slash};
 pub use memory::MemoryFiles;
 pub use nearest::NearestByFolder;
 pub use opened::OpenedPaths;
 pub use overlay::OverlayFiles;
 pub use read_error::ReadError;
 pub use relocated::RelocatedFiles;
-pub use sources::{File, Sources, TemplateOptions, adopt};
+pub use sources::{File, Sources, TemplateOptions, adopt_file};
 pub use span::{FileId, Span};
 pub use state_folder::StateFolder;
-pub use tracked::may_be_tracked;
+pub use tracked::tracking_unknown_error;
 pub use unchanged::UnchangedFiles;
 pub use untracked::UntrackedFiles;
 
@@ -71,5 +73,4 @@ pub use untracked::UntrackedFiles;
 pub const SIZE_LIMIT: u64 = 16 * 1024 * 1024;
 
 /// The text after `#` that makes a comment a directive for kraftlint.
-// RENAME DIRECTIVE_PREFIX
-pub const MARK: &str = "kraftlint:";
+pub const DIRECTIVE_PREFIX: &str = "kraftlint:";

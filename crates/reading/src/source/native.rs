@@ -96,8 +96,7 @@ pub fn to_uri(name: &str) -> (String, &str) {
 /// Returns the paths that match the `*` and `?` in a typed path, because the shells of Windows leave wildcards to the program.
 ///
 /// On other systems, and for a path without wildcards, the result is `name` itself.
-// RENAME expand_wildcards
-pub fn expand(name: &str) -> Vec<String> {
+pub fn expand_wildcards(name: &str) -> Vec<String> {
     if !is_windows() || !name.contains(['*', '?']) || name == path::root(name) {
         return vec![name.to_owned()];
     }
@@ -107,7 +106,7 @@ pub fn expand(name: &str) -> Vec<String> {
     let Ok(glob) = Glob::case_insensitive(&pattern) else { return Vec::new() };
 
     let mut matches = Vec::new();
-    for folder in expand(path::parent(name)) {
+    for folder in expand_wildcards(path::parent(name)) {
         for entry in fs::read_dir(system_path(&folder)).into_iter().flatten().flatten() {
             let entry_name = entry.file_name().to_string_lossy().into_owned();
             // As in a Unix shell, `*` does not match a leading dot.
@@ -128,13 +127,12 @@ pub fn expand(name: &str) -> Vec<String> {
 ///
 /// # Errors
 /// Why the pattern is not valid, in one line.
-// RENAME glob_from_user
-pub fn typed_glob<'a>(pattern: &'a str, working_directory: &'a str) -> Result<(&'a str, Glob), String> {
+pub fn glob_from_user<'a>(pattern: &'a str, working_directory: &'a str) -> Result<(&'a str, Glob), String> {
     let root = path::root(pattern);
     let starts_with_drive_or_share = root.len() > 1;
     let (folder, relative_pattern) = match pattern.strip_prefix(root.trim_end_matches('/')) {
         Some(rest) if starts_with_drive_or_share => (root, rest),
-        _ => (working_directory, super::without_dot(pattern)),
+        _ => (working_directory, super::without_dot_before_slash(pattern)),
     };
 
     let glob =
@@ -192,7 +190,7 @@ mod tests {
     fn a_typed_pattern_fits_as_a_typed_path_does() {
         let excludes = |typed: &str, working_directory: &str| {
             let (pattern, mut excluded) = (with_slashes(typed), ExcludePatterns::new(working_directory));
-            let (folder, glob) = typed_glob(&pattern, working_directory).unwrap();
+            let (folder, glob) = glob_from_user(&pattern, working_directory).unwrap();
             excluded.add(folder, [glob]);
             excluded.covers("", "k/host3/compose.yml")
         };
@@ -227,10 +225,10 @@ mod tests {
     #[test]
     fn only_windows_has_wildcards_and_drives() {
         path::IS_WINDOWS.set(true);
-        assert_eq!(expand("s*/source/NATIV?.rs"), ["src/source/native.rs"]);
+        assert_eq!(expand_wildcards("s*/source/NATIV?.rs"), ["src/source/native.rs"]);
 
         path::IS_WINDOWS.set(false);
-        assert_eq!(expand("s*"), ["s*"]);
+        assert_eq!(expand_wildcards("s*"), ["s*"]);
         assert_eq!(path::join("k", &with_slashes(r"c:\p")), r"k/c:\p");
     }
 }

@@ -54,16 +54,14 @@ impl<T> NearestByFolder<T> {
     }
 
     /// Returns the value that applies to a file or folder.
-    // RENAME for_path
-    pub fn at(&self, name: &str) -> Option<&T> {
-        self.among([name])
+    pub fn for_path(&self, name: &str) -> Option<&T> {
+        self.for_paths([name])
     }
 
     /// Returns the value that applies to something with several `paths`, such as a cluster.
     ///
     /// The first path that has a value decides, unless a later path gets its value from a folder inside that of the first.
-    // RENAME for_paths
-    pub fn among<'p>(&self, paths: impl IntoIterator<Item = &'p str>) -> Option<&T> {
+    pub fn for_paths<'p>(&self, paths: impl IntoIterator<Item = &'p str>) -> Option<&T> {
         if self.values.is_empty() {
             return None;
         }
@@ -94,8 +92,8 @@ mod tests {
         for (folder, value) in [("", 1), ("x", 2), ("../b", 3)] {
             nearest.add(&[folder.to_owned()], value);
         }
-        let found = ["f", "x/f", "xy/f", "/w/b/f", "../c/f"].map(|name| nearest.at(name).copied());
+        let found = ["f", "x/f", "xy/f", "/w/b/f", "../c/f"].map(|name| nearest.for_path(name).copied());
         assert_eq!(found, [Some(1), Some(2), Some(1), Some(3), None]);
-        assert_eq!(nearest.among(["../c/f", "f", "../b/f", "x/f", "g"]), Some(&2));
+        assert_eq!(nearest.for_paths(["../c/f", "f", "../b/f", "x/f", "g"]), Some(&2));
     }
 }

@@ -149,8 +149,7 @@ pub(super) fn prefixes(path: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Returns the deepest folder that contains both paths, or the empty path if there is none.
-// RENAME common_folder
-pub fn common<'a>(a: &'a str, b: &str) -> &'a str {
+pub fn common_folder<'a>(a: &'a str, b: &str) -> &'a str {
     upwards(a).find(|above| is_below(b, above)).unwrap_or("")
 }
 
@@ -182,8 +181,7 @@ pub fn is_below(path: &str, folder: &str) -> bool {
 }
 
 /// Orders paths so that each folder is directly followed by the paths below it. Relative paths come first.
-// RENAME compare_by_folder
-pub fn by_folder(a: &str, b: &str) -> Ordering {
+pub fn compare_by_folder(a: &str, b: &str) -> Ordering {
     let rank = |byte: u8| if byte == b'/' { 0 } else { byte };
     is_absolute(a).cmp(&is_absolute(b)).then_with(|| a.bytes().map(rank).cmp(b.bytes().map(rank)))
 }
@@ -217,6 +215,9 @@ mod tests {
         assert!(is_below("a/b", ""));
         assert!(!is_below("ab", "a"));
         assert_eq!(upwards("/a/b").collect::<Vec<_>>(), ["/a/b", "/a", "/"]);
-        assert_eq!([common("a/b", "a/c"), common("/a", "b"), common("a", "../b")], ["a", "", ""]);
+        assert_eq!(
+            [common_folder("a/b", "a/c"), common_folder("/a", "b"), common_folder("a", "../b")],
+            ["a", "", ""]
+        );
     }
 }

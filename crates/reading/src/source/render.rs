@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
-pub use super::sources::{RenderedOrigin, Rendering, trace};
+pub use super::sources::{RenderedOrigin, Rendering, record_extracted_file};
 
 /// Runs Helm and Kustomize. Without a renderer, no chart and no overlay is rendered.
 pub trait Renderer: Debug + Send + Sync + RefUnwindSafe {

@@ -17,7 +17,7 @@ pub(super) fn decode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
         for c in chunk.valid().chars() {
-            if is(c) {
+            if is_stand_in(c) {
                 // A real Linear A sign would be saved as one byte, so each of its four bytes gets a stand-in.
                 text.extend(c.encode_utf8(&mut [0; LEN]).bytes().filter_map(to_stand_in));
             } else {
@@ -30,34 +30,34 @@ pub(super) fn decode(bytes: &[u8]) -> String {
 }
 
 /// Returns the byte that `c` stands for, or `None` if `c` is not a stand-in.
-// RENAME original_byte
-pub fn byte(c: char) -> Option<u8> {
+pub fn original_byte(c: char) -> Option<u8> {
     u8::try_from(u32::from(c).checked_sub(BASE)?).ok().filter(|byte| !byte.is_ascii())
 }
 
 /// Returns `true` if `c` is a stand-in.
-// RENAME is_stand_in
-pub fn is(c: char) -> bool {
-    byte(c).is_some()
+pub fn is_stand_in(c: char) -> bool {
+    original_byte(c).is_some()
 }
 
 /// Returns the Latin-1 character for the byte of a stand-in. Any other character is returned unchanged.
-// RENAME char_for_display
-pub fn letter(c: char) -> char {
-    byte(c).map_or(c, char::from)
+pub fn char_for_display(c: char) -> char {
+    original_byte(c).map_or(c, char::from)
 }
 
 /// Returns `text` with each stand-in replaced by the Latin-1 character for its byte.
-// RENAME text_for_display
-pub fn shown(text: &str) -> Cow<'_, str> {
-    if text.is_ascii() || !text.contains(is) { text.into() } else { text.chars().map(letter).collect() }
+pub fn text_for_display(text: &str) -> Cow<'_, str> {
+    if text.is_ascii() || !text.contains(is_stand_in) {
+        text.into()
+    } else {
+        text.chars().map(char_for_display).collect()
+    }
 }
 
 /// Returns `text` as Java reads it from a property file: each byte on disk is one Latin-1 character.
 pub fn as_latin1(text: &str) -> String {
     let mut latin1 = String::with_capacity(text.len());
     for c in text.chars() {
-        match byte(c) {
+        match original_byte(c) {
             Some(byte) => latin1.push(char::from(byte)),
             None => latin1.extend(c.encode_utf8(&mut [0; 4]).bytes().map(char::from)),
         }
@@ -74,7 +74,7 @@ mod tests {
         for invalid in 0x80..=0xff {
             let text = decode(&[invalid]);
             let c = text.chars().next().unwrap();
-            assert_eq!((text.len(), c.is_alphabetic(), byte(c)), (LEN, true, Some(invalid)));
+            assert_eq!((text.len(), c.is_alphabetic(), original_byte(c)), (LEN, true, Some(invalid)));
         }
     }
 }

@@ -89,8 +89,7 @@ impl Index {
 }
 
 /// Returns the error with which discovery reports an ignored file when git cannot say whether it tracks that file.
-// RENAME tracking_unknown_error
-pub fn may_be_tracked() -> ReadError {
+pub fn tracking_unknown_error() -> ReadError {
     ReadError::Other(
         "git ignores this file unless it tracks it, and git is missing or refuses the repository".to_owned(),
     )

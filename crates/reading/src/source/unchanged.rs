@@ -16,8 +16,7 @@ impl FromIterator<String> for UnchangedFiles {
 
 impl UnchangedFiles {
     /// Returns `true` if the file `name` is the same in both revisions.
-    // RENAME contains
-    pub fn has(&self, name: &str) -> bool {
+    pub fn contains(&self, name: &str) -> bool {
         self.0.contains_key(name)
     }
 

@@ -28,8 +28,7 @@ impl UntrackedFiles {
     /// Returns `true` if `name` is treated as missing, because the next commit will not have it.
     ///
     /// An ignored file, such as `.env`, is deployed along with the commit, so it stays readable, and so does its folder.
-    // RENAME is_treated_as_missing
-    pub fn hides(&self, name: &str) -> bool {
+    pub fn is_treated_as_missing(&self, name: &str) -> bool {
         if self.not_added.is_empty() {
             return false;
         }
@@ -45,8 +44,7 @@ impl UntrackedFiles {
     }
 
     /// Returns `true` if `name` is a file or folder of the commit that a sparse checkout has left out.
-    // RENAME is_outside_sparse_checkout
-    pub fn is_left_out(&self, name: &str) -> bool {
+    pub fn is_outside_sparse_checkout(&self, name: &str) -> bool {
         let absolute = self.absolute(name);
         let may_be_left_out =
             covers(&self.skip_worktree, &absolute) || has_any_below(&self.skip_worktree, &absolute);

@@ -41,12 +41,12 @@ pub(super) fn open_section<'t>(
             let id = id.parse().ok()?;
             let broker = state.brokers.entry(id).or_insert(BrokerState {
                 span,
-                from_file: BTreeMap::new(),
-                dynamic: BTreeMap::new(),
-                listed: BTreeMap::new(),
-                lists_all: false,
+                static_settings: BTreeMap::new(),
+                dynamic_settings: BTreeMap::new(),
+                listed_keys: BTreeMap::new(),
+                lists_all_settings: false,
             });
-            broker.lists_all |= scope == "All";
+            broker.lists_all_settings |= scope == "All";
             Some(ConfigsSection::Broker(id))
         }
         // The heading is `Default configs for brokers in the cluster are:`.
@@ -56,7 +56,7 @@ pub(super) fn open_section<'t>(
         }
         ("topic", name) => {
             let name = line.subslice(name);
-            state.topic_or_insert(name.text, name.span()).own.get_or_insert_default();
+            state.topic_or_insert(name.text, name.span()).overrides.get_or_insert_default();
             Some(ConfigsSection::Topic(name))
         }
         _ => Some(ConfigsSection::Other),
@@ -102,7 +102,7 @@ pub(super) fn record_entry(
 
     if let ConfigsSection::Broker(id) = section {
         let broker = state.brokers.get_mut(&id).ok_or(TruncatedOutput)?;
-        broker.listed.insert(entry_key.to_owned(), entry.subslice(rest).span());
+        broker.listed_keys.insert(entry_key.to_owned(), entry.subslice(rest).span());
     }
 
     for synonym in split_synonyms(synonyms) {
@@ -147,7 +147,7 @@ fn record_synonym(
     if source == "DYNAMIC_TOPIC_CONFIG" {
         if let ConfigsSection::Topic(name) = section
             && let Some(topic) = state.topics.get_mut(name.text)
-            && let Some(overrides) = &mut topic.own
+            && let Some(overrides) = &mut topic.overrides
             && let Some(field) = overrides.field_mut(key)
         {
             *field = value.number();
@@ -172,12 +172,12 @@ fn broker_settings_mut<'s>(
     state: &'s mut ClusterState,
 ) -> Option<&'s mut BTreeMap<String, StateValue>> {
     match (source, section) {
-        ("DYNAMIC_DEFAULT_BROKER_CONFIG", _) => Some(&mut state.defaults),
+        ("DYNAMIC_DEFAULT_BROKER_CONFIG", _) => Some(&mut state.dynamic_defaults),
         ("DYNAMIC_BROKER_CONFIG", ConfigsSection::Broker(id)) => {
-            Some(&mut state.brokers.get_mut(&id)?.dynamic)
+            Some(&mut state.brokers.get_mut(&id)?.dynamic_settings)
         }
         ("STATIC_BROKER_CONFIG", ConfigsSection::Broker(id)) => {
-            Some(&mut state.brokers.get_mut(&id)?.from_file)
+            Some(&mut state.brokers.get_mut(&id)?.static_settings)
         }
         _ => None,
     }
@@ -187,22 +187,22 @@ fn broker_settings_mut<'s>(
 ///
 /// Call this after all files have been read.
 pub(super) fn check_brokers(state: &mut ClusterState) {
-    let max_entries = state.brokers.values().map(|broker| broker.listed.len()).max().unwrap_or(0);
-    for broker in state.brokers.values().filter(|broker| broker.lists_all) {
-        if broker.listed.is_empty() {
+    let max_entries = state.brokers.values().map(|broker| broker.listed_keys.len()).max().unwrap_or(0);
+    for broker in state.brokers.values().filter(|broker| broker.lists_all_settings) {
+        if broker.listed_keys.is_empty() {
             state.flaws.push(HEADING_WITHOUT_SETTINGS.flaw_at(broker.span));
             continue;
         }
 
         // Complete output always lists `process.roles`.
-        let seems_incomplete = !broker.listed.contains_key("process.roles")
-            || broker.listed.len() * 100 < max_entries * MIN_ENTRY_PERCENTAGE;
+        let seems_incomplete = !broker.listed_keys.contains_key("process.roles")
+            || broker.listed_keys.len() * 100 < max_entries * MIN_ENTRY_PERCENTAGE;
         // The section with the defaults comes after all brokers, so output that has that section was not truncated before it.
         if seems_incomplete && !state.has_all_defaults {
             state.flaws.push(TRUNCATED.flaw_at(broker.span));
         }
     }
-    state.brokers.retain(|_, broker| !broker.lists_all || !broker.listed.is_empty());
+    state.brokers.retain(|_, broker| !broker.lists_all_settings || !broker.listed_keys.is_empty());
 }
 
 #[cfg(test)]

@@ -17,8 +17,7 @@ pub struct ClusterState {
     /// The nodes whose settings were saved, by id. A node that was stopped is missing.
     pub brokers: BTreeMap<i32, BrokerState>,
     /// The cluster-wide dynamic settings, which apply to all brokers.
-    // RENAME dynamic_defaults
-    pub defaults: BTreeMap<String, StateValue>,
+    pub dynamic_defaults: BTreeMap<String, StateValue>,
     /// Whether the output has the section with the cluster-wide dynamic settings, so that all of them are known.
     pub has_all_defaults: bool,
     /// The topics by name.
@@ -44,17 +43,15 @@ impl ClusterState {
     }
 
     /// Returns the dynamic value of `key` that overrides the file of the broker with this `id`: its own value, or else the cluster's.
-    // RENAME dynamic_value
-    pub fn dynamic(&self, id: Option<i32>, key: &str) -> Option<&StateValue> {
-        let broker_value = id.and_then(|id| self.brokers.get(&id)?.dynamic.get(key));
-        broker_value.or(self.defaults.get(key))
+    pub fn dynamic_value(&self, id: Option<i32>, key: &str) -> Option<&StateValue> {
+        let broker_value = id.and_then(|id| self.brokers.get(&id)?.dynamic_settings.get(key));
+        broker_value.or(self.dynamic_defaults.get(key))
     }
 
     /// Returns `true` if the output would show a dynamic value of `key` for the broker with this `id`, if one were set.
-    // RENAME would_show_dynamic_value
-    pub fn shows_dynamic(&self, id: Option<i32>, key: &str) -> bool {
+    pub fn would_show_dynamic_value(&self, id: Option<i32>, key: &str) -> bool {
         let broker = id.and_then(|id| self.brokers.get(&id));
-        broker.is_some_and(|broker| self.has_all_defaults || broker.listed.contains_key(key))
+        broker.is_some_and(|broker| self.has_all_defaults || broker.listed_keys.contains_key(key))
     }
 
     /// Yields every partition with the name of its topic.
@@ -65,8 +62,7 @@ impl ClusterState {
     }
 
     /// Returns the ids of the nodes that were running, each with the location of the evidence: saved settings, or an in-sync replica.
-    // RENAME running_nodes
-    pub fn running(&self) -> BTreeMap<i32, Span> {
+    pub fn running_nodes(&self) -> BTreeMap<i32, Span> {
         let mut ids = BTreeMap::from_iter(self.brokers.iter().map(|(id, broker)| (*id, broker.span)));
         for (_, partition) in self.partitions() {
             for id in &partition.in_sync {
@@ -77,21 +73,25 @@ impl ClusterState {
     }
 
     /// Returns the [running nodes](Self::running_nodes), and also the quorum's voters and observers, which may have stopped.
-    // RENAME all_nodes
-    pub fn members(&self) -> BTreeMap<i32, Span> {
+    pub fn all_nodes(&self) -> BTreeMap<i32, Span> {
         let mut ids = BTreeMap::new();
         if let Some(quorum) = &self.quorum {
             ids.extend(&quorum.observers);
             ids.extend(quorum.voters.iter().map(|(id, voter)| (*id, voter.span)));
         }
-        ids.extend(self.running());
+        ids.extend(self.running_nodes());
         ids
     }
 
     /// Returns the topic `name`, and adds it with the location `span` if it is new.
     pub(super) fn topic_or_insert(&mut self, name: &str, span: Span) -> &mut TopicState {
-        let empty_topic =
-            TopicState { span, in_effect: None, own: None, count: None, partitions: Vec::new() };
+        let empty_topic = TopicState {
+            span,
+            in_effect: None,
+            overrides: None,
+            partition_count: None,
+            partitions: Vec::new(),
+        };
         self.topics.entry(name.to_owned()).or_insert(empty_topic)
     }
 }
@@ -155,24 +155,19 @@ pub struct BrokerState {
     /// The location of the node's id in the heading.
     pub span: Span,
     /// The settings that the node's file had at startup, with their keys spelled as in that file.
-    // RENAME static_settings
-    pub from_file: BTreeMap<String, StateValue>,
+    pub static_settings: BTreeMap<String, StateValue>,
     /// The dynamic settings that apply only to this node.
-    // RENAME dynamic_settings
-    pub dynamic: BTreeMap<String, StateValue>,
+    pub dynamic_settings: BTreeMap<String, StateValue>,
     /// The key of each entry in the output, with the location of the text after its `=`.
-    // RENAME listed_keys
-    pub listed: BTreeMap<String, Span>,
+    pub listed_keys: BTreeMap<String, Span>,
     /// Whether the output was made with `--all`, which also lists the settings that are not dynamic.
-    // RENAME lists_all_settings
-    pub lists_all: bool,
+    pub lists_all_settings: bool,
 }
 
 impl BrokerState {
     /// Returns `advertised.listeners` from the node's file, or `listeners` if the file does not set that.
-    // RENAME advertised_listeners
-    pub fn advertised(&self) -> Option<&str> {
-        self.from_file.get("advertised.listeners").or(self.from_file.get("listeners"))?.known()
+    pub fn advertised_listeners(&self) -> Option<&str> {
+        self.static_settings.get("advertised.listeners").or(self.static_settings.get("listeners"))?.known()
     }
 }
 
@@ -184,11 +179,9 @@ pub struct TopicState {
     /// The settings from `kafka-topics`: the topic's overrides, and the values of one broker that differ from Kafka's defaults.
     pub in_effect: Option<TopicSettings>,
     /// The settings from `kafka-configs`, which are only those set on the topic itself.
-    // RENAME overrides
-    pub own: Option<TopicSettings>,
+    pub overrides: Option<TopicSettings>,
     /// The number of partitions that `kafka-topics` reports.
-    // RENAME partition_count
-    pub count: Option<StateNumber>,
+    pub partition_count: Option<StateNumber>,
     /// The partitions that the output lists.
     pub partitions: Vec<PartitionState>,
 }
@@ -196,12 +189,11 @@ pub struct TopicState {
 impl TopicState {
     /// Returns the topic's `min.insync.replicas`, if the output shows it. The output omits Kafka's default.
     pub fn min_in_sync(&self) -> Option<StateNumber> {
-        self.own.iter().chain(&self.in_effect).find_map(|settings| settings.min_in_sync)
+        self.overrides.iter().chain(&self.in_effect).find_map(|settings| settings.min_in_sync)
     }
 
     /// Returns the first partition with the fewest replicas.
-    // RENAME least_replicated_partition
-    pub fn weakest(&self) -> Option<&PartitionState> {
+    pub fn least_replicated_partition(&self) -> Option<&PartitionState> {
         self.partitions.iter().min_by_key(|partition| partition.replicas.len())
     }
 }

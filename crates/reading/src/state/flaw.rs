@@ -8,8 +8,7 @@ pub struct StateFlaw {
     /// The location that shows the problem.
     pub span: Span,
     /// The rest of a sentence that starts with the file's name, such as "is truncated".
-    // RENAME description
-    pub what: &'static str,
+    pub description: &'static str,
     /// The help text, which says how to get usable output.
     pub help: &'static str,
 }
@@ -23,7 +22,7 @@ pub(super) struct StateFlawCause {
 
 impl StateFlawCause {
     pub(super) fn flaw_at(self, span: Span) -> StateFlaw {
-        StateFlaw { span, what: self.description, help: self.help }
+        StateFlaw { span, description: self.description, help: self.help }
     }
 }
 

@@ -8,7 +8,7 @@ use super::flaw::{self, EMPTY, NUL_BYTES, StateFlaw, TRUNCATED, TruncatedOutput,
 use super::slice::OutputSlice;
 use super::{quorum, topics};
 use crate::hash::HashSet;
-use crate::source::{FileId, Sources, Span, without_mark};
+use crate::source::{FileId, Sources, Span, without_byte_order_mark};
 
 /// How many unrecognised lines of a file are searched for an error message.
 const MAX_UNRECOGNISED_LINES: usize = 10_000;
@@ -18,7 +18,7 @@ pub fn parse(sources: &Sources, files: &[FileId]) -> ClusterState {
     let mut state = ClusterState::default();
     for &file in files {
         let source = sources.file(file);
-        if source.content().is_full_of_nuls() {
+        if source.content().looks_like_unmarked_utf16() {
             state.flaws.push(NUL_BYTES.flaw_at(Span::new(file, 0..0)));
             continue;
         }
@@ -65,7 +65,8 @@ impl<'t> FileParser<'t> {
     }
 
     fn parse(mut self) {
-        let lines = self.content.text.split(['\n', '\r']).map(|line| without_mark(line).trim_end());
+        let lines =
+            self.content.text.split(['\n', '\r']).map(|line| without_byte_order_mark(line).trim_end());
         let mut lines = lines.filter(|line| !line.is_empty()).peekable();
 
         while let Some(indented_line) = lines.next() {
@@ -189,7 +190,7 @@ impl<'t> FileParser<'t> {
     fn distrust_last_section(&mut self) {
         match self.section {
             Some(ConfigsSection::Topic(name)) => {
-                self.state.topic_or_insert(name.text, name.span()).own = None
+                self.state.topic_or_insert(name.text, name.span()).overrides = None
             }
             Some(ConfigsSection::Defaults) => self.state.has_all_defaults = false,
             _ => {}

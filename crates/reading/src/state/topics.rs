@@ -20,7 +20,7 @@ pub(super) fn record_line(line: OutputSlice<'_>, state: &mut ClusterState) -> Re
 
     let topic = state.topic_or_insert(name.text, name.span());
     topic.span = name.span();
-    topic.count = Some(partition_count);
+    topic.partition_count = Some(partition_count);
     topic.in_effect = Some(settings);
     Ok(())
 }
@@ -64,7 +64,7 @@ fn parse_settings(list: OutputSlice<'_>) -> TopicSettings {
 ///
 /// Call this after all files have been read. It does nothing if `kafka-topics` has described no topic.
 pub(super) fn check_partitions(state: &mut ClusterState) {
-    let Some(first_count) = state.topics.values().find_map(|topic| topic.count) else { return };
+    let Some(first_count) = state.topics.values().find_map(|topic| topic.partition_count) else { return };
 
     let earlier_flaw_count = state.flaws.len();
     for topic in state.topics.values_mut() {
@@ -72,7 +72,7 @@ pub(super) fn check_partitions(state: &mut ClusterState) {
         topic.partitions.dedup_by(|a, b| a.number == b.number && a.replicas == b.replicas);
 
         let listed_count = i64::try_from(topic.partitions.len()).unwrap_or(i64::MAX);
-        match topic.count {
+        match topic.partition_count {
             None => state.flaws.push(TOPIC_NOT_DESCRIBED.flaw_at(topic.span)),
             Some(count) if listed_count < count.value => state.flaws.push(TRUNCATED.flaw_at(count.span)),
             Some(count) if listed_count > count.value => state.flaws.push(CONTRADICTION.flaw_at(count.span)),

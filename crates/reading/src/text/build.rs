@@ -11,8 +11,7 @@ use crate::source::Span;
 impl Text {
     /// Creates an empty text at `place`, to be filled piece by piece.
     #[inline]
-    // RENAME empty_at
-    pub fn at(place: Span) -> Text {
+    pub fn empty_at(place: Span) -> Text {
         Text { storage: Storage::Compact(Substr::new()), place, compact_origin: None }
     }
 
@@ -25,7 +24,7 @@ impl Text {
     /// Like [`Text::literal`], for a string inside a larger `place`, such as a scalar with its quotes.
     #[inline]
     pub fn literal_in(place: Span, string: impl AsRef<str>, span: Span, encoding: ValueEncoding) -> Text {
-        let mut text = Text::at(place);
+        let mut text = Text::empty_at(place);
         text.push_literal(string.as_ref(), span, encoding);
         text
     }
@@ -42,14 +41,14 @@ impl Text {
 
     /// Creates a text that corresponds to `span` only as a whole, such as a decoded escape sequence. It cannot be edited.
     pub fn decoded(string: impl AsRef<str>, span: Span) -> Text {
-        let mut text = Text::at(span);
+        let mut text = Text::empty_at(span);
         text.push_decoded(string.as_ref(), span);
         text
     }
 
     /// Creates a completely unknown text for `span`.
     pub fn hole(span: Span) -> Text {
-        let mut text = Text::at(span);
+        let mut text = Text::empty_at(span);
         text.push_hole(span);
         text
     }
@@ -80,22 +79,23 @@ impl Text {
     }
 
     /// Appends `slice` with its origin. `map_encoding` gives the encoding that each of its pieces has in this text.
-    // RENAME push_with_encoding
-    pub fn push_slice(&mut self, slice: Slice<'_>, map_encoding: impl Fn(ValueEncoding) -> ValueEncoding) {
+    pub fn push_with_encoding(
+        &mut self,
+        slice: Slice<'_>,
+        map_encoding: impl Fn(ValueEncoding) -> ValueEncoding,
+    ) {
         self.copy_pieces(slice, &map_encoding, None);
     }
 
     /// Appends `value`, the value of the variable that `reference` names.
-    // RENAME push_variable_value
-    pub fn push_use(&mut self, value: Slice<'_>, reference: VariableReference) {
+    pub fn push_variable_value(&mut self, value: Slice<'_>, reference: VariableReference) {
         self.copy_pieces(value, &|encoding| encoding, Some(reference));
     }
 
     /// Sets the place of the whole text, for example to include its quotes. The pieces keep their spans.
     #[must_use]
     #[inline]
-    // RENAME with_place
-    pub fn placed(mut self, place: Span) -> Text {
+    pub fn with_place(mut self, place: Span) -> Text {
         // A compact origin is relative to the place, so it must be computed again.
         if let Some(piece) = self.compact_piece() {
             match CompactOrigin::from_piece(piece, place) {
@@ -110,8 +110,7 @@ impl Text {
     /// Applies `map` to the encoding of each piece, to record a further layer of syntax that edits must escape for.
     #[must_use]
     #[inline]
-    // RENAME map_encoding
-    pub fn layered(mut self, map: impl Fn(ValueEncoding) -> ValueEncoding) -> Text {
+    pub fn map_encoding(mut self, map: impl Fn(ValueEncoding) -> ValueEncoding) -> Text {
         if let Storage::Pieces(list) = &mut self.storage {
             for piece in &mut list.pieces {
                 piece.encoding = map(piece.encoding);

@@ -8,8 +8,7 @@ pub struct ValueEncoding {
     /// The file's own grammar.
     pub base: FileGrammar,
     /// Whether Compose interpolates the text, so that a `$` is written as `$$`.
-    // RENAME is_interpolated
-    pub dollar: bool,
+    pub is_interpolated: bool,
     /// The part of a Java property that the text is read as, after the layers above. `None` if it is not read as a property.
     pub properties: Option<PropertyPart>,
 }
@@ -25,7 +24,7 @@ impl ValueEncoding {
             Some(part) => part.escape(text)?,
             None => text.to_owned(),
         };
-        if self.dollar {
+        if self.is_interpolated {
             encoded = encoded.replace('$', "$$");
         }
         self.base.escape(encoded)

@@ -19,8 +19,7 @@ impl Slice<'_> {
     ///
     /// A slice with holes is compared by the text before its first hole and after its last. So `1@${HOST}:9093` may equal
     /// `1@kafka:9093`, but differs from `2@kafka:9093`.
-    // RENAME compare
-    pub fn same(self, other: Slice<'_>, ignore_case: bool) -> Equality {
+    pub fn compare(self, other: Slice<'_>, ignore_case: bool) -> Equality {
         let are_equal = |a: &str, b: &str| if ignore_case { a.eq_ignore_ascii_case(b) } else { a == b };
         if !self.has_hole() && !other.has_hole() {
             return if are_equal(self.as_str(), other.as_str()) { Equality::Yes } else { Equality::No };

@@ -49,8 +49,7 @@ impl Holes for str {
 }
 
 /// Returns `true` if `text` matches `pattern`, in which each [`HOLE`] is a wildcard.
-// RENAME matches_with_holes
-pub fn fits(pattern: &str, text: &str) -> bool {
+pub fn matches_with_holes(pattern: &str, text: &str) -> bool {
     crate::wildcard::matches(pattern, HOLE, text)
 }
 
@@ -104,8 +103,7 @@ impl Text {
 
     /// Returns the decoded string, or `None` if a part of it is unknown.
     #[inline]
-    // RENAME known_str
-    pub fn known(&self) -> Option<&str> {
+    pub fn known_str(&self) -> Option<&str> {
         match &self.storage {
             Storage::Pieces(list) if list.string.has_hole() => None,
             _ => Some(self.as_str()),
@@ -114,7 +112,7 @@ impl Text {
 
     /// Parses the trimmed text as a number. Returns `None` if it is not a number, or if a part is unknown.
     pub fn number<N: std::str::FromStr>(&self) -> Option<N> {
-        self.known()?.trim().parse().ok()
+        self.known_str()?.trim().parse().ok()
     }
 
     /// Returns the whole text as a slice.
@@ -125,8 +123,7 @@ impl Text {
 
     /// Returns the slice at `bounds`, which must come from a slice of this text.
     #[inline]
-    // RENAME slice_at
-    pub fn part(&self, bounds: SliceBounds) -> Slice<'_> {
+    pub fn slice_at(&self, bounds: SliceBounds) -> Slice<'_> {
         Slice { text: self, start: bounds.start as usize, end: bounds.end as usize }
     }
 
@@ -153,8 +150,7 @@ impl Text {
     }
 
     /// Returns roughly how many bytes the string and its pieces take in memory.
-    // RENAME memory_size
-    pub(crate) fn weight(&self) -> usize {
+    pub(crate) fn memory_size(&self) -> usize {
         self.as_str().len() + self.piece_list().map_or(0, |list| size_of_val(list.pieces.as_slice()))
     }
 

@@ -32,8 +32,7 @@ impl<'t> Slice<'t> {
 
     /// Returns the position of the slice in a form that does not borrow its text.
     #[inline]
-    // RENAME to_slice_bounds
-    pub fn extent(self) -> SliceBounds {
+    pub fn to_slice_bounds(self) -> SliceBounds {
         SliceBounds { start: saturating_u32(self.start), end: saturating_u32(self.end) }
     }
 
@@ -50,8 +49,7 @@ impl<'t> Slice<'t> {
 
     /// Returns the decoded string, or `None` if a part of it is unknown.
     #[inline]
-    // RENAME known_str
-    pub fn known(self) -> Option<&'t str> {
+    pub fn known_str(self) -> Option<&'t str> {
         (!self.has_hole()).then(|| self.as_str())
     }
 
@@ -159,8 +157,7 @@ impl<'t> Slice<'t> {
 
     /// Returns the variable references that parts of the slice came from, in order. A reference whose value has several
     /// pieces is returned once.
-    // RENAME variable_references
-    pub fn uses(self) -> impl Iterator<Item = &'t VariableReference> {
+    pub fn variable_references(self) -> impl Iterator<Item = &'t VariableReference> {
         let mut previous = None;
         self.pieces().filter_map(move |PieceOverlap { piece, .. }| {
             if piece.reference == previous {
@@ -173,7 +170,7 @@ impl<'t> Slice<'t> {
 
     /// Copies the slice into a text of its own, which keeps the origin of each piece.
     pub fn to_text(self) -> Text {
-        let mut text = Text::at(self.span());
+        let mut text = Text::empty_at(self.span());
         text.push(self);
         text
     }
@@ -261,7 +258,7 @@ impl<'t> Slices<'t> {
 
     /// Returns the slices in order.
     pub fn iter(self) -> impl Iterator<Item = Slice<'t>> {
-        self.bounds.iter().filter_map(move |bounds| Some(self.text?.part(*bounds)))
+        self.bounds.iter().filter_map(move |bounds| Some(self.text?.slice_at(*bounds)))
     }
 
     /// Returns `true` if the list has no slices.

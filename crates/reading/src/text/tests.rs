@@ -16,15 +16,15 @@ fn slices_point_back_through_a_variable() {
     // The compose file (0) has `1@${H}:9093` at offset 10, and `.env` (file 1) has the value `a,b` at offset 4.
     let outer = literal("1@${H}:9093", 10);
     let value = Text::literal("a,b", Span { file: FileId(1), start: 4, end: 7 }, ValueEncoding::default());
-    let mut text = Text::at(outer.place());
+    let mut text = Text::empty_at(outer.place());
     text.push(outer.slice().range(0..2));
-    text.push_use(value.slice(), VariableReference { span: span(12, 16), name: "H".into() });
+    text.push_variable_value(value.slice(), VariableReference { span: span(12, 16), name: "H".into() });
     text.push(outer.slice().range(6..11));
     assert_eq!(text.as_str(), "1@a,b:9093");
     let last_host = text.slice().range(4..5);
     assert_eq!(last_host.as_str(), "b");
     assert_eq!(last_host.span(), Span { file: FileId(1), start: 6, end: 7 });
-    assert_eq!(last_host.uses().map(|u| u.span).collect::<Vec<_>>(), [span(12, 16)]);
+    assert_eq!(last_host.variable_references().map(|u| u.span).collect::<Vec<_>>(), [span(12, 16)]);
     assert_eq!(text.slice().range(5..10).span(), span(16, 21));
     assert!(text.edit(2..3, "c").is_none(), "a variable may be used elsewhere");
     assert_eq!(text.edit_at_source(2..3, "c").unwrap().span, Span { file: FileId(1), start: 4, end: 5 });
@@ -35,27 +35,27 @@ fn slices_point_back_through_a_variable() {
 #[test]
 fn an_empty_variable_changes_nothing() {
     let outer = literal("U=${A}", 10);
-    let empty = Text::at(Span { file: FileId(1), start: 2, end: 2 });
-    let mut text = Text::at(outer.place());
+    let empty = Text::empty_at(Span { file: FileId(1), start: 2, end: 2 });
+    let mut text = Text::empty_at(outer.place());
     text.push(outer.slice().range(0..2));
-    text.push_use(empty.slice(), VariableReference { span: span(12, 16), name: "A".into() });
+    text.push_variable_value(empty.slice(), VariableReference { span: span(12, 16), name: "A".into() });
     assert_eq!(text.slice().to_text().as_str(), "U=");
     assert_eq!(text.slice().range(0..1).to_text().as_str(), "U");
     assert_eq!(text.slice().range(1..2).span(), span(11, 12));
-    let moved = text.placed(span(0, 40));
+    let moved = text.with_place(span(0, 40));
     assert_eq!((moved.slice().range(0..1).span(), moved.place()), (span(10, 11), span(0, 40)));
 }
 
 #[test]
 fn holes_make_equality_unknown_unless_the_known_parts_differ() {
     let with_hole = |head: &str, tail: &str| {
-        let mut text = Text::at(span(0, 0));
+        let mut text = Text::empty_at(span(0, 0));
         text.push_literal(head, span(0, saturating_u32(head.len())), ValueEncoding::default());
         text.push_hole(span(50, 54));
         text.push_literal(tail, span(60, 60 + saturating_u32(tail.len())), ValueEncoding::default());
         text
     };
-    let compare = |a: &Text, b: &Text| a.slice().same(b.slice(), true);
+    let compare = |a: &Text, b: &Text| a.slice().compare(b.slice(), true);
     assert_eq!(compare(&literal("Host", 0), &literal("hosT", 9)), Equality::Yes);
     assert_eq!(compare(&literal("host", 0), &literal("host2", 9)), Equality::No);
     assert_eq!(compare(&with_hole("1@", ":9093"), &literal("1@h:9093", 0)), Equality::Unknown);
@@ -76,7 +76,7 @@ fn edits_are_escaped_for_each_layer() {
     assert_eq!(edit(&encoded(FileGrammar::YamlPlain, "a"), "b: c"), None);
     assert_eq!(edit(&encoded(FileGrammar::YamlSingle, "a"), "it's").as_deref(), Some("it''s"));
     assert_eq!(edit(&encoded(FileGrammar::YamlDouble, "a"), "a\"b").as_deref(), Some("a\\\"b"));
-    let dollar = ValueEncoding { base: FileGrammar::YamlPlain, dollar: true, properties: None };
+    let dollar = ValueEncoding { base: FileGrammar::YamlPlain, is_interpolated: true, properties: None };
     let text = Text::literal("a", span(0, 1), dollar);
     assert_eq!(edit(&text, "$x").as_deref(), Some("$$x"));
     let key = ValueEncoding { properties: Some(PropertyPart::Key), ..Default::default() };

@@ -15,8 +15,7 @@ pub struct MappingEntry {
     /// The value, which may be an alias.
     pub value: NodeId,
     /// The alias that merged the entry, such as `*base` in `<<: *base`. If merges are nested, this is the outermost alias.
-    // RENAME merged_by
-    pub via: Option<NodeId>,
+    pub merged_by: Option<NodeId>,
 }
 
 /// A key and its value.
@@ -49,7 +48,7 @@ impl YamlTree {
         if written.has_merge_key || written.has_duplicate_key {
             return self.merged_entries(mapping);
         }
-        written.pairs.iter().map(|&(key, value)| MappingEntry { key, value, via: None }).collect()
+        written.pairs.iter().map(|&(key, value)| MappingEntry { key, value, merged_by: None }).collect()
     }
 
     /// Returns the entry that [`YamlTree::entries`] has for `key`, without collecting the others.
@@ -58,12 +57,14 @@ impl YamlTree {
         let written = self.written_mapping(mapping)?;
         if !written.has_merge_key {
             let (key, value) = self.find_last_pair(mapping, written.pairs, key.as_bytes())?;
-            return Some(MappingEntry { key, value, via: None });
+            return Some(MappingEntry { key, value, merged_by: None });
         }
 
         self.visit_merge_sources(mapping, |source, pairs| {
             match self.find_last_pair(source.node, pairs, key.as_bytes()) {
-                Some((key, value)) => ControlFlow::Break(MappingEntry { key, value, via: source.alias }),
+                Some((key, value)) => {
+                    ControlFlow::Break(MappingEntry { key, value, merged_by: source.alias })
+                }
                 None => ControlFlow::Continue(()),
             }
         })
@@ -71,7 +72,7 @@ impl YamlTree {
 
     /// Returns `true` if `key` is the merge key `<<`. A quoted `"<<"` is an ordinary key.
     pub fn is_merge_key(&self, key: NodeId) -> bool {
-        self.scalar_bytes(key) == Some(b"<<") && self.plain(key) == Some(ScalarType::Merge)
+        self.scalar_bytes(key) == Some(b"<<") && self.scalar_type(key) == Some(ScalarType::Merge)
     }
 
     /// Returns `true` for a valid value of `<<`: a mapping or a list of mappings.
@@ -101,7 +102,7 @@ impl YamlTree {
             let first_new = entries.len();
             for &(key, value) in pairs.iter().rev() {
                 if !self.is_merge_key(key) && self.key_bytes(key).is_none_or(|name| names.insert(name)) {
-                    entries.push(MappingEntry { key, value, via: source.alias });
+                    entries.push(MappingEntry { key, value, merged_by: source.alias });
                 }
             }
             reverse_from(&mut entries, first_new);

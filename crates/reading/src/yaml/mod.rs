@@ -39,7 +39,7 @@ pub use merge::MappingEntry;
 pub use node::{NodeId, YamlKind, YamlStyle};
 pub use parse::{count_events, parse};
 pub use problem::YamlProblem;
-pub use scalar_type::{ScalarType, plain};
+pub use scalar_type::{ScalarType, plain_scalar_type};
 
 /// A parsed YAML file: the nodes of all its documents, and the problems found in it.
 #[derive(Debug)]
@@ -98,14 +98,12 @@ impl YamlTree {
     }
 
     /// Returns `true` if `{{` occurs anywhere in the file, as in a template. The file is searched only once.
-    // RENAME has_double_braces
-    pub fn has_braces(&self) -> bool {
+    pub fn has_double_braces(&self) -> bool {
         *self.has_double_braces.get_or_init(|| self.source.contains("{{"))
     }
 
     /// Returns `true` if the ASCII character `byte` occurs anywhere in the file, possibly as an escape such as `"\x24"`.
-    // RENAME contains_byte
-    pub fn has(&self, byte: u8) -> bool {
+    pub fn contains_byte(&self, byte: u8) -> bool {
         [self.source.as_str(), self.decoded.as_str()]
             .iter()
             .any(|text| memchr::memchr(byte, text.as_bytes()).is_some())
@@ -124,11 +122,10 @@ impl YamlTree {
     }
 
     /// Returns the span that a finding about `problem` should underline.
-    // RENAME problem_span
-    pub fn place(&self, problem: &YamlProblem) -> Span {
+    pub fn problem_span(&self, problem: &YamlProblem) -> Span {
         match problem {
             YamlProblem::Syntax { span, .. }
-            | YamlProblem::NoValue { span, .. }
+            | YamlProblem::Undecodable { span, .. }
             | YamlProblem::Refused { span, .. } => *span,
             YamlProblem::DuplicateKey { second, .. } => self.span(*second),
             YamlProblem::UnknownAlias { alias } | YamlProblem::CyclicAlias { alias, .. } => self.span(*alias),
@@ -216,8 +213,7 @@ impl YamlTree {
     }
 
     /// Returns the items of a sequence, following an alias. Any other node is treated as a sequence of one item.
-    // RENAME items_or_self
-    pub fn listed<'n>(&'n self, node: &'n NodeId) -> &'n [NodeId] {
+    pub fn items_or_self<'n>(&'n self, node: &'n NodeId) -> &'n [NodeId] {
         if self.is_sequence(*node) { self.items(*node) } else { std::slice::from_ref(node) }
     }
 

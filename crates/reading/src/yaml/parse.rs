@@ -29,7 +29,7 @@ pub fn parse(file: FileId, source: &FileContent, with_comments: bool) -> YamlTre
     check::documents::check_leading_end_marker(&mut tree);
 
     let mut problems = std::mem::take(&mut tree.problems);
-    problems.order_by_key(|problem| tree.place(problem).start as usize);
+    problems.order_by_key(|problem| tree.problem_span(problem).start as usize);
     tree.problems = problems;
     tree.comments.order();
     tree
@@ -44,7 +44,7 @@ pub fn count_events(source: &str) -> Option<usize> {
 
 /// Returns the syntax error for a file that is not text, and so cannot be parsed at all.
 fn encoding_problem(file: FileId, source: &FileContent) -> Option<YamlProblem> {
-    if source.is_full_of_nuls() {
+    if source.looks_like_unmarked_utf16() {
         return Some(YamlProblem::Syntax {
             span: Span::new(file, 0..0),
             message: "it contains NUL bytes; probably UTF-16 without a byte order mark".to_owned(),
@@ -53,7 +53,7 @@ fn encoding_problem(file: FileId, source: &FileContent) -> Option<YamlProblem> {
         });
     }
     if source.is_binary() {
-        let first_invalid = source.first_invalid().unwrap_or_default();
+        let first_invalid = source.first_invalid_byte().unwrap_or_default();
         return Some(YamlProblem::Syntax {
             span: Span::new(file, first_invalid),
             message: "this is not UTF-8 text".to_owned(),

@@ -39,8 +39,7 @@ pub enum YamlProblem {
     },
     /// A node that Compose's YAML library parses but cannot decode, such as `!!int abc` or a key that is a list.
     /// Compose never decodes the nodes below a `!reset`.
-    // RENAME Undecodable
-    NoValue {
+    Undecodable {
         /// The invalid text.
         span: Span,
         /// What is wrong.

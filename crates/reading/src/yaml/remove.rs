@@ -7,8 +7,7 @@ impl YamlTree {
     /// Removes every sequence item and every mapping entry for whose value `should_remove` returns `true`.
     ///
     /// Returns the removed mapping entries as `(mapping, key, value)`, ordered by mapping. Their node ids stay valid.
-    // RENAME remove_values
-    pub fn take_out(
+    pub fn remove_values(
         &mut self,
         should_remove: impl Fn(&YamlTree, NodeId) -> bool,
     ) -> Vec<(NodeId, NodeId, NodeId)> {

@@ -26,8 +26,7 @@ impl YamlTree {
     /// Returns the type that go-yaml gives to a scalar, following an alias. Quotes and tags apply: `'1'` is a
     /// string, and `!!int '1'` is an integer.
     #[inline]
-    // RENAME scalar_type
-    pub fn plain(&self, id: NodeId) -> Option<ScalarType> {
+    pub fn scalar_type(&self, id: NodeId) -> Option<ScalarType> {
         let id = self.resolve(id)?;
         let NodeShape::Scalar { untagged_type, .. } = self.node(id).shape else { return None };
         // Most files have no tags or anchors at all.

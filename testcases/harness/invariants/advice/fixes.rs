@@ -46,7 +46,8 @@ pub(super) fn keeps_data(
     }
     for (old, new) in model.nodes.iter().zip(&new_model.nodes) {
         let voters = |node: &kraftlint_model::Node| {
-            let (_, voters) = node.voters().filter(|(_, voters)| voters.invalid_entries().next().is_none())?;
+            let (_, voters) =
+                node.voters().filter(|(_, voters)| voters.invalid_entries().next().is_none())?;
             voters.iter().map(|voter| voter.id).collect::<Option<std::collections::BTreeSet<_>>>()
         };
         let is_kept = !old.is_controller() || voters(old).is_none() || voters(old) == voters(new);

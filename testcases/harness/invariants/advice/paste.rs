@@ -72,7 +72,7 @@ impl<'d> Paste<'d> {
             pastes.flat_map(|one| one.nodes(report, model).into_iter().map(move |node| (one, node)))
         {
             if sources.file(node.anchor.file).rendering().is_some()
-                || model.is_from_values(node)
+                || model.is_from_bitnami_values(node)
                 || self.lead.contains("in its image")
             {
                 return Ok(None);

@@ -120,7 +120,8 @@ fn keeps_data(old: &Node, old_model: &Model, new_model: &Model) -> bool {
     let dirs = new_model.data_dirs(new);
     old_model.data_dirs(old).iter().all(|was| {
         dirs.iter().any(|is| {
-            (&is.disk, &is.path_on_disk) == (&was.disk, &was.path_on_disk) && (is.is_persistent() || is.path == was.path)
+            (&is.disk, &is.path_on_disk) == (&was.disk, &was.path_on_disk)
+                && (is.is_persistent() || is.path == was.path)
         })
     })
 }

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use kraftlint_checks::diagnostic::{Code, Diagnostic};
-use kraftlint_reading::comments::directive::signs_for;
+use kraftlint_reading::comments::directive::signs_for_new_comment;
 use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
 
@@ -167,7 +167,8 @@ pub(super) fn in_each_kind_of_file(subjects: &[Subject]) -> Trial {
 fn is_ignored_by_comment(subject: &Subject, finding: &Diagnostic) -> Option<bool> {
     let (report, place) = (subject.report(), finding.primary.span);
     let file = report.sources.file(place.file);
-    let comment = signs_for(file)?.around(&format!("kraftlint: ignore[{}] why", finding.rule()))?;
+    let comment =
+        signs_for_new_comment(file)?.format_comment(&format!("kraftlint: ignore[{}] why", finding.rule()))?;
 
     let mut text = String::from_utf8(file.bytes().to_vec()).ok().filter(|text| !text.is_empty())?;
     text.insert_str(file.lines()[file.line_of(place.start)] as usize, &format!("{comment}\n"));

@@ -71,7 +71,7 @@ fn cut_anywhere(complaints: &mut Complaints) {
         let file = sources.add("state.txt", &whole[..end]);
         let state = kraftlint_reading::state::parse(&sources, &[file]);
 
-        let values = state.brokers.values().flat_map(|broker| broker.from_file.values());
+        let values = state.brokers.values().flat_map(|broker| broker.static_settings.values());
         for value in values.chain(state.features.values()).chain(&state.cluster_id) {
             let is_whole = whole[value.span.range().end..].starts_with(['}', ' ', '\n']);
             complaints.check(is_whole, || format!("cut at {end}: {value:?}"));

@@ -133,7 +133,8 @@ impl<'m> SettingAssignments<'m> {
         // A variable that is there, but does not reach the node, is not cured by a second one.
         let process = cx.process_of(self.node);
         let mut variables = process.into_iter().flat_map(|process| process.environment.iter());
-        if variables.any(|old| !old.from_file && new.iter().any(|(name, _)| name == old.name.as_str())) {
+        if variables.any(|old| !old.is_from_env_file && new.iter().any(|(name, _)| name == old.name.as_str()))
+        {
             return None;
         }
         if !new.is_empty() {
@@ -141,12 +142,12 @@ impl<'m> SettingAssignments<'m> {
         }
 
         if let Some((published, target)) = self.moved {
-            if published.long.is_some() {
+            if published.long_form.is_some() {
                 return None;
             }
 
             let (_, old) = published.text.slice().rsplit_once(b':')?;
-            old.known()?.parse::<u16>().ok()?;
+            old.known_str()?.parse::<u16>().ok()?;
             edits.push(published.text.edit(old.bounds(), &target.to_string())?);
         }
         Some(edits)

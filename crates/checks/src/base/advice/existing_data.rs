@@ -149,6 +149,7 @@ fn stake_of(written: &str) -> Option<DataAtStake> {
     }
 
     let key = name.to_ascii_lowercase().replace('_', ".");
-    let meant = || data_at_stake(catalog::nearest(&[ConfigScope::Server], &key, catalog::all_releases())?.key);
+    let meant =
+        || data_at_stake(catalog::nearest(&[ConfigScope::Server], &key, catalog::all_releases())?.key);
     data_at_stake(&key).or_else(meant)
 }

@@ -92,7 +92,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         for name in ["JMX_PORT", "KAFKA_JMX_PORT"] {
             taken.extend(node.variable(name).and_then(|(_, value)| value.number::<u16>()));
         }
-        if node.stack == NetworkStack::SomeHost
+        if node.stack == NetworkStack::UnknownHost
             || (node.stack == NetworkStack::Container && cx.model.alone_in_stack(node))
         {
             return taken;
@@ -145,11 +145,12 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let old = self.advertised.as_mut()?.iter_mut().find(|entry| entry.name == name)?;
         let old = std::mem::replace(old, ListenerEntry::new(name, host, own));
 
-        let Some(process) = self.cx.process_of(self.node).filter(|process| process.has_host_name(host)) else {
+        let Some(process) = self.cx.process_of(self.node).filter(|process| process.has_host_name(host))
+        else {
             return Some(());
         };
         let Some(published) =
-            process.instance.ports.iter().find(|port| port.target_of(old.port) == Some(own))
+            process.instance.ports.iter().find(|port| port.container_port_for(old.port) == Some(own))
         else {
             return Some(());
         };
@@ -284,7 +285,7 @@ fn is_asked_for(cx: &Context<'_>, node: &Node, port: u16) -> bool {
 /// The port in the container to which `host:port` leads.
 fn inner_port(cx: &Context<'_>, node: &Node, host: &str, port: u16) -> u16 {
     match cx.model.host_port_target(node, port) {
-        HostPortTarget::To(_, target)
+        HostPortTarget::Mapped(_, target)
             if !cx.process_of(node).is_some_and(|process| process.has_host_name(host)) =>
         {
             target
@@ -307,7 +308,8 @@ pub(crate) fn own_voter_port(cx: &Context<'_>, node: &Node) -> Option<u16> {
 /// The listener that is most likely meant for the controllers, on a node that names none.
 pub(crate) fn meant_for_controllers(cx: &Context<'_>, node: &Node) -> String {
     let opened = node.listeners().map(|(_, all)| all).unwrap_or_default();
-    let of_peer = cx.some_peers(node).find_map(|other| other.controller_names()?.1.iter().next()?.known());
+    let of_peer =
+        cx.some_peers(node).find_map(|other| other.controller_names()?.1.iter().next()?.known_str());
     if let Some(name) = of_peer {
         return name.to_uppercase();
     }

@@ -5,7 +5,7 @@ use crate::base::advice::notation::EntryNotation;
 use crate::base::platform::containers::only_takes_strings;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
-use kraftlint_reading::source::{File, MARK};
+use kraftlint_reading::source::{DIRECTIVE_PREFIX, File};
 
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -41,7 +41,7 @@ impl<'s> SampleEntry<'s> {
     pub(crate) fn of_container(cx: &Context<'s>, node: &Node) -> Option<SampleEntry<'s>> {
         let process = cx.process_of(node)?;
         let first =
-            process.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != process.file))?;
+            process.environment.iter().min_by_key(|v| (v.is_from_env_file, v.name.file() != process.file))?;
         SampleEntry::of(cx, node, &first.name, true)
     }
 
@@ -231,7 +231,7 @@ pub(crate) fn port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Ed
     let Some(last) = process.instance.ports.last() else { return first_port(cx, process, text) };
     let place = last.text.place();
     let file = cx.sources.file(place.file);
-    if last.long.is_some() {
+    if last.long_form.is_some() {
         return None;
     }
     let line = Line::of(file, place);
@@ -296,7 +296,7 @@ impl Line {
         for line in above.split_inclusive(|byte| *byte == b'\n').rev() {
             let Some(comment) = line.trim_ascii_start().strip_prefix(b"#") else { break };
             at -= line.len();
-            if comment.trim_ascii_start().starts_with(MARK.as_bytes()) {
+            if comment.trim_ascii_start().starts_with(DIRECTIVE_PREFIX.as_bytes()) {
                 start = at;
             }
         }

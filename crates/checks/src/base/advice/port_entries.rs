@@ -27,7 +27,7 @@ pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &PortMapping, published: 
 
 /// What a short entry has before `end`, with its variables.
 fn written_before(cx: &Context<'_>, entry: &PortMapping, end: &str) -> Option<String> {
-    let written = new_lines::as_written(cx, &entry.text).filter(|_| entry.long.is_none())?;
+    let written = new_lines::as_written(cx, &entry.text).filter(|_| entry.long_form.is_none())?;
     Some(written.trim_end_matches("/tcp").strip_suffix(end)?.to_owned())
 }
 

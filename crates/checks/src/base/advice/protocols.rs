@@ -42,7 +42,7 @@ fn unmapped(node: &Node, added: &[&str]) -> Option<Vec<String>> {
 fn completed(cx: &Context<'_>, node: &Node, added: &[&str]) -> Option<String> {
     let mut entries = Vec::new();
     if let Some(old) = node.settings.get(MAP) {
-        old.value.known()?;
+        old.value.known_str()?;
         entries.extend(list::non_empty_elements(old.value.slice()).map(|entry| entry.as_str().to_owned()));
     } else if node.listeners().is_none() && node.advertised().is_none() {
         entries.push("PLAINTEXT:PLAINTEXT".to_owned());

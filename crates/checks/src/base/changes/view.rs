@@ -101,7 +101,7 @@ impl<'m> OneChange<'m> {
         let old_dirs = self.before.model.data_dirs(old);
         let keeps_claims = operator_keeps_claims(old) && operator_keeps_claims(new);
         let is_same = |was: &DataDir<'_>, is: &DataDir<'_>| {
-            was.is_same(is) == Some(true) || (keeps_claims && was.path == is.path)
+            was.holds_same_files(is) == Some(true) || (keeps_claims && was.path == is.path)
         };
         let is_kept = |dir: &DataDir<'_>| old_dirs.iter().any(|old_dir| is_same(old_dir, dir));
         self.model.data_dirs(new).into_iter().find(is_kept)
@@ -162,5 +162,6 @@ fn missing_from<'m>(dirs: &[DataDir<'m>], candidates: &[DataDir<'m>]) -> Vec<Dat
 
 /// Temporary directories never have the same files, so only their paths tell them apart.
 fn differs(one: &DataDir<'_>, other: &DataDir<'_>) -> bool {
-    one.is_same(other) == Some(false) && (one.may_be_persistent() || other.may_be_persistent() || one.path != other.path)
+    one.holds_same_files(other) == Some(false)
+        && (one.may_be_persistent() || other.may_be_persistent() || one.path != other.path)
 }

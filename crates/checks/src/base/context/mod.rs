@@ -22,7 +22,7 @@ use kraftlint_model::network::client_connections::{self, ClientConnection};
 use kraftlint_model::network::node_links::ClusterLinks;
 use kraftlint_model::{
     Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, DoubtAspect, LoadedModel, Model,
-    Neighbour, Node, NodeRef, Process, ProcessRef, PropertyFile, Table, Topic, cluster_of,
+    Neighbour, Node, NodeRef, Process, ProcessRef, PropertyFile, Table, Topic, cluster_by_node,
 };
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Sources, Span};
@@ -56,7 +56,7 @@ impl<'m> Context<'m> {
         settings: &'m Settings,
     ) -> Context<'m> {
         let LoadedModel { sources, model, .. } = loaded;
-        let cluster_of = cluster_of(clusters, model);
+        let cluster_of = cluster_by_node(clusters, model);
         let mut cx = Context {
             sources,
             model,
@@ -174,15 +174,18 @@ impl<'m> Context<'m> {
         let Some(process) = program.process.and_then(|at| self.model.process(at)) else { return false };
         process.environment.iter().any(|variable| match &variable.value {
             Some(value) => {
-                variable.name.as_str() == program.program.java_options_variable && value.as_str().contains(part)
+                variable.name.as_str() == program.program.java_options_variable
+                    && value.as_str().contains(part)
             }
-            None => program.program.key_for_variable(variable.name.as_str()).is_some_and(|key| key.contains(part)),
+            None => {
+                program.program.key_for_variable(variable.name.as_str()).is_some_and(|key| key.contains(part))
+            }
         })
     }
 
     /// May this file be about the node? See [`Model::setup`].
     pub(crate) fn concerns(&self, file: FileId, node: &Node) -> bool {
-        self.model.concerns(self.sources.name(file), node)
+        self.model.is_in_setup_of(self.sources.name(file), node)
     }
 
     /// The nodes that this file may be about.
@@ -256,7 +259,7 @@ pub(crate) struct OneCluster<'m> {
 impl<'m> OneCluster<'m> {
     pub(crate) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
         let listed = voter_lists::listed(context.nodes(cluster));
-        let connections = client_connections::of_cluster(context.model, cluster);
+        let connections = client_connections::connections_to_cluster(context.model, cluster);
         OneCluster {
             context,
             at,

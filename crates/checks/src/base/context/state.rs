@@ -5,7 +5,7 @@ use std::ops::Deref;
 use crate::base::context::Context;
 use crate::base::platform::operators::id_in_pool;
 use kraftlint_model::diff::change::ClusterChange;
-use kraftlint_model::snapshots::cluster_state::address_of;
+use kraftlint_model::snapshots::cluster_state::normalised_listeners;
 use kraftlint_model::{Cluster, Node, NodeRef};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::state::{BrokerState, ClusterState};
@@ -49,7 +49,9 @@ impl<'m> OneState<'m> {
         let state = cluster.state.as_deref()?;
         let mut addresses = HashMap::default();
         for (id, broker) in &state.brokers {
-            let Some(address) = broker.advertised().and_then(address_of) else { continue };
+            let Some(address) = broker.advertised_listeners().and_then(normalised_listeners) else {
+                continue;
+            };
             addresses.entry(address).and_modify(|shared| *shared = None).or_insert(Some(*id));
         }
 
@@ -105,7 +107,7 @@ impl<'m> OneState<'m> {
 
     /// The id of the broker that advertises the same listeners.
     pub(crate) fn id_at_address_of(&self, node: &Node) -> Option<i32> {
-        *self.addresses.get(&node.address_in_files()?)?
+        *self.addresses.get(&node.normalised_listeners()?)?
     }
 
     /// The id with which a node runs.

@@ -13,7 +13,7 @@ use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity};
 use crate::base::path_base::PathBase;
-use kraftlint_model::compose::stage::BASE_ALONE;
+use kraftlint_model::compose::stage::BASE_ONLY_STAGE;
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::{StableSort as _, distinct};
@@ -33,7 +33,7 @@ pub(crate) fn is_plain_start(stage: &str) -> bool {
 
 /// Whether an entry means the base or production by this name of a stage.
 fn is_main_stage(stage: &str) -> bool {
-    is_plain_start(stage) || stage == BASE_ALONE || by_name::is_for_production(stage)
+    is_plain_start(stage) || stage == BASE_ONLY_STAGE || by_name::is_for_production(stage)
 }
 
 /// Known findings, by fingerprint.
@@ -168,7 +168,7 @@ impl Known {
         let added = &finding.identity.added_stages;
         let is_only_in = |name: &str| self.stages.as_ref().is_some_and(|stages| stages.iter().eq([name]));
         !self.all_stages_checked
-            && (is_only_in(BASE_ALONE) && !added.names.is_empty()
+            && (is_only_in(BASE_ONLY_STAGE) && !added.names.is_empty()
                 || is_only_in(PLAIN_START) && added.is_in_assumed)
     }
 

@@ -2,7 +2,7 @@
 
 use super::code::Code;
 use kraftlint_model::ClusterRef;
-use kraftlint_model::diff::accepted_deletions::{AcceptedDeletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{AcceptedDeletions, DELETIONS_FILE_NAME};
 use kraftlint_reading::source::{File, path};
 
 /// Ends the name of a file that is shown as it was before the change. Its lines are not those of today.
@@ -34,7 +34,7 @@ impl DeletedItem {
         let below = folder.and_then(|folder| subject.strip_prefix(folder.as_str()));
         let name = below.map_or(subject, |below| below.trim_start_matches('/'));
         DeletedItem {
-            list: path::child(folder.map_or("", String::as_str), LIST),
+            list: path::child(folder.map_or("", String::as_str), DELETIONS_FILE_NAME),
             cluster: None,
             in_all_stages: None,
             code,

@@ -43,7 +43,9 @@ impl Fingerprints {
     pub(crate) fn number(&mut self, d: &mut Diagnostic, sources: &Sources, path_base: &PathBase) {
         let path = path(d, sources, path_base);
         let content = sources.file(d.found_at().file).content();
-        if d.code == Code::KL001 && (content.is_full_of_nuls() || content.first_invalid().is_some()) {
+        if d.code == Code::KL001
+            && (content.looks_like_unmarked_utf16() || content.first_invalid_byte().is_some())
+        {
             d.identity.misencoded_file = Some(path.to_string());
         }
         if let Some(key) = &d.identity.former_key {
@@ -103,7 +105,7 @@ fn fingerprint(rule: &str, path: &str, node: Option<&str>, keys: &[String]) -> u
     let mut hash = mix(0xcbf2_9ce4_8422_2325, rule.as_bytes());
     hash = mix(hash, path.as_bytes());
     for part in node.into_iter().chain(keys.first().map(String::as_str)) {
-        hash = mix(mix(hash, b"\0"), part.replace(stand_in::is, "\u{fffd}").as_bytes());
+        hash = mix(mix(hash, b"\0"), part.replace(stand_in::is_stand_in, "\u{fffd}").as_bytes());
     }
     hash
 }

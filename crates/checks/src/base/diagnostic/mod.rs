@@ -225,7 +225,7 @@ impl Diagnostic {
     /// related labels.
     pub fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Diagnostic {
         let mut diagnostic = Diagnostic::new(code, value.span(), message);
-        for usage in value.uses() {
+        for usage in value.variable_references() {
             diagnostic.push_trail(usage.span, trace::used_through(&usage.name));
         }
         diagnostic

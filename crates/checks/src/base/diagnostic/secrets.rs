@@ -102,7 +102,7 @@ impl<'s> Secrets<'s> {
         for span in places {
             let file = self.sources.file(span.file);
             // Nothing is read from such a file, and each of its letters would count as a secret.
-            if file.content().is_full_of_nuls() {
+            if file.content().looks_like_unmarked_utf16() {
                 continue;
             }
             let range = span.range();
@@ -251,7 +251,7 @@ impl NearbySecrets {
         for text in [secret, whole, first].into_iter().chain(words(whole).filter(is_mixed)) {
             if text.chars().count() > 1 && !text.bytes().all(|b| b == b'*') {
                 self.whole.push(text.to_owned());
-                if text.contains(stand_in::is) {
+                if text.contains(stand_in::is_stand_in) {
                     self.whole.push(stand_in::as_latin1(text));
                 }
             }

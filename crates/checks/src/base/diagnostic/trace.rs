@@ -48,7 +48,7 @@ pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
     for one in inside
         .filter(|one| one.rendered != whole && whole.contains(one.rendered) && !place.contains(one.source))
     {
-        if one.through.is_some() && one.rendered.start >= end && parts.len() <= MOST_VARIABLES {
+        if one.use_in_template.is_some() && one.rendered.start >= end && parts.len() <= MOST_VARIABLES {
             parts.push(one.rendered);
             end = one.rendered.end;
         }
@@ -67,7 +67,7 @@ pub(crate) fn to_origins(d: &mut Diagnostic, sources: &Sources, secrets: &Secret
     d.identity.former_key = secrets::clean(d, secrets);
 
     let primary = rendering(d.primary.span);
-    let through = primary.and_then(|own| own.at(d.primary.span)?.through);
+    let through = primary.and_then(|own| own.origin_at(d.primary.span)?.use_in_template);
     let through = through.filter(|through| !sources.origin(d.primary.span).contains(*through));
     let variant = d.labels().find_map(|(label, _)| rendering(label.span)?.variant);
     d.primary = traced(&d.primary, sources, secrets);
@@ -120,7 +120,7 @@ pub(crate) fn used_through(variable: &str) -> String {
 /// marked value would be printed.
 pub(crate) fn name_or_value(sources: &Sources, text: Slice<'_>) -> Span {
     let value = text.span();
-    if text.uses().all(|usage| value.contains(usage.span) || usage.span.contains(value)) {
+    if text.variable_references().all(|usage| value.contains(usage.span) || usage.span.contains(value)) {
         return value;
     }
     let file = sources.file(value.file);

@@ -62,7 +62,7 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<
             return None;
         }
 
-        let target = mount.target.known()?.trim_end_matches('/');
+        let target = mount.target.known_str()?.trim_end_matches('/');
         dirs.iter().find_map(|dir| Some((mount, dir, foreign(target, dir.path)?)))
     })?;
     // Inside its own volume: `log.dirs` may also be a folder further down.
@@ -96,7 +96,7 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Findin
     let variable = node.variable("LOG_DIR").map(|(_, value)| value.clone());
     let mut all = variable.into_iter().chain(set.map(|(_, value)| value.clone()));
     let (value, dir) = all.find_map(|value| {
-        let path = value.known()?.trim().trim_end_matches('/');
+        let path = value.known_str()?.trim().trim_end_matches('/');
         let dir = dirs.iter().find(|dir| foreign(path, dir.path).is_some())?;
         Some((value, dir))
     })?;

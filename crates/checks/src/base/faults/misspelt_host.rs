@@ -23,7 +23,7 @@ pub(crate) fn judge(
 }
 
 fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: bool) -> Option<&'m str> {
-    let host = host.known().filter(|host| host.len() > 2 && !host.contains(['.', ':']))?;
+    let host = host.known_str().filter(|host| host.len() > 2 && !host.contains(['.', ':']))?;
     let process = match node.process {
         Some(at) if is_together && node.stack == NetworkStack::Container => cx.model.process(at),
         _ => None,

@@ -3,7 +3,7 @@
 use crate::base::platform::operators;
 use crate::base::prelude::*;
 use kraftlint_reading::by_name::is_clearly_production;
-use kraftlint_reading::compose::name_from_folder;
+use kraftlint_reading::compose::normalise_project_name;
 
 const NAMED_PRODUCTION: &str = "kraftlint assumes from its name that this cluster is for production. If so, set `deployment = \"prod\"` \
     in kraftlint.toml, which turns on the other production checks too. If its data is disposable, set `deployment = \"dev\"`.";
@@ -75,7 +75,7 @@ fn names_of(cx: &Context<'_>, node: &Node) -> Vec<String> {
     let mut names = vec![base.path(cx.sources.name(cx.sources.origin(node.anchor).file)).into_owned()];
     if let Some(deployment) = cx.model.deployment_of(node.process) {
         // The folder of a checkout can have any name, and Compose names a project after it.
-        let of_checkout = name_from_folder(path::file_name(&base.folder));
+        let of_checkout = normalise_project_name(path::file_name(&base.folder));
         names.extend(deployment.name.clone().filter(|name| *name != of_checkout));
         names.extend(deployment.namespace.clone());
     }

@@ -74,7 +74,8 @@ impl<'m> VoterAddressFault<'m> {
                 if let Some(other) = listener {
                     fault.show(other.entry, "a broker listener, not the controller listener");
                 }
-                let ports: Option<Vec<&str>> = listeners.iter().map(|own| own.port_text.known()).collect();
+                let ports: Option<Vec<&str>> =
+                    listeners.iter().map(|own| own.port_text.known_str()).collect();
                 let there = there(listener, "the node does not listen on that port");
                 format!(
                     "on port {port}, but {there}; the controller listener of {node} is on port {}",

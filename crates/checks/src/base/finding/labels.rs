@@ -85,7 +85,7 @@ impl Finding {
 
     /// Adds a related label for each variable that `value` came through.
     pub(super) fn add_uses(&mut self, value: Slice<'_>) {
-        for usage in value.uses() {
+        for usage in value.variable_references() {
             let label = Label { span: usage.span, message: trace::used_through(&usage.name).into() };
             if add_label(&self.primary, &mut self.related, label) {
                 self.trail.insert(usage.span);

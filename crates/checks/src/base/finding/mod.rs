@@ -134,7 +134,7 @@ impl Finding {
     pub(crate) fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Finding {
         let mut finding = Finding::new(code, value.span(), message);
         finding.add_uses(value);
-        if value.uses().next().is_some() && placeholder::has_placeholder(value.as_str()) {
+        if value.variable_references().next().is_some() && placeholder::has_placeholder(value.as_str()) {
             finding.unfilled_parts = value.spans();
         }
         finding

@@ -71,7 +71,7 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
             }
         }
         for (i, refusing) in kept {
-            let is_known = node.is_some_and(|n| n.is_release_told() && n.versions != VersionSet::all());
+            let is_known = node.is_some_and(|n| n.is_release_stated() && n.versions != VersionSet::all());
             // Nothing says which library a container has, not even --kafka-version, so a recent one counts.
             let is_past = client.is_some_and(|c| c.versions.is_empty())
                 && refusing.is_subset_of(VersionSet::before((3, 9, 0)));

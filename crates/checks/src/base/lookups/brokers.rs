@@ -18,8 +18,8 @@ impl<'m> Brokers<'m> {
         }
 
         let cluster = cx.cluster;
-        let is_listed =
-            cluster.is_declared || cluster.is_complete && cx.members().all(|node| node.operator_member.is_some());
+        let is_listed = cluster.is_declared
+            || cluster.is_complete && cx.members().all(|node| node.operator_member.is_some());
         if !is_listed && (!cluster.is_complete || has_stray_broker(cx)) {
             return None;
         }
@@ -28,14 +28,14 @@ impl<'m> Brokers<'m> {
             let roles = node.roles().filter(|r| r.broker || r.controller)?;
             // A template or a loop makes several nodes of one text.
             if node.process.is_none()
-                && node.id_setting().is_some_and(|id| id.value.known().is_none())
+                && node.id_setting().is_some_and(|id| id.value.known_str().is_none())
                 && (!roles.controller
                     || node.voters().is_some_and(|(_, voters)| voters.iter().count() > cluster.nodes.len()))
             {
                 return None;
             }
             if roles.broker {
-                count = count.saturating_add(cx.model.copies(node)?);
+                count = count.saturating_add(cx.model.instance_count(node)?);
                 nodes.push(node);
             }
         }

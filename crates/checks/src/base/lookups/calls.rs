@@ -3,7 +3,7 @@
 use crate::base::diagnostic::rule_properties::ClusterHarm;
 use crate::base::finding::ClusterDamage;
 use kraftlint_knowledge::kafka::setting::Setting;
-use kraftlint_model::{Model, Node, OwnLogin};
+use kraftlint_model::{Model, Node, NodeCredentials};
 use kraftlint_reading::text::Slice;
 
 /// The other side of a connection between nodes.
@@ -30,7 +30,9 @@ impl<'n> NodeCall<'n> {
     /// What follows if `server` turns it away.
     pub(crate) fn refused_by(&self, server: &Node) -> ClusterDamage {
         match self.side {
-            CalledRole::Controllers => ClusterDamage::Refuses { caller: self.node.node_ref, server: server.node_ref },
+            CalledRole::Controllers => {
+                ClusterDamage::Refuses { caller: self.node.node_ref, server: server.node_ref }
+            }
             CalledRole::Brokers => ClusterHarm::NoReplication.into(),
         }
     }
@@ -41,7 +43,7 @@ impl<'n> NodeCall<'n> {
             CalledRole::Controllers => {
                 let (setting, names) = node.controller_names()?;
                 let name = names.iter().next()?;
-                (name.known()?.to_uppercase(), Some((name, setting.key())))
+                (name.known_str()?.to_uppercase(), Some((name, setting.key())))
             }
             CalledRole::Brokers => {
                 let listener = node.inter_broker()?.name().to_owned();
@@ -76,9 +78,9 @@ impl<'n> NodeCall<'n> {
     }
 
     /// The user and password that it brings.
-    pub(crate) fn login(&self) -> Option<OwnLogin<'n>> {
+    pub(crate) fn login(&self) -> Option<NodeCredentials<'n>> {
         let (mechanism, _) = self.mechanism()?;
-        self.node.own_login(&self.listener, mechanism)
+        self.node.outgoing_credentials(&self.listener, mechanism)
     }
 
     /// Whether it goes to the node of `other`: both run at the same time and are not two versions of one node.
@@ -95,7 +97,9 @@ impl<'n> NodeCall<'n> {
     pub(crate) fn listeners(&self) -> Option<Vec<(String, &'static str)>> {
         let listeners = match self.side {
             CalledRole::Controllers => self.node.controller_listeners()?,
-            CalledRole::Brokers => self.node.advertised_listeners().iter().map(|a| a.opened_listener).collect(),
+            CalledRole::Brokers => {
+                self.node.advertised_listeners().iter().map(|a| a.opened_listener).collect()
+            }
         };
         let all = listeners.iter().map(|l| Some((l.name.to_owned(), self.node.protocol_of(l.name)?)));
         all.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())

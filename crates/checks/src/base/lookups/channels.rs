@@ -68,7 +68,7 @@ impl<'n> Channel<'n> {
             && !out.iter().any(|c| c.to_controllers)
             && let Some((_, map)) = node.protocols()
             && let Some(entry) = map.get(&first.as_str().to_uppercase())
-            && let Some(protocol) = entry.protocol.known()
+            && let Some(protocol) = entry.protocol.known_str()
         {
             out.push(Channel {
                 node,
@@ -100,14 +100,14 @@ impl<'n> Channel<'n> {
 
 pub(crate) fn protocol<'n>(node: &'n Node, name: &'n str) -> Option<Cow<'n, str>> {
     match node.protocols() {
-        Some((_, map)) => map.get(name)?.protocol.known().map(to_upper_case),
+        Some((_, map)) => map.get(name)?.protocol.known_str().map(to_upper_case),
         None => PROTOCOLS.contains(&name).then(|| name.into()),
     }
 }
 
 /// The value, unless a part of it is unknown or comes from a configuration provider.
 pub(crate) fn known<'n>(node: &Node, setting: &'n Setting) -> Option<&'n str> {
-    let value = setting.value.known()?.trim();
+    let value = setting.value.known_str()?.trim();
     let provided = value.contains("${") && node.settings.get("config.providers").is_some();
     (!provided).then_some(value)
 }

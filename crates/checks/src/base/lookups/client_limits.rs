@@ -23,7 +23,7 @@ pub(crate) struct ClientRole<'m> {
 impl<'m> ClientRole<'m> {
     /// The known text of a key.
     pub(crate) fn text(&self, key: &str) -> Option<&'m str> {
-        Some(self.settings.get(key)?.value.known()?.trim())
+        Some(self.settings.get(key)?.value.known_str()?.trim())
     }
 }
 
@@ -56,7 +56,7 @@ pub(crate) fn workers<'m>(
 /// The value that a client sets for a key.
 pub(crate) fn written<'m>(client: &ClientRole<'m>, key: &str) -> Option<(i64, &'m Setting)> {
     let setting = client.settings.get(key)?;
-    Some((number(setting.value.known()?)?, setting))
+    Some((number(setting.value.known_str()?)?, setting))
 }
 
 /// May anything give the client another limit than the default?

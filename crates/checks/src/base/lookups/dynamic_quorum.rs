@@ -25,13 +25,13 @@ pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
 
 /// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
 pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if node.image.facts.formatting != EntrypointFormatting::Plain || !node.format_calls.is_empty() {
+    if node.image.facts.formatting != EntrypointFormatting::ClusterIdOnly || !node.format_calls.is_empty() {
         return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
     let mut rest = node.entrypoint.iter().flat_map(|e| &e.unused_variables);
     let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
-    is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
+    is_dynamic.is_none_or(|v| v.known_str().is_some_and(|v| v.trim() != "true"))
 }
 
 /// Does the controller list itself with another port than this bootstrap server has, and is that port open?

@@ -35,7 +35,8 @@ fn is_at(model: &Model, node: &Node, host: &str) -> bool {
         |own: &str| !own.is_empty() && !address::is_wildcard(own) && !own.eq_ignore_ascii_case(host);
     let listeners = node.controller_listeners().unwrap_or_default();
     let listens_elsewhere = listeners.first().and_then(Listener::host).is_some_and(is_other);
-    let is_contested = node.process.is_none() && model.nodes_claiming(&address::to_lower_case(host)).len() > 1;
+    let is_contested =
+        node.process.is_none() && model.nodes_claiming(&address::to_lower_case(host)).len() > 1;
     is_own_host(model, node, host) && !(is_contested && listens_elsewhere)
 }
 
@@ -44,8 +45,9 @@ fn voters(node: &Node) -> Option<Vec<(i32, &str)>> {
     match node.voters() {
         Some((_, list)) if list.may_have_more || list.is_empty() => None,
         Some((_, list)) => list.iter().map(|voter| voter.id.zip(voter.host())).collect(),
-        None => {
-            initial_voters::entries(node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect()
-        }
+        None => initial_voters::entries(node)?
+            .iter()
+            .map(|one| one.id.zip(one.address.host.known_str()))
+            .collect(),
     }
 }

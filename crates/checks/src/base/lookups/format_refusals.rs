@@ -10,7 +10,8 @@ use kraftlint_model::MetaProperties;
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
 pub(crate) fn notices(node: &Node) -> VersionSet {
-    let (mut on, formats) = (VersionSet::NONE, node.format_calls.iter().filter(|f| !f.looks_for_meta));
+    let (mut on, formats) =
+        (VersionSet::NONE, node.format_calls.iter().filter(|f| !f.mentions_meta_properties));
     for (fault, releases) in formats.flat_map(|f| faults(node, f).0) {
         if matches!(fault.kind, FormatErrorKind::Directory(_)) && fault.rejected_text.is_some() {
             on = on.or(releases);
@@ -25,7 +26,9 @@ pub(crate) fn faults<'n>(
 ) -> (Vec<(FormatError, VersionSet)>, Vec<&'n MetaProperties>) {
     let (dirs, metas) = directories(node);
     let setting = |key: &str| match node.settings.get(key) {
-        Some(setting) => setting.value.known().map_or(StorageToolSetting::Unknown, StorageToolSetting::Known),
+        Some(setting) => {
+            setting.value.known_str().map_or(StorageToolSetting::Unknown, StorageToolSetting::Known)
+        }
         None if node.settings_gap.is_some() => StorageToolSetting::Unknown,
         None => StorageToolSetting::Unset,
     };
@@ -44,23 +47,27 @@ pub(crate) fn faults<'n>(
 /// Host and port of the first controller listener, as the tool finds them: from the advertised listeners, else from `listeners`.
 fn controller_listener(node: &Node) -> Option<(&str, &str)> {
     let (_, names) = node.controller_names()?;
-    let name = names.iter().next()?.known()?.to_uppercase();
+    let name = names.iter().next()?.known_str()?.to_uppercase();
     let (_, opened) = node.listeners()?;
     let advertised = node.advertised().and_then(|(_, a)| a.named(&name));
     let listener = advertised.or_else(|| opened.named(&name))?;
-    Some((listener.host.known()?, listener.port_text.known()?))
+    Some((listener.host.known_str()?, listener.port_text.known_str()?))
 }
 
 /// The known elements of `log.dirs`.
 pub(crate) fn log_dirs(node: &Node) -> Vec<&str> {
     let setting = node.settings.log_dirs();
-    setting.into_iter().flat_map(|s| list::non_empty_elements(s.value.slice())).filter_map(|e| e.known()).collect()
+    setting
+        .into_iter()
+        .flat_map(|s| list::non_empty_elements(s.value.slice()))
+        .filter_map(|e| e.known_str())
+        .collect()
 }
 
 /// The log directories, and the `meta.properties` found for some of them.
 fn directories(node: &Node) -> (Vec<LogDirectory<'_>>, Vec<&MetaProperties>) {
     let mut paths = log_dirs(node);
-    let metadata = node.settings.get("metadata.log.dir").and_then(|s| s.value.known());
+    let metadata = node.settings.get("metadata.log.dir").and_then(|s| s.value.known_str());
     paths.extend(metadata.map(str::trim));
     paths.order();
     paths.dedup();

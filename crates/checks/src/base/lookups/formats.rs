@@ -22,6 +22,7 @@ pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
 
 /// Does a condition that the files do not answer decide whether the node is formatted as a first voter?
 pub(crate) fn has_open_choice(node: &Node) -> bool {
-    let (first, others): (Vec<_>, Vec<_>) = node.format_calls.iter().partition(|format| format.names_initial_voters());
+    let (first, others): (Vec<_>, Vec<_>) =
+        node.format_calls.iter().partition(|format| format.names_initial_voters());
     !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
 }

@@ -48,7 +48,8 @@ pub(crate) fn deciding<'s>(test: &CommandWords, script: &'s Script) -> Option<&'
 /// The only command of a check. `|| exit 1` changes nothing.
 pub(crate) fn only(script: &Script) -> Option<&Command> {
     let counts = |c: &&Command| {
-        !c.only_starts_commands && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
+        !c.only_starts_commands
+            && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
     };
     let mut commands = script.commands.iter().filter(counts);
     let first = commands.next()?;
@@ -62,7 +63,7 @@ pub(crate) fn only(script: &Script) -> Option<&Command> {
 /// The name of a Kafka tool, without `.sh`.
 pub(crate) fn tool(command: &Command) -> Option<&str> {
     let name = path::file_name(command.words.first()?.text.as_str());
-    let name = by_name::without_sh(name);
+    let name = by_name::without_sh_extension(name);
     TOOLS.contains(&name).then_some(name)
 }
 
@@ -78,11 +79,11 @@ pub(crate) fn asked(command: &Command) -> Option<Vec<HealthCheckTarget<'_>>> {
     let words: Vec<&Text> = command.words.iter().map(|w| &w.text).collect();
     if path::file_name(words.first()?.as_str()) == "nc" {
         let [.., host, port] = words.as_slice() else { return None };
-        let port = port.known()?.parse().ok()?;
-        return Some(vec![HealthCheckTarget { place: host.slice(), host: host.known()?, port }]);
+        let port = port.known_str()?.parse().ok()?;
+        return Some(vec![HealthCheckTarget { place: host.slice(), host: host.known_str()?, port }]);
     }
     if let Some(file) = command.writes.iter().find(|file| file.as_str().starts_with("/dev/tcp/")) {
-        let (host, port) = file.known()?.strip_prefix("/dev/tcp/")?.split_once('/')?;
+        let (host, port) = file.known_str()?.strip_prefix("/dev/tcp/")?.split_once('/')?;
         return Some(vec![HealthCheckTarget { place: file.slice(), host, port: port.parse().ok()? }]);
     }
     let is_cub = words.get(1).is_some_and(|word| word.as_str() == "kafka-ready");
@@ -95,7 +96,11 @@ pub(crate) fn asked(command: &Command) -> Option<Vec<HealthCheckTarget<'_>>> {
     let read = voter::bootstrap_servers(value);
     let servers = read.iter().map(|server| {
         let address = server.address.as_ref()?;
-        Some(HealthCheckTarget { place: server.entry, host: address.host.known()?, port: address.port()? })
+        Some(HealthCheckTarget {
+            place: server.entry,
+            host: address.host.known_str()?,
+            port: address.port()?,
+        })
     });
     servers.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())
 }

@@ -7,21 +7,23 @@ pub(crate) const MEBIBYTE: u64 = 1 << 20;
 
 /// The maximum heap of the broker, and where it is set.
 pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
-    let is_plain = node.image.facts.java.has_usual_heap;
+    let is_plain = node.image.facts.java.uses_kafka_heap_defaults;
     if node.entrypoint.as_ref().is_some_and(|e| !is_plain || !e.is_unmodified) {
         return None;
     }
     if let Some((_, value)) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, v)| !v.as_str().trim().is_empty())
     {
-        return Some((heap(value.known()?)?, Some(value)));
+        return Some((heap(value.known_str()?)?, Some(value)));
     }
     let entry = node.entrypoint.as_ref()?;
     let others =
         ["KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "EXTRA_ARGS"];
-    let may_set =
-        |name: &&str| node.variable(name).is_some_and(|(_, v)| v.known().is_none_or(|v| v.contains("-X")));
-    let is_set =
-        !entry.has_all_variables || others.iter().any(may_set) || entry.unused_variables.iter().any(|v| v.name.known().is_none());
+    let may_set = |name: &&str| {
+        node.variable(name).is_some_and(|(_, v)| v.known_str().is_none_or(|v| v.contains("-X")))
+    };
+    let is_set = !entry.has_all_variables
+        || others.iter().any(may_set)
+        || entry.unused_variables.iter().any(|v| v.name.known_str().is_none());
     (!is_set).then_some((1024 * MEBIBYTE, None))
 }
 
@@ -29,7 +31,7 @@ pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
 pub(crate) fn heap(options: &str) -> Option<u64> {
     let mut sizes =
         options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
-    SizeNotation::Docker.bytes(sizes.next_back()?)
+    SizeNotation::Docker.parse_bytes(sizes.next_back()?)
 }
 
 /// `1.5 GiB`, `768 MiB`.

@@ -69,7 +69,7 @@ pub(crate) fn ports(node: &Node) -> Vec<(Slice<'_>, u16, &'static str, &str)> {
         &["JMX_PORT"]
     };
     for (name, value) in names.iter().filter_map(|name| node.variable(name)) {
-        let port = value.known().and_then(|v| v.trim().parse().ok());
+        let port = value.known_str().and_then(|v| v.trim().parse().ok());
         out.extend(port.map(|port| (value.slice(), port, "JMX", name.as_str())));
     }
     for (name, value) in variables(node) {

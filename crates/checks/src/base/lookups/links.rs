@@ -11,7 +11,7 @@ use kraftlint_reading::source::path;
 pub(crate) fn hosts(servers: &kraftlint_reading::text::Text) -> impl Iterator<Item = Option<String>> {
     kraftlint_knowledge::kafka::voter::bootstrap_servers(servers.slice())
         .into_iter()
-        .map(|server| server.address.and_then(|address| address.host.known().map(str::to_lowercase)))
+        .map(|server| server.address.and_then(|address| address.host.known_str().map(str::to_lowercase)))
 }
 
 /// The clusters that the addresses of a connection lead to.

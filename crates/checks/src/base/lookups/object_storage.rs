@@ -12,14 +12,14 @@ pub(crate) fn replaces_replicas(cx: &OneCluster<'_>) -> bool {
 }
 
 fn runs_automq(cx: &Context<'_>, node: &Node) -> bool {
-    let switch = node.settings.get(SWITCH).and_then(|setting| setting.value.known());
+    let switch = node.settings.get(SWITCH).and_then(|setting| setting.value.known_str());
     let says = |word: &str| switch.is_some_and(|value| value.trim().eq_ignore_ascii_case(word));
 
-    match node.built.as_ref().map(|built| &built.base).or(cx.image_of(node)) {
+    match node.built_image.as_ref().map(|built| &built.base).or(cx.image_of(node)) {
         // Its own configuration files turn the switch on.
         Some(image) if ImageReference::parse(image.as_str()).name.starts_with("automq") => !says("false"),
         // Kafka ignores the key.
-        Some(_) if node.is_image_known && node.built.is_none() => false,
+        Some(_) if node.is_image_known && node.built_image.is_none() => false,
         _ => says("true"),
     }
 }

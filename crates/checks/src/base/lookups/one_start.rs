@@ -48,9 +48,10 @@ fn names_several_hosts(cx: &OneCluster<'_>) -> bool {
     let mut hosts = HashSet::default();
     for link in &cx.links.listed {
         let host = link.address.address.host;
-        let is_container =
-            |name| matches!(cx.model.resolve(link.from, name), ResolvedHost::Own | ResolvedHost::Node(_));
-        if !host.known().is_some_and(is_container) {
+        let is_container = |name| {
+            matches!(cx.model.resolve(link.from, name), ResolvedHost::OwnStack | ResolvedHost::Node(_))
+        };
+        if !host.known_str().is_some_and(is_container) {
             hosts.insert(with_variables(cx.model, host));
         }
     }

@@ -8,7 +8,7 @@ pub(crate) fn value<'n>(
     (key, default): (&str, Option<&'n str>),
 ) -> Option<&'n str> {
     match neighbour.non_blank_setting(key) {
-        Some(setting) => setting.value.known().map(str::trim),
+        Some(setting) => setting.value.known_str().map(str::trim),
         None if neighbour.is_complete => default,
         None => None,
     }

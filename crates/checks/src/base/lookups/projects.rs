@@ -14,7 +14,7 @@ impl<'m> NodeProjects<'m> {
         cluster: &'m Cluster,
         wanted: impl Fn(&Node) -> bool,
     ) -> NodeProjects<'m> {
-        let mut nodes = cx.model.placed_nodes(cluster).filter(|n| wanted(n));
+        let mut nodes = cx.model.nodes_showing_location(cluster).filter(|n| wanted(n));
         let first = nodes.next();
         let second = first.and_then(|a| nodes.find(|b| a.project() != b.project()));
         NodeProjects { two: first.zip(second).map(|(a, b)| [a, b]) }

@@ -42,7 +42,8 @@ pub(crate) fn difference(
     if fitting().any(|u| password.is_none_or(|password| may_be(&u.password, password))) {
         return None;
     }
-    let is_here = |u: &&ScramUser| u.name.is_some() && !u.password.as_deref().is_some_and(placeholder::has_placeholder);
+    let is_here =
+        |u: &&ScramUser| u.name.is_some() && !u.password.as_deref().is_some_and(placeholder::has_placeholder);
     match fitting().next() {
         Some(_) => Some((fitting().find(is_here)?.span, ScramUserDifference::Password)),
         None => Some((creating(cx, user).find(is_here)?.span, ScramUserDifference::Mechanism)),

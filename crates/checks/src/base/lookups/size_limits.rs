@@ -26,7 +26,7 @@ pub(crate) struct ByteLimit<'m> {
 pub(crate) fn limit<'m>(node: &'m Node, key: &str) -> Option<ByteLimit<'m>> {
     let lookup = match node.lookup(key) {
         // Assume that the image keeps Kafka's default. The engine names that guess.
-        SettingLookup::Unknown(None) if node.unknown_image.is_some() => {
+        SettingLookup::Unknown(None) if node.unknown_image_span.is_some() => {
             SettingLookup::default_of(ConfigScope::Server, key, node.versions)
         }
         lookup => lookup,
@@ -95,7 +95,7 @@ pub(crate) struct TopicLimit<'m> {
 impl<'m> TopicLimit<'m> {
     fn of(topic: &'m Topic) -> Option<Self> {
         let (_, value) = topic.configs.iter().rfind(|(key, _)| key.as_str() == MAX_MESSAGE_BYTES)?;
-        Some(TopicLimit { topic, bytes: number(value.known()?)?, value })
+        Some(TopicLimit { topic, bytes: number(value.known_str()?)?, value })
     }
 }
 

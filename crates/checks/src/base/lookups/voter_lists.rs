@@ -63,7 +63,7 @@ pub(crate) fn is_own_address(model: &Model, node: &Node, voter: &Voter<'_>) -> b
 /// The same for any host in its settings.
 pub(crate) fn is_own_host(model: &Model, node: &Node, host: &str) -> bool {
     match model.resolve(node, host) {
-        ResolvedHost::Own => !is_loopback(host),
+        ResolvedHost::OwnStack => !is_loopback(host),
         ResolvedHost::Outside(host) => model.claims(node, &host),
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     }
@@ -81,14 +81,14 @@ pub(crate) fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option
 pub(crate) fn is_listed_as_controller(model: &Model, node: &Node) -> bool {
     let ports = node.controller_listeners().unwrap_or_default();
     let is_own = |entry: &ControllerAddress<'_>| match model.resolve(node, &entry.host) {
-        ResolvedHost::Own => true,
+        ResolvedHost::OwnStack => true,
         ResolvedHost::Outside(host) => {
             model.claims(node, &host) || entry.id.is_some() && model.nodes_claiming(&host).is_empty()
         }
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
     let is_at_port = |entry: &ControllerAddress<'_>| {
-        let inner = if let HostPortTarget::To(_, target) = model.host_port_target(node, entry.port) {
+        let inner = if let HostPortTarget::Mapped(_, target) = model.host_port_target(node, entry.port) {
             target
         } else {
             entry.port

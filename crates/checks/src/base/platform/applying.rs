@@ -132,8 +132,8 @@ impl StaticUpdate<'_> {
     fn strimzi_reconfigures_controllers(&self) -> bool {
         let Some(cluster) = self.model.strimzi_cluster(self.new) else { return false };
         self.new.versions.is_subset_of(VersionSet::since((4, 1, 1)))
-            || cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1")
-            || cluster.operator.as_ref().is_some_and(|release| {
+            || cluster.api_version.as_ref().is_some_and(|api| api.as_str() == "v1")
+            || cluster.operator_version.as_ref().is_some_and(|release| {
                 MinorRelease::parse(release.as_str()) >= Some(MinorRelease::new(0, 49))
             })
     }

@@ -73,7 +73,7 @@ impl BitnamiLogins {
         LoginList {
             key,
             place: own.key,
-            words: own.items.iter().chain(&own.value).map(Text::known).collect(),
+            words: own.items.iter().chain(&own.value).map(Text::known_str).collect(),
         }
     }
 

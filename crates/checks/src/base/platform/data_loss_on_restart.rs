@@ -51,10 +51,9 @@ pub(crate) fn leaves_container_data(before: &Model, old: &Node, after: &Model, n
 
 fn uses_image_volume(model: &Model, node: &Node) -> bool {
     let Some(process) = model.process_of(node) else { return false };
-    model
-        .data_dirs(node)
-        .iter()
-        .any(|dir| dir.is_persistent() && matches!(node.backing_of(process, dir.path), DirectoryBacking::Image))
+    model.data_dirs(node).iter().any(|dir| {
+        dir.is_persistent() && matches!(node.backing_of(process, dir.path), DirectoryBacking::Image)
+    })
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.

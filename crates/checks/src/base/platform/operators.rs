@@ -33,10 +33,10 @@ pub(crate) fn operator_keeps_claims(node: &Node) -> bool {
 /// same settings, so their order does not matter.
 pub(crate) fn id_in_pool(state: &ClusterState, node: &Node) -> Option<i32> {
     let member = of_strimzi(node)?;
-    let start = format!("://{}-{}-", member.object.name.known()?, member.pool);
+    let start = format!("://{}-{}-", member.object.name.known_str()?, member.pool);
 
     let mut of_pool = state.brokers.iter().filter(|(id, broker)| {
-        broker.advertised().is_some_and(|listeners| listeners.contains(&format!("{start}{id}.")))
+        broker.advertised_listeners().is_some_and(|listeners| listeners.contains(&format!("{start}{id}.")))
     });
     of_pool.nth(usize::try_from(member.ordinal).ok()?).map(|(id, _)| *id)
 }

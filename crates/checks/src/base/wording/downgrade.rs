@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 
 /// The metadata.version at which an operator keeps the node's cluster.
 pub(crate) fn pinned_metadata_version<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
-    model.strimzi_cluster(node)?.metadata_version.as_ref()?.known()
+    model.strimzi_cluster(node)?.metadata_version.as_ref()?.known_str()
 }
 
 /// What happens if the release does not know the cluster's metadata.version.

@@ -51,8 +51,9 @@ fn release_without_version<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Bitn
     }
     let file = cx.sources.origin(node.anchor).file;
     let mut releases = cx.model.bitnami_releases.iter();
-    releases
-        .find(|release| release.missing_input == Some(MissingReleaseInput::Version) && release.files.contains(&file))
+    releases.find(|release| {
+        release.missing_input == Some(MissingReleaseInput::UnpinnedVersion) && release.files.contains(&file)
+    })
 }
 
 /// The kind of gap for a node that may have more settings than the files show.
@@ -60,7 +61,7 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
     if lacks_image(cx, node) && ConfigForm::of(cx, node) == ConfigForm::Compose {
         return GapKind::MissingBaseFile;
     }
-    if node.unknown_image.is_some() && node.settings_gap.is_none() {
+    if node.unknown_image_span.is_some() && node.settings_gap.is_none() {
         return image(cx, node);
     }
     if let Some(mount) = missing_mount(cx, node) {
@@ -79,7 +80,7 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
 
 /// The kind of gap for a node with an unknown image.
 pub(crate) fn image(cx: &Context<'_>, node: &Node) -> GapKind {
-    let name = cx.image_of(node).filter(|name| name.known().is_none());
+    let name = cx.image_of(node).filter(|name| name.known_str().is_none());
     match name.and_then(|name| only_variables(cx, node, name)) {
         Some(variables) => variables,
         None => at(cx, node.anchor, image_of_container(cx, cx.process_of(node))),
@@ -89,7 +90,7 @@ pub(crate) fn image(cx: &Context<'_>, node: &Node) -> GapKind {
 /// The kind of gap for the unknown image of a `container`, which need not be a node.
 pub(crate) fn image_of_container(cx: &Context<'_>, container: Option<&Process>) -> GapKind {
     let pulled = container.filter(|container| container.build.is_none());
-    let Some((container, name)) = pulled.and_then(|own| Some((own, own.image.as_ref()?.known()?))) else {
+    let Some((container, name)) = pulled.and_then(|own| Some((own, own.image.as_ref()?.known_str()?))) else {
         return GapKind::UnknownImage(None);
     };
 
@@ -97,10 +98,9 @@ pub(crate) fn image_of_container(cx: &Context<'_>, container: Option<&Process>) 
     let settings = cx.settings_in(container.name.file());
     let has_table = !settings.images.is_empty() || !settings.dockerfiles.is_empty();
     // A name that comes from a variable may show a secret.
-    let is_literal = container
-        .image
-        .as_ref()
-        .is_some_and(|image| image.slice().range(0..without_tag(name).len()).uses().next().is_none());
+    let is_literal = container.image.as_ref().is_some_and(|image| {
+        image.slice().range(0..without_tag(name).len()).variable_references().next().is_none()
+    });
     match &cx.model.selection.unbuilt_dockerfile {
         Some(dockerfile)
             if is_literal
@@ -140,7 +140,7 @@ pub(crate) fn of_gap(gap: &InputGap) -> GapKind {
         GapCause::OutsideFolder | GapCause::OutsideEnvFile => GapKind::OutsideFolder,
         GapCause::UnreadIncluder(file) => GapKind::UnreadIncluder(file.clone()),
         GapCause::TooManyStarts => GapKind::TooManyStarts,
-        GapCause::TooManyFiles | GapCause::OverLimit => GapKind::OverLimit(gap.why.clone()),
+        GapCause::TooManyFiles | GapCause::OverLimit => GapKind::OverLimit(gap.reason.clone()),
     }
 }
 
@@ -151,7 +151,8 @@ pub(crate) fn missing_file(file: &str) -> GapKind {
 
 /// The kind for a release of Bitnami's chart without an exact version.
 pub(crate) fn chart_version(cx: &Context<'_>, release: &BitnamiRelease) -> GapKind {
-    let kind = if release.is_installed_by_hand { GapKind::UnknownChartVersion } else { GapKind::UnpinnedChart };
+    let kind =
+        if release.is_installed_by_hand { GapKind::UnknownChartVersion } else { GapKind::UnpinnedChart };
     at(cx, release.place, kind)
 }
 
@@ -160,10 +161,10 @@ pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<InputGap> {
     let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
     let of_settings = node.settings_gap.as_ref().filter(|gap| matches!(gap.cause, GapCause::MissingMount(_)));
     for mount in &process.mounts {
-        let Some(source) = mount.beside() else { continue };
-        let absent = cx.model.paths.absent.get(source);
+        let Some(source) = mount.source_in_project() else { continue };
+        let absent = cx.model.paths.missing_files.get(source);
         // Such a file is only missing here, so a copy from the running node is the way to see it.
-        if absent.is_some_and(|absent| absent.is_created_by_script || absent.is_outside) {
+        if absent.is_some_and(|absent| absent.is_created_by_script || absent.is_outside_repository) {
             continue;
         }
 
@@ -180,7 +181,8 @@ pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<InputGap> {
 
 /// The entrypoints of images run what is in `/docker-entrypoint-initdb.d`.
 fn is_start_script(process: &Process, path: &str) -> bool {
-    by_name::is_sh(path) && (path.starts_with("/docker-entrypoint") || process.actions().mentions(path))
+    by_name::has_sh_extension(path)
+        && (path.starts_with("/docker-entrypoint") || process.actions().mentions(path))
 }
 
 /// Has a container neither `image` nor `build`? A pasted text may just not show it.
@@ -210,10 +212,13 @@ fn of_whole_node(cx: &Context<'_>, node: &Node) -> Option<GapKind> {
     if is_template(cx, node) {
         return Some(GapKind::UnfilledTemplate);
     }
-    if node.operator_member.is_some() && node.gap_unless_installer().is_some() && !has_operator_defaults(cx, node) {
+    if node.operator_member.is_some()
+        && node.gap_unless_installer().is_some()
+        && !has_operator_defaults(cx, node)
+    {
         return Some(GapKind::MadeByOperator);
     }
-    let is_open = |own: &Setting| own.origin == SettingOrigin::Override && own.value.known().is_none();
+    let is_open = |own: &Setting| own.origin == SettingOrigin::Override && own.value.known_str().is_none();
     node.settings.iter().any(is_open).then_some(GapKind::PlaceholderInOverride)
 }
 
@@ -224,7 +229,7 @@ fn is_template(cx: &Context<'_>, node: &Node) -> bool {
         || node.settings_gap.as_ref().is_some_and(|gap| gap.cause == GapCause::UnfilledTemplate);
     node.process.is_none()
         && node.host.is_none()
-        && (jinja::is_template(name) || name.ends_with(".properties") && has_placeholders())
+        && (jinja::has_jinja_extension(name) || name.ends_with(".properties") && has_placeholders())
 }
 
 /// Returns the gap for `value` if each of its holes is a variable of Compose that has no value.

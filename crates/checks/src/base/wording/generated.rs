@@ -131,7 +131,9 @@ pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
 
 /// Does an operator or a chart decide this setting? The model then only has a likeness of the real value.
 pub(crate) fn is_only_modelled(cx: &Context<'_>, node: &Node, setting: Option<&Setting>) -> bool {
-    let is_generated = node.operator_member.is_some() || cx.model.is_from_values(node) || !node.never_added.is_empty();
+    let is_generated = node.operator_member.is_some()
+        || cx.model.is_from_bitnami_values(node)
+        || !node.keys_never_added_by_installer.is_empty();
     let Some(setting) = setting else { return is_generated };
     (is_generated && setting.origin == SettingOrigin::Image)
         || super::tools::is_made_up(cx.model, node, setting.value.as_str())

@@ -308,7 +308,9 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let (RolloutOrder::NodeByNode(special), RolloutAction::Restart) = (self.order, step.action) else {
             return Vec::new();
         };
-        step.latest().filter(|new| special.losing_vote.contains(&new.node_ref) && !self.is_managed(new)).collect()
+        step.latest()
+            .filter(|new| special.losing_vote.contains(&new.node_ref) && !self.is_managed(new))
+            .collect()
     }
 
     /// The voter's own format command could give an empty disk the vote of the old one, or a quorum of its own.
@@ -338,7 +340,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     /// The id of the cluster that runs, if its files agree on it.
     fn cluster_id(&self) -> Option<&'m str> {
         let ids = self.cluster.earlier().flat_map(|old| &old.cluster_ids);
-        let ids = ids.map(|id| if let IdValue::Known(text) = &id.value { text.known() } else { None });
+        let ids = ids.map(|id| if let IdValue::Known(text) = &id.value { text.known_str() } else { None });
         if let [only] = distinct(ids).as_slice() { *only } else { None }
     }
 
@@ -376,7 +378,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// These vendors have procedures of their own for voters.
     fn is_managed(&self, new: &Node) -> bool {
-        new.operator_member.is_some() || ConfigForm::in_revision(self.cluster.model, new) == ConfigForm::CpAnsible
+        new.operator_member.is_some()
+            || ConfigForm::in_revision(self.cluster.model, new) == ConfigForm::CpAnsible
     }
 
     /// A broker may report its other directory too late for the election at its start.
@@ -393,7 +396,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             return false;
         };
         let later = self.cluster.model.data_dirs(new);
-        let is_gone = |was: &DataDir<'_>| later.iter().all(|is| was.is_same(is) == Some(false));
+        let is_gone = |was: &DataDir<'_>| later.iter().all(|is| was.holds_same_files(is) == Some(false));
         !later.is_empty()
             && self.cluster.before.model.data_dirs(old).iter().any(|was| was.is_persistent() && is_gone(was))
     }
@@ -418,7 +421,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let Some(new) = node.after.filter(|new| new.serves_clients()) else { return false };
         let Some(old) = node.before.filter(|old| old.serves_clients()) else { return true };
 
-        let copies = self.cluster.before.model.copies(old).zip(self.cluster.model.copies(new));
+        let copies =
+            self.cluster.before.model.instance_count(old).zip(self.cluster.model.instance_count(new));
         copies.is_some_and(|(was, is)| is > was)
     }
 

@@ -13,7 +13,7 @@ use kraftlint_model::storage::disks::{DataDir, Disk};
 /// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
 pub(crate) fn keep(cx: &OneChange<'_>, pair: NodePair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
     let now = cx.model.dir_at(pair.new, from.path);
-    if from.is_same(&now) == Some(true) {
+    if from.holds_same_files(&now) == Some(true) {
         return old_paths(cx, pair, &sentence(lead, "to keep the old directory,"));
     }
 
@@ -114,7 +114,7 @@ fn old_mount(
             relative_mount(cx, pair, written.as_str(), found, target)?
         }
         (MountSource::Bind(written, _) | MountSource::Variable(written), _) => {
-            let folder = cx.before.model.spell_out(written);
+            let folder = cx.before.model.text_with_variable_names(written);
             if folder.contains(HOLE) {
                 return None;
             }
@@ -163,7 +163,7 @@ fn only_leaves_key(cx: &OneChange<'_>, pair: NodePair<'_>, key: &Text, now: &Dat
     let projects = cx.before.model.project_name(pair.old).zip(cx.model.project_name(pair.new));
     let has_key = matches!(now.mount.map(|mount| &mount.source), Some(MountSource::Volume(own)) if own.as_str() == key.as_str());
     let written_name = |model: &Model, node: &Node| {
-        Some(model.spell_out(model.deployment_of(node.process)?.unknown_name.as_ref()?))
+        Some(model.text_with_variable_names(model.deployment_of(node.process)?.unknown_name.as_ref()?))
     };
     !has_key
         && written_name(&cx.before.model, pair.old) == written_name(cx.model, pair.new)

@@ -57,7 +57,7 @@ pub(crate) fn read_ids_in(before: &Revision, old: &Node, dir: &DataDir<'_>) -> O
 
 /// The path of `dir` as a word for a shell, if that path leads the `old` node to the same files.
 fn visible_path(before: &Revision, old: &Node, dir: &DataDir<'_>) -> Option<String> {
-    let is_visible = before.model.dir_at(old, dir.path).is_same(dir) == Some(true);
+    let is_visible = before.model.dir_at(old, dir.path).holds_same_files(dir) == Some(true);
     path_as_word(dir.path).filter(|_| is_visible)
 }
 
@@ -137,7 +137,10 @@ impl<'m> Access<'m> {
             return Some(Access { dirs, metadata_dir, container: None });
         };
         if all.iter().any(|dir| {
-            matches!(node.backing_of(process, dir.path), DirectoryBacking::Container | DirectoryBacking::Other)
+            matches!(
+                node.backing_of(process, dir.path),
+                DirectoryBacking::Container | DirectoryBacking::Other
+            )
         }) {
             return None;
         }
@@ -180,10 +183,10 @@ impl<'m> EarlierContainer<'m> {
         process: &'m Process,
     ) -> Option<EarlierContainer<'m>> {
         let model = &before.model;
-        if model.is_pod(node) || model.is_in_swarm(node) || model.copies(node) != Some(1) {
+        if model.is_pod(node) || model.is_in_swarm(node) || model.instance_count(node) != Some(1) {
             return None;
         }
-        let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);
+        let plain = |name: &'m Text| name.known_str().filter(|name| argument(name, "") == *name);
         if let Some(name) = process.instance.container_name().and_then(plain) {
             return Some(EarlierContainer {
                 name,

@@ -10,7 +10,7 @@ use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
 use kraftlint_model::compose::start_environment::{StartEnvironment, StartVariable};
 use kraftlint_reading::source::Sources;
-use kraftlint_reading::text::fits;
+use kraftlint_reading::text::matches_with_holes;
 
 /// The variables of Compose that an option replaces.
 const OPTIONS: [(&str, &str); 3] =
@@ -151,8 +151,11 @@ impl<'m> NodeStarts<'m> {
         let named = || self.starts.iter().flat_map(|start| &start.profiles).map(String::as_str);
         let is_common =
             |profile: &&str| self.starts.iter().all(|start| start.profiles.iter().any(|own| own == profile));
-        let needed =
-            self.own_profiles.iter().copied().filter(|own| named().any(|profile| fits(profile, own)));
+        let needed = self
+            .own_profiles
+            .iter()
+            .copied()
+            .filter(|own| named().any(|profile| matches_with_holes(profile, own)));
 
         let words = distinct(named().filter(is_common).chain(needed))
             .into_iter()
@@ -197,8 +200,9 @@ fn starts_service(start: &StartEnvironment, service: &Process) -> bool {
         return start.services.iter().any(|name| name == service.name.as_str());
     }
     let own = &service.workload().profiles;
-    let is_on =
-        |own: &Text| start.profiles.iter().any(|profile| profile == "*" || fits(profile, own.as_str()));
+    let is_on = |own: &Text| {
+        start.profiles.iter().any(|profile| profile == "*" || matches_with_holes(profile, own.as_str()))
+    };
     // Without profiles of its own, it may get some from an env file.
     own.is_empty() || start.profiles.is_empty() || own.iter().any(is_on)
 }

@@ -37,7 +37,7 @@ pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Opt
         return None;
     }
     let project = model.deployment_of(node.process)?;
-    let options = match model.project_name(node).and_then(|name| name.site.as_ref()) {
+    let options = match model.project_name(node).and_then(|name| name.host_launch.as_ref()) {
         Some(site) => site.options.clone(),
         None => compose_options(model, sources, project, node, Some(&project.folder)),
     };
@@ -108,7 +108,7 @@ fn start_of<'m>(model: &'m Model, node: &Node) -> Option<&'m compose::ComposeSta
     let is_included = !project.files.contains(&service.file);
     let with_node = starts.all.iter().filter(|start| is_included || start.files.contains(&service.file));
     with_node.rev().max_by_key(|start| {
-        (start.basis.is_proved(), start.basis != StartEvidence::BaseAlone, start.files.len())
+        (start.evidence.is_proved(), start.evidence != StartEvidence::BaseAlone, start.files.len())
     })
 }
 
@@ -153,11 +153,12 @@ pub(super) fn namespace<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str>
     if let Some([only]) = model.placement_of(node).map(|placed| placed.targets.as_slice())
         && let Some(namespace) = &only.namespace
     {
-        return namespace.known();
+        return namespace.known_str();
     }
-    if let Some(namespace) = node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref()) {
-        return namespace.known();
+    if let Some(namespace) = node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref())
+    {
+        return namespace.known_str();
     }
-    let of_object = || model.pod(node)?.fixed_spec.as_ref()?.object.namespace.as_ref()?.known();
+    let of_object = || model.pod(node)?.fixed_spec.as_ref()?.object.namespace.as_ref()?.known_str();
     of_object().or_else(|| model.deployment_of(node.process)?.namespace.as_deref())
 }

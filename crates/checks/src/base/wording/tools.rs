@@ -35,7 +35,11 @@ impl KafkaTools {
         NodePair { old, new }: NodePair<'_>,
     ) -> Option<KafkaTools> {
         let endpoint = |model: &Model, node: &Node, one: &AdvertisedListener<'_>| {
-            (one.opened_listener.name.to_owned(), address_of(model, node, one), node.protocol_of(one.opened_listener.name))
+            (
+                one.opened_listener.name.to_owned(),
+                address_of(model, node, one),
+                node.protocol_of(one.opened_listener.name),
+            )
         };
         let earlier = Vec::from_iter(old.advertised_listeners().iter().map(|one| endpoint(before, old, one)));
         let is_kept = |one: &AdvertisedListener<'_>| {
@@ -191,7 +195,10 @@ fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>) -> bool {
         return true;
     }
 
-    let inner = node.advertised_listeners().into_iter().find(|other| Some(other.opened_listener.name) == inter_broker);
+    let inner = node
+        .advertised_listeners()
+        .into_iter()
+        .find(|other| Some(other.opened_listener.name) == inter_broker);
     let inner_host = inner.and_then(|inner| inner.listener.host());
     let is_for_docker_host = |host: &str| address::is_loopback(host) || host.ends_with(".docker.internal");
     let host = one.listener.host();
@@ -233,8 +240,10 @@ fn address_of(model: &Model, node: &Node, one: &AdvertisedListener<'_>) -> Strin
     }
 
     // A certificate is rarely valid for localhost.
-    let is_unencrypted = matches!(node.protocol_of(one.opened_listener.name), Some("PLAINTEXT" | "SASL_PLAINTEXT"));
-    let host = if is_unencrypted && one.opened_listener.host().is_some_and(is_any) { "localhost" } else { "HOST" };
+    let is_unencrypted =
+        matches!(node.protocol_of(one.opened_listener.name), Some("PLAINTEXT" | "SASL_PLAINTEXT"));
+    let host =
+        if is_unencrypted && one.opened_listener.host().is_some_and(is_any) { "localhost" } else { "HOST" };
     match one.opened_listener.port() {
         Some(port) => format!("{host}:{port}"),
         None => format!("{host}:PORT"),
@@ -246,7 +255,7 @@ fn address_of(model: &Model, node: &Node, one: &AdvertisedListener<'_>) -> Strin
 fn strimzis_service(model: &Model, node: &Node, opened: &Listener<'_>) -> Option<String> {
     let cluster = model.strimzi_cluster(node)?;
     let listener = cluster.listeners.as_ref()?.iter().find(|one| Some(one.number) == opened.port())?;
-    let name = cluster.name.known()?;
+    let name = cluster.name.known_str()?;
     if !listener.is_internal() || is_made_up(model, node, name) {
         return None;
     }

@@ -21,7 +21,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let mut in_scripts = Sink::new();
     for link in blocked {
-        let Some((to, port)) = link.to.filter(|to| !reported.contains(&to.node_ref)).zip(link.address.port()) else {
+        let Some((to, port)) = link.to.filter(|to| !reported.contains(&to.node_ref)).zip(link.address.port())
+        else {
             continue;
         };
         match link.barrier() {

@@ -25,7 +25,10 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn asked_by_tools<'m>(cx: &Context<'m>) -> Vec<HealthCheckTarget<'m>> {
     let mut servers = Vec::new();
     for command in cx.model.scripts.iter().flat_map(|script| &script.actions.commands) {
-        if !command.only_starts_commands && command.hosts.is_empty() && command.mentions("--bootstrap-controller") {
+        if !command.only_starts_commands
+            && command.hosts.is_empty()
+            && command.mentions("--bootstrap-controller")
+        {
             servers.extend(asked(command).unwrap_or_default());
         }
     }
@@ -78,7 +81,7 @@ fn nameless<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Nameless<'m>> {
     let opened = *node.controller_listeners()?.first()?;
     let mut listener = opened;
     if let Some((setting, advertised)) = node.advertised() {
-        setting.value.known()?;
+        setting.value.known_str()?;
         listener = advertised.iter().find(|one| one.name == opened.name).unwrap_or(opened);
     }
 
@@ -112,7 +115,7 @@ fn leads_in(
     server: &HealthCheckTarget<'_>,
     Nameless { node, listener }: &Nameless<'_>,
 ) -> bool {
-    let HostPortTarget::To(_, inner) = cx.model.host_port_target(node, server.port) else { return false };
+    let HostPortTarget::Mapped(_, inner) = cx.model.host_port_target(node, server.port) else { return false };
     if listener.port() != Some(inner) || !cx.concerns(server.place.span().file, node) {
         return false;
     }
@@ -126,8 +129,8 @@ fn leads_in(
 /// The hosts in the node's list of controllers that are machines, and not containers.
 fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
     let mut machines = Vec::new();
-    for one in link_address::all(node).into_iter().flatten() {
-        if let Some(host) = one.address.host.known()
+    for one in link_address::complete_quorum_list(node).into_iter().flatten() {
+        if let Some(host) = one.address.host.known_str()
             && let ResolvedHost::Outside(host) = cx.model.resolve(node, host)
             && (address::is_ip(&host) || !cx.model.on_shared_network(node))
         {

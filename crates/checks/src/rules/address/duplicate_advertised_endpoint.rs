@@ -64,7 +64,8 @@ fn comparable<'a, 'm>(
     host: &str,
     port: u16,
 ) -> Vec<&'a [Advertiser<'m>]> {
-    let has_one_port = all.is_sorted_by(|a, b| a.advertised.opened_listener.port() == b.advertised.opened_listener.port());
+    let has_one_port =
+        all.is_sorted_by(|a, b| a.advertised.opened_listener.port() == b.advertised.opened_listener.port());
     if !has_one_port || !address::is_loopback(host) {
         return vec![all];
     }
@@ -77,7 +78,8 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
     // Files with the same id are versions of one node, or KL101 reports them.
     let ids = a.node.id().zip(b.node.id());
     // Pods are different nodes, whichever ids they get.
-    let are_pods = a.node != b.node && a.node.has_unchanged_settings() && cx.model.are_siblings(a.node, b.node);
+    let are_pods =
+        a.node != b.node && a.node.has_unchanged_settings() && cx.model.are_siblings(a.node, b.node);
     if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.run_together(a.node, b.node) {
         return false;
     }
@@ -99,11 +101,11 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
 fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) -> bool {
     let own = broker.advertised.opened_listener.port();
     match cx.model.host_port_target(broker.node, port) {
-        HostPortTarget::To(_, target) => own == Some(target),
+        HostPortTarget::Mapped(_, target) => own == Some(target),
         HostPortTarget::Direct => own == Some(port),
-        HostPortTarget::No | HostPortTarget::Unknown => {
+        HostPortTarget::Unpublished | HostPortTarget::Unknown => {
             let is_name =
-                !address::is_loopback(host) && cx.model.resolve(broker.node, host) == ResolvedHost::Own;
+                !address::is_loopback(host) && cx.model.resolve(broker.node, host) == ResolvedHost::OwnStack;
             is_name && own == Some(port)
         }
     }
@@ -111,7 +113,7 @@ fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) ->
 
 /// `shared`: for each shared address, the brokers that advertise it.
 fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding> {
-    let is_between = |a: &&Advertiser<'_>| a.node.is_between_brokers(a.advertised.listener.name);
+    let is_between = |a: &&Advertiser<'_>| a.node.is_inter_broker_listener(a.advertised.listener.name);
     let between = shared.iter().find(|rivals| rivals.iter().any(is_between));
     let rivals = between.or(shared.first())?;
     // One of them has the right address. Point at the first of the others.
@@ -152,7 +154,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     }
 
     let listeners = distinct(shared.iter().flatten().map(|rival| rival.advertised.listener.name));
-    Some(finding.advertised(&listeners, ListenerAudience::Itself))
+    Some(finding.advertised(&listeners, ListenerAudience::OwnContainer))
 }
 
 /// The pods of one workload have one text, so no address that is written out can be right for all.

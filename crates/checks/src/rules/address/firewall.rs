@@ -29,8 +29,9 @@ fn finding(
     let mut for_port = firewall.incoming.iter().filter(|rule| rule.ports.contains(&port));
     let callers = match caller {
         Some(address)
-            if for_port
-                .any(|rule| rule.callers.is_some() && !matches!(rule.action, FirewallAction::Lost(_))) =>
+            if for_port.any(|rule| {
+                rule.callers.is_some() && !matches!(rule.action, FirewallAction::Ineffective(_))
+            }) =>
         {
             address.to_string()
         }
@@ -40,29 +41,29 @@ fn finding(
 
     let label = match (rule.action, firewall.manager) {
         (FirewallAction::Deny, _) => "blocks the port",
-        (FirewallAction::Lost(IneffectiveRuleReason::Inactive), _) => {
+        (FirewallAction::Ineffective(IneffectiveRuleReason::Inactive), _) => {
             "needs --permanent, followed by a reload"
         }
-        (FirewallAction::Lost(IneffectiveRuleReason::Removed), _) => "removes the rule that allows it",
-        (FirewallAction::Lost(IneffectiveRuleReason::SourcePort), _) => {
+        (FirewallAction::Ineffective(IneffectiveRuleReason::Removed), _) => "removes the rule that allows it",
+        (FirewallAction::Ineffective(IneffectiveRuleReason::SourcePort), _) => {
             "matches the source port, not the destination port"
         }
-        (FirewallAction::Lost(IneffectiveRuleReason::Refused), FirewallManager::Ufw) => {
+        (FirewallAction::Ineffective(IneffectiveRuleReason::Refused), FirewallManager::Ufw) => {
             "ufw rejects this rule as invalid"
         }
-        (FirewallAction::Lost(IneffectiveRuleReason::Refused), FirewallManager::Firewalld) => {
+        (FirewallAction::Ineffective(IneffectiveRuleReason::Refused), FirewallManager::Firewalld) => {
             "firewalld rejects this rule as invalid"
         }
-        (FirewallAction::DenyRest | FirewallAction::Allow, _) => "blocks everything that no rule allows",
+        (FirewallAction::DenyByDefault | FirewallAction::Allow, _) => "blocks everything that no rule allows",
     };
 
     let is_task = node.host.as_ref().is_some_and(|host| host.place.is_some());
     let (noun, line) = if is_task { ("task", task(port, wall)) } else { ("command", command(port, wall)) };
     let edit = match rule.action {
-        FirewallAction::Lost(IneffectiveRuleReason::Refused) => {
+        FirewallAction::Ineffective(IneffectiveRuleReason::Refused) => {
             format!("replace the rule with a {noun} like this for each of its ports")
         }
-        FirewallAction::Lost(IneffectiveRuleReason::Removed) => format!("add this {noun} after it"),
+        FirewallAction::Ineffective(IneffectiveRuleReason::Removed) => format!("add this {noun} after it"),
         // firewalld blocks before it accepts, and ufw does not insert a second rule for the same network.
         FirewallAction::Deny if firewall.manager == FirewallManager::Firewalld || rule.callers.is_some() => {
             format!("remove the rule, also on the host, and add this {noun}")

@@ -28,8 +28,9 @@ pub(super) fn advice<'m>(
     plan.assign(&mut all);
 
     // The node starts with a sample file of Kafka, which is not among the user's files.
-    let is_in_image =
-        node.built.is_some() && node.entrypoint.is_none() && advertised.setting.origin == SettingOrigin::Image;
+    let is_in_image = node.built_image.is_some()
+        && node.entrypoint.is_none()
+        && advertised.setting.origin == SettingOrigin::Image;
     let lead = if is_in_image { "At the end of the properties file in its image," } else { "" };
     Some((all.advice_after(lead), all.fix(cx)))
 }

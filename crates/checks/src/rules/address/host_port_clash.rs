@@ -85,7 +85,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut ports: Ports<'_> = BTreeMap::new();
     for (at, process) in cx.processes() {
         let node = cx.model.node_of(at);
-        let replicas = process.workload().count.as_ref().map(|r| r.known().map(str::trim));
+        let replicas = process.workload().count.as_ref().map(|r| r.known_str().map(str::trim));
         if process.workload().is_template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
             continue;
         }
@@ -108,8 +108,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             }
             Networking::Host(_) => {
                 // The services of a stack may be on different machines, so `on_machines` compares them.
-                if let Some(node) =
-                    node.filter(|node| !matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_)))
+                if let Some(node) = node
+                    .filter(|node| !matches!(node.stack, NetworkStack::UnknownHost | NetworkStack::Host(_)))
                 {
                     listens(&mut ports, node, who);
                 }
@@ -138,7 +138,7 @@ fn publishes<'m>(ports: &mut Ports<'m>, port: &'m PortMapping, who: Who<'m>, uns
 }
 
 fn is_in_host_mode(port: &PortMapping) -> bool {
-    port.long
+    port.long_form
         .as_ref()
         .and_then(|long| long.mode.as_ref())
         .is_some_and(|mode| mode.as_str().eq_ignore_ascii_case("host"))
@@ -147,7 +147,8 @@ fn is_in_host_mode(port: &PortMapping) -> bool {
 fn listens<'m>(ports: &mut Ports<'m>, node: &'m Node, who: Who<'m>) {
     let Some((_, all)) = node.listeners() else { return };
     for listener in all.iter() {
-        let (Some(host), Some(port)) = (listener.host.known(), listener.port().filter(|p| *p != 0)) else {
+        let (Some(host), Some(port)) = (listener.host.known_str(), listener.port().filter(|p| *p != 0))
+        else {
             continue;
         };
         let bind = if address::is_wildcard(host) { Bind::All } else { Bind::new(host) };

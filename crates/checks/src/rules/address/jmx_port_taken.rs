@@ -34,7 +34,8 @@ fn rest_proxy(cx: &OneNode<'_>) -> Option<Finding> {
     const VARIABLE: &str = "KAFKA_REST_LISTENERS";
     const DEFAULT_PORT: u16 = 8082;
     let node = cx.node;
-    let is_vendors = node.entrypoint.as_ref().is_some_and(|entry| entry.has_all_variables && entry.is_unmodified);
+    let is_vendors =
+        node.entrypoint.as_ref().is_some_and(|entry| entry.has_all_variables && entry.is_unmodified);
     if node.image.family() != Family::ConfluentLocal || !is_vendors {
         return None;
     }

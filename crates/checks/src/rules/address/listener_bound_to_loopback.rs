@@ -14,7 +14,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
         let quorum = if node.is_controller() { node.controller_listeners() } else { None };
         for listener in quorum.unwrap_or_default().iter().filter(|l| bound(l)) {
-            let Some(peer) = members.concurrent_node_in_other_stack(cx.model, node).or_else(|| at_other_address(cx, node)) else {
+            let Some(peer) =
+                members.concurrent_node_in_other_stack(cx.model, node).or_else(|| at_other_address(cx, node))
+            else {
                 continue;
             };
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
@@ -31,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
         for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
-            let between = node.is_between_brokers(listener.name);
+            let between = node.is_inter_broker_listener(listener.name);
             let link = cx.links.to_broker(node).filter(|link| between && link.barrier().is_some());
             let peer = link.map(|link| link.from).filter(|peer| *peer != node);
             let unbound = format!("{}://:{}", listener.name, listener.port_text);
@@ -83,8 +85,11 @@ fn at_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m No
             && link.is_identified
             && link.to == Some(controller)
             && matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
-            && link.from.says_where_it_is()
-            && link.address.host().is_some_and(|host| !cx.model.claims(link.from, &address::to_lower_case(host)))
+            && link.from.advertises_reachable_address()
+            && link
+                .address
+                .host()
+                .is_some_and(|host| !cx.model.claims(link.from, &address::to_lower_case(host)))
     };
     cx.links.listed.iter().find(is_remote).map(|link| link.from).filter(|peer| *peer != controller)
 }
@@ -99,7 +104,7 @@ fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {
 fn is_own_name(cx: &Context<'_>, link: &NodeLink<'_>) -> bool {
     matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
         && link.from.stack == NetworkStack::Container
-        && link.address.host().is_some_and(|host| cx.model.resolve(link.from, host) == ResolvedHost::Own)
+        && link.address.host().is_some_and(|host| cx.model.resolve(link.from, host) == ResolvedHost::OwnStack)
 }
 
 /// What a node outside of containers advertises for a listener, if that is the same port at an address of the network.

@@ -21,7 +21,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 && l.host().is_some_and(address::is_loopback)
         });
         // One text may stand for several machines or pods.
-        let is_several = node.is_for_each_voter() || cx.model.copies(node).is_some_and(|copies| copies > 1);
+        let is_several = node.is_template_for_all_voters()
+            || cx.model.instance_count(node).is_some_and(|copies| copies > 1);
         let peer = peers.concurrent_node_in_other_stack(cx.model, node).or(is_several.then_some(node));
         let (Some(wrong), is_apart) = (wrong, peer.is_some()) else { continue };
         let is_dynamic = node.voters().is_none_or(|(_, v)| v.is_empty());

@@ -16,8 +16,8 @@ pub(super) fn on_each_machine(cx: &Context<'_>, node: &Node, listener: Listener<
 
 /// The list of controllers, if it shows that several machines get these settings.
 fn quorum_of_machines<'m>(cx: &Context<'_>, node: &'m Node, listener: Listener<'_>) -> Option<Slice<'m>> {
-    let is_for_several = node.is_for_each_voter()
-        || node.quorum_of_group.is_some()
+    let is_for_several = node.is_template_for_all_voters()
+        || node.group_quorum_span.is_some()
         || cx.model.is_on_unlisted_hosts(node) && is_written_out(cx, node, listener.host);
     is_for_several.then_some(node.quorum_list()?.slice().trim())
 }

@@ -62,7 +62,7 @@ pub(super) fn other_node(
     // Several services may have this name, and the host may have it, too.
     let process = cx.model.process(node.process?)?;
     let has_alias = process.instance.aliases().next().is_some();
-    if !is_apart || has_alias || is_for_host(cx, node, port, own) || process.instance.ports_incomplete {
+    if !is_apart || has_alias || is_for_host(cx, node, port, own) || process.instance.may_have_more_ports {
         return None;
     }
     let entry = advertised.listener.entry;
@@ -79,5 +79,5 @@ pub(super) fn other_node(
 
 /// Does the port lead to the listener for programs on the host, which may know any name?
 fn is_for_host(cx: &Context<'_>, node: &Node, port: u16, own: u16) -> bool {
-    matches!(cx.model.host_port_target(node, port), HostPortTarget::To(_, target) if target == own)
+    matches!(cx.model.host_port_target(node, port), HostPortTarget::Mapped(_, target) if target == own)
 }

@@ -15,7 +15,10 @@ pub(super) fn judge<'m>(
     let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
     if !is_only
         || node.stack != NetworkStack::Container
-        || !matches!(cx.model.through_to_broker(node, listener.port()?), HostPortTarget::No)
+        || !matches!(
+            cx.model.host_port_target_for_broker(node, listener.port()?),
+            HostPortTarget::Unpublished
+        )
     {
         return None;
     }

@@ -40,7 +40,7 @@ fn advertised(values: &NewValues) -> Option<&str> {
 
 /// The advice with the most settings, and the entries that the others add. `None` if they change more than that.
 fn joined(node: &Node, all: &[&mut NewValues]) -> Option<NewValues> {
-    let old = node.settings.get(KEY)?.value.known()?.trim().trim_end_matches(',');
+    let old = node.settings.get(KEY)?.value.known_str()?.trim().trim_end_matches(',');
     let added_by = |values: &NewValues| {
         let added = advertised(values)?.strip_prefix(old)?.strip_prefix(',')?;
         (values.values.len() == 1).then(|| added.to_owned())

@@ -9,11 +9,12 @@ pub(super) fn judge<'m>(
     outer: &AdvertisedListener<'m>,
     port: u16,
 ) -> Option<Finding> {
-    let process = cx.process_of(node).filter(|process| !process.instance.ports_incomplete)?;
+    let process = cx.process_of(node).filter(|process| !process.instance.may_have_more_ports)?;
 
     let listeners = node.advertised_listeners();
     let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
-    let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened_listener.port()?)?)));
+    let mut published =
+        listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened_listener.port()?)?)));
     let (inner, entry) = published.next()?;
     let name = inner.host()?;
     if published.next().is_some() || !process.has_host_name(name) {

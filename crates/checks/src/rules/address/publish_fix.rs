@@ -13,7 +13,8 @@ pub(super) fn how_to_publish(
 ) -> String {
     let ports = &process.instance.ports;
     // `localhost` does not lead to another address of the host, and other hosts do not reach loopback.
-    let keeps_address = |entry: &&PortMapping| entry.host_ip.is_none() || is_loopback_only(entry) == is_for_host;
+    let keeps_address =
+        |entry: &&PortMapping| entry.host_ip.is_none() || is_loopback_only(entry) == is_for_host;
     let on_all_addresses = || format!("{port}:{target}");
 
     if let Some(taken) = ports.iter().find(|entry| entry.publishes(port)) {

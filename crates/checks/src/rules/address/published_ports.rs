@@ -139,7 +139,7 @@ fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
         && cx.listed().iter().all(|list| {
             list.voters().all(|v| {
                 v.host().is_some_and(|h| {
-                    matches!(cx.model.resolve(list.node(), h), ResolvedHost::Own | ResolvedHost::Node(_))
+                    matches!(cx.model.resolve(list.node(), h), ResolvedHost::OwnStack | ResolvedHost::Node(_))
                 })
             })
         })

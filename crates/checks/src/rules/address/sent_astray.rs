@@ -32,8 +32,10 @@ struct Astray<'c, 'm> {
 impl<'c, 'm> CallersByListener<'c, 'm> {
     pub(super) fn new(cx: &'c OneCluster<'m>) -> CallersByListener<'c, 'm> {
         let mut by_listener: HashMap<&str, Vec<&ClientConnection<'_>>> = HashMap::default();
-        for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.follows_advertised_addresses)) {
-            if let Some(answer) = connection.answer() {
+        for connection in
+            cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.follows_advertised_addresses))
+        {
+            if let Some(answer) = connection.answering_broker() {
                 by_listener.entry(answer.listener.name).or_default().push(connection);
             }
         }
@@ -43,7 +45,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
     /// An application outside of containers that asks this port of its own machine.
     pub(super) fn on_host(&self, port: u16) -> Option<&'c ClientConnection<'m>> {
         self.all.iter().find(|caller| {
-            let asked = address::host_port(caller.address);
+            let asked = address::parse_host_port(caller.address);
             caller.client.is_some_and(|client| client.process.is_none() && client.kind.scope().is_none())
                 && asked.is_some_and(|a| address::is_loopback(a.host.as_str()) && a.port() == Some(port))
         })
@@ -52,7 +54,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
     /// A program in another container that asks this listener.
     pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c ClientConnection<'m>> {
         self.by_listener.get(listener)?.iter().copied().find(|caller| {
-            let asks_it = caller.answer().is_some_and(|answer| answer.node == node);
+            let asks_it = caller.answering_broker().is_some_and(|answer| answer.node == node);
             asks_it && matches!(caller.location, CallerLocation::Container(at) if node.process != Some(at))
         })
     }
@@ -64,7 +66,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         broker: &'m Node,
         caller: &ClientConnection<'m>,
     ) -> Option<String> {
-        let used = caller.answer()?.listener.name;
+        let used = caller.answering_broker()?.listener.name;
         let mut others = broker.advertised_listeners().into_iter().filter(|other| {
             other.listener.name != used && broker.protocol_of(other.listener.name) == broker.protocol_of(used)
         });
@@ -76,7 +78,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
                 }
                 CallerLocation::Host => {
                     address::is_loopback(host)
-                        && matches!(cx.model.host_port_target(broker, port), HostPortTarget::To(_, target) if target == own)
+                        && matches!(cx.model.host_port_target(broker, port), HostPortTarget::Mapped(_, target) if target == own)
                 }
                 CallerLocation::Elsewhere | CallerLocation::Unknown => false,
             };
@@ -128,11 +130,12 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         let mut last = None;
         for caller in self.by_listener.get(advertised.listener.name).into_iter().flatten() {
             last.take_if(|(place, _)| *place != caller.location);
-            let follow = || (caller.location, caller.advertised_target(cx.model, broker, &advertised.listener));
+            let follow =
+                || (caller.location, caller.advertised_target(cx.model, broker, &advertised.listener));
             let (_, onward) = *last.get_or_insert_with(follow);
             if !matches!(
                 onward,
-                AdvertisedTarget::Itself
+                AdvertisedTarget::Caller
                     | AdvertisedTarget::UnknownName
                     | AdvertisedTarget::OutOfReach
                     | AdvertisedTarget::NoListener
@@ -173,7 +176,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         let runner = process.map(|process| process.name.as_str());
 
         let (code, end, label) = match onward {
-            AdvertisedTarget::Itself => (
+            AdvertisedTarget::Caller => (
                 Code::KL221,
                 format!("which points back to {} itself", runner.unwrap_or(name)),
                 "points back to the client".to_owned(),
@@ -232,9 +235,9 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         let own = advertised.opened_listener.port().map_or(String::new(), |port| port.to_string());
         if let Some(other) = self.better_address(cx, broker, caller) {
             // The finding stays as long as another of its addresses leads there, and becomes KL226 if the listener is of no use on the host either.
-            let is_published = |port| matches!(cx.model.host_port_target(broker, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened_listener.port());
+            let is_published = |port| matches!(cx.model.host_port_target(broker, port), HostPortTarget::Mapped(_, target) if Some(target) == advertised.opened_listener.port());
             let is_enough = !asks_again
-                && (onward != AdvertisedTarget::Itself
+                && (onward != AdvertisedTarget::Caller
                     || advertised.listener.port().is_some_and(is_published));
             let can_fix = is_enough && !caller.address.as_str().contains('/');
             let fix = if can_fix { Fix::replace(caller.address, &other) } else { None };
@@ -244,8 +247,8 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         }
 
         if let CallerLocation::Container(at) = caller.location
-            && onward == AdvertisedTarget::Itself
-            && let Some(service) = cx.model.default_host(broker).and_then(Text::known)
+            && onward == AdvertisedTarget::Caller
+            && let Some(service) = cx.model.default_host(broker).and_then(Text::known_str)
             && cx.model.resolve_from(Some(at), service) == ResolvedHost::Node(broker)
             && let Some((lines, fix)) = for_others::advice(cx, broker, advertised, service)
         {
@@ -265,7 +268,7 @@ impl<'c, 'm> CallersByListener<'c, 'm> {
         let is_shut = advertised.opened_listener.host().is_some_and(address::is_loopback);
         let asks_it = matches!(caller.location, CallerLocation::Container(at)
             if cx.model.resolve_from(Some(at), address::host_of(caller.address.as_str())) == ResolvedHost::Node(broker));
-        if is_shut && asks_it && onward == AdvertisedTarget::Itself {
+        if is_shut && asks_it && onward == AdvertisedTarget::Caller {
             let listener = advertised.listener.name;
             return finding
                 .help("The listener is also bound to loopback, so even the first connection is refused.")

@@ -40,15 +40,16 @@ fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
         && !advertised.is_empty()
         && matches!(node.lookup("advertised.listeners"), SettingLookup::Set(_));
     // Kafka refuses to start without the one between brokers.
-    let is_optional = !node.is_between_brokers(listener.name);
+    let is_optional = !node.is_inter_broker_listener(listener.name);
     (is_whole && is_optional && advertised.iter().all(|a| a.name != listener.name)).then_some(setting)
 }
 
 /// Adds `entry` to the `advertised` listeners.
 fn advertise(node: &Node, advertised: &Setting, entry: &str) -> Advice {
     // A whole line would replace the variables in the old one with their values.
-    let has_variables = advertised.value.slice().uses().next().is_some() || node.host.is_some();
-    match advertised.value.known() {
+    let has_variables =
+        advertised.value.slice().variable_references().next().is_some() || node.host.is_some();
+    match advertised.value.known_str() {
         Some(old) if !has_variables => {
             let old = old.trim().trim_end_matches(',');
             SettingAssignments::one(node, advertised.key(), format!("{old},{entry}")).advice()
@@ -58,7 +59,7 @@ fn advertise(node: &Node, advertised: &Setting, entry: &str) -> Advice {
 }
 
 fn asked(connection: &ClientConnection<'_>) -> Option<Finding> {
-    let AnsweringListener { node, listener } = connection.answer()?;
+    let AnsweringListener { node, listener } = connection.answering_broker()?;
     let (setting, name) = (lacking(node, &listener)?, listener.name);
     let asked = connection.address.as_str();
     let address = address::without_scheme(asked);
@@ -86,7 +87,7 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
     for listener in node.broker_listeners().unwrap_or_default() {
         let Some(setting) = lacking(node, &listener) else { continue };
         let Some(number) = listener.port() else { continue };
-        let Some(way) = cx.model.way_in(node, number) else { continue };
+        let Some(way) = cx.model.exposed_port(node, number) else { continue };
 
         let outside = format!("{}:{}", way.host.unwrap_or("<host>"), way.port);
         let name = listener.name;

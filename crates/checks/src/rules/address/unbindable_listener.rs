@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             (Ok(address), _) => lacks(deployment, process, address)
                 .then(|| finding(node, &listener, "the container does not have this address")),
             (_, Some((_, to))) => {
-                let address = to.known().and_then(|to| to.parse::<Ipv4Addr>().ok());
+                let address = to.known_str().and_then(|to| to.parse::<Ipv4Addr>().ok());
                 let is_lost = to.as_str() == "host-gateway"
                     || address.is_some_and(|a| !a.is_loopback() && lacks(deployment, process, a));
                 is_lost.then(|| {
@@ -56,7 +56,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                     let label = "not a name of this container";
                     // A name with a dot may be one of those that public DNS resolves to loopback.
                     let severity =
-                        if cx.model.is_unknown_to(at, host) { Severity::Error } else { Severity::Warning };
+                        if cx.model.cannot_resolve(at, host) { Severity::Error } else { Severity::Warning };
                     Some(finding(node, &listener, label).severity(severity))
                 }
                 _ => None,
@@ -114,7 +114,7 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Whether `host` leads to Swarm's load balancer for the service. A container always knows its own host name.
 fn is_virtual_address(model: &Model, node: &Node, process: &Process, host: &str) -> bool {
-    let is_other_name = |own: &Text| own.known().is_some_and(|own| own.split('.').next() != Some(host));
+    let is_other_name = |own: &Text| own.known_str().is_some_and(|own| own.split('.').next() != Some(host));
     process.name.as_str() == host
         && model.has_virtual_address(node)
         && process.instance.hostname().is_none_or(is_other_name)
@@ -135,7 +135,7 @@ fn is_private(deployment: &Deployment, process: &Process) -> bool {
         .instance
         .networks
         .iter()
-        .all(|key| declared(key).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
+        .all(|key| declared(key).is_none_or(|n| !n.is_shared && n.maps_ports == Some(true)))
         && !process.instance.is_on_flat_network()
         && !process.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
 }
@@ -146,7 +146,7 @@ fn lacks(deployment: &Deployment, process: &Process, address: Ipv4Addr) -> bool 
         && process.instance.networks.iter().all(|key| {
             if let Some(own) = process.instance.address_on(key) {
                 return own
-                    .known()
+                    .known_str()
                     .and_then(|own| own.trim().parse().ok())
                     .is_some_and(|own: Ipv4Addr| own != address);
             }
@@ -163,9 +163,9 @@ fn is_outside(network: &ComposeNetwork, address: Ipv4Addr) -> bool {
     }
     match network.subnets.as_slice() {
         [] => !is_dynamic(address),
-        subnets => {
-            subnets.iter().all(|s| s.known().and_then(|s| address::is_in_subnet(address, s)) == Some(false))
-        }
+        subnets => subnets
+            .iter()
+            .all(|s| s.known_str().and_then(|s| address::is_in_subnet(address, s)) == Some(false)),
     }
 }
 

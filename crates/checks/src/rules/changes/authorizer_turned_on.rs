@@ -37,7 +37,7 @@ fn lacks_authorizer(node: &Node) -> bool {
 fn denies_by_default(node: &Node) -> bool {
     match node.settings.get(ALLOW_EVERYONE) {
         Some(setting) => {
-            setting.value.known().is_some_and(|value| !value.trim().eq_ignore_ascii_case("true"))
+            setting.value.known_str().is_some_and(|value| !value.trim().eq_ignore_ascii_case("true"))
         }
         None => node.is_complete(),
     }

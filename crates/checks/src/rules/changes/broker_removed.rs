@@ -99,7 +99,7 @@ fn role_removed(NodePair { old, new }: NodePair<'_>) -> Option<Removal<'_>> {
 
 /// One node stands for all copies of its workload.
 fn fewer_copies<'m>(cx: &OneChange<'m>, NodePair { old, new }: NodePair<'m>) -> Option<Removal<'m>> {
-    let (was, is) = (cx.before.model.copies(old)?, cx.model.copies(new)?);
+    let (was, is) = (cx.before.model.instance_count(old)?, cx.model.instance_count(new)?);
     if is >= was {
         return None;
     }

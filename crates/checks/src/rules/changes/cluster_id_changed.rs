@@ -82,7 +82,7 @@ fn comparing_releases(node: &Node) -> VersionSet {
 
 fn compares_at_each_start(node: &Node, id: &NodeClusterId) -> bool {
     let always_formats = id.source != IdSource::Format
-        || node.format_calls.iter().any(|format| format.is_final && !format.looks_for_meta);
+        || node.format_calls.iter().any(|format| format.must_succeed && !format.mentions_meta_properties);
     always_formats && comparing_releases(node) == node.versions
 }
 

@@ -31,7 +31,7 @@ pub(super) fn disk_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<DiskId
 }
 
 fn as_disk_id<'m>(id: &'m Text, node: &Node) -> Option<DiskId<'m>> {
-    let written = id.known()?.trim();
+    let written = id.known_str()?.trim();
     let stored = cluster_id::stored_form(written, node.versions).unwrap_or_else(|| written.to_owned());
     Some(DiskId::Known { written, stored })
 }
@@ -52,8 +52,9 @@ pub(super) fn place_of_intended_id(node: &Node, cluster: &Cluster) -> Option<Spa
 /// Kafka ignores this line, but people format a node by hand with its id.
 fn id_line(node: &Node) -> Option<&Text> {
     let id = &node.settings.get("cluster.id")?.value;
-    let written = id.known()?.trim();
-    (!written.is_empty() && !placeholder::has_placeholder(written) && !placeholder::is_redacted(written)).then_some(id)
+    let written = id.known_str()?.trim();
+    (!written.is_empty() && !placeholder::has_placeholder(written) && !placeholder::is_redacted(written))
+        .then_some(id)
 }
 
 /// What `meta.properties` should have, if that is known.

@@ -86,7 +86,7 @@ fn user(model: &Model, node: &Node) -> Option<u32> {
     }
 
     match &process.user {
-        Some(user_and_group) => user_and_group.known()?.split(':').next()?.trim().parse().ok(),
+        Some(user_and_group) => user_and_group.known_str()?.split(':').next()?.trim().parse().ok(),
         None => node.image.facts.data_folder.map(|data| data.user),
     }
 }

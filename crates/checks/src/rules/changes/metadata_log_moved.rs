@@ -15,8 +15,8 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old, new } = pair;
     let old_dir = cx.before.model.data_dirs(old).into_iter().find(|dir| dir.has_metadata)?;
     let dirs = cx.model.data_dirs(new);
-    let from = dirs.iter().find(|dir| old_dir.is_same(dir) == Some(true))?.path;
-    let to = dirs.iter().find(|dir| dir.has_metadata && old_dir.is_same(dir) == Some(false))?;
+    let from = dirs.iter().find(|dir| old_dir.holds_same_files(dir) == Some(true))?.path;
+    let to = dirs.iter().find(|dir| dir.has_metadata && old_dir.holds_same_files(dir) == Some(false))?;
 
     let has_own_dir = new.settings.get(METADATA_DIR).is_some();
     let reason = if has_own_dir { "" } else { ", which is now the first of log.dirs" };

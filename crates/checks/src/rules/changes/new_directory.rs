@@ -60,5 +60,5 @@ fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
 
 /// A script that looks for meta.properties does not run the command again.
 fn may_skip_formatted_dirs(command: &FormatCall) -> bool {
-    command.has_unknown_argument || (command.ignore_formatted.is_some() && !command.looks_for_meta)
+    command.has_unknown_argument || (command.ignore_formatted.is_some() && !command.mentions_meta_properties)
 }

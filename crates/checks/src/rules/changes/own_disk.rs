@@ -56,7 +56,8 @@ pub(super) fn stored_ids<'m>(
     if originals(&cx.before.report.sources, old)? != originals(cx.sources, new)? {
         return None;
     }
-    let clusters = distinct(new.meta_properties.iter().map(|meta| meta.cluster_id.as_ref().and_then(Text::known)));
+    let clusters =
+        distinct(new.meta_properties.iter().map(|meta| meta.cluster_id.as_ref().and_then(Text::known_str)));
     let [Some(cluster)] = *clusters else { return None };
     Some(StoredIds { node: id_on_disk(new)?, cluster: cluster.trim() })
 }

@@ -54,7 +54,9 @@ impl RepairedNodes {
 
     /// Is the old disk of this later node useless to it?
     pub(super) fn has_wrong_disk(&self, new: &Node) -> bool {
-        [&self.node_ids, &self.cluster_ids, &self.stored_voters].iter().any(|nodes| nodes.contains(&new.node_ref))
+        [&self.node_ids, &self.cluster_ids, &self.stored_voters]
+            .iter()
+            .any(|nodes| nodes.contains(&new.node_ref))
     }
 
     fn add_node_ids(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {

@@ -64,7 +64,7 @@ fn to_kraft(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 fn too_late(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old, new } = pair;
     let setting = new.settings.get(MIGRATION)?;
-    let is_on = setting.value.known()?.trim().eq_ignore_ascii_case("true");
+    let is_on = setting.value.known_str()?.trim().eq_ignore_ascii_case("true");
     let is_read = new.is_controller() && new.versions.intersects(VersionSet::between((3, 5, 0), (4, 0, 0)));
     let was_off = old.is_controller() && old.settings_gap.is_none() && !may_migrate(old);
     if !is_on || !is_read || !was_off || !cx.kept_dir(pair)?.has_metadata {
@@ -99,5 +99,5 @@ fn zookeeper_connect(node: &Node) -> Option<&Setting> {
 
 fn may_migrate(node: &Node) -> bool {
     let Some(setting) = node.settings.get(MIGRATION) else { return false };
-    setting.value.known().is_none_or(|value| value.trim().eq_ignore_ascii_case("true"))
+    setting.value.known_str().is_none_or(|value| value.trim().eq_ignore_ascii_case("true"))
 }

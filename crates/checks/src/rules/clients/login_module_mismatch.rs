@@ -35,7 +35,7 @@ fn of_client(client: &Client) -> Option<(Span, Finding)> {
     }
 
     let mechanism = get("sasl.mechanism")?;
-    let name = mechanism.value.known().filter(|name| !name.contains("${"))?.trim();
+    let name = mechanism.value.known_str().filter(|name| !name.contains("${"))?.trim();
     judge(&mention(&client.name), Some(mechanism), name, get("sasl.jaas.config")?)
 }
 
@@ -45,7 +45,7 @@ fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
         let prefixes = match &link.connection.login {
             LoginKeys::Kafka(prefixes) => prefixes,
             LoginKeys::Own(own) => return without_mechanism(neighbour, &link, own, &uses),
-            LoginKeys::Elsewhere(_) => return None,
+            LoginKeys::Opaque(_) => return None,
         };
         uses.protocol.known().filter(|protocol| protocol.to_ascii_uppercase().starts_with("SASL"))?;
         let jaas = jaas_config(&neighbour.settings, link.key_prefix, prefixes)?;
@@ -83,7 +83,7 @@ fn jaas_config<'s>(settings: &'s KafkaSettings, base: &str, prefixes: &[&str]) -
 }
 
 fn judge(name: &str, setting: Option<&Setting>, mechanism: &str, jaas: &Setting) -> Option<(Span, Finding)> {
-    let module = jaas::parse(jaas.value.known()?).ok()?.module;
+    let module = jaas::parse(jaas.value.known_str()?).ok()?.module;
     let (_, right) = MODULES.into_iter().find(|(class, _)| *class == module)?;
     let serves = |of: &str| of == mechanism || of.starts_with("SCRAM-") && mechanism.starts_with("SCRAM-");
     if mechanism == "PLAIN" || serves(right) {

@@ -19,13 +19,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         |a: &ClientConnection<'_>, b: &ClientConnection<'_>| a.caller == b.caller && a.key == b.key;
     for list in cx.connections().chunk_by(is_one_list) {
         let [only] = list else { continue };
-        let Some(answer) = only.answer() else { continue };
+        let Some(answer) = only.answering_broker() else { continue };
         // A tool runs once, and whoever runs it sees the error.
         if only.tool.is_some() || !only.client.is_some_and(keeps_running) {
             continue;
         }
 
-        if !is_its_alone(cx, &owners, only) || only.address.text().as_str().trim().contains([',', ' ', '\n']) {
+        if !is_its_alone(cx, &owners, only) || only.address.text().as_str().trim().contains([',', ' ', '\n'])
+        {
             continue;
         }
         let (name, broker) = (caller_of(only), answer.node.title());
@@ -51,7 +52,9 @@ fn keeps_running(client: &Client) -> bool {
 
 /// Does the address lead to one broker only? Several may share an alias or a load balancer, and a Service has all pods behind it.
 fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &ClientConnection<'_>) -> bool {
-    let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.address)) else {
+    let (Some(answer), Some(address)) =
+        (connection.answering_broker(), address::parse_host_port(connection.address))
+    else {
         return false;
     };
     let host = address::to_lower_case(address.host.as_str());
@@ -67,7 +70,10 @@ fn owners<'m>(cx: &OneCluster<'m>) -> Owners<'m> {
             owners.entry((address::to_lower_case(name), None)).or_default().push(node);
         }
         for AdvertisedListener { listener, .. } in node.advertised_listeners() {
-            owners.entry((address::to_lower_case(listener.host.as_str()), listener.port())).or_default().push(node);
+            owners
+                .entry((address::to_lower_case(listener.host.as_str()), listener.port()))
+                .or_default()
+                .push(node);
         }
     }
     owners

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for client in cx.clients() {
         let acks = client.settings_as(ClientKind::Producer).filter_map(|settings| settings.get("acks"));
         for setting in acks {
-            let Some(value @ ("0" | "1")) = setting.value.known().map(str::trim) else { continue };
+            let Some(value @ ("0" | "1")) = setting.value.known_str().map(str::trim) else { continue };
             let waits = if value == "0" { "any broker" } else { "other brokers" };
             out.push(
                 Finding::at(

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for client in clients {
         let set = client.settings_as(ClientKind::Consumer).filter_map(|s| s.get("group.protocol"));
         let newer =
-            set.filter(|s| s.value.known().is_some_and(|p| p.trim().eq_ignore_ascii_case("consumer")));
+            set.filter(|s| s.value.known_str().is_some_and(|p| p.trim().eq_ignore_ascii_case("consumer")));
         out.extend(newer.map(|setting| {
             let message = format!(
                 "{} joins its group with the newer protocol, but {} {why}",
@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Why a broker certainly does not speak it.
 fn refuses(node: &Node) -> Option<&'static str> {
     if let Some(protocols) = node.settings.get(PROTOCOLS) {
-        let is_missing = !protocols.value.known()?.to_lowercase().contains("consumer");
+        let is_missing = !protocols.value.known_str()?.to_lowercase().contains("consumer");
         return is_missing.then_some("does not list it in group.coordinator.rebalance.protocols");
     }
     let is_old = !node.versions.is_empty() && node.versions.is_subset_of(VersionSet::before((4, 0, 0)));

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
-    let Some(built) = &cx.node.built else { return };
+    let Some(built) = &cx.node.built_image else { return };
     let base = ImageReference::parse(built.base.as_str());
     let is_java = matches!(base.name, "eclipse-temurin" | "amazoncorretto" | "openjdk");
     let is_alpine = base.name == "alpine" || is_java && base.tag.is_some_and(|tag| tag.contains("alpine"));
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// A list of packages in a file or a variable, or a script, may bring bash.
 fn may_install(script: &Script) -> bool {
-    let is_script = |word: &str| by_name::is_sh(word) && !word.ends_with("kafka-storage.sh");
+    let is_script = |word: &str| by_name::has_sh_extension(word) && !word.ends_with("kafka-storage.sh");
     let has_unknown = |command: &Command| command.program() == "apk" && command.texts().any(str::has_hole);
     script.mentions("bash")
         || script.may_run(&["xargs"])

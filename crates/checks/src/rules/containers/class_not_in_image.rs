@@ -64,7 +64,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             && node.protocol_of(&listener).is_some_and(|protocol| protocol.starts_with("SASL"))
     };
     for setting in KEYS.iter().filter_map(|key| node.settings.get(key)).chain(handlers.filter(is_used)) {
-        let Some(class) = list::non_empty_elements(setting.value.slice()).find(|c| is_foreign(*c)) else { continue };
+        let Some(class) = list::non_empty_elements(setting.value.slice()).find(|c| is_foreign(*c)) else {
+            continue;
+        };
         let name = class.as_str();
         let is_confluent = name.starts_with("io.confluent.");
         let help = match facts.family {
@@ -95,7 +97,7 @@ fn sets_class_path(node: &Node, process: &Process) -> bool {
     if let Some(entry) = &node.entrypoint {
         return entry.unused_variables.iter().any(|variable| is_class_path(&variable.name));
     }
-    let of_image = node.built.iter().flat_map(|built| &built.variables).map(|(name, _)| name);
+    let of_image = node.built_image.iter().flat_map(|built| &built.variables).map(|(name, _)| name);
     let mut names = process.environment.iter().map(|variable| &variable.name).chain(of_image);
     names.any(is_class_path) || process.started().script.mentions_any(&["CLASSPATH", "kafka.Kafka"])
 }
@@ -109,6 +111,6 @@ fn may_be_in_class_path(node: &Node, mount: &Mount) -> bool {
 /// True for a class that is neither Kafka's nor Java's.
 fn is_foreign(class: Slice<'_>) -> bool {
     const OWN: [&str; 5] = ["org.apache.kafka.", "kafka.", "java.", "javax.", "io.confluent.telemetry."];
-    let is_name = class.known().is_some_and(kraftlint_knowledge::kafka::class::is_qualified_name);
+    let is_name = class.known_str().is_some_and(kraftlint_knowledge::kafka::class::is_qualified_name);
     is_name && !starts_with_any(class.as_str(), &OWN)
 }

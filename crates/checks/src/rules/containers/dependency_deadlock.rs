@@ -75,7 +75,7 @@ fn waits<'m>(cx: &OneCluster<'m>, at: ProcessRef) -> Option<Wait<'m>> {
         while let Some(next) = open.pop() {
             let Some(to) = cx.model.process_named(at.deployment, next.service.as_str()) else { continue };
             let on = cx.model.process(to)?;
-            if next.condition.as_ref().is_some_and(|c| c.known() == Some("service_healthy"))
+            if next.condition.as_ref().is_some_and(|c| c.known_str() == Some("service_healthy"))
                 && let Some(test) = on.health_words().filter(|t| needs_quorum(t))
                 && cx.model.node_of(to).and_then(|n| cx.cluster_of(n)) == Some(cx.at)
             {

@@ -16,7 +16,8 @@ fn judge(KafkaDownload { address, releases }: &KafkaDownload) -> Option<Finding>
     let (release, _) = releases.first()?;
     // The last release for ZooKeeper is kept longer.
     let gone = VersionSet::before((4, 0, 1)).without(VersionSet::between((3, 9, 2), (4, 0, 0)));
-    let is_gone = releases.iter().all(|(_, named)| named.is_before_catalog || named.versions.is_subset_of(gone));
+    let is_gone =
+        releases.iter().all(|(_, named)| named.is_before_catalog || named.versions.is_subset_of(gone));
     let host = address.as_str().split('/').next()?;
     let (message, effect, severity) = match is_gone {
         true => (

@@ -121,7 +121,7 @@ fn java_in(path: &str) -> Option<u32> {
 fn jmx_port<'v>(variable: impl Fn(&str) -> Option<(&'v Text, &'v Text)>) -> Option<Finding> {
     const PREFIX: &str = "-Dcom.sun.management.jmxremote.";
     let (name, value) = variable("KAFKA_JMX_OPTS")?;
-    let options = value.known().filter(|v| v.contains(PREFIX))?;
+    let options = value.known_str().filter(|v| v.contains(PREFIX))?;
     let has = |part: &str| options.contains(&format!("{PREFIX}{part}"));
     let is_set = |name: &str| variable(name).is_some_and(|(_, v)| !v.as_str().trim().is_empty());
     let opens = has("port=") || is_set("JMX_PORT") || is_set("KAFKA_JMX_PORT");
@@ -176,7 +176,7 @@ fn removed(value: &Text, java: u32) -> Option<Finding> {
 /// Sizes that Java cannot use.
 fn heap(name: &Text, value: &Text) -> Option<Finding> {
     // A template of a systemd unit need not have an ending that says so.
-    value.known().filter(|text| !placeholder::has_placeholder(text))?;
+    value.known_str().filter(|text| !placeholder::has_placeholder(text))?;
     let last = |prefix: &str| jvm::options(value).filter_map(|o| jvm::after(o, prefix)).last();
     let (least, most) = (last("-Xms"), last("-Xmx"));
     for size in [least, most].into_iter().flatten() {
@@ -185,7 +185,7 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
         let is_valid = text.len() - digits.len() <= 1
             && !digits.is_empty()
             && digits.bytes().all(|b| b.is_ascii_digit());
-        let is_tiny = is_valid && SizeNotation::Docker.bytes(text).is_some_and(|bytes| bytes < 2 << 20);
+        let is_tiny = is_valid && SizeNotation::Docker.parse_bytes(text).is_some_and(|bytes| bytes < 2 << 20);
         if is_valid && !is_tiny {
             continue;
         }
@@ -201,7 +201,7 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
         );
     }
     if let (Some(least), Some(most)) = (least, most) {
-        let size = |s: Slice<'_>| SizeNotation::Docker.bytes(s.as_str());
+        let size = |s: Slice<'_>| SizeNotation::Docker.parse_bytes(s.as_str());
         if size(least)? > size(most)? {
             let message = format!(
                 "Java does not start, because its initial heap of {least} (-Xms) exceeds the maximum of \
@@ -238,8 +238,8 @@ fn half_heap(node: &Node) -> Option<Finding> {
     }
 
     let is_known =
-        node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known().is_some();
-    let is_less = SizeNotation::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
+        node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known_str().is_some();
+    let is_less = SizeNotation::Docker.parse_bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
     if !is_known || !is_less {
         return None;
     }

@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in cx.model.processes().map(|(_, process)| process).filter(|process| process.is_job) {
         let always =
-            process.restart.as_ref().filter(|r| matches!(r.known(), Some("always" | "unless-stopped")));
+            process.restart.as_ref().filter(|r| matches!(r.known_str(), Some("always" | "unless-stopped")));
         let Some(restart) = always else { continue };
         if process.actions().has_endless_loop() {
             continue;

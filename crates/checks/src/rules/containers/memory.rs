@@ -41,7 +41,7 @@ fn of_program(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
 
         return default_of_worker(program, process, (limit, most));
     };
-    let heap = heap(set.known()?)?;
+    let heap = heap(set.known_str()?)?;
     if most > heap {
         return None;
     }
@@ -69,7 +69,7 @@ fn default_of_worker(worker: &Neighbour, process: &Process, (limit, most): (&Tex
                 && variable
                     .value
                     .as_ref()
-                    .and_then(Text::known)
+                    .and_then(Text::known_str)
                     .is_none_or(|v| v.contains("-Xmx") || v.contains("MaxHeapSize"))
     };
     let too_low = if worker.program.name == connect::DEBEZIUM.name { 512 } else { 1024 };
@@ -97,7 +97,7 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let limit = cx.model.process(node.process?)?.memory.as_ref()?;
     let (_, value) = node.variable("KAFKA_HEAP_OPTS")?;
     let percent = jvm::options(value).filter_map(|o| jvm::after(o, "-XX:MaxRAMPercentage=")).last()?;
-    let number: f64 = percent.known()?.trim().parse().ok()?;
+    let number: f64 = percent.known_str()?.trim().parse().ok()?;
     let is_fixed = value.as_str().contains("-Xmx");
     (!is_fixed && number >= MOST_PERCENT).then(|| {
         let message =
@@ -154,7 +154,7 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Finding {
 /// The memory limit of a container, as it is written and in bytes.
 pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
     let limit = model.process(at)?.memory.as_ref()?;
-    let most = model.deployment_of(at)?.platform.size_notation().bytes(limit.known()?)?;
+    let most = model.deployment_of(at)?.platform.size_notation().parse_bytes(limit.known_str()?)?;
     (most > 0).then_some((limit, most))
 }
 

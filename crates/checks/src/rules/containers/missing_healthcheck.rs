@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let stopped = cx.model.node_of(own).map(|node| node.node_ref);
         for dependency in waiting.depends_on.iter().filter(|d| d.required) {
             let Some(condition) =
-                dependency.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))
+                dependency.condition.as_ref().filter(|c| c.known_str() == Some("service_healthy"))
             else {
                 continue;
             };
@@ -53,7 +53,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 /// True when the image certainly has no health check. None of the known Kafka images has one.
 fn has_none(process: &Process, node: &Node) -> bool {
-    let image = match (&node.built, &process.build) {
+    let image = match (&node.built_image, &process.build) {
         (Some(built), _) if built.health_check == Some(true) => return false,
         (Some(built), _) => Some(&built.base),
         (None, Some(_)) => return false,

@@ -32,7 +32,7 @@ fn sign_of_swarm(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option
 /// Does `host` only exist in Swarm's DNS? A container always knows its own host name.
 fn is_hidden(service: &Process, host: &str) -> bool {
     service.name.as_str() == host
-        && service.instance.hostname().is_none_or(|h| h.known().is_some_and(|h| h != host))
+        && service.instance.hostname().is_none_or(|h| h.known_str().is_some_and(|h| h != host))
 }
 
 /// A controller with a health check, whose voters are found by the name of the service.
@@ -81,7 +81,7 @@ fn own_name(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Find
 /// The health check of Confluent's Connect images asks the advertised host name.
 fn connect(service: &Process) -> Option<Finding> {
     let host = rest_host(service)?;
-    if !is_hidden(service, host.known()?) {
+    if !is_hidden(service, host.known_str()?) {
         return None;
     }
     let message = format!(

@@ -3,7 +3,7 @@
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
 use kraftlint_model::compose::launch::{IgnoredKey, IgnoredOption, StackDeploy};
-use kraftlint_reading::compose::{ComposeOnly, ComposeStarts, UnsupportedStackFeature};
+use kraftlint_reading::compose::{ComposeOnlyPart, ComposeStarts, UnsupportedStackFeature};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for project in cx.model.deployments.refs() {
@@ -15,7 +15,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         found.extend(command.unedited_config.map(unedited_config));
         for finding in found.iter_mut().filter(|finding| finding.impact.effect == Effect::RefusesStart) {
             finding.cluster = cx.cluster_of(first);
-            finding.impact.own_harm = Some(ClusterDamage::Stops(nodes.iter().map(|node| node.node_ref).collect()));
+            finding.impact.own_harm =
+                Some(ClusterDamage::Stops(nodes.iter().map(|node| node.node_ref).collect()));
         }
         found.extend(ignored_options(cx, project, command));
         if cx.model.compose.stages.starts.get(&project).is_some_and(ComposeStarts::has_raw_env_files) {
@@ -28,7 +29,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// One finding for each feature and key, with all its places.
 fn compose_only_parts(command: &StackDeploy) -> Vec<Finding> {
     let mut by_key = Groups::default();
-    for part in &command.compose_only {
+    for part in &command.unsupported_parts {
         by_key.add((part.feature, part.key.as_str()), part);
     }
 
@@ -46,7 +47,7 @@ fn compose_only_parts(command: &StackDeploy) -> Vec<Finding> {
     found
 }
 
-fn compose_only_part(ComposeOnly { feature, key, span }: &ComposeOnly) -> Finding {
+fn compose_only_part(ComposeOnlyPart { feature, key, span }: &ComposeOnlyPart) -> Finding {
     let (problem, help) = match feature {
         UnsupportedStackFeature::OldVersion => (
             "rejects a file with a version below 3".to_owned(),
@@ -140,7 +141,7 @@ fn raw_values(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
         cx.model.stock_image(node).is_some() && process.command.is_none() && process.entrypoint.is_none();
 
     let mut found = Vec::new();
-    for variable in process.environment.iter().filter(|variable| variable.from_file) {
+    for variable in process.environment.iter().filter(|variable| variable.is_from_env_file) {
         // KL014 reports quotes.
         let Some(value) = variable.value.as_ref().filter(|value| !value.as_str().starts_with(['"', '\'']))
         else {
@@ -181,7 +182,7 @@ fn has_variable(text: &str) -> bool {
 
 fn ignored_options(cx: &Context<'_>, project: DeploymentRef, command: &StackDeploy) -> Vec<Finding> {
     let mut found = Vec::new();
-    for option in &command.ignored {
+    for option in &command.ignored_options {
         let Some(node) = cx.model.node_of(ProcessRef { deployment: project, process: option.process }) else {
             continue;
         };
@@ -207,28 +208,28 @@ fn host_mode(node: &Node, option: &IgnoredOption) -> Finding {
 
 /// A node that is advertised or listed as a voter by its `container_name` or its fixed address.
 fn unreachable_host(cx: &Context<'_>, node: &Node, option: &IgnoredOption) -> Option<Finding> {
-    let (process, host) = (cx.process_of(node)?, option.value.known()?);
+    let (process, host) = (cx.process_of(node)?, option.value.known_str()?);
     let mut names = process.instance.aliases().chain(process.instance.hostname()).chain([&process.name]);
     if names.any(|name| name.as_str() == host) {
         return None;
     }
 
     let mut advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
-    let (place, advice, broken): (_, _, &[FoundingCheck]) = match advertised
-        .find(|listener| listener.host.known() == Some(host))
-    {
-        Some(listener) => (listener.host, format!("Advertise {process} instead."), &[]),
-        None => {
-            // KL119 reports a voter whose name does not exist at all.
-            let (_, voters) = node.voters().filter(|_| cx.model.resolve(node, host) == ResolvedHost::Own)?;
-            let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
-            (
-                voter.address.host,
-                "Use these in controller.quorum.voters on every node.".to_owned(),
-                &[FoundingCheck::Voters],
-            )
-        }
-    };
+    let (place, advice, broken): (_, _, &[FoundingCheck]) =
+        match advertised.find(|listener| listener.host.known_str() == Some(host)) {
+            Some(listener) => (listener.host, format!("Advertise {process} instead."), &[]),
+            None => {
+                // KL119 reports a voter whose name does not exist at all.
+                let (_, voters) =
+                    node.voters().filter(|_| cx.model.resolve(node, host) == ResolvedHost::OwnStack)?;
+                let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
+                (
+                    voter.address.host,
+                    "Use these in controller.quorum.voters on every node.".to_owned(),
+                    &[FoundingCheck::Voters],
+                )
+            }
+        };
     let (key, label) = match option.key {
         IgnoredKey::Address => ("ipv4_address", "the container gets another address"),
         _ => ("container_name", "other containers cannot resolve this name"),

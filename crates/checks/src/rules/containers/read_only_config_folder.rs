@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         out.push(finding);
         return;
     }
-    let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
+    let read_only = process.read_only.as_ref().filter(|v| v.known_str().is_some_and(|v| v.trim() == "true"));
     let Some(value) = read_only else { return };
     if volume.is_some() || cx.model.stock_image(node).is_none() {
         return;

@@ -68,7 +68,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     // All scripts of a folder have the same nodes beside them.
     let mut by_folder: HashMap<&str, VersionSet> = HashMap::default();
-    for script in cx.model.scripts.iter().filter(|script| by_name::is_for_shell(cx.sources.name(script.file)))
+    for script in
+        cx.model.scripts.iter().filter(|script| by_name::has_shell_script_name(cx.sources.name(script.file)))
     {
         if !runs_tool(&script.actions) {
             continue;
@@ -103,7 +104,7 @@ fn judge(script: &Script, versions: VersionSet) -> Option<Finding> {
     script.commands.iter().filter(|c| !c.only_starts_commands).find_map(|command| {
         let (first, rest) = command.words.split_first()?;
         let name = path::file_name(first.text.as_str());
-        let tool = by_name::without_sh(name);
+        let tool = by_name::without_sh_extension(name);
         if tool == "kafka-run-class" {
             return rest.iter().find_map(|word| moved(&word.text, versions));
         }

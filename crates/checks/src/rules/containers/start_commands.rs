@@ -30,7 +30,7 @@ impl<'m> Started<'m> {
     /// KL608: `--scale kafka=3`.
     fn scaled(&self, cx: &Context<'m>) -> Option<Finding> {
         self.start.scaled.iter().find_map(|word| {
-            let (name, count) = word.known()?.trim_start_matches("--scale=").split_once('=')?;
+            let (name, count) = word.known_str()?.trim_start_matches("--scale=").split_once('=')?;
             let count: u32 = count.parse().ok().filter(|count| *count > 1)?;
             let (node, _) = self.nodes(cx).find(|(_, process)| process.name.as_str() == name)?;
             let (id, setting) = (node.id()?, node.id_setting()?);

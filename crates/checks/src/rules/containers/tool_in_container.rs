@@ -46,11 +46,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// A tool in the start script of a node.
 pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
-    for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
+    for tool in
+        cx.model.tools.iter().filter(|tool| !tool.connects_to_own_node && tool.call.file_option != "-F")
+    {
         let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
         let (place, file) = (tool.call.span, tool.call.span.file);
         let Some(script) = cx.model.scripts.get(file) else { continue };
-        if !by_name::is_for_shell(cx.sources.name(file)) {
+        if !by_name::has_shell_script_name(cx.sources.name(file)) {
             continue;
         }
 
@@ -79,8 +81,11 @@ fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool
 
 /// A script may be for another image: `image: ${IMAGE:-apache/kafka}`, or that of a chart that was not read.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
-    let mut charts =
-        cx.model.unread_deployments.iter().filter(|unread| matches!(unread.kind, kraftlint_model::UnreadKind::Chart(_)));
+    let mut charts = cx
+        .model
+        .unread_deployments
+        .iter()
+        .filter(|unread| matches!(unread.kind, kraftlint_model::UnreadKind::Chart(_)));
     if cx.model.is_pod(node) && charts.any(|chart| cx.concerns(chart.span.file, node)) {
         return true;
     }
@@ -90,7 +95,7 @@ fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
         let start = image.slice().range(0..name + 1);
         // Only a quote comes before a text that is not a default.
         let is_default = matches!(start.spans().as_slice(), [only] if only.start > image.place().start + 1);
-        is_default || start.range(name..name + 1).uses().next().is_some()
+        is_default || start.range(name..name + 1).variable_references().next().is_some()
     })
 }
 
@@ -100,7 +105,7 @@ fn is_kubectl(call: &Command) -> bool {
 
 /// The only node near the script whose service or container has this name.
 fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
-    let (file, name) = (name.file(), name.known()?);
+    let (file, name) = (name.file(), name.known_str()?);
     let is_it = |node: &&Node| {
         let process = cx.process_of(node);
         process.is_some_and(|s| {
@@ -129,13 +134,18 @@ fn is_pod_of(pod: &str, workload: &str) -> bool {
 fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
     let entry = node.entrypoint.as_ref().filter(|_| !node.has_extended_image())?;
-    if !entry.is_unmodified || !entry.has_all_variables || node.variable("PATH").is_some() || command.is_conditional {
+    if !entry.is_unmodified
+        || !entry.has_all_variables
+        || node.variable("PATH").is_some()
+        || command.is_conditional
+    {
         return None;
     }
 
     let word = &command.words.first()?.text;
-    let program =
-        word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
+    let program = word
+        .known_str()
+        .filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
     let MisnamedTool { label, help, right } = misnamed(node.image.facts, tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, but that command is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
@@ -198,7 +208,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
     );
     let is_for_containers = |l: &Listener<'_>| {
         l.host().is_some_and(|host| {
-            !address::is_loopback(host) && cx.model.resolve(node, host) == ResolvedHost::Own
+            !address::is_loopback(host) && cx.model.resolve(node, host) == ResolvedHost::OwnStack
         }) && node.protocol_of(l.name) == node.protocol_of(advertised.name)
     };
     let advice = match node.advertised_listeners().into_iter().map(|a| a.listener).find(is_for_containers) {

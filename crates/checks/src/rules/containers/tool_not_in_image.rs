@@ -15,7 +15,7 @@ pub(crate) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
 /// A `RUN` with the package manager of another distribution, or without the rights for it.
 fn install(node: &Node) -> Option<Finding> {
     const MANAGERS: [&str; 7] = ["apk", "apt", "apt-get", "dnf", "install_packages", "microdnf", "yum"];
-    let built = node.built.as_deref()?;
+    let built = node.built_image.as_deref()?;
     let facts = node.image.facts;
     let (own, user) = (facts.package_managers, facts.user_name?);
     let first = own.first()?;
@@ -131,9 +131,9 @@ fn wrong_call(process: &Process, script: &Script, facts: &ImageFacts) -> Option<
     let mut calls = script.commands.iter().filter(|c| !c.only_starts_commands && c.hosts.is_empty());
     calls.find_map(|command| {
         let word = command.words.first()?;
-        let program = word.text.known()?;
+        let program = word.text.known_str()?;
         let file = path::file_name(program);
-        let name = by_name::without_sh(file);
+        let name = by_name::without_sh_extension(file);
         let is_optional = command.is_conditional && is_looked_up(script, program);
         let is_tool = name.strip_prefix("kafka-").is_some_and(|rest| !rest.is_empty())
             && !script.functions.contains(file)

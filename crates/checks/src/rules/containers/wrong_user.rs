@@ -8,12 +8,15 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node).filter(|s| !s.has_pre_start) else { return };
     let (Some(user), Some(image)) = (&process.user, cx.model.stock_image(node)) else { return };
-    if node.entrypoint.as_ref().is_none_or(|entry| !entry.is_unmodified || entry.mounted_config.is_some()) || node.image.is_before_3_0 {
+    if node.entrypoint.as_ref().is_none_or(|entry| !entry.is_unmodified || entry.mounted_config.is_some())
+        || node.image.is_before_3_0
+    {
         return;
     }
     let Some(contents) = node.image.facts.contents(image.as_str(), node.versions) else { return };
     let Some(config) = contents.config_folder else { return };
-    let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
+    let Some((name, group)) = user.known_str().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), "")))
+    else {
         return;
     };
     let Some(own) = node.image.facts.user_name else { return };
@@ -39,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         },
     };
     let is_mounted = process.mount_at(config.folder).is_some();
-    if is_mounted || !config.is_read_only_for(number, group) || process.switches.has_more_groups {
+    if is_mounted || !config.is_read_only_for(number, group) || process.switches.has_extra_groups {
         return;
     }
     let lines = cx.wording(node.process).user_lines;

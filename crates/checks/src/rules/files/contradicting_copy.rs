@@ -25,7 +25,8 @@ fn rule_for(key: &str) -> Code {
 }
 
 fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &ContradictingCopy) -> Option<Finding> {
-    let ContradictingCopy { key, copy_value: of_copy, container_value: of_container, container } = contradiction;
+    let ContradictingCopy { key, copy_value: of_copy, container_value: of_container, container } =
+        contradiction;
     let container = cx.model.node_of(*container)?;
     let file = cx.sources.name(of_copy.span().file);
     let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });

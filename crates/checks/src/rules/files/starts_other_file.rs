@@ -24,7 +24,7 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
         .flat_map(|other| other.format_calls.iter().map(move |format| (other, format)));
     let (forgotten, format) = formats.find(|(_, format)| format.span.file == script)?;
     let (started, meant) =
-        (second.config.as_ref()?, format.config.as_ref().filter(|file| file.known().is_some())?);
+        (second.config.as_ref()?, format.config.as_ref().filter(|file| file.known_str().is_some())?);
     // With a stop in between, it is a restart.
     if cx.model.scripts.get(script)?.actions.may_run(&[
         "kafka-server-stop",
@@ -45,13 +45,16 @@ fn started_twice(cx: &OneCluster<'_>) -> Option<Finding> {
 
 fn is_repeated(first: &ServerStart, second: &ServerStart) -> bool {
     let is_plain = |start: &ServerStart| {
-        !start.is_conditional && !start.has_unknown_argument && start.host.is_none() && start.overrides.is_empty()
+        !start.is_conditional
+            && !start.has_unknown_argument
+            && start.host.is_none()
+            && start.overrides.is_empty()
     };
     first.span.file == second.span.file && first.span != second.span && is_plain(first) && is_plain(second)
 }
 
 fn finding(node: &Node) -> Option<Finding> {
-    let paths = node.other_file.as_ref()?;
+    let paths = node.config_path_mismatch.as_ref()?;
     let (started, written) = (&paths.started, &paths.written);
 
     let message = format!("Kafka starts with {started}, but {node} is set up in another file: {written}");

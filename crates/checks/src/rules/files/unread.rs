@@ -35,7 +35,7 @@ fn is_for_ansible(cx: &WholeRun<'_>, place: Span) -> bool {
 }
 
 fn beyond_limit(gap: &InputGap) -> Finding {
-    Finding::new(Code::KL903, gap.span, &gap.why)
+    Finding::new(Code::KL903, gap.span, &gap.reason)
         .label("not checked")
         .gap(gap_kinds::of_gap(gap))
         .key("limit")
@@ -50,7 +50,7 @@ fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, kind: form }: &UnreadDepl
     };
     match form {
         UnreadKind::BrokenManifest(why, inside) => {
-            let is_beside = cx.model.broken_beside_nodes.contains(&span.file);
+            let is_beside = cx.model.unparsable_manifests.contains(&span.file);
             let finding = Finding::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
                 .label("here")
                 .severity(if is_beside { Severity::Warning } else { Severity::Error })
@@ -92,27 +92,27 @@ fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, kind: form }: &UnreadDepl
             "this Kustomize overlay was not rendered, so it was not checked",
             GapKind::UnrenderedOverlay,
         ),
-        UnreadKind::NotRendered { what: "condition", .. } => unread(
+        UnreadKind::NotRendered { input_kind: "condition", .. } => unread(
             "chart",
             "the Kafka resources in this template were not rendered, because their condition queries the \
              Kubernetes cluster",
             GapKind::SettingsElsewhere,
         ),
-        UnreadKind::NotRendered { what: "installation", .. } => unread(
+        UnreadKind::NotRendered { input_kind: "installation", .. } => unread(
             "chart",
             "this Helm release was not rendered, because some of its values are not known",
             GapKind::UnrenderedRelease,
         ),
-        UnreadKind::NotRendered { what: "play", reason, .. } => unread(
+        UnreadKind::NotRendered { input_kind: "play", reason, .. } => unread(
             "inventory",
             &format!("kraftlint had to guess the hosts of this play, because {reason}"),
             GapKind::GuessedHosts,
         ),
-        UnreadKind::NotRendered { what: "Jinja template", reason, .. } => {
+        UnreadKind::NotRendered { input_kind: "Jinja template", reason, .. } => {
             let message = format!("this template could not be rendered: {reason}");
             unread("template", &message, GapKind::UnrenderedTemplate(message.clone()))
         }
-        UnreadKind::NotRendered { what, reason, inputs } => {
+        UnreadKind::NotRendered { input_kind: what, reason, inputs } => {
             let key = if *what == "overlay" { "overlay" } else { "chart" };
             let reason = message::of_tool(reason, cx.sources, inputs);
             let message = format!("this {what} was not rendered: {reason}");

@@ -17,7 +17,7 @@ pub(crate) fn source(id: &NodeClusterId) -> &'static str {
 /// The id in the form in which it is compared.
 pub(crate) fn comparable(id: &NodeClusterId, versions: VersionSet) -> Option<String> {
     let IdValue::Known(text) = &id.value else { return None };
-    let text = text.known()?.trim();
+    let text = text.known_str()?.trim();
     // Demos really run with an id of zeros.
     if placeholder::is_redacted(text) && text != "0000000000000000000000" {
         return None;
@@ -37,7 +37,8 @@ pub(crate) fn as_stored(id: &str, versions: VersionSet) -> String {
 
 /// The id that the node ends up with: the one on its disk, else the one it is formatted with.
 pub(crate) fn effective(node: &Node) -> Option<&NodeClusterId> {
-    if let Some(first) = node.first_id().filter(|first| matches!(first.id.value, IdValue::Known(_))) {
+    if let Some(first) = node.initial_cluster_id().filter(|first| matches!(first.id.value, IdValue::Known(_)))
+    {
         return Some(&first.id);
     }
     from_source(node, IdSource::Meta).or_else(|| configured(node))

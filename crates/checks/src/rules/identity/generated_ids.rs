@@ -26,7 +26,7 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 }
 
 fn generated(node: &Node) -> Option<Generated<'_>> {
-    let first = node.first_id()?;
+    let first = node.initial_cluster_id()?;
     let stand_in = first.stand_in?;
     (stand_in.kind != StandInKind::Given).then_some(Generated { node, stand_in, place: first.id.span })
 }

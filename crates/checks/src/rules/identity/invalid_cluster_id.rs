@@ -33,7 +33,8 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
         .volumes
         .iter()
         .find(|v| !v.starts_empty && used.iter().any(|name| name == v.name.as_str()))?;
-    let is_new = !node.versions.is_empty() && !node.versions.intersects(cluster_id::releases_requiring_uuid());
+    let is_new =
+        !node.versions.is_empty() && !node.versions.intersects(cluster_id::releases_requiring_uuid());
     let message = format!("Kafka 3.6 and earlier store the cluster id `{id}` as `{stored}`");
     is_new.then(|| {
         Finding::at(Code::KL132, id, message)
@@ -53,7 +54,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
 
 /// `<cluster id>`. Someone may still replace it by hand, so it is not an error.
 fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) -> Option<Finding> {
-    let text = id.known().filter(|text| text.starts_with('<') && text.ends_with('>'))?;
+    let text = id.known_str().filter(|text| text.starts_with('<') && text.ends_with('>'))?;
     if versions.is_empty() || !versions.is_subset_of(cluster_id::releases_requiring_uuid()) {
         return None;
     }
@@ -83,7 +84,7 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &No
         out.push(node.into_iter().fold(finding, Finding::node));
     }
 
-    let Some(known) = value.known().filter(|v| !is_redacted(v)) else { return };
+    let Some(known) = value.known_str().filter(|v| !is_redacted(v)) else { return };
     let why = match cluster_id::canonical(known) {
         Err(why) => why,
         Ok(stored) => {

@@ -204,7 +204,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
     }
 
     let mut ids = nodes().filter_map(effective).chain(&cx.cluster.ids).map(|id| match &id.value {
-        IdValue::Known(text) => text.known().map(str::trim).filter(|id| !id.is_empty()),
+        IdValue::Known(text) => text.known_str().map(str::trim).filter(|id| !id.is_empty()),
         _ => None,
     });
     let Some(first) = ids.next() else {

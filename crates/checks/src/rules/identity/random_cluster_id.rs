@@ -23,7 +23,7 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
         .precaution(OTHER_CLUSTER_ID)
         .severity(Severity::Warning)
         .key("cluster.id");
-    if let Some(word) = &drawn.narrowed_by {
+    if let Some(word) = &drawn.limiting_path_word {
         finding = finding.assuming(format!(
             "each host runs the script, although \"{word}\" in its path suggests otherwise"
         ));
@@ -60,8 +60,8 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
             .all(|pair| matches!(pair, [a, b] if folder(a) != folder(b) || is_container && a.file != b.file));
     let is_alone = || cx.nodes(cluster).all(|node| node.voters().is_none_or(|(_, voters)| voters.len() < 2));
     let is_repeated = node.is_some_and(|node| {
-        cx.model.copies(node).is_some_and(|copies| copies > 1)
-            || node.is_for_each_voter() && node.anchor.file == span.file
+        cx.model.instance_count(node).is_some_and(|copies| copies > 1)
+            || node.is_template_for_all_voters() && node.anchor.file == span.file
     });
     let mut formats = cx.nodes(cluster).flat_map(|node| &node.format_calls).chain(&cluster.formats);
     let is_in_loop = formats.any(|format| format.repeats_with_random_id) && !is_alone();
@@ -81,7 +81,7 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
         return Some(finding);
     }
     // Most conditions are there to format only once.
-    let may_pass = |format: &FormatCall| format.looks_for_meta || format.is_optional;
+    let may_pass = |format: &FormatCall| format.mentions_meta_properties || format.is_optional;
     let formats_again = |n: &&Node| !n.format_calls.iter().any(may_pass) && keeps_data(cx, n);
     let node = node.filter(formats_again)?;
     let message =

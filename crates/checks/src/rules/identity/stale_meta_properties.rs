@@ -75,7 +75,7 @@ fn one(cx: &OneNode<'_>, meta: &MetaProperties, out: &mut Sink) {
     let v0 = is_v0(meta);
     let stored = if v0 { meta.broker_id.as_ref().or(meta.node_id.as_ref()) } else { meta.node_id.as_ref() };
     if let (Some(stored), Some(setting)) = (stored, node.id_setting())
-        && let (Some(a), Some(b)) = (stored.known(), setting.value.known())
+        && let (Some(a), Some(b)) = (stored.known_str(), setting.value.known_str())
         && a.trim() != b.trim()
     {
         push(
@@ -126,9 +126,9 @@ fn one(cx: &OneNode<'_>, meta: &MetaProperties, out: &mut Sink) {
 
     let configured = node.cluster_ids.iter().find(|id| id.source == IdSource::Variable);
     if let (Some(stored), Some(id)) = (&meta.cluster_id, configured)
-        && let (Some(a), IdValue::Known(value)) = (stored.known(), &id.value)
+        && let (Some(a), IdValue::Known(value)) = (stored.known_str(), &id.value)
     {
-        let wanted = value.known().map(str::trim);
+        let wanted = value.known_str().map(str::trim);
         let canonical = wanted.and_then(|w| kraftlint_knowledge::kafka::cluster_id::canonical(w).ok());
         if wanted.is_some_and(|w| w != a.trim()) && canonical.as_deref() != Some(a.trim()) {
             // The format command of the image compares the ids, not the server. `format_command` covers commands in the files.
@@ -156,7 +156,8 @@ fn one(cx: &OneNode<'_>, meta: &MetaProperties, out: &mut Sink) {
 fn missing(node: &Node, dir: &str, out: &mut Sink) {
     let keys = ["log.dirs", "log.dir", "metadata.log.dir"];
     let found = keys.iter().filter_map(|k| node.settings.get(k)).find_map(|s| {
-        let element = list::non_empty_elements(s.value.slice()).find(|e| e.as_str().trim_end_matches('/') == dir)?;
+        let element =
+            list::non_empty_elements(s.value.slice()).find(|e| e.as_str().trim_end_matches('/') == dir)?;
         Some((s.key(), element))
     });
     let Some((key, element)) = found else { return };
@@ -174,7 +175,7 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
 
 fn two(node: &Node, a: &MetaProperties, b: &MetaProperties, out: &mut Sink) {
     if let (Some(x), Some(y)) = (&a.cluster_id, &b.cluster_id)
-        && let (Some(s), Some(t)) = (x.known(), y.known())
+        && let (Some(s), Some(t)) = (x.known_str(), y.known_str())
         && s.trim() != t.trim()
     {
         push(
@@ -199,7 +200,7 @@ fn two(node: &Node, a: &MetaProperties, b: &MetaProperties, out: &mut Sink) {
         );
     }
     if let (Some(x), Some(y)) = (&a.directory_id, &b.directory_id)
-        && x.known().is_some_and(|s| Some(s.trim()) == y.known().map(str::trim))
+        && x.known_str().is_some_and(|s| Some(s.trim()) == y.known_str().map(str::trim))
     {
         push(
             out,

@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn by_image(node: &Node, setting: &Setting) -> Option<Finding> {
     let pristine = node.entrypoint.as_ref().is_some_and(|e| e.is_unmodified);
     // The script compares the value literally.
-    let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known() == Some("controller"));
+    let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known_str() == Some("controller"));
     let refusing = (node.image.facts.refuses_advertised_on_controller)();
     if !pristine || !exact || setting.name.as_str() != "KAFKA_ADVERTISED_LISTENERS" {
         return None;

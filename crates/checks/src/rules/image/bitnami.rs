@@ -38,13 +38,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn both_modes(node: &Node) -> Option<Finding> {
     let filled = |key: &str| {
         node.settings.get(key).filter(|s| {
-            s.origin != SettingOrigin::Image && s.value.known().is_some_and(|v| !v.trim().is_empty())
+            s.origin != SettingOrigin::Image && s.value.known_str().is_some_and(|v| !v.trim().is_empty())
         })
     };
     let (zookeeper, roles) = filled("zookeeper.connect").zip(filled("process.roles"))?;
     let migration = node.settings.get("zookeeper.metadata.migration.enable");
     let name = zookeeper.name.as_str();
-    migration.is_none_or(|s| s.value.known() == Some("false")).then(|| {
+    migration.is_none_or(|s| s.value.known_str() == Some("false")).then(|| {
         let message = format!("the Bitnami image rejects {name} of {node}, which runs in KRaft mode");
         Finding::at(Code::KL612, zookeeper.place(), message)
             .label("only for ZooKeeper mode")
@@ -61,7 +61,7 @@ fn both_modes(node: &Node) -> Option<Finding> {
 /// Only root may use ports below 1024.
 fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let process = cx.process_of(node)?;
-    let is_own_user = process.user.as_ref().is_none_or(|u| u.known().is_some_and(|u| !is_root(u)));
+    let is_own_user = process.user.as_ref().is_none_or(|u| u.known_str().is_some_and(|u| !is_root(u)));
     if !is_own_user {
         return None;
     }
@@ -85,7 +85,7 @@ pub(crate) fn is_root(user: &str) -> bool {
 
 fn store_type(node: &Node) -> Option<Finding> {
     let (name, value) = node.variable("KAFKA_TLS_TYPE")?;
-    let kind = value.known().map(str::trim).filter(|kind| !kind.is_empty())?;
+    let kind = value.known_str().map(str::trim).filter(|kind| !kind.is_empty())?;
     (!["JKS", "PEM"].iter().any(|known| kind.eq_ignore_ascii_case(known))).then(|| {
         let message = format!("the Bitnami image does not support KAFKA_TLS_TYPE {kind} of {node}");
         Finding::at(Code::KL612, value.slice(), message)
@@ -114,9 +114,9 @@ fn passwords(node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
     let [users, passwords] = LISTS.map(|name| node.variable(name).filter(|(_, value)| !is_blank(value)));
     // Without a value, there is one user with one password.
     let count = |list: Option<(&Text, &Text)>| match list {
-        Some((_, value)) => {
-            Some(value.known()?.split([',', ';', ' ', '\t', '\n']).filter(|word| !word.is_empty()).count())
-        }
+        Some((_, value)) => Some(
+            value.known_str()?.split([',', ';', ' ', '\t', '\n']).filter(|word| !word.is_empty()).count(),
+        ),
         None => entry.has_all_variables.then_some(1),
     };
     let (names, words) = (count(users)?, count(passwords)?);
@@ -151,12 +151,12 @@ fn passwords(node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
 fn mechanism(node: &Node) -> Option<Finding> {
     let map = node.settings.get("listener.security.protocol.map")?;
     let or = |key: &str, default: &'static str| match node.settings.get(key) {
-        Some(setting) => setting.value.known().map(str::to_owned),
+        Some(setting) => setting.value.known_str().map(str::to_owned),
         None => Some(default.to_owned()),
     };
     let between = or("inter.broker.listener.name", "INTERNAL")?;
     let controllers = or("controller.listener.names", "CONTROLLER")?;
-    let entries = map.value.known()?.split(',').filter_map(|entry| entry.trim().split_once(':'));
+    let entries = map.value.known_str()?.split(',').filter_map(|entry| entry.trim().split_once(':'));
     let (who, key, variable) =
         entries.filter(|(_, protocol)| protocol.starts_with("SASL_")).find_map(|(name, _)| {
             let row = if name == between {
@@ -198,7 +198,10 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Finding)> {
         let value = node.settings.get(key).map_or("", |s| s.value.as_str());
         value.contains("SSL") || value.contains("SASL") || value.contains(kraftlint_reading::text::HOLE)
     });
-    if !node.versions.is_subset_of(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
+    if !node.versions.is_subset_of(old)
+        || is_secured
+        || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v))
+    {
         return None;
     }
     let message = format!("{node} has no value for {NAME}, which this Bitnami image needs to start");
@@ -217,7 +220,8 @@ fn old_id(node: &Node) -> Option<(VersionSet, Finding)> {
     let old = union(&[((3, 1, 0), (3, 2, 3)), ((3, 3, 0), (3, 3, 2))]);
     let is_kraft = node.variable("KAFKA_ENABLE_KRAFT").is_some_and(|(_, v)| is_yes(v));
     let names = ["KAFKA_CFG_BROKER_ID", "KAFKA_BROKER_ID", "BROKER_ID_COMMAND", "KAFKA_BROKER_ID_COMMAND"];
-    if !node.versions.is_subset_of(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
+    if !node.versions.is_subset_of(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some())
+    {
         return None;
     }
     let message =
@@ -299,8 +303,12 @@ fn secret_file(node: &Node) -> Option<Finding> {
 /// Other images turn `__` into an underscore. This one makes two dots of it.
 fn underscore(node: &Node) -> Option<Finding> {
     let is_lost = |name: &str| name.starts_with("KAFKA_CFG_LISTENER_NAME_") && name.contains("__");
-    let name =
-        node.settings.iter().filter(|s| s.mapped_key.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
+    let name = node
+        .settings
+        .iter()
+        .filter(|s| s.mapped_key.is_some())
+        .map(|s| &s.name)
+        .find(|n| is_lost(n.as_str()))?;
     let message =
         format!("{name} has no effect: the Bitnami image cannot put an underscore into a setting's name");
     let finding = Finding::at(Code::KL602, name.slice(), message)

@@ -37,7 +37,7 @@ fn switch(node: &Node, image: &Text) -> Option<Finding> {
     let (zookeeper, listeners) = (node.settings.get("zookeeper.connect")?, node.settings.get("listeners")?);
     if node.variable(NAME).is_some()
         || has(node, "process.roles")
-        || listeners.value.known()?.contains("CONTROLLER")
+        || listeners.value.known_str()?.contains("CONTROLLER")
     {
         return None;
     }

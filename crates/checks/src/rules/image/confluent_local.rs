@@ -39,7 +39,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 /// Up to 8.0, the script that waits for Kafka passes the whole value to Java as one option.
 fn two_options(node: &Node) -> Option<Finding> {
     let (name, value) = node.variable("KAFKA_OPTS")?;
-    let several = value.known()?.split_whitespace().filter(|word| word.starts_with('-')).count() > 1;
+    let several = value.known_str()?.split_whitespace().filter(|word| word.starts_with('-')).count() > 1;
     if !several || !node.versions.is_subset_of(VersionSet::before((4, 1, 0))) {
         return None;
     }
@@ -62,7 +62,7 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let (_, listeners) = node.listeners()?;
     let is_known = !is_partly_known(value) && !listeners.may_have_more;
     let answers = listeners.iter().any(|l| {
-        let host = l.host.known().unwrap_or("");
+        let host = l.host.known_str().unwrap_or("");
         l.port() == Some(29092) && (address::is_wildcard(host) || address::is_loopback(host))
     });
     // Otherwise, nobody seems to use the proxy.

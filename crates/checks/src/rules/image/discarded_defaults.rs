@@ -10,7 +10,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entrypoint.as_deref() else { return };
     let ours = matches!(node.image.family(), Family::Apache | Family::ApacheNative);
-    if !ours || !entry.is_unmodified || !entry.has_all_variables || entry.mounted_config.is_some() || node.settings_gap.is_some() {
+    if !ours
+        || !entry.is_unmodified
+        || !entry.has_all_variables
+        || entry.mounted_config.is_some()
+        || node.settings_gap.is_some()
+    {
         return;
     }
     // This would be a ZooKeeper-mode broker.

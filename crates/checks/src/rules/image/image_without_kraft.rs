@@ -7,7 +7,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entrypoint.as_deref() else { return };
     let Some(roles) = node.settings.get("process.roles") else { return };
-    if !has(node, "process.roles") || !entry.is_unmodified || !entry.has_all_variables || has(node, "zookeeper.connect") {
+    if !has(node, "process.roles")
+        || !entry.is_unmodified
+        || !entry.has_all_variables
+        || has(node, "zookeeper.connect")
+    {
         return;
     }
 

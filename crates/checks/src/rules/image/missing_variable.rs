@@ -98,12 +98,14 @@ fn is_given(node: &Node, entry: &ImageEntrypoint, demand: &RequiredVariable) -> 
         // Confluent's newer tool only checks that the variable exists. For apache/kafka, this is not certain.
         Some((_, value)) => {
             !is_blank(value)
-                || node.image.family() != Family::Bitnami && node.versions.intersects(VersionSet::since((4, 1, 0)))
+                || node.image.family() != Family::Bitnami
+                    && node.versions.intersects(VersionSet::since((4, 1, 0)))
         }
         None => false,
     };
-    let from_file =
-        |name: &str| entry.unused_variables.iter().any(|v| v.name.as_str().strip_suffix("_FILE") == Some(name));
+    let from_file = |name: &str| {
+        entry.unused_variables.iter().any(|v| v.name.as_str().strip_suffix("_FILE") == Some(name))
+    };
     std::iter::once(&demand.variable).chain(demand.alternatives).any(|name| given(name) || from_file(name))
 }
 
@@ -119,7 +121,7 @@ fn applies(node: &Node, when: RequiredWhen) -> Option<Why> {
             Some(Some((roles.value.span(), "this node is a controller")))
         }
         RequiredWhen::NotController => {
-            let roles = roles()?.value.known().filter(|r| *r != "controller")?;
+            let roles = roles()?.value.known_str().filter(|r| *r != "controller")?;
             (roles.contains("broker") || has(node, "listeners")).then_some(None)
         }
         RequiredWhen::Ssl => {
@@ -159,7 +161,8 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
     };
 
     let zookeeper = |demand: &RequiredVariable| {
-        let is_lost = demand.key == "process.roles" && demand.alternatives.iter().all(|o| !o.contains("ZOOKEEPER"));
+        let is_lost =
+            demand.key == "process.roles" && demand.alternatives.iter().all(|o| !o.contains("ZOOKEEPER"));
         if is_lost { node.settings.get("zookeeper.connect") } else { None }
     };
     let mut finding = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
@@ -213,7 +216,7 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<SettingAssignments<'m>> {
     let node = cx.node;
     let mut plan = ListenerPlan::of(cx, node)?;
     if node.is_controller() {
-        let name = node.controller_names()?.1.iter().next()?.known()?;
+        let name = node.controller_names()?.1.iter().next()?.known_str()?;
         let wanted = own_voter_port(cx, node);
         let port = plan.open_controller(name, wanted);
         if wanted.is_some_and(|wanted| wanted != port) {

@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut told: HashMap<(Code, &str), usize> = HashMap::default();
     out.extend(pulled(cx).filter_map(|(_, image)| withdrawn(image)));
     for node in cx.model.nodes_of(cx.at) {
-        if let Some(built) = &node.built {
+        if let Some(built) = &node.built_image {
             let base = ImageReference::parse(built.base.as_str());
             let family = image::recognise(&built.base, &cx.settings_of(node).images).family();
             if let Some(finding) = unavailable(cx, Some(node), family, &built.base, &base) {
@@ -66,7 +66,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 fn pulled<'m>(cx: &OneDeployment<'m>) -> impl Iterator<Item = (&'m Process, &'m Text)> + use<'m> {
     let mut seen = HashSet::default();
     let all = cx.deployment.processes.iter().flat_map(|main| {
-        let own = main.preparations.iter().chain([main]).filter(|process| process.build.is_none());
+        let own = main.init_containers.iter().chain([main]).filter(|process| process.build.is_none());
         own.filter_map(move |process| Some((main, process.image.as_ref()?)))
     });
     all.filter(move |(_, image)| seen.insert(image.span()))
@@ -110,11 +110,12 @@ fn with_other_containers(cx: &OneDeployment<'_>, mut finding: Finding) -> Findin
 
 /// Keeps the registry and the tag. If `bitnamilegacy` lacks that, it takes the `other_tag`.
 fn rename_to_legacy(text: &Text, other_tag: Option<&str>) -> Option<Fix> {
-    let reference = ImageReference::parse(text.known()?);
-    if reference.has_digest || !reference.is_of_docker_hub() || reference.namespace != "bitnami" {
+    let reference = ImageReference::parse(text.known_str()?);
+    if reference.has_digest || !reference.is_from_docker_hub() || reference.namespace != "bitnami" {
         return None;
     }
-    let (registry, numbers) = (reference.repository.strip_suffix("bitnami/kafka")?, reference.version_numbers());
+    let (registry, numbers) =
+        (reference.repository.strip_suffix("bitnami/kafka")?, reference.version_numbers());
     let tag =
         reference.tag.filter(|_| !numbers.is_empty() && !is_newer_than_legacy(&numbers)).or(other_tag)?;
     Fix::replace(text.slice(), format!("{registry}bitnamilegacy/kafka:{tag}"))
@@ -164,7 +165,7 @@ fn unavailable(
     reference: &ImageReference<'_>,
 ) -> Option<Finding> {
     let tag = reference.tag.filter(|t| !t.is_empty() && !t.has_hole());
-    if !reference.is_of_docker_hub() || reference.has_digest || text.as_str().starts_with(HOLE) {
+    if !reference.is_from_docker_hub() || reference.has_digest || text.as_str().starts_with(HOLE) {
         return None;
     }
 
@@ -231,7 +232,7 @@ fn unavailable(
 
 /// Bitnami's images of programs beside Kafka.
 fn withdrawn(text: &Text) -> Option<Finding> {
-    let reference = ImageReference::parse(text.known().filter(|image| image.contains("bitnami/"))?);
+    let reference = ImageReference::parse(text.known_str().filter(|image| image.contains("bitnami/"))?);
     let instead = match reference.name {
         "kafka-exporter" => "bitnami/kafka-exporter-archived",
         "schema-registry" => "bitnamilegacy/schema-registry",
@@ -241,12 +242,14 @@ fn withdrawn(text: &Text) -> Option<Finding> {
     let finding = Finding::at(Code::KL606, text.slice(), message)
         .label("the image cannot be pulled")
         .help(format!("Use {instead} instead. It has the old images, but no longer gets updates."));
-    (reference.is_of_docker_hub() && !reference.has_digest).then_some(finding)
+    (reference.is_from_docker_hub() && !reference.has_digest).then_some(finding)
 }
 
 fn broken(text: &Text, reference: &ImageReference<'_>) -> Option<Finding> {
     // 3.7.0 without and with a suffix; 3.7.1 has the fix.
-    let hit = reference.namespace == "apache" && reference.name == "kafka" && reference.version_numbers() == [3, 7, 0];
+    let hit = reference.namespace == "apache"
+        && reference.name == "kafka"
+        && reference.version_numbers() == [3, 7, 0];
     hit.then(|| {
         let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
         Finding::at(Code::KL613, text.slice(), message).label("this release has the bug").help(

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             ))
             .key(*called);
         // The value may be empty.
-        if value.known().is_none() && value.slice().is_all_hole() || is_partly_known(name) {
+        if value.known_str().is_none() && value.slice().is_all_hole() || is_partly_known(name) {
             finding = finding.severity(Severity::Warning);
         }
         out.push(finding);

@@ -17,7 +17,7 @@ const NUMBERS: [&str; 3] = [
 pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<SettingAssignments<'m>> {
     let voters: Vec<Voter<'_>> = node.voters().into_iter().flat_map(|(_, voters)| voters.iter()).collect();
     let is_alone = cx.model.nodes_of(node.process?.deployment).nth(1).is_none()
-        && cx.model.copies(node) == Some(1)
+        && cx.model.instance_count(node) == Some(1)
         && !has(node, "controller.quorum.bootstrap.servers")
         && (!has(node, "process.roles") || node.is_broker() && node.is_controller())
         && voters.len() < 2
@@ -28,7 +28,7 @@ pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<SettingAs
 
     let id = node.id().or_else(|| voters.first()?.id).unwrap_or(1);
     let names = node.controller_names().and_then(|(_, names)| names.iter().next());
-    let name = names.map_or(Some("CONTROLLER"), Slice::known)?;
+    let name = names.map_or(Some("CONTROLLER"), Slice::known_str)?;
     let mut plan = ListenerPlan::of(cx, node)?;
     let port = plan.open_controller(name, voters.first().and_then(Voter::port));
     if node.is_plaintext() || node.listeners().is_none() && node.protocols().is_none() {
@@ -71,7 +71,7 @@ fn reachable(cx: &Context<'_>, node: &Node, opened: &ListenerEntry) -> Option<Li
     let instance = &cx.process_of(node)?.instance;
     let mut ports = instance.ports.iter().filter(|port| port.target.start == opened.port);
     match (ports.find_map(|port| port.published.filter(|range| range.start != 0)), own_name(cx, node)) {
-        (None, _) if instance.ports_incomplete => None,
+        (None, _) if instance.may_have_more_ports => None,
         (Some(published), _) => Some(ListenerEntry::new(&opened.name, "localhost", published.start)),
         (None, name) => Some(ListenerEntry::new(&opened.name, name.unwrap_or("localhost"), opened.port)),
     }
@@ -79,7 +79,7 @@ fn reachable(cx: &Context<'_>, node: &Node, opened: &ListenerEntry) -> Option<Li
 
 /// The name under which other containers reach it.
 fn own_name<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m str> {
-    let name = cx.process_of(node)?.name.known()?;
-    (node.stack == NetworkStack::Container && cx.model.resolve(node, name) == ResolvedHost::Own)
+    let name = cx.process_of(node)?.name.known_str()?;
+    (node.stack == NetworkStack::Container && cx.model.resolve(node, name) == ResolvedHost::OwnStack)
         .then_some(name)
 }

@@ -61,7 +61,7 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Finding> {
     ];
     let name = variable.name.as_str();
     // An env file may have variables for other programs.
-    if variable.from_file || OWN.contains(&name.trim()) {
+    if variable.is_from_env_file || OWN.contains(&name.trim()) {
         return None;
     }
 
@@ -229,8 +229,10 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
 
 /// Adds a fix that renames the variables, if all of their names can be edited.
 fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
-    let edits: Option<Vec<_>> =
-        lost.iter().map(|l| l.name.known().and_then(|name| l.name.edit(0..name.len(), &l.right))).collect();
+    let edits: Option<Vec<_>> = lost
+        .iter()
+        .map(|l| l.name.known_str().and_then(|name| l.name.edit(0..name.len(), &l.right)))
+        .collect();
     match edits {
         Some(edits) => {
             let message = match lost {

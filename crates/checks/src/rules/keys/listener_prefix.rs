@@ -25,7 +25,7 @@ fn parts(key: &str) -> (Option<&str>, Option<&str>, &str) {
         None => (None, key),
     };
     match rest.split_once('.') {
-        Some((mechanism, own)) if catalog::is_of_mechanism(rest) => (listener, Some(mechanism), own),
+        Some((mechanism, own)) if catalog::has_mechanism_prefix(rest) => (listener, Some(mechanism), own),
         _ => (listener, None, rest),
     }
 }
@@ -84,7 +84,7 @@ fn underscores(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> 
     }
     let (listener, _, own) = parts(&right);
     let known =
-        !catalog::defs(ConfigScope::Server, own).is_empty() || catalog::is_of_mechanism(behind(&right));
+        !catalog::defs(ConfigScope::Server, own).is_empty() || catalog::has_mechanism_prefix(behind(&right));
     if right == key || !known {
         return None;
     }

@@ -8,7 +8,7 @@ use kraftlint_knowledge::kafka::catalog::NearestKey;
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is harmless or unknown.
 pub(super) fn instead(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<String> {
-    let wanted = setting.value.known().map(str::trim).filter(|v| !v.is_empty())?;
+    let wanted = setting.value.known_str().map(str::trim).filter(|v| !v.is_empty())?;
     let key = setting.key();
     if is_guarantee(key, wanted) {
         return owner.node.map(|_| format!("Only clients that set {key} themselves get this guarantee."));
@@ -80,7 +80,7 @@ pub(super) fn meant_by_unknown(
 /// The value of `setting`, as one that was meant for `key`.
 pub(super) fn meant_as(owner: &SettingsOwner<'_>, setting: &Setting, key: &str) -> IntendedValue {
     let source = if owner.settings.get(key).is_some() { key } else { inherited(key) };
-    IntendedValue::new(key, setting.value.known(), actual(owner, source).as_deref())
+    IntendedValue::new(key, setting.value.known_str(), actual(owner, source).as_deref())
 }
 
 /// The key whose value applies if a listener has none of its own.
@@ -95,7 +95,7 @@ fn inherited(key: &str) -> &str {
 fn meant_listeners(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Vec<IntendedValue>> {
     let all = actual(owner, "listeners")?;
     let opened: HashSet<&str> = all.split(',').map(str::trim).collect();
-    let wanted = setting.value.known()?.split(',').map(str::trim);
+    let wanted = setting.value.known_str()?.split(',').map(str::trim);
     Some(
         wanted
             .map(|entry| IntendedValue::new("listeners", Some(entry), opened.get(entry).copied()))
@@ -137,7 +137,7 @@ fn meant(owner: &SettingsOwner<'_>, key: &str) -> Option<&'static str> {
 /// The value that applies without the setting.
 fn actual(owner: &SettingsOwner<'_>, key: &str) -> Option<String> {
     let Some(node) = owner.node else {
-        let set = owner.settings.get(key).map(|s| s.value.known());
+        let set = owner.settings.get(key).map(|s| s.value.known_str());
         let default = || catalog::defs(*owner.scopes.first()?, key).last()?.default.value();
         return set.unwrap_or_else(default).map(|v| v.trim().to_owned());
     };

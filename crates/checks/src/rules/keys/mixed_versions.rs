@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use kraftlint_model::LoadedModel;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_before_3_0());
+    let nodes = || cx.members().filter(|n| n.is_release_stated() && !n.is_before_3_0());
     // Any controller may become the leader, whose metadata version counts.
     let newest = nodes()
         .filter(|n| n.is_controller())
@@ -77,7 +77,7 @@ fn not_upgraded_yet(warning: &Finding, node: &Node, controller: &Node, release: 
 /// The lowest release for which a controller may format its storage. `None` if that is unknown.
 fn level(node: &Node) -> Option<(u32, u32)> {
     let versions = match node.format_calls.iter().find_map(|f| f.release_version.as_ref()) {
-        Some(text) => VersionSet::parse(text.known()?.split("-IV").next()?),
+        Some(text) => VersionSet::parse(text.known_str()?.split("-IV").next()?),
         None => node.versions,
     };
     versions.oldest().map(|r| (r.parts().0, r.parts().1))

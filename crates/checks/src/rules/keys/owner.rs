@@ -18,7 +18,9 @@ pub(super) struct SettingsOwner<'m> {
 /// True for a node that certainly runs in KRaft mode.
 pub(super) fn runs_kraft(node: &Node) -> bool {
     match node.lookup("process.roles") {
-        SettingLookup::Set(setting) => setting.value.known().is_some_and(|roles| !roles.trim().is_empty()),
+        SettingLookup::Set(setting) => {
+            setting.value.known_str().is_some_and(|roles| !roles.trim().is_empty())
+        }
         _ => false,
     }
 }

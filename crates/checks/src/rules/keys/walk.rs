@@ -17,7 +17,7 @@ pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         node: Some(node),
         settings: &node.settings,
         is_incomplete: node.settings_gap.is_some() || !node.is_image_known,
-        is_told: node.is_release_told(),
+        is_told: node.is_release_stated(),
     };
     walk(&owner, out);
 }

@@ -62,7 +62,7 @@ fn ignores_zookeeper(node: &Node) -> bool {
 fn migrates(node: &Node) -> bool {
     match node.lookup("zookeeper.metadata.migration.enable") {
         SettingLookup::Set(setting) => {
-            setting.value.known().is_none_or(|v| !v.trim().eq_ignore_ascii_case("false"))
+            setting.value.known_str().is_none_or(|v| !v.trim().eq_ignore_ascii_case("false"))
         }
         SettingLookup::Unknown(gap) => gap.is_some(),
         _ => false,

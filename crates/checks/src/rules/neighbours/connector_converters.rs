@@ -39,7 +39,7 @@ fn without_registry(connector: &Connector, key: &str) -> Option<Finding> {
     let needed = format!("{key}.schema.registry.url");
     const KINDS: [&str; 3] =
         ["io.confluent.connect.avro.", "io.confluent.connect.json.", "io.confluent.connect.protobuf."];
-    if !starts_with_any(class.as_str(), &KINDS) || !connector.settings.lacks(&needed) {
+    if !starts_with_any(class.as_str(), &KINDS) || !connector.settings.lacks_key_with_prefix(&needed) {
         return None;
     }
 
@@ -58,10 +58,13 @@ fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     const KEY: &str = "value.converter.schemas.enable";
     let settings = &connector.settings;
     // A transformation may add a schema.
-    if !connector.class.as_str().ends_with(".JdbcSinkConnector") || !settings.lacks("transforms") {
+    if !connector.class.as_str().ends_with(".JdbcSinkConnector")
+        || !settings.lacks_key_with_prefix("transforms")
+    {
         return None;
     }
-    let of_worker = |key: &str| Some(&cx.model.neighbour_of(connector.worker?)?.non_blank_setting(key)?.value);
+    let of_worker =
+        |key: &str| Some(&cx.model.neighbour_of(connector.worker?)?.non_blank_setting(key)?.value);
     // Only this converter reads the setting.
     let class = settings.get("value.converter").or_else(|| of_worker("value.converter"));
     if class.is_some_and(|class| !class.as_str().trim().ends_with("JsonConverter")) {
@@ -70,10 +73,10 @@ fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
 
     let switch = match settings.get(KEY) {
         Some(own) => own,
-        None if settings.lacks("value.converter") => of_worker(KEY)?,
+        None if settings.lacks_key_with_prefix("value.converter") => of_worker(KEY)?,
         None => return None,
     };
-    if switch.known()?.trim() != "false" {
+    if switch.known_str()?.trim() != "false" {
         return None;
     }
 

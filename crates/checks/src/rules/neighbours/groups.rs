@@ -37,7 +37,9 @@ fn is_proxy(cx: &Context<'_>, neighbour: &Neighbour) -> bool {
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let command =
         process.into_iter().flat_map(|process| process.actions().own_words()).map(|word| word.as_str());
-    let is_on = |key: &str| neighbour.non_blank_setting(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"));
+    let is_on = |key: &str| {
+        neighbour.non_blank_setting(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"))
+    };
     neighbour.program.name == karapace::PROGRAM.name && karapace::is_only_proxy(command, is_on)
 }
 

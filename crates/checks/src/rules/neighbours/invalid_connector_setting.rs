@@ -34,7 +34,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
         for kind in ["transforms", "predicates"] {
-            let names = value(connector, kind).into_iter().flat_map(|names| list::non_empty_elements(names.slice()));
+            let names =
+                value(connector, kind).into_iter().flat_map(|names| list::non_empty_elements(names.slice()));
             out.extend(names.filter_map(|name| step(cx, connector, kind, name)));
         }
         out.extend(tolerance(connector));
@@ -43,8 +44,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The value of a setting, if it is final and not empty.
 fn value<'c>(connector: &'c Connector, key: &str) -> Option<&'c Text> {
-    let is_final = |text: &str| !text.trim().is_empty() && text != "null" && !placeholder::has_placeholder(text);
-    connector.settings.get(key).filter(|value| value.known().is_some_and(is_final))
+    let is_final =
+        |text: &str| !text.trim().is_empty() && text != "null" && !placeholder::has_placeholder(text);
+    connector.settings.get(key).filter(|value| value.known_str().is_some_and(is_final))
 }
 
 fn refused(place: Slice<'_>, message: String, advice: &str) -> Finding {
@@ -71,7 +73,8 @@ fn wildcard(connector: &Connector) -> Option<Finding> {
 fn own_dead_letters(connector: &Connector) -> Option<Finding> {
     let dead = value(connector, DEAD_LETTERS)?;
     let name = dead.as_str().trim();
-    let is_listed = |topics: &&Text| list::non_empty_elements(topics.slice()).any(|topic| topic.as_str() == name);
+    let is_listed =
+        |topics: &&Text| list::non_empty_elements(topics.slice()).any(|topic| topic.as_str() == name);
     let is_matched = |pattern: &&Text| {
         Regex::new(&format!("^(?:{})$", pattern.as_str().trim())).is_ok_and(|pattern| pattern.is_match(name))
     };
@@ -100,7 +103,7 @@ fn step(cx: &Context<'_>, connector: &Connector, kind: &str, name: Slice<'_>) ->
         let message = format!("{kind} names {name}, but {key} is not set");
         return is_missing.then(|| refused(name, message, &advice).label("has no class").key(key));
     };
-    let own = class.known()?.trim().strip_prefix("org.apache.kafka.connect.transforms.")?;
+    let own = class.known_str()?.trim().strip_prefix("org.apache.kafka.connect.transforms.")?;
     FOR_KEY_OR_VALUE.contains(&own).then(|| {
         let advice =
             format!("Add $Value or $Key to the end of the name. {}", cx.wording(connector.worker).dollar);

@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         for link in neighbour.connections().filter(|link| link.connection.component.is_none()) {
             match &link.connection.login {
                 LoginKeys::Own(own)
-                    if !neighbour.has_other_files && !may_get_more_variables(cx, neighbour) =>
+                    if !neighbour.has_unread_files && !may_get_more_variables(cx, neighbour) =>
                 {
                     out.extend(switched_off(neighbour, &link, own))
                 }
@@ -36,7 +36,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The program needs a switch, which is not set. If it is set to false, that is on purpose.
 fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
-    let is_unset = |key: &str| !key.is_empty() && neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).is_none();
+    let is_unset = |key: &str| {
+        !key.is_empty() && neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).is_none()
+    };
     // Vector's `librdkafka_options` can set the protocol instead of a switch.
     if neighbour.settings.iter().any(|s| {
         s.key().starts_with(link.key_prefix)
@@ -45,7 +47,7 @@ fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &Own
     }) {
         return Vec::new();
     }
-    let login = own.set_for_login(link.key_prefix, &neighbour.settings);
+    let login = own.login_settings(link.key_prefix, &neighbour.settings);
     // A mechanism alone is not a login.
     let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism.0));
     let mut out = Vec::new();
@@ -70,7 +72,7 @@ fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &Own
             .key(password.name.as_str());
         out.push(finding);
     }
-    let tls = own.set_for_tls(link.key_prefix, &neighbour.settings);
+    let tls = own.settings_that_request_tls(link.key_prefix, &neighbour.settings);
     if let Some(first) = tls.first()
         && is_unset(own.tls_switch)
     {
@@ -87,12 +89,14 @@ fn without(
     effect: &str,
 ) -> Finding {
     let switch = format!("{}{switch}", link.key_prefix);
-    let name =
-        match set.mapped_key.is_some() && !neighbour.program.takes_options && set.origin != SettingOrigin::File {
-            true => neighbour.program.variable_for_key(&switch),
-            false if neighbour.program.takes_options => format!("--{switch}"),
-            false => switch,
-        };
+    let name = match set.mapped_key.is_some()
+        && !neighbour.program.takes_options
+        && set.origin != SettingOrigin::File
+    {
+        true => neighbour.program.variable_for_key(&switch),
+        false if neighbour.program.takes_options => format!("--{switch}"),
+        false => switch,
+    };
     let message = format!("{} {effect}, because {name} is not set", neighbour.title());
     let advice = if name.starts_with("--") {
         format!("Add {name}, without a value.")
@@ -115,8 +119,9 @@ fn without_protocol(
     if !matches!(neighbour.credentials_of(link).protocol, LoginPart::Default(_)) {
         return None;
     }
-    let get =
-        |prefix: &str| LOGIN.iter().find_map(|key| neighbour.non_blank_setting(&format!("{}{prefix}{key}", link.key_prefix)));
+    let get = |prefix: &str| {
+        LOGIN.iter().find_map(|key| neighbour.non_blank_setting(&format!("{}{prefix}{key}", link.key_prefix)))
+    };
     let (prefix, set) = prefixes.iter().find_map(|prefix| Some((prefix, get(prefix)?)))?;
     // KL862 reports that.
     if is_misspelt(neighbour, link, prefix, "security.protocol") {
@@ -139,7 +144,7 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding>
         s.key().starts_with("spring.kafka.")
             && !s.key().contains(".properties.")
             && ends_with_any(s.key(), &["ssl.trust-store-location", "ssl.key-store-location"])
-            && s.value.known().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
+            && s.value.known_str().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
     };
     let store = neighbour.settings.iter().find(is_store)?;
     if neighbour.may_set_protocol() {
@@ -176,9 +181,9 @@ fn without_login(
         || neighbour.jaas_file.is_some()
         || neighbour.settings.iter().any(|s| s.key().ends_with(".jaas.path"))
         || prefixes.iter().any(|prefix| is_misspelt(neighbour, link, prefix, "sasl.jaas.config"))
-        || prefixes
-            .iter()
-            .any(|prefix| neighbour.non_blank_setting(&format!("{}{prefix}sasl.username", link.key_prefix)).is_some())
+        || prefixes.iter().any(|prefix| {
+            neighbour.non_blank_setting(&format!("{}{prefix}sasl.username", link.key_prefix)).is_some()
+        })
         || !protocol.value.to_ascii_uppercase().starts_with("SASL")
         || prefixes.iter().any(|prefix| neighbour.settings.get(&key(prefix)).is_some())
     {
@@ -188,7 +193,7 @@ fn without_login(
     let options = process.environment.iter().filter(|v| v.name.as_str().contains("OPT"));
     let names_file = |text: &&str| text.contains("java.security.auth.login.config");
     let with_file =
-        options.clone().filter(|v| v.value.as_ref().and_then(|v| v.known()).filter(names_file).is_some());
+        options.clone().filter(|v| v.value.as_ref().and_then(|v| v.known_str()).filter(names_file).is_some());
     let with_file = with_file.min_by_key(|v| v.name.as_str() == "KAFKA_OPTS");
     let name = neighbour.program.variable_for_key(&key(prefixes.last()?));
     if let Some(variable) = with_file {
@@ -205,7 +210,7 @@ fn without_login(
                 .key(other)
         });
     }
-    if options.clone().any(|v| v.value.as_ref().is_none_or(|value| value.known().is_none())) {
+    if options.clone().any(|v| v.value.as_ref().is_none_or(|value| value.known_str().is_none())) {
         return None;
     }
     let message = format!("{} uses {}, but has no credentials", neighbour.title(), protocol.value);
@@ -258,7 +263,7 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnecti
         };
         worker.is_complete
             && !worker.settings.iter().any(|s| is_its(s.key()))
-            && connector.settings.lacks(&format!("{kind}.override."))
+            && connector.settings.lacks_key_with_prefix(&format!("{kind}.override."))
     };
     let (kind, connector) = connectors.find_map(|connector| {
         let writes =
@@ -351,7 +356,7 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
         if neighbour.non_blank_setting(&right).is_some() || cx.model.neighbours.iter().any(takes_it) {
             continue;
         }
-        let name = neighbour.written_like(setting, &right);
+        let name = neighbour.key_spelled_like(setting, &right);
         let message = format!("{} does not read {}", neighbour.title(), setting.name);
         let finding = Finding::at(Code::KL815, setting.name.slice(), message)
             .label("has no effect")
@@ -379,7 +384,8 @@ fn in_no_profile(neighbour: &Neighbour) -> Option<Finding> {
     }
     ["sasl", "tls"].into_iter().find_map(|kind| {
         let pattern = format!("client-profile.*.{kind}");
-        let named: Vec<&str> = neighbour.settings_matching(&pattern).map(|s| s.value.as_str().trim()).collect();
+        let named: Vec<&str> =
+            neighbour.settings_matching(&pattern).map(|s| s.value.as_str().trim()).collect();
         let section = |s: &Setting| {
             s.key().strip_prefix(kind)?.strip_prefix('.')?.split_once('.').map(|(n, _)| n.to_owned())
         };

@@ -23,9 +23,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for neighbour in beside(cx) {
         for setting in neighbour.settings_matching("kafka.clusters.*.metrics.port") {
             let kind = setting.key().replace("metrics.port", "metrics.type");
-            let is_http =
-                neighbour.non_blank_setting(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
-            let port = setting.value.known().and_then(|port| port.trim().parse().ok());
+            let is_http = neighbour
+                .non_blank_setting(&kind)
+                .is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
+            let port = setting.value.known_str().and_then(|port| port.trim().parse().ok());
             let Some((process, port)) = neighbour.process.zip(port) else { continue };
             let (name, place, key) = (&neighbour.to_string(), setting.place(), setting.name.as_str());
             let caller = Caller { name, process, place, key, port, is_http };
@@ -54,7 +55,7 @@ fn of_scrape<'m>(
     let mut brokers = cx.nodes_near(process.file).filter(|n| n.is_broker() && n.process.is_some());
     let (mut found, node) = match cx.model.resolve_from(Some(at), host) {
         ResolvedHost::Node(node) => (finding(cx, &caller, node)?, node),
-        ResolvedHost::Own if cx.model.has_own_container(at) => brokers
+        ResolvedHost::OwnStack if cx.model.has_own_container(at) => brokers
             .find_map(|node| Some((itself(cx, name, place, port, node)?, node)))
             .or_else(|| exporter(cx, at, place, port).zip(cx.model.nodes_of(at.deployment).next()))?,
         _ => return None,
@@ -66,7 +67,7 @@ fn of_scrape<'m>(
 /// The program looks for the broker's metrics in its own container.
 fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Finding> {
     let inside = match cx.model.host_port_target(node, port) {
-        HostPortTarget::To(_, target) => target,
+        HostPortTarget::Mapped(_, target) => target,
         _ => port,
     };
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
@@ -86,8 +87,8 @@ fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node
 fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Option<Finding> {
     let mut beside =
         cx.model.neighbours.iter().filter(|n| n.process.is_some_and(|own| own.deployment == at.deployment));
-    let exporter =
-        beside.find(|n| n.program.name == KAFKA_EXPORTER && n.non_blank_setting("web.listen-address").is_none())?;
+    let exporter = beside
+        .find(|n| n.program.name == KAFKA_EXPORTER && n.non_blank_setting("web.listen-address").is_none())?;
     let own = exporter
         .process
         .filter(|own| exporter.program.web_port == Some(port) && cx.model.has_own_container(*own))?;

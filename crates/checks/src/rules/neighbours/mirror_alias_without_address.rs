@@ -9,7 +9,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn without_address(mirror: &Neighbour) -> Option<Finding> {
-    let clusters = mirror.non_blank_setting("clusters").filter(|s| s.value.known().is_some_and(|v| !v.contains('$')))?;
+    let clusters = mirror
+        .non_blank_setting("clusters")
+        .filter(|s| s.value.known_str().is_some_and(|v| !v.contains('$')))?;
     let aliases: Vec<Slice<'_>> = list::non_empty_elements(clusters.value.slice()).collect();
     let known: Vec<&str> = mirror.connections().map(|link| link.key_prefix.trim_end_matches('.')).collect();
     let lacking = aliases.iter().find(|alias| !known.contains(&alias.as_str()));
@@ -30,13 +32,15 @@ fn without_address(mirror: &Neighbour) -> Option<Finding> {
                 join_names(&others)
             ),
         });
-        for link in mirror.connections().filter(|link| others.contains(&link.key_prefix.trim_end_matches('.'))) {
+        for link in
+            mirror.connections().filter(|link| others.contains(&link.key_prefix.trim_end_matches('.')))
+        {
             finding = finding.related_value(link.servers.name.slice(), "this cluster is not in the list");
         }
         return Some(finding);
     }
     // Flows: `main->dr.enabled`.
-    let flows = mirror.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
+    let flows = mirror.settings.iter().filter(|s| s.value.known_str().map(str::trim) == Some("true"));
     flows.filter_map(|s| Some((s, s.key().strip_suffix(".enabled")?.split_once("->")?))).find_map(
         |(setting, (from, to))| {
             // A flow has more switches: `main->dr.emit.checkpoints.enabled`.

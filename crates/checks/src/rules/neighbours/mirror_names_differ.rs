@@ -30,7 +30,7 @@ struct Flow<'n> {
 }
 
 fn flows(mirror: &Neighbour) -> Vec<Flow<'_>> {
-    let enabled = mirror.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
+    let enabled = mirror.settings.iter().filter(|s| s.value.known_str().map(str::trim) == Some("true"));
     let enabled = enabled.filter_map(|s| s.key().strip_suffix(".enabled")?.split_once("->"));
     let link = |alias: &str| mirror.connections().find(|link| name(link) == alias);
     enabled.filter_map(|(from, to)| Some(Flow { from: link(from.trim())?, to: link(to.trim())? })).collect()
@@ -87,11 +87,11 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
 fn is_same(a: &NeighbourConnection<'_>, b: &NeighbourConnection<'_>, is_near: bool) -> bool {
     let known = |text: &kraftlint_reading::text::Text| -> Vec<String> {
         let entries = list::non_empty_elements(text.slice()).filter_map(|entry| {
-            let address = address::host_port(entry)?;
+            let address = address::parse_host_port(entry)?;
             // Clusters in Confluent Cloud may share an address.
             let host = address
                 .host
-                .known()
+                .known_str()
                 .filter(|host| !placeholder::has_placeholder(host) && !host.ends_with(".confluent.cloud"))?;
             let is_unique = !address::is_loopback(host) && (is_near || host.contains(['.', ':']));
             if !is_unique {

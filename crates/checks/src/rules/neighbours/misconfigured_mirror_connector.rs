@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn has_other_worker(cx: &WholeRun<'_>) -> bool {
     let mut hosts = cx
         .model
-        .requests()
+        .connector_requests()
         .filter_map(|(_, request)| request.url.as_str().rsplit("://").next()?.split([':', '/']).next());
     hosts.any(|host| host.contains('.') && !address::stays_on_machine(host))
 }
@@ -66,10 +66,10 @@ fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> 
         list::non_empty_elements(servers.slice())
             .any(|one| list::non_empty_elements(own.value.slice()).any(|own| own.as_str() == one.as_str()))
     };
-    let side = |key: &str| connector.settings.get(key).filter(|servers| servers.known().is_some());
+    let side = |key: &str| connector.settings.get(key).filter(|servers| servers.known_str().is_some());
     let (source, target) =
         (side("source.cluster.bootstrap.servers")?, side("target.cluster.bootstrap.servers")?);
-    if !is_own(source) || is_own(target) || !connector.settings.lacks(OVERRIDE) {
+    if !is_own(source) || is_own(target) || !connector.settings.lacks_key_with_prefix(OVERRIDE) {
         return None;
     }
 
@@ -88,7 +88,7 @@ fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Finding> 
 /// Keys, values and headers arrive as bytes. These converters turn them into text.
 fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Finding> {
     // A transformation may make something else of the bytes.
-    if !connector.settings.lacks("transforms") {
+    if !connector.settings.lacks_key_with_prefix("transforms") {
         return None;
     }
 
@@ -122,7 +122,7 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Findi
 /// Checkpoints are for the topics whose names the policy gives.
 fn other_policy(source: &Connector, checkpoint: &Connector) -> Option<Finding> {
     let class = |connector: &'_ Connector| match connector.settings.get(POLICY) {
-        Some(class) => class.known().map(|class| class.trim().to_owned()),
+        Some(class) => class.known_str().map(|class| class.trim().to_owned()),
         None => Some("org.apache.kafka.connect.mirror.DefaultReplicationPolicy".to_owned()),
     };
     let place = |connector: &Connector| connector.settings.get(POLICY).unwrap_or(&connector.class).span();

@@ -26,11 +26,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn of_worker(worker: &Neighbour, kind: ConfigScope, key: &str) -> Option<Finding> {
     let right = format!("{}.{key}", kind.name());
     let setting = worker.non_blank_setting(key)?;
-    if worker.non_blank_setting(&right).is_some() || worker.has_other_files {
+    if worker.non_blank_setting(&right).is_some() || worker.has_unread_files {
         return None;
     }
 
-    let (name, right) = (setting.name.as_str(), worker.written_like(setting, &right));
+    let (name, right) = (setting.name.as_str(), worker.key_spelled_like(setting, &right));
     let message = format!("{name} does not reach the connectors of {}", worker.title());
     let finding = Finding::at(Code::KL876, setting.name.slice(), message)
         .label("only for the worker's own topics")
@@ -41,7 +41,7 @@ fn of_worker(worker: &Neighbour, kind: ConfigScope, key: &str) -> Option<Finding
 
 /// `producer.linger.ms`, as in a worker, instead of `producer.override.linger.ms`.
 fn of_connector(connector: &Connector) -> Option<Finding> {
-    connector.class.known().filter(|class| !has_own_clients(class))?;
+    connector.class.known_str().filter(|class| !has_own_clients(class))?;
     let mut ignored = connector.settings.members.iter().filter_map(|(key, _)| {
         let (prefix, rest) = key.as_str().split_once('.')?;
         let kind =
@@ -68,13 +68,13 @@ fn of_connector(connector: &Connector) -> Option<Finding> {
 fn forbidden(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     let worker = cx.model.neighbour_of(connector.worker?)?;
     let policy = worker.non_blank_setting("connector.client.config.override.policy")?;
-    let allowed: &[&str] = match policy.value.known()?.trim() {
+    let allowed: &[&str] = match policy.value.known_str()?.trim() {
         "None" => &[],
         "Principal" => &["security.protocol", "sasl.jaas.config", "sasl.mechanism"],
         _ => return None,
     };
     let (key, _) = connector.settings.members.iter().find(|(key, _)| {
-        let parts = key.known().and_then(|key| key.split_once(".override."));
+        let parts = key.known_str().and_then(|key| key.split_once(".override."));
         parts.is_some_and(|(kind, rest)| {
             matches!(kind, "producer" | "consumer" | "admin") && !allowed.contains(&rest)
         })

@@ -13,7 +13,9 @@ const SERVER: &str = "debezium.source.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for connector in &cx.model.connectors {
-        out.extend(without_history(&connector.class, "", |key| !connector.settings.lacks(key)));
+        out.extend(without_history(&connector.class, "", |key| {
+            !connector.settings.lacks_key_with_prefix(key)
+        }));
         out.extend(without_topics(connector));
         out.extend(without_source(connector));
     }
@@ -41,7 +43,7 @@ fn needs(class: &Text, key: &str) -> Finding {
 }
 
 fn without_history(class: &Text, prefix: &str, has: impl Fn(&str) -> bool) -> Option<Finding> {
-    let name = class.known()?;
+    let name = class.known_str()?;
     let keeps = name.starts_with("io.debezium.connector.") && contains_any(name, &WITH_HISTORY);
     // Without a class of its own, the history is in Kafka. Releases before 2.0 have the second name.
     let is_told = ["schema.history.internal", "database.history"].iter().any(|key| has(key));
@@ -55,7 +57,7 @@ fn without_history(class: &Text, prefix: &str, has: impl Fn(&str) -> bool) -> Op
 }
 
 fn without_topics(connector: &Connector) -> Option<Finding> {
-    if !connector.is_sink() || !connector.settings.lacks("topics") {
+    if !connector.is_sink() || !connector.settings.lacks_key_with_prefix("topics") {
         return None;
     }
     let finding = needs(&connector.class, "topics").label("a sink, which reads topics").help(
@@ -72,7 +74,7 @@ fn without_topics(connector: &Connector) -> Option<Finding> {
 fn without_source(connector: &Connector) -> Option<Finding> {
     const KEY: &str = "source.cluster.alias";
     let is_mirror = connector.class.as_str().starts_with("org.apache.kafka.connect.mirror.");
-    if !is_mirror || !connector.settings.lacks(KEY) {
+    if !is_mirror || !connector.settings.lacks_key_with_prefix(KEY) {
         return None;
     }
     let finding = needs(&connector.class, KEY).label("copies from one cluster to another").help(

@@ -18,8 +18,9 @@ fn of_program(neighbour: &Neighbour) -> Option<Finding> {
     // With a login of its own, the program does not need the file.
     let needs_it = neighbour.connections().any(|link| {
         let LoginKeys::Kafka(prefixes) = &link.connection.login else { return false };
-        let has_own =
-            prefixes.iter().any(|p| neighbour.non_blank_setting(&format!("{}{p}sasl.jaas.config", link.key_prefix)).is_some());
+        let has_own = prefixes.iter().any(|p| {
+            neighbour.non_blank_setting(&format!("{}{p}sasl.jaas.config", link.key_prefix)).is_some()
+        });
         let protocol = neighbour.credentials_of(&link).protocol;
         !has_own
             && matches!(protocol, LoginPart::Set(by) if by.value.to_ascii_uppercase().starts_with("SASL"))
@@ -57,7 +58,7 @@ fn of_node(node: &Node) -> Option<Finding> {
 
 /// The names of the sections, and the place of the first one.
 fn names(file: &Text) -> Option<(Vec<String>, std::ops::Range<usize>)> {
-    let sections = jaas::sections(file.known()?)?;
+    let sections = jaas::parse_sections(file.known_str()?)?;
     let first = sections.first()?;
     let at = first.offset..first.offset + first.name.len();
     Some((sections.into_iter().map(|s| s.name).collect(), at))

@@ -10,8 +10,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     let kafka_4 = VersionSet::since((4, 0, 0));
     let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.is_subset_of(kafka_4));
-    let is_4_0_0 =
-        is_kafka_4 && cx.members().filter(|n| n.is_broker()).all(|node| node.versions.is_subset_of(first_of_4()));
+    let is_4_0_0 = is_kafka_4
+        && cx.members().filter(|n| n.is_broker()).all(|node| node.versions.is_subset_of(first_of_4()));
     let mut told = HashSet::default();
     for client in cx.clients() {
         if is_kafka_4 {
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         for used in &client.application.libraries {
             // An application is a client both as its container and as its file.
-            if is_kafka_4 && (client.process.is_some() || !client.application.is_built) {
+            if is_kafka_4 && (client.process.is_some() || !client.application.builds_image) {
                 out.extend(too_old(client, used));
             }
             if is_4_0_0 {
@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     )
             };
             if let Some(finding) = not_read(client, used)
-                && (client.application.is_built || !is_used())
+                && (client.application.builds_image || !is_used())
             {
                 out.push(finding);
             }
@@ -47,14 +47,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn too_old(client: &Client, used: &UsedLibrary) -> Option<Finding> {
-    let lowest = used.facts.for_kafka_4;
-    let (name, release) = (used.facts.name, used.text.as_str().trim_end_matches('.'));
-    let is_old = used.is_exact && is_since(&leading_numbers(release), lowest) == Some(false);
+    let lowest = used.facts.first_release_for_kafka_4;
+    let (name, release) = (used.facts.name, used.version_or_name.as_str().trim_end_matches('.'));
+    let is_old = used.has_known_version && is_since(&leading_numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     let message =
         format!("{} uses {name} {release}, which is too old for Kafka 4 brokers", mention(&client.name));
     is_old.then(|| {
-        Finding::at(Code::KL816, used.text.slice(), message)
+        Finding::at(Code::KL816, used.version_or_name.slice(), message)
             .label("its requests are too old")
             .severity(Severity::Warning)
             .related(client.anchor, "the container that is built with it")
@@ -90,13 +90,13 @@ fn first_of_4() -> VersionSet {
 
 /// Consumer groups that only Kafka 4.0.0 does not let in.
 fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Finding> {
-    let lowest = used.facts.for_groups_of_4_0_0;
-    let (name, release) = (used.facts.name, used.text.as_str());
-    let is_old = used.is_exact && is_since(&leading_numbers(release), lowest) == Some(false);
+    let lowest = used.facts.first_release_for_groups_in_4_0_0;
+    let (name, release) = (used.facts.name, used.version_or_name.as_str());
+    let is_old = used.has_known_version && is_since(&leading_numbers(release), lowest) == Some(false);
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     (is_old && !lowest.is_empty()).then(|| {
         let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", mention(&client.name));
-        Finding::at(Code::KL816, used.text.slice(), message)
+        Finding::at(Code::KL816, used.version_or_name.slice(), message)
             .label("joins groups with a request that is too old")
             .severity(Severity::Warning)
             .related(client.anchor, "the container that is built with it")
@@ -117,7 +117,7 @@ fn scheme(client: &Client, used: &UsedLibrary) -> Option<Finding> {
     let finding = Finding::new(Code::KL817, place, message)
         .label("only Kafka's own clients accept a scheme")
         .severity(Severity::Warning)
-        .related_text(&used.text, "the library")
+        .related_text(&used.version_or_name, "the library")
         .help(
             "The client treats the scheme as part of the address, so it never connects. Write only host \
                  and port, such as `kafka:9092`, unless your code removes the scheme.",
@@ -133,8 +133,8 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
         ("spring.kafka.properties.bootstrap.servers", "spring.kafka.bootstrap-servers"),
     ];
     let is_new = used.facts.name == SPRING_BOOT
-        && used.is_exact
-        && is_since(&leading_numbers(used.text.as_str()), &[3, 1]) == Some(true);
+        && used.has_known_version
+        && is_since(&leading_numbers(used.version_or_name.as_str()), &[3, 1]) == Some(true);
     if !is_new {
         return None;
     }
@@ -148,18 +148,18 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Finding> {
         .bootstrap
         .iter()
         .any(|(_, value)| contains_any(value.as_str(), &["localhost:9092", "127.0.0.1:9092", "${"]));
-    if client.bootstrap.len() != 1 || is_default && !client.application.is_built {
+    if client.bootstrap.len() != 1 || is_default && !client.application.builds_image {
         return None;
     }
 
     let message = format!(
         "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
         mention(&client.name),
-        used.text
+        used.version_or_name
     );
     let finding = Finding::at(Code::KL801, key.slice(), message)
         .label("has no effect from Spring Boot 3.1 on")
-        .related_text(&used.text, "the release")
+        .related_text(&used.version_or_name, "the release")
         .help(format!("The application falls back to that default address. Use {right} instead."))
         .key(*ignored);
     Some(finding)

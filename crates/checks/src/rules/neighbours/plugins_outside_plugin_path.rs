@@ -69,7 +69,7 @@ fn install<'m>(worker: &Neighbour, command: &'m Command) -> Option<(Span, &'m st
         return None;
     }
     match command.value("--component-dir") {
-        Some(folder) => Some((folder.span(), folder.known().filter(|folder| folder.starts_with('/'))?)),
+        Some(folder) => Some((folder.span(), folder.known_str().filter(|folder| folder.starts_with('/'))?)),
         None => {
             (worker.program.name == connect::CONNECT.name).then(|| (tool.span.cover(verb.span), FROM_HUB))
         }
@@ -85,10 +85,10 @@ fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, boo
     let set = neighbour.non_blank_setting("plugin.path");
     let list = |text: &str| text.split(',').map(|f| f.trim().trim_end_matches('/').to_owned()).collect();
     let mut folders: Vec<String> = match set {
-        Some(setting) => list(setting.value.known()?),
+        Some(setting) => list(setting.value.known_str()?),
         None if is_debezium && neighbour.is_complete => {
             let own = process.variable("KAFKA_CONNECT_PLUGINS_DIR");
-            list(own.map_or(Some("/kafka/connect"), |v| v.value.as_ref()?.known())?)
+            list(own.map_or(Some("/kafka/connect"), |v| v.value.as_ref()?.known_str())?)
         }
         // `ENV CONNECT_PLUGIN_PATH` of kafka-connect-base.
         None if neighbour.is_complete => {

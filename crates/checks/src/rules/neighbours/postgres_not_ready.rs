@@ -32,7 +32,8 @@ fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m
         return None;
     }
 
-    let at = cx.model.process_at(connector.worker?.deployment, asked(connector)?.host.known()?)?;
+    let at =
+        cx.model.process_with_host_name(connector.worker?.deployment, asked(connector)?.host.known_str()?)?;
     let database = cx.model.process(at)?;
     if database.build.is_some() || database.entrypoint.is_some() {
         return None;
@@ -40,14 +41,15 @@ fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m
 
     let image = database.image.as_ref()?;
     let reference = ImageReference::parse(image.as_str());
-    let is_official = reference.name == "postgres" && matches!(reference.namespace, "" | "library" | "docker.io");
+    let is_official =
+        reference.name == "postgres" && matches!(reference.namespace, "" | "library" | "docker.io");
     is_official.then_some((database, image))
 }
 
 fn without_plugin(connector: &Connector, image: &Text) -> Option<Finding> {
     let (place, label) = match connector.settings.get(PLUGIN) {
         Some(plugin) if plugin.as_str() == "decoderbufs" => (plugin, "not a part of PostgreSQL"),
-        None if connector.settings.lacks(PLUGIN) => {
+        None if connector.settings.lacks_key_with_prefix(PLUGIN) => {
             (&connector.class, "without plugin.name, it uses decoderbufs")
         }
         _ => return None,

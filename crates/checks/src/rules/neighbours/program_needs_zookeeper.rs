@@ -3,7 +3,7 @@
 use crate::base::lookups::cluster_programs::beside;
 use crate::base::lookups::links::hosts;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{PropertiesParser, ZooKeeper, login};
+use kraftlint_knowledge::neighbour::{PropertiesParser, ZooKeeperRequirement, login};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_kraft = |node: &kraftlint_model::Node| {
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Finding> {
+fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeperRequirement) -> Option<Finding> {
     let counts = need.releases.contains(&neighbour.release);
     if counts == Some(false) {
         return None;
@@ -30,16 +30,16 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Fi
             neighbour
                 .settings_matching(key)
                 .find(|s| !s.value.as_str().trim().is_empty())
-                .filter(|s| s.value.known() != Some("false"))?,
+                .filter(|s| s.value.known_str() != Some("false"))?,
         ),
         None => None,
     };
     let protocol = need.exempting_protocol_key.and_then(|key| neighbour.non_blank_setting(key));
-    if protocol.is_some_and(|s| s.value.known().map(str::trim) != Some("PLAINTEXT")) {
+    if protocol.is_some_and(|s| s.value.known_str().map(str::trim) != Some("PLAINTEXT")) {
         return None;
     }
     let has_servers = neighbour.connections().next().is_some();
-    if need.is_content_with_any && has_servers && may_have_zookeeper(cx, neighbour, setting) {
+    if need.accepts_any_zookeeper && has_servers && may_have_zookeeper(cx, neighbour, setting) {
         return None;
     }
     let image = neighbour.process.and_then(|at| cx.model.process(at)?.image.as_ref());
@@ -80,7 +80,7 @@ fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&
         return hosts(&setting.value).any(|host| {
             match host.as_deref().map(|h| cx.model.resolve_from(neighbour.process, h)) {
                 Some(ResolvedHost::Outside(host)) => host.contains(['.', ':']),
-                Some(ResolvedHost::Node(_) | ResolvedHost::Own) => false,
+                Some(ResolvedHost::Node(_) | ResolvedHost::OwnStack) => false,
                 _ => true,
             }
         });

@@ -6,7 +6,9 @@ use kraftlint_reading::compose::ServiceDependency;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen: HashSet<ProcessRef> = HashSet::default();
     for connection in cx.connections() {
-        let (Some(client), Some(answer)) = (connection.client, connection.answer()) else { continue };
+        let (Some(client), Some(answer)) = (connection.client, connection.answering_broker()) else {
+            continue;
+        };
         let (Some(at), Some(broker)) = (client.process, answer.node.process) else { continue };
         let is_together = at.deployment == broker.deployment
             && cx.model.deployment_of(at).is_some_and(|p| !p.is_fragment && !p.platform.starts_one_by_one());
@@ -29,8 +31,13 @@ fn finding(
     broker: &Process,
 ) -> Option<Finding> {
     let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.startup_error.is_empty());
-    let library =
-        || client.application.libraries.iter().find(|l| !l.facts.startup_error.is_empty() && !l.retries_at_startup);
+    let library = || {
+        client
+            .application
+            .libraries
+            .iter()
+            .find(|l| !l.facts.startup_error.is_empty() && !l.retries_at_startup)
+    };
     let (what, says) = match neighbour {
         Some(neighbour) => (neighbour.program.name, neighbour.program.startup_error),
         None => library().map(|library| (library.facts.name, library.facts.startup_error))?,
@@ -57,11 +64,12 @@ fn finding(
 
 /// Does nothing wait for the broker, and nothing start the program again?
 fn ends_for_good(process: &Process) -> bool {
-    let waits =
-        |d: &ServiceDependency| d.condition.as_ref().is_some_and(|c| c.known() != Some("service_started"));
+    let waits = |d: &ServiceDependency| {
+        d.condition.as_ref().is_some_and(|c| c.known_str() != Some("service_started"))
+    };
     let script = process.actions();
     let restarts =
-        process.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
+        process.restart.as_ref().is_some_and(|restart| !matches!(restart.known_str(), Some("no" | "none")));
     !restarts
         && process.workload().profiles.is_empty()
         && !process.depends_on.iter().any(waits)

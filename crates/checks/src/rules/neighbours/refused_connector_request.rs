@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         files.entry(name).and_modify(|only| *only = None).or_insert(connector.json_shape);
     }
     let has_worker = cx.model.neighbours.iter().any(|neighbour| connect::is_worker(neighbour.program));
-    for (at, request) in cx.model.requests() {
+    for (at, request) in cx.model.connector_requests() {
         let body = body(at.and_then(|at| cx.model.process(at)), request, &files);
         // Other programs have connectors, too.
         if body.is_some() || has_worker && request.url.as_str().contains(":8083/") {
@@ -32,8 +32,12 @@ fn body(
 ) -> Option<ConnectorJsonShape> {
     let mounts = sender.iter().flat_map(|process| &process.mounts);
     // A mount may give the file another name.
-    let on_host =
-        |name| mounts.clone().find(|m| path::file_name(m.target.as_str()) == path::file_name(name))?.beside();
+    let on_host = |name| {
+        mounts
+            .clone()
+            .find(|m| path::file_name(m.target.as_str()) == path::file_name(name))?
+            .source_in_project()
+    };
     match request.body.as_str().strip_prefix('@').map(|name| on_host(name).unwrap_or(name)) {
         // A script may have made another file of the same name.
         Some(name) if name.starts_with("/tmp/") => None,
@@ -54,7 +58,7 @@ fn without_type(request: &ConnectRequest) -> Option<Finding> {
 fn wrong_form(request: &ConnectRequest, body: Option<ConnectorJsonShape>) -> Option<Finding> {
     const CREATE: &str = "POST to /connectors";
     const SET: &str = "PUT to /connectors/NAME/config";
-    let method = request.method.as_ref().map_or(Some("POST"), |method| method.known())?;
+    let method = request.method.as_ref().map_or(Some("POST"), |method| method.known_str())?;
     let is_wrapped = body.map(|body| body.is_wrapped);
     let (message, status) = match (method, request.is_for_config, is_wrapped) {
         ("POST", true, _) => ("/connectors/NAME/config does not accept POST", 405),

@@ -51,7 +51,9 @@ fn of_program<'m>(cx: &WholeRun<'_>, program: &'m Neighbour) -> Vec<Client<'m>> 
         _ if !program.is_complete || cx.may_get(program, ".auth.") => Vec::new(),
         _ if connect::is_worker(program.program) => {
             let is_used = |start: &&str| {
-                program.non_blank_setting(start.trim_end_matches('.')).is_some_and(|class| asks_registry(&class.value))
+                program
+                    .non_blank_setting(start.trim_end_matches('.'))
+                    .is_some_and(|class| asks_registry(&class.value))
             };
             CONVERTERS.into_iter().filter(is_used).map(|start| client(start, start)).collect()
         }
@@ -102,7 +104,7 @@ impl Client<'_> {
         };
         let key = format!("{prefix}{key}");
         let setting = self.program.and_then(|program| Some((program, program.settings.get(other.key)?)));
-        setting.map_or_else(|| key.clone(), |(program, setting)| program.written_like(setting, &key))
+        setting.map_or_else(|| key.clone(), |(program, setting)| program.key_spelled_like(setting, &key))
     }
 
     /// It has a user and a password, but looks for them in the URL.
@@ -125,7 +127,7 @@ impl Client<'_> {
 
     fn without_user(&self) -> Option<Finding> {
         let source = self.get(SOURCE)?;
-        if source.value.known()?.trim() != "USER_INFO" || self.has(USER) {
+        if source.value.known_str()?.trim() != "USER_INFO" || self.has(USER) {
             return None;
         }
 
@@ -145,10 +147,12 @@ impl Client<'_> {
             return None;
         }
 
-        let (_, address) = address::split_scheme(url.value.known().filter(|url| !url.contains('@'))?.trim())?;
+        let (_, address) =
+            address::split_scheme(url.value.known_str().filter(|url| !url.contains('@'))?.trim())?;
         let host = address.split([':', '/', ',']).next()?;
-        let registry =
-            self.at.and_then(|at| cx.model.neighbour_of(cx.model.process_at(at.deployment, host)?));
+        let registry = self
+            .at
+            .and_then(|at| cx.model.neighbour_of(cx.model.process_with_host_name(at.deployment, host)?));
         let demand = registry
             .filter(|registry| registry.non_blank_setting("authentication.skip.paths").is_none())
             .and_then(demands_login);

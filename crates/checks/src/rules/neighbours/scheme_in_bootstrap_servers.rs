@@ -23,7 +23,7 @@ fn judge(
     scheme: Slice<'_>,
     prefix: Slice<'_>,
 ) -> Option<Finding> {
-    let (name, title) = (scheme.known()?, neighbour.title());
+    let (name, title) = (scheme.known_str()?, neighbour.title());
     let setting = link.servers.name.as_str();
     let (message, label, help) = match neighbour.program.scheme {
         SchemeHandling::Skipped | SchemeHandling::Unknown => return None,

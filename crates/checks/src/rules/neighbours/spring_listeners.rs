@@ -26,7 +26,7 @@ fn without_group(application: &Neighbour, listener: &SpringListener) -> Finding 
 }
 
 fn untrusted(application: &Neighbour, listener: &SpringListener) -> Option<Finding> {
-    let (class, package) = listener.class.as_ref()?;
+    let (class, package) = listener.message_class.as_ref()?;
     let deserializer = application.settings.iter().find(|setting| {
         let is_it = ends_with_any(setting.value.as_str().trim(), &JSON);
         is_it && setting.key().contains("value")

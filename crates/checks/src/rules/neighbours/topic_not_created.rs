@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(first) = brokers.peek().copied() else { return };
     let is_off = |lookup: SettingLookup<'_>| match lookup {
         SettingLookup::Set(setting) => {
-            setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
+            setting.value.known_str().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
         }
         _ => false,
     };
@@ -33,7 +33,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (client, process) in used {
         let deployment = cx.model.deployment_of(client.process);
         let mut named: Vec<(&Variable, Slice<'_>)> = process.environment.iter().flat_map(topics).collect();
-        named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.is_from_shared_env_file(variable)));
+        named.retain(|(variable, _)| {
+            !deployment.is_some_and(|deployment| deployment.is_from_shared_env_file(variable))
+        });
         // Programs may also create their topics themselves; those that the commands create show that this one does not.
         if !named.iter().any(|(_, topic)| created.contains(topic.as_str())) {
             continue;
@@ -63,7 +65,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Finding> {
     let workers = beside(cx).filter(|worker| worker.process.is_some());
     let connectors = workers.flat_map(|w| cx.model.connectors.iter().filter(move |c| c.worker == w.process));
-    let without = connectors.filter(|c| c.is_source() && c.settings.lacks("topic.creation."));
+    let without = connectors.filter(|c| c.is_source() && c.settings.lacks_key_with_prefix("topic.creation."));
     let Some(setting) = broker.settings.get(AUTOMATIC) else {
         return Vec::new();
     };
@@ -85,7 +87,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
     let tools = cx.cluster.tools.iter().filter_map(|i| cx.model.tools.get(*i));
     let mut used = tools.filter_map(|tool| Some((tool, tool.process()?, tool.call.topic.as_ref()?)));
     let (tool, at, topic) =
-        used.find(|(.., topic)| topic.known().is_some_and(|name| !name.starts_with('_')))?;
+        used.find(|(.., topic)| topic.known_str().is_some_and(|name| !name.starts_with('_')))?;
     let mut clients = cx.clients();
     if clients.any(|client| client.process != Some(at)) {
         return None;
@@ -139,7 +141,8 @@ fn topics(variable: &Variable) -> impl Iterator<Item = (&Variable, Slice<'_>)> {
     let names = names.map(|name| name.trim()).filter(|name| {
         let is_name =
             |name: &str| name.chars().all(is_of_topic) && name.contains(|c: char| c.is_ascii_alphabetic());
-        name.known().is_some_and(|name| name.len() > 2 && is_name(name) && !matches!(name, "true" | "false"))
+        name.known_str()
+            .is_some_and(|name| name.len() > 2 && is_name(name) && !matches!(name, "true" | "false"))
     });
     names.map(move |name| (variable, name))
 }

@@ -35,7 +35,7 @@ fn servers<'n>(neighbour: &'n Neighbour, part: &str) -> Option<&'n Setting> {
 
 fn finding(neighbour: &Neighbour) -> Option<Finding> {
     let known = servers(neighbour, "producer.").or_else(|| servers(neighbour, "consumer."))?;
-    let is_local = known.value.known().is_none_or(|value| {
+    let is_local = known.value.known_str().is_none_or(|value| {
         let host = address::host_of(value.split(',').next().unwrap_or_default().trim());
         value.contains("${") || address::is_loopback(host)
     });
@@ -49,7 +49,11 @@ fn finding(neighbour: &Neighbour) -> Option<Finding> {
             "The admin client does not know this address and uses the default. Set \
                  spring.kafka.bootstrap-servers, which applies to all clients.",
         )
-        .severity(if neighbour.code.replication_factors.is_some() { Severity::Warning } else { Severity::Info })
+        .severity(if neighbour.code.replication_factors.is_some() {
+            Severity::Warning
+        } else {
+            Severity::Info
+        })
         .key(known.key());
     Some(finding)
 }

@@ -17,12 +17,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// `exists`: does any project have a container with this name?
 fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool) -> Option<Finding> {
-    let worker = connector.worker.filter(|at| cx.model.has_own_container(*at) && !cx.model.shares_localhost(*at))?;
+    let worker =
+        connector.worker.filter(|at| cx.model.has_own_container(*at) && !cx.model.shares_localhost(*at))?;
     let asked = asked(connector)?;
     let is_name =
         |host: &&str| host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'));
-    let host = asked.host.known().filter(is_name)?;
-    let port = asked.port.map_or(Some(asked.kind.port), |port| port.known()?.parse().ok())?;
+    let host = asked.host.known_str().filter(is_name)?;
+    let port = asked.port.map_or(Some(asked.kind.port), |port| port.known_str()?.parse().ok())?;
     let processes = &cx.model.deployment_of(worker)?.processes;
     let found = match processes.iter().find(|process| process.has_host_name(host)) {
         Some(database) => port_of_host(&asked, port, database),
@@ -61,7 +62,7 @@ fn other_host(
     let is_elsewhere = || cx.model.is_in_doubt(worker, DoubtAspect::Names, host);
     let (why, label) = match address::is_loopback(host) {
         true => ("which is the container of its worker".to_owned(), "points to the container itself"),
-        false if cx.model.is_unknown_to(worker, host) && is_meant && !is_elsewhere() => {
+        false if cx.model.cannot_resolve(worker, host) && is_meant && !is_elsewhere() => {
             (format!("but the host of the database is called {name}"), "no container has this name")
         }
         false => return None,
@@ -77,7 +78,7 @@ fn other_host(
 /// The port under which the host knows the database.
 fn port_of_host(asked: &DatabaseAddress<'_>, port: u16, database: &Process) -> Option<Finding> {
     let (own, name) = (asked.kind.port, database.name.as_str());
-    let published = database.instance.ports.iter().find(|p| p.target_of(port) == Some(own))?;
+    let published = database.instance.ports.iter().find(|p| p.container_port_for(port) == Some(own))?;
     if port == own
         || !asked.kind.is_in(database)
         || database.instance.ports.iter().any(|p| p.target.covers(port))

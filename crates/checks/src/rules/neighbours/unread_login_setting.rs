@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 LoginKeys::Kafka(prefixes) => {
                     prefixes.last().map_or_else(Vec::new, |p| unknown(neighbour, &link, p))
                 }
-                LoginKeys::Elsewhere(_) => Vec::new(),
+                LoginKeys::Opaque(_) => Vec::new(),
             };
             out.extend(found.into_iter().filter(|finding| seen.insert(finding.primary.span)));
         }
@@ -139,7 +139,7 @@ fn nearest(key: &str, is_librdkafka: bool) -> Option<&'static str> {
 }
 
 fn finding(neighbour: &Neighbour, setting: &Setting, right: &str, how: &str) -> Finding {
-    let right = neighbour.written_like(setting, right);
+    let right = neighbour.key_spelled_like(setting, right);
     let name = setting.name.as_str();
     // Only the part that differs, in a file with long keys.
     let common = name.rfind('.').map_or(0, |dot| dot + 1);

@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The setting with which Schema Registry, the REST proxy or ksqlDB demands a user and a password.
 pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
     let method = program.non_blank_setting("authentication.method")?;
-    if method.value.known()?.trim() != "BASIC" || connect::is_worker(program.program) {
+    if method.value.known_str()?.trim() != "BASIC" || connect::is_worker(program.program) {
         return None;
     }
 
@@ -38,7 +38,7 @@ pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
 fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Option<Finding> {
     let process = cx.model.process(program.process?).filter(|process| process.build.is_none())?;
     let may_name =
-        |value: Option<&Text>| value.and_then(Text::known).is_none_or(|value| value.contains(OPTION));
+        |value: Option<&Text>| value.and_then(Text::known_str).is_none_or(|value| value.contains(OPTION));
     let mut options = process.environment.iter().filter(|variable| {
         // Only Kafka's own scripts read this one.
         let name = variable.name.as_str();
@@ -60,8 +60,8 @@ fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Opt
 
 fn without_realm(program: &Neighbour, file: &Text) -> Option<Finding> {
     let realm = program.non_blank_setting("authentication.realm")?;
-    let wanted = realm.value.known()?.trim();
-    let sections = jaas::sections(file.known()?)?;
+    let wanted = realm.value.known_str()?.trim();
+    let sections = jaas::parse_sections(file.known_str()?)?;
     let names: Vec<&str> = sections.iter().map(|section| section.name.as_str()).collect();
     // Java falls back to the section `other`.
     if names.contains(&wanted) || names.contains(&"other") {
@@ -87,9 +87,9 @@ fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Fi
         true => (OLD, NEW, "from 8.0 on"),
         false => (NEW, OLD, "before 8.0"),
     };
-    let realm = program.non_blank_setting("authentication.realm")?.value.known()?.trim();
-    let text = file.known()?;
-    let sections = jaas::sections(text)?;
+    let realm = program.non_blank_setting("authentication.realm")?.value.known_str()?.trim();
+    let text = file.known_str()?;
+    let sections = jaas::parse_sections(text)?;
     let section = sections.iter().find(|section| section.name == realm)?;
     let class = section.entries.iter().find_map(|entry| entry.module.strip_prefix(wrong))?;
     let start = section.offset + text.get(section.offset..)?.find(&format!("{wrong}{class}"))?;

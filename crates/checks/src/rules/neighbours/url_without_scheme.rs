@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // The other variables of an application are its own, and an env file may be for several programs.
         let is_read = |v: &&Variable| {
-            neighbour.program.parser != PropertiesParser::Framework && !v.from_file
+            neighbour.program.parser != PropertiesParser::Framework && !v.is_from_env_file
                 || neighbour.program.key_for_variable(v.name.as_str()).is_some()
         };
         let variables = process.into_iter().flat_map(|s| &s.environment).filter(is_read);
@@ -55,7 +55,7 @@ fn judge(who: &str, name: &Text, value: &Text) -> Option<Finding> {
 
 fn finding(who: &str, name: &Text, value: &Text) -> Option<Finding> {
     let bare = list::non_empty_elements(value.slice()).find(|entry| {
-        let port = address::host_port(*entry).and_then(|at| at.port.known()?.parse::<u16>().ok());
+        let port = address::parse_host_port(*entry).and_then(|at| at.port.known_str()?.parse::<u16>().ok());
         port.is_some() && !entry.as_str().contains(['/', HOLE])
     })?;
     Some(

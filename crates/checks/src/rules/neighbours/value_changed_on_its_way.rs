@@ -31,7 +31,7 @@ fn list(neighbour: &Neighbour) -> Vec<Finding> {
     let mut found = Vec::new();
     for link in neighbour.connections() {
         let LoginKeys::Own(own) = &link.connection.login else { continue };
-        let set = own.set_for_login(link.key_prefix, &neighbour.settings).into_iter();
+        let set = own.login_settings(link.key_prefix, &neighbour.settings).into_iter();
         for setting in set.filter(|s| s.origin != SettingOrigin::File && s.value.as_str().contains(',')) {
             found.push(
                 finding(
@@ -52,7 +52,7 @@ fn list(neighbour: &Neighbour) -> Vec<Finding> {
 /// A comma in the password of a `sasl.jaas.config`.
 fn password(neighbour: &Neighbour, key: &str) -> Vec<Finding> {
     let has_comma = |setting: &&Setting| {
-        let entry = setting.value.known().and_then(|text| jaas::parse(text).ok());
+        let entry = setting.value.known_str().and_then(|text| jaas::parse(text).ok());
         entry.is_some_and(|entry| entry.option("password").is_some_and(|password| password.contains(',')))
     };
     let found = neighbour.settings_matching(key).filter(has_comma).map(|setting| {
@@ -159,8 +159,8 @@ fn plain(cx: &Context<'_>, neighbour: &Neighbour, key: &str) -> Option<Finding> 
 fn meant_lines(cx: &Context<'_>, neighbour: &Neighbour, text: &str) -> Vec<IntendedValue> {
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let in_effect = |key: &str| match key {
-        "bootstrap.servers" => neighbour.connections().next()?.servers.value.known(),
-        "schema.registry.url" => process?.variable("SCHEMAREGISTRY_CONNECT")?.value.as_ref()?.known(),
+        "bootstrap.servers" => neighbour.connections().next()?.servers.value.known_str(),
+        "schema.registry.url" => process?.variable("SCHEMAREGISTRY_CONNECT")?.value.as_ref()?.known_str(),
         _ => None,
     };
 

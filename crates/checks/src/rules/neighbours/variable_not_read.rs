@@ -12,9 +12,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.clients.iter().filter_map(|worker| in_image_of_broker(cx, worker)));
     out.extend(cx.model.neighbours.iter().filter_map(|program| java_options(cx, program)));
     for client in &cx.model.clients {
-        let Some(found) = &client.application.misnamed else { continue };
+        let Some(found) = &client.application.misnamed_variable else { continue };
         let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { continue };
-        let (name, read, set) = (process.name.as_str(), found.name_in_code.as_str(), found.name_in_container.as_str());
+        let (name, read, set) =
+            (process.name.as_str(), found.name_in_code.as_str(), found.name_in_container.as_str());
         let message = format!("the code of {name} reads {read}, not {set}");
         let finding = Finding::at(Code::KL829, found.name_in_container.slice(), message)
             .label("nothing reads this variable")
@@ -42,7 +43,7 @@ fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Finding> {
         return None;
     }
 
-    let options = set.value.as_ref()?.known()?;
+    let options = set.value.as_ref()?.known_str()?;
     if !options.contains("-Dorg.apache.kafka.") || options.contains("login.config") {
         return None;
     }
@@ -66,7 +67,8 @@ fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Findin
     let mut lost = process.environment.iter().filter_map(|variable| {
         let read = variable.name.as_str().strip_prefix("CONNECT_")?;
         let key = worker.program.key_for_variable(read).filter(|key| key.ends_with(".converter"))?;
-        let is_lost = worker.non_blank_setting(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
+        let is_lost = worker.non_blank_setting(&key).is_none()
+            && variable.value.as_ref()?.known_str()?.trim() != DEFAULT;
         is_lost.then_some((&variable.name, read))
     });
     let fix = Fix::replace_all(lost.clone().map(|(set, read)| (set.slice(), read)));
@@ -90,7 +92,10 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
             && variable.value.as_ref().is_some_and(|v| v.as_str() == "true");
         starts_with_any(name, &["KEY_CONVERTER_", "VALUE_CONVERTER_"])
             && !is_default
-            && worker.program.key_for_variable(&format!("CONNECT_{name}")).is_some_and(|key| worker.non_blank_setting(&key).is_none())
+            && worker
+                .program
+                .key_for_variable(&format!("CONNECT_{name}"))
+                .is_some_and(|key| worker.non_blank_setting(&key).is_none())
     });
     let fix =
         Fix::replace_all(lost.clone().map(|lost| (lost.name.slice(), format!("CONNECT_{}", lost.name))));

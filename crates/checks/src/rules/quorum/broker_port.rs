@@ -21,10 +21,13 @@ pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&NodeLink<'_>], mut 
     }
 
     let lead = if is_alone { "" } else { "On every node," };
-    let is_same_everywhere = cx.listed().iter().all(|list| list.text() == link.address.setting.value.as_str());
+    let is_same_everywhere =
+        cx.listed().iter().all(|list| list.text() == link.address.setting.value.as_str());
     let advice = match corrected_list(cx, link.from).filter(|_| is_same_everywhere) {
         Some(list) => list.advice_after(lead),
-        None => format!("In every voter list, change the port {} to {port}.", link.address.address.port).into(),
+        None => {
+            format!("In every voter list, change the port {} to {port}.", link.address.address.port).into()
+        }
     };
     finding.advise(advice).fix_if(fix(cx, entries, port))
 }
@@ -52,7 +55,7 @@ pub(super) fn right_port(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<u16
 /// The voters or bootstrap servers of a node, with the right ports. `None` unless its list is written out.
 pub(super) fn corrected_list<'m>(cx: &OneCluster<'_>, node: &'m Node) -> Option<SettingAssignments<'m>> {
     let setting = cx.links.listed_on(node).first()?.address.setting;
-    let mut list = setting.value.known()?.to_owned();
+    let mut list = setting.value.known_str()?.to_owned();
     for link in cx.links.listed_on(node).iter().rev() {
         if let Some(port) = right_port(cx, link) {
             list.replace_range(link.address.address.port.bounds(), &port.to_string());
@@ -70,7 +73,8 @@ fn fix(cx: &OneCluster<'_>, entries: &[&NodeLink<'_>], port: u16) -> Option<Fix>
     let mut edits = Vec::new();
     for link in entries {
         let written = link.address.address.port;
-        let has_own_variable = link.address.entry.spans().len() > 1 && written.uses().next().is_some();
+        let has_own_variable =
+            link.address.entry.spans().len() > 1 && written.variable_references().next().is_some();
         if has_own_variable || right_port(cx, link).is_some_and(|own| own != port) {
             return None;
         }

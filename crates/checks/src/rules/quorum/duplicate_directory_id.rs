@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen: HashMap<&str, (&Node, &Text)> = HashMap::default();
     for node in cx.members().filter(|n| n.is_broker() && n.versions.intersects(checking)) {
         for id in node.meta_properties.iter().filter_map(|m| m.directory_id.as_ref()) {
-            let Some(text) = id.known().map(str::trim).filter(|t| !t.is_empty()) else { continue };
+            let Some(text) = id.known_str().map(str::trim).filter(|t| !t.is_empty()) else { continue };
             let (other, theirs) = *seen.entry(text).or_insert((node, id));
             if other.id().zip(node.id()).is_none_or(|(a, b)| a == b) {
                 continue;

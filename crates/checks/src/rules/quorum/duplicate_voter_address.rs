@@ -58,7 +58,7 @@ fn in_initial_controllers(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 fn twins<'m>(voters: impl Iterator<Item = Voter<'m>>) -> Option<(Voter<'m>, Voter<'m>)> {
     let mut known: HashMap<(String, u16), Voter<'m>> = HashMap::default();
     for voter in voters.filter(|v| v.id.is_some()) {
-        let (Some(host), Some(port)) = (voter.address.host.known(), voter.port()) else { continue };
+        let (Some(host), Some(port)) = (voter.address.host.known_str(), voter.port()) else { continue };
         let host = host.to_ascii_lowercase();
         if address::is_loopback(&host) || address::is_wildcard(&host) {
             continue;

@@ -59,7 +59,9 @@ fn of_node(node: &Node, format: &FormatCall, out: &mut Sink) {
     for (fault, on) in faults {
         let on = match fault.kind {
             FormatErrorKind::NoRole => on.and(takes_no_role(node)),
-            FormatErrorKind::Directory(_) if format.looks_for_meta || may_be_removed(node, format) => {
+            FormatErrorKind::Directory(_)
+                if format.mentions_meta_properties || may_be_removed(node, format) =>
+            {
                 continue;
             }
             // The directory is only formatted already, so a script that goes on starts the node.

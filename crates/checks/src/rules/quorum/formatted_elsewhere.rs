@@ -53,7 +53,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(before), [format]) =
-        (node.formatted_dirs.as_deref().and_then(Text::known), node.format_calls.as_slice())
+        (node.formatted_dirs.as_deref().and_then(Text::known_str), node.format_calls.as_slice())
     else {
         return;
     };
@@ -65,7 +65,7 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let is_formatted =
         |dir: &str| before.split(',').any(|other| path::normalise(other.trim()) == path::normalise(dir));
     let mut dirs = list::non_empty_elements(setting.value.slice());
-    let Some(lost) = dirs.find(|dir| dir.known().is_some_and(|dir| !is_formatted(dir))) else { return };
+    let Some(lost) = dirs.find(|dir| dir.known_str().is_some_and(|dir| !is_formatted(dir))) else { return };
 
     let message = format!(
         "the storage of {} is not formatted: the script formats {}, not {lost}",
@@ -84,7 +84,7 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// The node whose file a script in `folder` names.
 fn node_of<'m>(model: &'m Model, folder: &str, named: &Text) -> Option<&'m Node> {
-    let named = named.known()?;
+    let named = named.known_str()?;
     let is_named = |n: &&Node| {
         n.process.is_none() && n.starts.iter().any(|s| s.config.as_ref().is_some_and(|c| c.as_str() == named))
     };

@@ -59,7 +59,8 @@ fn is_elsewhere(cx: &OneCluster<'_>, link: &NodeLink<'_>, on_loopback: &PeerInde
     let have_one_port =
         port.is_some() && list.len() > 1 && list.iter().all(|other| other.address.port() == port);
     // A node's own entry is fine for a single node, but not if a node elsewhere has such a list, too.
-    let is_copied =
-        node.id().is_some() && link.address.id == node.id() && on_loopback.node_in_other_stack(cx.model, node).is_some();
+    let is_copied = node.id().is_some()
+        && link.address.id == node.id()
+        && on_loopback.node_in_other_stack(cx.model, node).is_some();
     (have_one_port || is_copied) && lists_only_loopback(cx, node)
 }

@@ -55,7 +55,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn is(setting: &Setting, value: &str) -> bool {
-    setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case(value))
+    setting.value.known_str().is_some_and(|v| v.trim().eq_ignore_ascii_case(value))
 }
 
 fn flag(node: &Node) -> Option<&Setting> {
@@ -121,7 +121,7 @@ fn left_behind(cx: &Context<'_>, node: &Node, controller: &Node, flag: &Setting)
     copy_missing(&mut new, node, controller, quorum);
     copy_missing(&mut new, node, controller, "controller.listener.names");
     if let Some((_, names)) = controller.controller_names() {
-        protocols::assign(cx, node, &Vec::from_iter(names.iter().filter_map(Slice::known)), &mut new);
+        protocols::assign(cx, node, &Vec::from_iter(names.iter().filter_map(Slice::known_str)), &mut new);
     }
 
     lacking(node, message)
@@ -148,7 +148,8 @@ fn out_of_reach(controller: &Node, broker: &Node) -> Option<Finding> {
     const KEY: &str = "inter.broker.listener.name";
     let (own, theirs) = (controller.inter_broker()?, broker.inter_broker()?);
     let (setting, listeners) = broker.advertised().or_else(|| broker.listeners())?;
-    if flag(broker).is_none() || listeners.may_have_more || listeners.names().any(|name| name.contains(HOLE)) {
+    if flag(broker).is_none() || listeners.may_have_more || listeners.names().any(|name| name.contains(HOLE))
+    {
         return None;
     }
     let name = own.name();

@@ -42,8 +42,9 @@ fn is_formatted_as_dynamic(cx: &OneCluster<'_>, nodes: &[&Node]) -> bool {
     let founds = |format: &FormatCall| format.standalone.is_some() || format.initial_controllers.is_some();
     let joins = |format: &FormatCall| format.no_initial_controllers.is_some();
     // A node that waits to join only suggests a dynamic quorum. The commands of the listed voters know better.
-    let is_static =
-        |n: &&Node| n.is_controller() && n.has_static_voters() == Some(true) && !n.format_calls.iter().all(joins);
+    let is_static = |n: &&Node| {
+        n.is_controller() && n.has_static_voters() == Some(true) && !n.format_calls.iter().all(joins)
+    };
     formats().any(founds) || formats().any(joins) && !nodes.iter().any(is_static)
 }
 

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 
     for ((name, _), lists) in workloads {
-        let controllers: u32 = lists.iter().filter_map(|list| cx.model.copies(list.node)).sum();
+        let controllers: u32 = lists.iter().filter_map(|list| cx.model.instance_count(list.node)).sum();
         if let Some(last) = lists.last()
             && controllers as usize > last.voters.len()
         {

@@ -22,7 +22,7 @@ fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Finding> {
     let are_all_here = || {
         let controllers = cx.members().filter(|node| node.may_be_controller()).count();
         has_id
-            || first.is_for_each_voter()
+            || first.is_template_for_all_voters()
             || cx.model.is_on_unlisted_hosts(first)
             || controllers >= cx.links.listed_on(from).len()
     };

@@ -52,7 +52,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
 
-    let built = node.built.as_deref()?;
+    let built = node.built_image.as_deref()?;
     let installs = |script: &Script| script.mentions("kafka_") && script.may_run(&["tar", "bsdtar", "unzip"]);
     let install = &built.runs.iter().find(|run| installs(run.actions()))?.text;
     let words = built.entrypoint.as_ref().or(built.command.as_ref())?;
@@ -131,7 +131,8 @@ fn own_new_volume<'m>(cx: &WholeRun<'m>, node: &'m Node, process: &Process) -> O
 /// An `emptyDir` or a `tmpfs` has nothing at the start, unless an init container fills it.
 fn has_only_empty_volumes(cx: &WholeRun<'_>, node: &Node, process: &Process) -> bool {
     let dirs = cx.model.data_dirs(node);
-    process.preparations.is_empty() && dirs.iter().all(|dir| dir.disk == Disk::Temporary && !dir.may_be_persistent())
+    process.init_containers.is_empty()
+        && dirs.iter().all(|dir| dir.disk == Disk::Temporary && !dir.may_be_persistent())
 }
 
 fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
@@ -173,7 +174,7 @@ fn creates_log_dir(cx: &WholeRun<'_>, script: FileId, command: &Command) -> bool
     program.text.as_str() == "mkdir"
         && cx
             .started_by(script)
-            .and_then(|node| node.settings.get("log.dirs")?.value.known())
+            .and_then(|node| node.settings.get("log.dirs")?.value.known_str())
             .is_some_and(is_there)
 }
 

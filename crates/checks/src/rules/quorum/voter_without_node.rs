@@ -42,14 +42,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With half of the voters missing, there is no majority.
     let majority = missing.len() * 2 >= all.len();
     let is_cut_out = |node: &Node| {
-        cx.is_picked(node.anchor.file) && cx.model.deployment_of(node.process).is_some_and(|own| own.is_fragment)
+        cx.is_picked(node.anchor.file)
+            && cx.model.deployment_of(node.process).is_some_and(|own| own.is_fragment)
     };
     // Inside one project, a name without dots should be one of its services; other addresses are other machines.
     let inside = missing.values().flatten().any(|(from, v)| {
         let in_project = from.process.is_some_and(|at| cx.model.has_own_container(at));
         let plain = v.host().is_some_and(|h| !h.contains('.') && !h.contains(':'));
         (in_project && plain && !is_cut_out(from) && !spans_hosts(cx, cluster))
-            || v.host().is_some_and(|host| cx.model.is_missing_copy(from, host))
+            || v.host().is_some_and(|host| cx.model.names_missing_pod(from, host))
     });
     // Files that only have brokers add them to a cluster that is somewhere else.
     let has_controller = cx.members().any(Node::is_controller);
@@ -92,7 +93,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     for problem in &cx.model.problems {
         // Only a whole file has no place of its own.
-        if let ComposeProblem::NotSeen(gap) = problem
+        if let ComposeProblem::UnreadInput(gap) = problem
             && gap.span.is_empty()
         {
             let message =
@@ -105,7 +106,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Whether it is a controller with an id and an address that are both still to be filled in.
 fn may_be_any_voter(node: &Node) -> bool {
-    let is_open = |setting: &Setting| setting.value.known().is_none();
+    let is_open = |setting: &Setting| setting.value.known_str().is_none();
     node.is_controller()
         && node.id_setting().is_some_and(is_open)
         && node.advertised().is_some_and(|(own, _)| is_open(own))
@@ -137,7 +138,7 @@ impl Controllers {
         let nodes: Vec<&Node> = cx.nodes(cluster).filter(|n| n.may_be_controller()).collect();
         let is_replicated = |node: &&Node| {
             let is_template =
-                node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
+                node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known_str().is_none());
             node.id().is_none() && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
         };
         let of_containers = nodes.iter().flat_map(|node| &node.mounted_by_voters).copied();
@@ -150,7 +151,7 @@ impl Controllers {
     /// Whether the voter, listed on node `from`, has a node in the cluster.
     fn answer(&self, cx: &OneCluster<'_>, from: &Node, voter: &Voter<'_>) -> bool {
         let is_here = |n: &Node| cx.cluster_of(n) == Some(cx.at);
-        if voter.host().is_some_and(|host| cx.model.is_missing_copy(from, host)) {
+        if voter.host().is_some_and(|host| cx.model.names_missing_pod(from, host)) {
             return false;
         }
         self.is_replicated
@@ -163,7 +164,7 @@ impl Controllers {
                 }
                 ResolvedHost::Unknown => self.ids.contains(&None),
                 // The node itself, if its id is what is missing.
-                ResolvedHost::Own => from.id().is_none(),
+                ResolvedHost::OwnStack => from.id().is_none(),
                 ResolvedHost::OtherService => false,
             }
     }

@@ -142,7 +142,7 @@ fn setting<'m>(node: &'m Node, key: &str) -> Option<&'m Setting> {
 fn value<'m>(node: &'m Node, key: &str) -> Option<Value<'m>> {
     let found = setting(node, key);
     let text = match found {
-        Some(setting) => setting.value.known()?.trim(),
+        Some(setting) => setting.value.known_str()?.trim(),
         None if !node.is_complete() => return None,
         None if key == RETENTION => "168",
         None => node.lookup(key).known()?,

@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_on = |value: Option<&str>| value.is_some_and(|v| v.trim().eq_ignore_ascii_case("true"));
     let mut on = cx.members().filter_map(|node| {
         let setting = node.settings.get(KEY)?;
-        is_on(setting.value.known()).then_some((node, setting))
+        is_on(setting.value.known_str()).then_some((node, setting))
     });
     let Some((first, setting)) = on.next() else { return };
     let mut finding = Finding::at(Code::KL315, setting.place(), format!("{KEY} is on for all topics"))

@@ -23,7 +23,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         return;
     }
     let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
-    let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
+    let copies = |node: &&Node| u64::from(cx.model.instance_count(node).unwrap_or(1));
     let all: u64 = brokers.iter().map(copies).sum();
     // Without a profile, fewer brokers may run, and then the factor is right.
     let always: u64 = brokers

@@ -32,7 +32,8 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
     let mut single =
         brokers().filter_map(|node| Some((node, number(node, FACTOR).filter(|n| n.value == 1)?.setting)));
     let (first, setting) = single.next()?;
-    let here: u32 = brokers().map(|node| cx.model.copies(node).unwrap_or(1)).fold(0, u32::saturating_add);
+    let here: u32 =
+        brokers().map(|node| cx.model.instance_count(node).unwrap_or(1)).fold(0, u32::saturating_add);
     // Otherwise there are brokers elsewhere, and nobody knows how many.
     let count = Brokers::of(cx).map(|brokers| brokers.count).or((here >= 3).then_some(here));
     let how = if setting.is_some() { "" } else { " by default" };

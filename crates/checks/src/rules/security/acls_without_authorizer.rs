@@ -34,7 +34,7 @@ fn adds(call: &BrokerToolCall) -> bool {
 
 fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let mut adding = cx.connections().iter().filter(|c| c.call().is_some_and(adds));
-    adding.find_map(|c| Some((c.caller, c.address.span(), c.answer()?.node)))
+    adding.find_map(|c| Some((c.caller, c.address.span(), c.answering_broker()?.node)))
 }
 
 /// A script may be for any cluster, so it has to name a machine of this one.
@@ -44,8 +44,9 @@ fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     scripts.find_map(|script| {
         let call = script.actions.calls().into_iter().find(adds)?;
         let servers = voter::bootstrap_servers(call.servers.slice());
-        let host = servers.first()?.address?.host.known().filter(|host| !address::is_loopback(host))?;
-        let node = cx.model.cluster_nodes_claiming(cx.cluster, &address::to_lower_case(host)).into_iter().next()?;
+        let host = servers.first()?.address?.host.known_str().filter(|host| !address::is_loopback(host))?;
+        let node =
+            cx.model.cluster_nodes_claiming(cx.cluster, &address::to_lower_case(host)).into_iter().next()?;
         Some((path::file_name(cx.sources.name(script.file)), call.servers.span(), node))
     })
 }

@@ -57,7 +57,7 @@ fn super_user(cx: &OneCluster<'_>) -> Option<Finding> {
             .filter(|user| user != "admin"),
     ];
     let lacks = |user: &str| !theirs.lets_in(user) && !own.iter().flatten().any(|own| own == user);
-    let user = principal::entries(&setting.value)
+    let user = principal::super_user_entries(&setting.value)
         .find(|user| user.as_str().strip_prefix("User:").is_some_and(lacks))?;
     let name = user.as_str();
     let message = format!("{name} is a super user on {}, but not on {}", broker.title(), controller.title());
@@ -79,7 +79,7 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Finding> {
     const KEY: &str = "principal.builder.class";
     let is_custom = |s: &&Setting| {
         s.value
-            .known()
+            .known_str()
             .is_some_and(|class| class.contains('.') && !class.trim().starts_with("org.apache.kafka."))
     };
     let (broker, setting) = cx
@@ -107,5 +107,5 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Finding> {
 fn authorizer(node: &Node) -> Option<&Setting> {
     node.settings
         .get("authorizer.class.name")
-        .filter(|s| s.value.known().is_some_and(|v| !v.trim().is_empty()))
+        .filter(|s| s.value.known_str().is_some_and(|v| !v.trim().is_empty()))
 }

@@ -79,5 +79,5 @@ fn tls_versions<'n>(call: &NodeCall<'n>) -> Option<(&'n Setting, Vec<&'n str>)> 
     let settings = &call.node.settings;
     let own = format!("listener.name.{}.ssl.enabled.protocols", call.listener.to_lowercase());
     let setting = settings.get(&own).or_else(|| settings.get("ssl.enabled.protocols"))?;
-    Some((setting, setting.value.known()?.split(',').map(str::trim).collect()))
+    Some((setting, setting.value.known_str()?.split(',').map(str::trim).collect()))
 }

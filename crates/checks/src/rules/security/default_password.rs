@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for side in [CalledRole::Controllers, CalledRole::Brokers] {
         let Some(call) = NodeCall::of(side, node) else { continue };
         let Some(login) =
-            call.mechanism().and_then(|(mechanism, _)| node.own_login(&call.listener, mechanism))
+            call.mechanism().and_then(|(mechanism, _)| node.outgoing_credentials(&call.listener, mechanism))
         else {
             continue;
         };

@@ -102,7 +102,11 @@ pub(super) fn is_reachable(cx: &OneNode<'_>, listener: &Listener<'_>) -> bool {
         return cx.model.is_on_host(at);
     }
     let leads_here = |port: u16| {
-        process.instance.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_loopback_only(p))
+        process
+            .instance
+            .ports
+            .iter()
+            .any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_loopback_only(p))
     };
     listener.port().is_some_and(leads_here)
 }

@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let finding = |entry: Slice<'_>, message: String, label: &'static str| {
         Finding::at(Code::KL705, entry, message).label(label).key(setting.key())
     };
-    for entry in principal::entries(&setting.value).filter(|entry| !entry.has_hole()) {
+    for entry in principal::super_user_entries(&setting.value).filter(|entry| !entry.has_hole()) {
         let text = entry.as_str();
         let kind = text.split_once(':').map(|(kind, _)| kind);
         if joined_users(text).nth(1).is_some() {
@@ -94,6 +94,6 @@ fn renamed<'n>(node: &'n Node, entry: &str, all: &Text) -> Option<(&'n Setting, 
         return None;
     }
 
-    let user = principal::apply_mapping_rules(rules.value.known()?, name)?;
+    let user = principal::apply_mapping_rules(rules.value.known_str()?, name)?;
     (!principal::is_super_user(&user, all)).then_some((rules, user))
 }

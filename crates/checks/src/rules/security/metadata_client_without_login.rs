@@ -21,10 +21,10 @@ fn finding(node: &Node) -> Option<Finding> {
         return None;
     }
     let listener = node.settings.get(LISTENER)?;
-    let name = listener.value.known()?.trim().to_uppercase();
+    let name = listener.value.known_str()?.trim().to_uppercase();
     let protocol = node.protocol_of(&name).filter(|p| p.starts_with("SASL_"))?;
     let prefix = match node.lookup("remote.log.metadata.manager.impl.prefix") {
-        SettingLookup::Set(setting) => setting.value.known()?.trim(),
+        SettingLookup::Set(setting) => setting.value.known_str()?.trim(),
         _ => "rlmm.config.",
     };
     // The settings of all its clients, or of the producer and the consumer.
@@ -41,7 +41,7 @@ fn finding(node: &Node) -> Option<Finding> {
         // Without a mechanism it is GSSAPI.
         (None, _) => {
             let enabled = node.enabled_mechanisms(&name)?;
-            if enabled.value.known()?.contains("GSSAPI") {
+            if enabled.value.known_str()?.contains("GSSAPI") {
                 return None;
             }
             "sasl.mechanism"

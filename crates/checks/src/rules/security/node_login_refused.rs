@@ -71,7 +71,8 @@ fn refused(call: &NodeCall<'_>, server: &NodeCall<'_>) -> Option<Finding> {
         user: own.as_ref().map_or("", |l| l.user.as_str()),
         password: own.as_ref().and_then(|l| l.password.as_deref()),
     };
-    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, key }) = server.node.check_login(&listener.0, &login)
+    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, key }) =
+        server.node.check_login(&listener.0, &login)
     else {
         return None;
     };

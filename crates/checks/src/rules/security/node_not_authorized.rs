@@ -103,7 +103,7 @@ fn at_start(node: &Node) -> Option<Authorizer<'_>> {
     let authorizer = standard_authorizer(node)?;
     let is_open = match node.lookup("allow.everyone.if.no.acl.found") {
         SettingLookup::Set(setting) => {
-            setting.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true"))
+            setting.value.known_str().is_none_or(|v| v.trim().eq_ignore_ascii_case("true"))
         }
         _ => false,
     };
@@ -111,8 +111,9 @@ fn at_start(node: &Node) -> Option<Authorizer<'_>> {
         return None;
     }
     let users = node.settings.get(SUPER);
-    let is_known = users
-        .is_none_or(|s| s.value.known().is_some_and(|v| !v.contains("${") && !placeholder::is_redacted(v)));
+    let is_known = users.is_none_or(|s| {
+        s.value.known_str().is_some_and(|v| !v.contains("${") && !placeholder::is_redacted(v))
+    });
     is_known.then_some(Authorizer { authorizer, users, is_open })
 }
 
@@ -128,7 +129,8 @@ pub(crate) fn user_of(call: &NodeCall<'_>, server: &Node) -> Option<String> {
             }
             let is_mapped = server.settings.iter().any(|s| s.key().ends_with("ssl.principal.mapping.rules"));
             let is_required = server.settings.get("ssl.client.auth").is_some()
-                && asks.all(|s| s.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("required")));
+                && asks
+                    .all(|s| s.value.known_str().is_some_and(|v| v.trim().eq_ignore_ascii_case("required")));
             (is_required && !is_mapped).then(|| SUBJECT.to_owned())
         }
         _ => call.login().map(|login| login.user),
@@ -139,7 +141,7 @@ pub(crate) fn user_of(call: &NodeCall<'_>, server: &Node) -> Option<String> {
 fn cause(refused: &Finding, server: &Node, guard: &Authorizer<'_>, user: &str) -> Option<Finding> {
     let has_user =
         |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
-    let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
+    let entry = principal::super_user_entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
     let finding = commas(server, entry).node(server).harm(refused.damage());
     Some(finding.severity(refused.current_severity()).effect(refused.impact.effect, None).help(format!(
         "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \

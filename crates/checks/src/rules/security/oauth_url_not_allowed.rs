@@ -28,14 +28,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
     let url = node.settings.iter().find(|s| {
         s.key().ends_with("sasl.oauthbearer.jwks.endpoint.url")
-            && s.value.known().is_some_and(|v| v.trim().starts_with("http"))
+            && s.value.known_str().is_some_and(|v| v.trim().starts_with("http"))
     });
     let Some(setting) = url else { return };
     let address = setting.value.as_str().trim();
     // Otherwise, the property may be set where no file shows it.
     let Some(variables) = jvm::all_options(cx) else { return };
     let set = variables.iter().find_map(|value| {
-        let options = value.known();
+        let options = value.known_str();
         if options.is_none() {
             return Some((value, String::new()));
         }
@@ -88,13 +88,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.tools.iter().filter_map(|tool| {
         let setting = tool.file_settings()?.get("sasl.oauthbearer.token.endpoint.url")?;
-        let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;
+        let address = setting.value.known_str().map(str::trim).filter(|address| address.starts_with("http"))?;
         let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_gap.is_none())?;
         let images = &cx.settings_of_process(process).images;
         let image = image::recognise(process.image.as_ref()?, images);
 let facts = image.facts;
         let handler = tool.file_settings()?.get("sasl.login.callback.handler.class")?;
-        let may_allow = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().and_then(Text::known).is_none_or(|options| options.contains(PROPERTY)));
+        let may_allow = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().and_then(Text::known_str).is_none_or(|options| options.contains(PROPERTY)));
         let is_refused = facts.is_kafka()
             && image.versions.is_subset_of(VersionSet::since((4, 0, 0)))
             && handler.value.as_str().trim().starts_with("org.apache.kafka.")

@@ -7,7 +7,7 @@ use crate::base::lookups::scram_users;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::EntrypointFormatting;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::formatted_users;
+use kraftlint_knowledge::script::scram_users_of_format;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [CalledRole::Controllers, CalledRole::Brokers] {
@@ -24,7 +24,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
         let formats = call.node.format_calls.iter().chain(&cx.cluster.formats);
         let place = match formats.clone().next() {
-            Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.has_unknown_argument) => format.span,
+            Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.has_unknown_argument) => {
+                format.span
+            }
             None if formats_itself(call.node) => call.node.anchor,
             _ => continue,
         };
@@ -71,7 +73,9 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> 
     let (mechanism, by) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
     let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
         cx.members().partition(|node| node.may_be_controller());
-    let is_known = |node: &&Node| !node.format_calls.is_empty() && node.format_calls.iter().all(|format| !format.has_unknown_argument);
+    let is_known = |node: &&Node| {
+        !node.format_calls.is_empty() && node.format_calls.iter().all(|format| !format.has_unknown_argument)
+    };
     if !cx.cluster.is_complete
         || !controllers.iter().all(is_known)
         || cx.is_in_doubt(DoubtAspect::Settings, mechanism)
@@ -106,7 +110,7 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> 
 /// The places of the users in the format commands of these nodes.
 fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
     let formats = nodes.iter().flat_map(|node| &node.format_calls);
-    formats.flat_map(formatted_users).map(|user| user.span).collect()
+    formats.flat_map(scram_users_of_format).map(|user| user.span).collect()
 }
 
 fn refused(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> {
@@ -183,5 +187,5 @@ fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    node.image.facts.formatting == EntrypointFormatting::Plain && node.entrypoint.is_some()
+    node.image.facts.formatting == EntrypointFormatting::ClusterIdOnly && node.entrypoint.is_some()
 }

@@ -11,7 +11,7 @@ const MECHANISMS: [&str; 5] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAP
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for setting in cx.node.settings.iter().filter(|s| names_mechanisms(s.key())) {
         for name in list::non_empty_elements(setting.value.slice()) {
-            out.extend(name.known().and_then(|text| finding(cx.node, setting, name, text)));
+            out.extend(name.known_str().and_then(|text| finding(cx.node, setting, name, text)));
         }
     }
 }

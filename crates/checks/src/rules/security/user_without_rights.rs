@@ -26,7 +26,7 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     };
     let asks_none = |name: &str| {
         node.protocol_of(name) == Some("SSL")
-            && setting_for(name).is_none_or(|s| s.value.known().map(str::trim) == Some("none"))
+            && setting_for(name).is_none_or(|s| s.value.known_str().map(str::trim) == Some("none"))
     };
     let listener = node.broker_listeners()?.into_iter().find(|listener| asks_none(listener.name))?;
     let message = format!(
@@ -61,7 +61,7 @@ fn finding<'m>(
     connection: &ClientConnection<'m>,
     reported: &mut HashSet<(&'m str, String)>,
 ) -> Option<Finding> {
-    let answer = connection.answer()?;
+    let answer = connection.answering_broker()?;
     let guard: Authorizer<'_> = guard(answer.node)?;
     let protocol = answer.node.protocol_of(answer.listener.name)?;
     let own = connection.credentials(cx.model, cx.cluster);

@@ -127,7 +127,7 @@ impl<'m> AcceptedSizes<'m> {
         if !files.is_empty() {
             declared.retain(|topic| !is_in_loop_over_files(topic));
         }
-        let unnamed = declared.iter().filter(|topic| topic.name.known().is_none());
+        let unnamed = declared.iter().filter(|topic| topic.name.known_str().is_none());
         let unnamed = highest(unnamed.filter_map(|topic| of_declared(topic)));
 
         let mut topics = of_topics(&declared);
@@ -210,7 +210,7 @@ fn highest<'m>(caps: impl Iterator<Item = AppliedLimit<'m>>) -> Option<AppliedLi
 }
 
 fn written<'m>(holder: LimitHolder<'m>, value: &'m Text) -> AppliedLimit<'m> {
-    let bytes = value.known().and_then(number).unwrap_or(UNKNOWN);
+    let bytes = value.known_str().and_then(number).unwrap_or(UNKNOWN);
     AppliedLimit { bytes, holder, source: LimitSource::Written(value.slice()) }
 }
 
@@ -235,21 +235,21 @@ fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<AppliedLimi
 fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
     let at = cx.nodes(cluster).next().and_then(|node| cx.cluster_of(node));
     match cx.model.topic_files.get(&at) {
-        Some(files) if files.iter().any(|file| file.limit.is_some()) => files,
+        Some(files) if files.iter().any(|file| file.max_message_bytes.is_some()) => files,
         _ => &[],
     }
 }
 
 /// The files say more about such a topic than its command.
 fn is_in_loop_over_files(topic: &Topic) -> bool {
-    topic.name.known().is_none() && (topic.configs.is_empty() || topic.unread_config_file().is_some())
+    topic.name.known_str().is_none() && (topic.configs.is_empty() || topic.unread_config_file().is_some())
 }
 
 /// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.
 fn add_files<'m>(topics: &mut BTreeMap<&'m str, Option<AppliedLimit<'m>>>, files: &'m [TopicFile]) {
     let only = if topics.len() == 1 { topics.keys().next().copied() } else { None };
     for file in files {
-        let own = file.limit.as_ref().map(|limit| written(LimitHolder::TopicFile, limit));
+        let own = file.max_message_bytes.as_ref().map(|limit| written(LimitHolder::TopicFile, limit));
         let known = topics.entry(file.name.as_deref().or(only).unwrap_or(ANY_TOPIC)).or_default();
         *known = highest(own.into_iter().chain(*known));
     }
@@ -265,7 +265,7 @@ fn of_declared(topic: &Topic) -> Option<AppliedLimit<'_>> {
 }
 
 fn of_saved<'m>(state: &ClusterState, name: &'m str, topic: &state::TopicState) -> Option<AppliedLimit<'m>> {
-    let own = topic.own.and_then(|settings| settings.max_bytes);
+    let own = topic.overrides.and_then(|settings| settings.max_bytes);
     let shown = topic.in_effect.and_then(|settings| settings.max_bytes);
     let limit = own.or(shown.filter(|limit| !state.inherited_limits.contains(&limit.value)))?;
     Some(AppliedLimit {
@@ -287,7 +287,9 @@ pub(super) fn of_brokers<'m>(
     let mut all = Vec::new();
     for node in possible_brokers(cx, cluster) {
         let mut dynamic = state.and_then(|state| in_state(state, node));
-        if dynamic.is_none() && !state.is_some_and(|own| own.shows_dynamic(node.id(), MESSAGE_MAX_BYTES)) {
+        if dynamic.is_none()
+            && !state.is_some_and(|own| own.would_show_dynamic_value(node.id(), MESSAGE_MAX_BYTES))
+        {
             dynamic = in_commands(cx, &commands, node);
         }
         all.extend(dynamic.or_else(|| in_file(node)).map(|cap| (node, cap)));
@@ -296,8 +298,8 @@ pub(super) fn of_brokers<'m>(
 }
 
 fn in_state<'m>(state: &ClusterState, node: &'m Node) -> Option<AppliedLimit<'m>> {
-    let value = state.dynamic(node.id(), MESSAGE_MAX_BYTES)?;
-    let is_for_all = state.defaults.get(MESSAGE_MAX_BYTES).is_some_and(|all| all.span == value.span);
+    let value = state.dynamic_value(node.id(), MESSAGE_MAX_BYTES)?;
+    let is_for_all = state.dynamic_defaults.get(MESSAGE_MAX_BYTES).is_some_and(|all| all.span == value.span);
     Some(AppliedLimit {
         bytes: value.number().map_or(UNKNOWN, |limit| limit.value),
         holder: if is_for_all { LimitHolder::AllBrokers } else { LimitHolder::OneBroker(node) },
@@ -317,7 +319,7 @@ fn in_commands<'m>(
         match &command.broker {
             None => for_all.push(written(LimitHolder::AllBrokers, value)),
             // An unknown id is usually that of a loop over all brokers.
-            Some(id) if id.known().is_none() || id.number() == node.id() => {
+            Some(id) if id.known_str().is_none() || id.number() == node.id() => {
                 own.push(written(LimitHolder::OneBroker(node), value));
             }
             Some(_) => {}

@@ -63,7 +63,7 @@ impl SizeLimit {
     }
 
     fn with_setting(self, setting: &Setting) -> SizeLimit {
-        SizeLimit { bytes: setting.value.known().and_then(number), place: setting.value.span(), ..self }
+        SizeLimit { bytes: setting.value.known_str().and_then(number), place: setting.value.span(), ..self }
     }
 
     fn with_cap(self, cap: AppliedLimit<'_>) -> SizeLimit {
@@ -141,7 +141,7 @@ fn of_java_producers(cx: &OneCluster<'_>, level: &LimitLevel, key: &str, default
             let sample = program.connections().next().map(|link| link.servers);
             let Some((name, sample)) = found.or(names.first().zip(sample)) else { continue };
 
-            let key = program.written_like(sample, name);
+            let key = program.key_spelled_like(sample, name);
             let limit = SizeLimit::new(cx, level.clone(), &program.name, &key, program.anchor);
             all.push(match found {
                 Some((_, setting)) => limit.with_setting(setting),

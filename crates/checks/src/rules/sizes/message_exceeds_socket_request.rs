@@ -43,7 +43,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let own = topic.configs.iter().rev().find(|(k, _)| k.as_str() == "segment.bytes").map(|(_, v)| v);
         let segment = match (own, segment) {
             (Some(v), Some((node, _))) => {
-                v.known().and_then(number).map(|bytes| (node, ByteLimit { bytes, setting: None }))
+                v.known_str().and_then(number).map(|bytes| (node, ByteLimit { bytes, setting: None }))
             }
             (_, segment) => segment,
         };

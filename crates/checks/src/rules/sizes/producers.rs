@@ -66,7 +66,7 @@ impl<'m> Producers<'m> {
         all.keep_running_values(cx);
 
         for producer in all.known.iter_mut().filter(|producer| producer.topics.is_empty()) {
-            let in_code = found.sent_to.get(&producer.place().file).into_iter().flatten();
+            let in_code = found.topics_by_file.get(&producer.place().file).into_iter().flatten();
             (producer.topics, producer.has_topics_from_code) = (if_all_known(in_code.collect()), true);
         }
         all
@@ -122,7 +122,7 @@ impl<'m> Producers<'m> {
         let worked_out = &cx.model.size_limits.evaluated_expressions;
         for settings in parts {
             match (settings.get(MAX_REQUEST_SIZE), &client.settings_gap) {
-                (Some(setting), _) => match setting.value.known().and_then(number) {
+                (Some(setting), _) => match setting.value.known_str().and_then(number) {
                     Some(bytes) => self.add(Producer {
                         bytes,
                         key: setting.name.as_str(),
@@ -210,11 +210,14 @@ fn console_topics<'m>(cx: &OneCluster<'m>) -> Consoles<'m> {
 
 fn keeps_default(cx: &Context<'_>, client: &Client) -> bool {
     let is_producer = client.kind == ClientKind::Producer || client.output.has_java_producer;
-    is_producer && client.settings_gap.is_none() && !client.output.may_set_size_limit && !may_set_limit(cx, client)
+    is_producer
+        && client.settings_gap.is_none()
+        && !client.output.may_set_size_limit
+        && !may_set_limit(cx, client)
 }
 
 fn compresses(settings: &KafkaSettings) -> bool {
-    let codec = settings.get("compression.type").and_then(|setting| setting.value.known());
+    let codec = settings.get("compression.type").and_then(|setting| setting.value.known_str());
     !matches!(codec.map(str::trim), None | Some("" | "none"))
 }
 
@@ -225,13 +228,14 @@ fn buffer(cx: &OneCluster<'_>, limit: &Setting, settings: &KafkaSettings) -> Opt
         return None;
     }
     if let Some(setting) = settings.get("buffer.memory") {
-        return setting.value.known().and_then(number);
+        return setting.value.known_str().and_then(number);
     }
 
     // Spring also takes `64MB`, which does not become a setting of the producer here.
     let programs = cx.cluster.neighbours.iter().filter_map(|at| cx.model.neighbours.get(*at));
     let mut of_programs = programs.flat_map(|program| program.settings.iter());
-    (!of_programs.any(|setting| relaxed_name(setting.key()).ends_with("buffermemory"))).then_some(DEFAULT_BUFFER)
+    (!of_programs.any(|setting| relaxed_name(setting.key()).ends_with("buffermemory")))
+        .then_some(DEFAULT_BUFFER)
 }
 
 fn topics<'m>(cx: &Context<'_>, client: &'m Client, consoles: &Consoles<'m>) -> Vec<&'m Text> {
@@ -242,5 +246,5 @@ fn topics<'m>(cx: &Context<'_>, client: &'m Client, consoles: &Consoles<'m>) -> 
 }
 
 fn if_all_known(topics: Vec<&Text>) -> Vec<&Text> {
-    if topics.iter().all(|topic| topic.known().is_some()) { topics } else { Vec::new() }
+    if topics.iter().all(|topic| topic.known_str().is_some()) { topics } else { Vec::new() }
 }

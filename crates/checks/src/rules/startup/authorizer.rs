@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
     let Some(setting) = node.settings.get(KEY) else { return };
-    let (refusing, by, label) = match setting.value.known().map(str::trim) {
+    let (refusing, by, label) = match setting.value.known_str().map(str::trim) {
         Some("kafka.security.authorizer.AclAuthorizer") => {
             // With ZooKeeper configured it may work, as it does during a migration.
             let perhaps = !node.is_complete() || node.settings.get("zookeeper.connect").is_some();

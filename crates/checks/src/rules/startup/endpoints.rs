@@ -195,7 +195,9 @@ impl<'w, 'n> Era<'w, 'n> {
     /// Whether the advertised listener is exactly one that the node opens for controllers. 3.0 refuses only that.
     fn repeated(&self, entry: &Listener<'_>) -> bool {
         let twin = |l: &Listener<'_>| {
-            l.name == entry.name && l.host.as_str() == entry.host.as_str() && l.port_as_int() == entry.port_as_int()
+            l.name == entry.name
+                && l.host.as_str() == entry.host.as_str()
+                && l.port_as_int() == entry.port_as_int()
         };
         let opened = self.written.listeners.as_ref();
         self.since < (3, 1, 0)
@@ -501,7 +503,7 @@ fn legacy(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let (node, written) = (era.written.node, era.written);
     if era.since < (4, 0, 0)
         && let Some(setting) = node.settings.get("control.plane.listener.name")
-        && let Some(name) = setting.value.known().map(|n| n.trim().to_uppercase())
+        && let Some(name) = setting.value.known_str().map(|n| n.trim().to_uppercase())
         && let Some(advertised) = &written.advertised
     {
         let offered = match advertised {

@@ -151,7 +151,7 @@ fn wanted_id(cx: &OneNode<'_>) -> String {
 fn own_voter(cx: &OneNode<'_>, voters: &VoterList<'_>) -> Option<i32> {
     let advertised = cx.node.advertised_listeners();
     let is_own = |host: &str| match cx.model.resolve(cx.node, host) {
-        ResolvedHost::Own => true,
+        ResolvedHost::OwnStack => true,
         ResolvedHost::Outside(_) => advertised.iter().any(|one| one.listener.host() == Some(host)),
         _ => false,
     };
@@ -172,7 +172,7 @@ fn id(cx: &OneNode<'_>) -> Option<Finding> {
         ))
     };
     // A broken `broker.id` beside a `node.id` stops Kafka too: all values are parsed before any is used.
-    let broken = |s: &&Setting| s.value.known().is_some_and(|v| v.trim().parse::<i32>().is_err());
+    let broken = |s: &&Setting| s.value.known_str().is_some_and(|v| v.trim().parse::<i32>().is_err());
     let both = [node.settings.get("node.id"), node.settings.get("broker.id")];
     let Some(setting) = both.into_iter().flatten().find(broken).or_else(|| node.id_setting()) else {
         if !node.is_complete() || !is_kraft(node) && node.settings.get("process.roles").is_none() {
@@ -187,7 +187,7 @@ fn id(cx: &OneNode<'_>) -> Option<Finding> {
             finding(missing.label("node.id is not set"), "node.id").key("node.id"),
         );
     };
-    let text = setting.value.known()?.trim();
+    let text = setting.value.known_str()?.trim();
     let number: Option<i32> = text.parse().ok();
     let wrong = match number {
         Some(n) if n >= 0 => return None,
@@ -224,7 +224,7 @@ fn id(cx: &OneNode<'_>) -> Option<Finding> {
 /// KL103.
 fn two_ids(node: &Node) -> Option<Finding> {
     let (node_id, broker_id) = (node.settings.get("node.id")?, node.settings.get("broker.id")?);
-    let number = |s: &Setting| s.value.known().and_then(|v| v.trim().parse::<i32>().ok());
+    let number = |s: &Setting| s.value.known_str().and_then(|v| v.trim().parse::<i32>().ok());
     let (a, b) = (number(node_id)?, number(broker_id)?);
     if a == b {
         return None;
@@ -291,7 +291,7 @@ fn bootstrap(node: &Node) -> Vec<Finding> {
             continue;
         }
         let text = entry.as_str();
-        let address = address::host_port(entry);
+        let address = address::parse_host_port(entry);
         let mut refusing = VersionSet::since((3, 8, 0));
         let (message, label) = match &address {
             _ if text.is_empty() => (format!("{KEY} has an empty entry"), "remove the extra comma"),
@@ -327,7 +327,7 @@ fn auto_join(cx: &OneNode<'_>) -> Option<Finding> {
     let node = cx.node;
     let setting = node.settings.get("controller.quorum.auto.join.enable")?;
     let roles = node.roles().filter(|r| r.broker && !r.controller);
-    if roles.is_none() || !setting.value.known()?.trim().eq_ignore_ascii_case("true") {
+    if roles.is_none() || !setting.value.known_str()?.trim().eq_ignore_ascii_case("true") {
         return None;
     }
     let message = format!("{node} is only a broker, but is set to join the quorum automatically");

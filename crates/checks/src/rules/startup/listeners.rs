@@ -303,7 +303,9 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Findi
 fn without(listener: &Listener<'_>) -> Option<Fix> {
     let whole = listener.entry.text().slice().trim();
     let others = Vec::from_iter(
-        list::non_empty_elements(whole).filter(|entry| entry.bounds() != listener.entry.bounds()).map(Slice::as_str),
+        list::non_empty_elements(whole)
+            .filter(|entry| entry.bounds() != listener.entry.bounds())
+            .map(Slice::as_str),
     );
     if others.is_empty() {
         return None;
@@ -573,7 +575,7 @@ pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut L
         out.push((VersionSet::all(), finding));
     }
     for (i, mapping) in map.iter().enumerate() {
-        let Some(protocol) = mapping.protocol.known() else { continue };
+        let Some(protocol) = mapping.protocol.known_str() else { continue };
         let raw =
             |e: Slice<'_>| e.rsplit_once(b':').map_or(String::new(), |(n, _)| n.trim().as_str().to_owned());
         // If a name is repeated, the last entry counts.

@@ -9,7 +9,7 @@ use kraftlint_knowledge::kafka::role::Roles;
 /// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
 pub(super) fn roles(node: &Node) -> Option<Roles> {
     node.roles().or_else(|| {
-        let is_invalid = node.settings.get("process.roles").is_some_and(|s| s.value.known().is_some());
+        let is_invalid = node.settings.get("process.roles").is_some_and(|s| s.value.known_str().is_some());
         let roles = Roles {
             broker: !node.broker_listeners()?.is_empty(),
             controller: !node.controller_listeners()?.is_empty(),
@@ -79,5 +79,7 @@ fn lacks_protocol(node: &Node, listener: &str) -> bool {
 fn lacks_only_defaults(node: &Node) -> bool {
     node.image.family() == Family::Bitnami
         && node.is_image_known
-        && node.entrypoint.as_ref().is_some_and(|entry| entry.has_all_variables && entry.is_unmodified && entry.mounted_config.is_none())
+        && node.entrypoint.as_ref().is_some_and(|entry| {
+            entry.has_all_variables && entry.is_unmodified && entry.mounted_config.is_none()
+        })
 }

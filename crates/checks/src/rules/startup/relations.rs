@@ -224,7 +224,11 @@ fn jitter(node: &Node) -> Option<Finding> {
 fn connections(node: &Node) -> Option<Finding> {
     const OVERRIDES: &str = "max.connections.per.ip.overrides";
     // Commas alone are an empty map (`CoreUtils.parseCsvMap`).
-    if node.settings.get(OVERRIDES).is_some_and(|s| list::non_empty_elements(s.value.slice()).next().is_some()) {
+    if node
+        .settings
+        .get(OVERRIDES)
+        .is_some_and(|s| list::non_empty_elements(s.value.slice()).next().is_some())
+    {
         return None;
     }
     let help = "0 blocks every client, so Kafka refuses to start with it. Set a higher number, or list the hosts that may connect in \

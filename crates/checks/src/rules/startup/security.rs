@@ -23,12 +23,12 @@ fn inter_broker_login(node: &Node) -> Option<(String, &Setting)> {
     let name_setting = node.settings.get("inter.broker.listener.name");
     // The inter-broker listener is set by name or by protocol; the default is PLAINTEXT.
     let (listener, evidence) = match (name_setting, protocol_setting) {
-        (Some(name), None) => (name.value.known()?.trim().to_uppercase(), name),
-        (None, Some(protocol)) => (protocol.value.known()?.trim().to_uppercase(), protocol),
+        (Some(name), None) => (name.value.known_str()?.trim().to_uppercase(), name),
+        (None, Some(protocol)) => (protocol.value.known_str()?.trim().to_uppercase(), protocol),
         _ => return None,
     };
     let protocol = match (name_setting, node.protocols()) {
-        (Some(_), Some((_, map))) => map.get(&listener)?.protocol.known()?.to_uppercase(),
+        (Some(_), Some((_, map))) => map.get(&listener)?.protocol.known_str()?.to_uppercase(),
         _ => listener.clone(),
     };
     protocol.starts_with("SASL_").then_some((listener, evidence))
@@ -41,7 +41,7 @@ fn own_values(node: &Node, listener: &str) -> Vec<Finding> {
     let mut out = Vec::new();
     for setting in node.settings.iter() {
         let Some(key) = setting.key().strip_prefix(&prefix) else { continue };
-        let Some(value) = setting.value.known() else { continue };
+        let Some(value) = setting.value.known_str() else { continue };
         let Some((refusing, why)) = values::refusing(key, value, node.versions) else { continue };
         let message = format!("the value `{}` of {} {why}", value.trim(), setting.key());
         let finding = Finding::at(Code::KL505, setting.place(), message)
@@ -62,7 +62,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     const KEY: &str = "sasl.mechanism.inter.broker.protocol";
     const ENABLED: &str = "sasl.enabled.mechanisms";
     let wanted = match node.lookup(KEY) {
-        SettingLookup::Set(setting) => setting.value.known()?.trim(),
+        SettingLookup::Set(setting) => setting.value.known_str()?.trim(),
         SettingLookup::Default(value) => value,
         _ => return None,
     };

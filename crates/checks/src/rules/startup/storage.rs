@@ -76,7 +76,7 @@ fn several(node: &Node) -> Option<Finding> {
     const KEY: &str = "remote.log.storage.system.enable";
     let flag = node.settings.get(KEY)?;
     let setting = node.settings.log_dirs()?;
-    let on = flag.value.known()?.trim().eq_ignore_ascii_case("true");
+    let on = flag.value.known_str()?.trim().eq_ignore_ascii_case("true");
     if !on || list::non_empty_elements(setting.value.slice()).count() < 2 {
         return None;
     }

@@ -118,7 +118,7 @@ fn mixed_up_stores(channel: &Channel<'_>) -> Option<Finding> {
     }
 
     let location = channel.setting("ssl.keystore.location")?;
-    let name = path::file_name(location.value.known()?).to_ascii_lowercase();
+    let name = path::file_name(location.value.known_str()?).to_ascii_lowercase();
     if !name.contains("truststore") || name.contains("key") {
         return None;
     }
@@ -141,7 +141,7 @@ fn unread_trust_store(channel: &Channel<'_>) -> Option<Finding> {
         None => None,
     };
     if channel.setting("ssl.truststore.password").is_some()
-        || !trust_store::needs_password(location.value.known()?, kind)
+        || !trust_store::needs_password(location.value.known_str()?, kind)
     {
         return None;
     }

@@ -39,7 +39,7 @@ fn migrating() -> VersionSet {
 
 fn flag(node: &Node) -> Option<&Setting> {
     let setting = node.settings.get(FLAG)?;
-    setting.value.known()?.trim().eq_ignore_ascii_case("true").then_some(setting)
+    setting.value.known_str()?.trim().eq_ignore_ascii_case("true").then_some(setting)
 }
 
 fn kraft_mode(node: &Node, out: &mut Found) {
@@ -87,7 +87,8 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
     let filled = |s: &Setting| list::non_empty_elements(s.value.slice()).next().is_some();
     broker_id(node, out);
     if let Some(setting) = node.settings.get("group.coordinator.rebalance.protocols")
-        && let Some(protocol) = list::non_empty_elements(setting.value.slice()).find(|p| p.as_str() == "consumer")
+        && let Some(protocol) =
+            list::non_empty_elements(setting.value.slice()).find(|p| p.as_str() == "consumer")
     {
         let message = format!(
             "{node} runs in ZooKeeper mode, which does not support the rebalance protocol `consumer`"
@@ -192,7 +193,7 @@ fn broker_id(node: &Node, out: &mut Found) {
         Some(setting) => setting.value.number(),
         None => Some(default),
     };
-    let known = |s: &Setting| s.value.known().and_then(|v| v.trim().parse::<i32>().ok());
+    let known = |s: &Setting| s.value.known_str().and_then(|v| v.trim().parse::<i32>().ok());
     // 3.0 uses node.id if it is valid; later releases need both to be equal.
     let named = node.settings.get("node.id").filter(|s| known(s).is_none_or(|id| id >= 0));
     let id = named.or_else(|| node.settings.get("broker.id")).or_else(|| node.id_setting());
@@ -290,7 +291,7 @@ fn protocol(node: &Node, out: &mut Found) {
 
 /// The releases in which the version that `setting` names is known, and older than `least`.
 fn below(node: &Node, setting: &Setting, least: &str) -> VersionSet {
-    let Some(value) = setting.value.known() else { return VersionSet::NONE };
+    let Some(value) = setting.value.known_str() else { return VersionSet::NONE };
     catalog::defs(ConfigScope::Server, setting.key())
         .iter()
         .filter(|def| VersionSet::from_bits(def.releases).intersects(node.versions))

@@ -31,13 +31,15 @@ pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let Some(state) = cx.state() else { return };
     let Some(first) = cx.members().find(|node| node.serves_clients()) else { return };
-    let count =
-        cx.members().filter(|node| node.serves_clients()).map(|node| cx.model.copies(node).unwrap_or(1));
+    let count = cx
+        .members()
+        .filter(|node| node.serves_clients())
+        .map(|node| cx.model.instance_count(node).unwrap_or(1));
     let brokers = Brokers { first, count: count.map(i64::from).sum(), tools: KafkaTools::of(cx, first) };
 
     let (mut single, mut all_needed) = (Vec::new(), Vec::new());
     for (name, topic) in &state.topics {
-        let Some(partition) = topic.weakest() else { continue };
+        let Some(partition) = topic.least_replicated_partition() else { continue };
         let replicas = i64::try_from(partition.replicas.len()).unwrap_or(i64::MAX);
         let one = Fragile { name, replicas, place: partition.replicas_span, minimum: topic.min_in_sync() };
         if replicas == 1 {

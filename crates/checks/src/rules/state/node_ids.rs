@@ -32,7 +32,7 @@ fn other_id(cx: &OneState<'_>, member: RunningNode<'_>) -> Option<Finding> {
 fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
     let earlier = cx.members.iter().filter_map(|member| member.old).chain(cx.removed.iter().copied());
     let earlier = HashSet::from_iter(earlier.filter_map(Node::id));
-    let in_use = cx.state.members();
+    let in_use = cx.state.all_nodes();
 
     for node in cx.members.iter().filter(|member| member.old.is_none()).map(|member| member.new) {
         let Some((id, setting)) = node.id().zip(node.id_setting()) else { continue };
@@ -60,7 +60,7 @@ fn not_in_files(cx: &OneState<'_>) -> Option<Finding> {
         return None;
     }
 
-    let mut others = cx.state.running();
+    let mut others = cx.state.running_nodes();
     for member in &cx.members {
         others.remove(&cx.real_id(*member).or(member.new.id()).filter(|id| *id >= 0)?);
     }

@@ -33,7 +33,7 @@ pub(crate) fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 
 /// The same in the file that a broker was started with.
 pub(crate) fn real_setting<'b>(broker: &'b BrokerState, key: &str) -> Option<(&'b String, &'b StateValue)> {
-    family(key).into_iter().find_map(|key| broker.from_file.get_key_value(key))
+    family(key).into_iter().find_map(|key| broker.static_settings.get_key_value(key))
 }
 
 /// The dynamic value that wins over that file, and its key.
@@ -42,13 +42,13 @@ pub(crate) fn dynamic_setting<'s, 'k>(
     id: Option<i32>,
     key: &'k str,
 ) -> Option<(&'k str, &'s StateValue)> {
-    family(key).into_iter().find_map(|key| Some((key, state.dynamic(id, key)?)))
+    family(key).into_iter().find_map(|key| Some((key, state.dynamic_value(id, key)?)))
 }
 
 /// `None` if it is unknown.
 pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
     match setting(node, key) {
-        Some(setting) => Some(canonical(setting.key(), setting.value.known()?)),
+        Some(setting) => Some(canonical(setting.key(), setting.value.known_str()?)),
         None if node.is_image_known && node.lookup(key).is_unset() => default(node, key),
         None => None,
     }
@@ -58,7 +58,7 @@ pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
 pub(crate) fn in_state(broker: &BrokerState, node: &Node, key: &str) -> Option<String> {
     match real_setting(broker, key) {
         Some((key, value)) => Some(canonical(key, value.known()?)),
-        None if family(key).iter().any(|key| broker.listed.contains_key(*key)) => default(node, key),
+        None if family(key).iter().any(|key| broker.listed_keys.contains_key(*key)) => default(node, key),
         None => None,
     }
 }

@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn starts_with_machine(cx: &Context<'_>, node: &Node) -> bool {
-    let restart = cx.process_of(node).and_then(|process| process.restart.as_ref()?.known());
+    let restart = cx.process_of(node).and_then(|process| process.restart.as_ref()?.known_str());
     matches!(restart, Some("always" | "unless-stopped"))
 }
 
@@ -58,7 +58,7 @@ fn keeps_all(cx: &Context<'_>, node: &Node) -> bool {
 
 fn lost<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Lost<'m>> {
     let process = container(cx, node)?;
-    let dirs = node.lost_dirs(process)?;
+    let dirs = node.dirs_lost_with_container(process)?;
     let place = match node.backing_of(process, dirs.first()?.path) {
         DirectoryBacking::Container => "in the container itself",
         _ => terms(cx, node).unnamed,

@@ -105,7 +105,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Finding> {
-    let value = setting.value.known()?.trim();
+    let value = setting.value.known_str()?.trim();
     (harmful.is_harmful)(value, node).then(|| {
         Finding::at(Code::KL321, setting.place(), format!("{node} sets {} to {value}", harmful.key))
             .label("valid, but harmful")

@@ -26,14 +26,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn switched_on(node: &Node) -> Option<&Setting> {
     node.settings
         .get(ENABLE)
-        .filter(|s| s.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("true")))
+        .filter(|s| s.value.known_str().is_some_and(|v| v.trim().eq_ignore_ascii_case("true")))
 }
 
 /// The controllers check the settings of topics with their own configuration.
 fn controller_without(cx: &OneCluster<'_>, broker: &Node, setting: &Setting) -> Option<Finding> {
     let is_off = |n: &&Node| match n.lookup(ENABLE) {
         SettingLookup::Set(setting) => {
-            setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
+            setting.value.known_str().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
         }
         SettingLookup::Default(value) => n.is_complete() && value == "false",
         _ => false,
@@ -91,7 +91,7 @@ fn unknown_listener(node: &Node, switch: &Setting) -> Option<Finding> {
                 .key(LISTENER)
         });
     };
-    let name = setting.value.known()?.trim();
+    let name = setting.value.known_str()?.trim();
     let listeners = node.broker_listeners()?;
     if name.is_empty() || listeners.iter().any(|l| l.name.eq_ignore_ascii_case(name)) {
         return None;

@@ -19,7 +19,7 @@ fn finding(node: &Node) -> Option<Finding> {
     }
 
     let number = |text: &str| text.parse::<i64>().ok();
-    let limit = setting.value.known().and_then(|v| number(v.trim())).filter(|n| *n > 0)?;
+    let limit = setting.value.known_str().and_then(|v| number(v.trim())).filter(|n| *n > 0)?;
     let segment = node.lookup(SEGMENT).known().and_then(number)?;
     // A little less hardly matters.
     if limit > segment / 2 {

@@ -61,7 +61,7 @@ fn old_level(node: &Node) -> Option<(&Text, &'static str)> {
 
 /// Is this a metadata version before 3.7-IV2, such as `3.6` or `3.7-IV1`?
 fn is_old(level: &Text) -> bool {
-    let Some(text) = level.known().map(str::trim) else { return false };
+    let Some(text) = level.known_str().map(str::trim) else { return false };
     let (release, step) = text.split_once("-IV").unwrap_or((text, ""));
     match version_number::major_minor(release) {
         Some((3, 7)) => matches!(step, "0" | "1"),

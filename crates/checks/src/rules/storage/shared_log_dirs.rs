@@ -72,7 +72,7 @@ fn behind_volume(options: &[Text], dir: &str) -> Option<String> {
 
     let (source, target) = providing_mount(&mounts, dir, |(_, target)| target)?;
     let below = dir.strip_prefix(target.as_str().trim_end_matches('/'))?;
-    Some([source.known()?.trim_end_matches('/'), below].concat())
+    Some([source.known_str()?.trim_end_matches('/'), below].concat())
 }
 
 fn is_one_machine(a: &Node, b: &Node) -> bool {
@@ -87,8 +87,9 @@ fn known_machine(node: &Node) -> Option<String> {
 /// The address that it shares with several controllers. That is nearly always one machine, unless it binds to another.
 fn shared_address(node: &Node) -> Option<String> {
     let host = node.host_of_whole_quorum().filter(|host| !address::stays_on_machine(host))?;
-    let is_plain =
-        node.is_complete() && node.built.is_none() && bound_host(node).is_none_or(|bound| bound == host);
+    let is_plain = node.is_complete()
+        && node.built_image.is_none()
+        && bound_host(node).is_none_or(|bound| bound == host);
     (is_plain && node.quorum_addresses()?.len() > 1).then_some(host)
 }
 

@@ -19,7 +19,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .rev()
             .find(|(key, _)| key.as_str() == "retention.ms")
             .map(|(_, value)| value);
-        let Some((ms, value)) = value.and_then(|v| Some((v.known()?.trim().parse::<i64>().ok()?, v))) else {
+        let Some((ms, value)) = value.and_then(|v| Some((v.known_str()?.trim().parse::<i64>().ok()?, v)))
+        else {
             continue;
         };
         // Any other short time may be deliberate: it is the usual way to empty a topic.

@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn misses(cx: &OneNode<'_>, process: &Process) -> Option<Finding> {
     let node = cx.node;
-    let lost = node.lost_dirs(process)?;
+    let lost = node.dirs_lost_with_container(process)?;
     let dir = lost.first()?;
 
     // A mount over a lost directory is hidden by the volume that the image declares.

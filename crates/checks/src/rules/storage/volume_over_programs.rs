@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             continue;
         }
 
-        let is_filled = cx.model.volume_at(node, target).is_some_and(|volume| volume.starts_as_image);
+        let is_filled = cx.model.volume_at(node, target).is_some_and(|volume| volume.is_filled_from_image);
         let (message, label, help) = match &mount.source {
             MountSource::Volume(_) if !is_filled => (
                 format!("a new volume hides the Kafka installation of {node} at {target}"),
@@ -74,7 +74,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
         .mounts
         .iter()
         .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));
-    start_scripts_path(mount, mount.beside()?)
+    start_scripts_path(mount, mount.source_in_project()?)
         .filter(|folder| is_apaches && !is_restored && cx.model.paths.new_folders.contains(folder))?;
     let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node);
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)

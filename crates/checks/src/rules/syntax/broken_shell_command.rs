@@ -11,7 +11,7 @@ use kraftlint_knowledge::script::{self, ScriptLaunch, ShellSyntaxError, SyntaxEr
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, process)| !process.workload().is_template) {
         let node = cx.model.node_of(at);
-        let built = node.map_or(&process.built, |node| &node.built);
+        let built = node.map_or(&process.built, |node| &node.built_image);
         let words = Vec::from_iter(process.start_words(built.as_deref()).flat_map(|part| part.words.clone()));
         if words.is_empty() || node.is_none() && !has_kafka_image(cx, process) {
             continue;
@@ -43,9 +43,9 @@ fn has_kafka_image(cx: &Context<'_>, process: &Process) -> bool {
 fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, Text)> {
     let started = process.started();
     let mut scripts = Vec::new();
-    for call in started.called.iter().filter(|call| !call.is_in_build) {
+    for call in started.script_calls.iter().filter(|call| !call.is_in_build) {
         let file = cx.sources.file(call.file);
-        if call.launch != ScriptLaunch::Direct || by_name::is_shell(file) {
+        if call.launch != ScriptLaunch::Direct || by_name::is_shell_script(file) {
             scripts.push((call.path.as_str(), script::text_of(call.file, file.as_str())));
         }
     }
@@ -54,7 +54,7 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
     for path in distinct(calls.flat_map(Command::texts)) {
         if let Some(mount) = process.mount_at(path)
             && let MountSource::Content(text) = &mount.source
-            && (by_name::is_sh(path) || by_name::has_shebang(text.as_str().as_bytes()))
+            && (by_name::has_sh_extension(path) || by_name::has_shell_shebang(text.as_str().as_bytes()))
         {
             scripts.push((path, text.clone()));
         }
@@ -64,9 +64,9 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
 
 /// Whether the container edits the script at `path`, or a tool fills in a part of it.
 fn may_change_before_start(process: &Process, path: &str, script: &Text) -> bool {
-    let mut written = process.started().script.commands.iter().filter_map(script::written_by).flatten();
+    let mut written = process.started().script.commands.iter().filter_map(script::files_written_by).flatten();
     written.any(|file| path::file_name(file.as_str()) == path::file_name(path))
-        || script::without_prose(script).known().is_none()
+        || script::without_prose(script).known_str().is_none()
         || has_placeholder(script)
 }
 
@@ -119,7 +119,7 @@ fn stops_nodes(cx: &Context<'_>, finding: Finding, process: &Process, node: Opti
 
 /// A container whose command starts no server is not a node, so the property file that it mounts is a node of its own.
 fn nodes_in_mounted_files<'m>(cx: &Context<'m>, process: &Process) -> Vec<&'m Node> {
-    let files = process.mounts.iter().filter_map(|mount| cx.sources.find(mount.beside()?));
+    let files = process.mounts.iter().filter_map(|mount| cx.sources.find(mount.source_in_project()?));
     let files = Vec::from_iter(files);
     cx.model.nodes.iter().filter(|node| node.process.is_none() && files.contains(&node.anchor.file)).collect()
 }

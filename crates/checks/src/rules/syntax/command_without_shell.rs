@@ -41,7 +41,7 @@ fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
         // `bash -c -a 'command'`: more options may follow.
         let mut rest = words.iter().skip(at + 1).skip_while(|w| w.as_str().starts_with(['-', '+']));
         let (command, next) = (rest.next()?, rest.next()?);
-        if command.known()?.trim().contains([' ', '\n', '$', ';']) {
+        if command.known_str()?.trim().contains([' ', '\n', '$', ';']) {
             return cut_by_quote(
                 name,
                 command,
@@ -128,5 +128,5 @@ fn is_tool(word: &str) -> bool {
         "kafka-console-producer",
     ];
     let name = path::file_name(word);
-    TOOLS.contains(&by_name::without_sh(name))
+    TOOLS.contains(&by_name::without_sh_extension(name))
 }

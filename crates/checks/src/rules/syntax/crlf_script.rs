@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             nodes.filter_map(|node| Some((node, runs(cx, node, source.name())?))).collect();
         let task = format.or(start).or(topics);
         let fails = match saved {
-            ScriptEncodingProblem::WithMark => run_by.iter().any(|(_, run)| run.is_direct),
+            ScriptEncodingProblem::ByteOrderMark => run_by.iter().any(|(_, run)| run.is_direct),
             _ => task.is_some() || !run_by.is_empty(),
         };
         if !fails {
@@ -45,7 +45,7 @@ fn finding(file: FileId, source: &File, saved: ScriptEncodingProblem) -> Finding
              `server.properties\\r`. Save the script with LF line endings, and add `*.sh text eol=lf` to \
              .gitattributes.",
         ),
-        ScriptEncodingProblem::WithMark => (
+        ScriptEncodingProblem::ByteOrderMark => (
             "this script fails because it starts with a byte order mark",
             "invisible mark before the #!",
             "The container stops with \"exec format error\", because `#!` must be at the very start of the file. Save the script \
@@ -81,7 +81,7 @@ struct Run {
 fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
     let at = node.process?;
     let process: &Process = cx.model.deployment_of(at)?.processes.get(at.process)?;
-    let built = node.built.as_deref();
+    let built = node.built_image.as_deref();
     // A build may convert the scripts that it copies.
     let converts = |script: &Script| script.mentions_any(&["dos2unix", "\\r"]);
     let copied =
@@ -101,7 +101,8 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
     let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
     let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();
     let Some((at, word)) = words.find(|(_, word)| word.as_str().contains(&path)) else {
-        let script = process.started().called.iter().find(|call| call.is_in_build && call.path == path)?;
+        let script =
+            process.started().script_calls.iter().find(|call| call.is_in_build && call.path == path)?;
         // A shell runs a script without `#!` itself.
         return Some(Run { span: script.word.span(), is_direct: false });
     };
@@ -112,7 +113,7 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
 fn as_on_unix(file: FileId, source: &File) -> Vec<Edit> {
     let delete =
         |start: usize, end: usize| Edit { span: Span::new(file, start..end), replacement: String::new() };
-    let mark = Some(delete(0, source.content().mark_len())).filter(|edit| !edit.span.is_empty());
+    let mark = Some(delete(0, source.content().byte_order_mark_len())).filter(|edit| !edit.span.is_empty());
     let ends = source.bytes().windows(2).enumerate().filter(|(_, pair)| *pair == b"\r\n");
     mark.into_iter().chain(ends.map(|(at, _)| delete(at, at + 1))).collect()
 }

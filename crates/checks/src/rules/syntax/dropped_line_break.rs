@@ -72,8 +72,8 @@ impl Entry {
 /// The place in the template for a byte of the rendered file.
 fn printed_by(cx: &OneFile<'_>, offset: usize) -> Option<Span> {
     let byte = Span::new(cx.document.file, offset..offset + 1);
-    let origin = cx.sources.file(byte.file).rendering()?.at(byte)?;
-    Some(origin.through.unwrap_or_else(|| cx.sources.origin(byte)))
+    let origin = cx.sources.file(byte.file).rendering()?.origin_at(byte)?;
+    Some(origin.use_in_template.unwrap_or_else(|| cx.sources.origin(byte)))
 }
 
 /// The key with which `text` starts. The options of a login are none: people join those on purpose.

@@ -73,7 +73,7 @@ impl FoldedScript {
         let is_assignment = next.split_once('=').is_some_and(|(name, _)| !name.contains(['.', '-', '/']));
         let is_program = is_utility(program)
             || is_kafka_tool(program)
-            || by_name::is_sh(program)
+            || by_name::has_sh_extension(program)
             || mentions_entrypoint(next);
         !lacks_operand && (is_keyword || is_assignment || is_program || next.starts_with('#'))
     }

@@ -40,7 +40,7 @@ fn byte_order_mark(cx: &WholeRun<'_>, file: FileId) -> Option<Finding> {
     let source = cx.sources.file(file);
     let content = source.content();
     let is_own_file = ends_with_any(source.name(), &[".conf", ".config", ".jaas"]);
-    if content.mark_len() == 0 || !is_own_file || by_name::is_sample(source.name()) {
+    if content.byte_order_mark_len() == 0 || !is_own_file || by_name::is_sample(source.name()) {
         return None;
     }
 
@@ -58,7 +58,7 @@ fn byte_order_mark(cx: &WholeRun<'_>, file: FileId) -> Option<Finding> {
         true => "this JAAS file is saved as UTF-16",
         false => "this JAAS file starts with a byte order mark",
     };
-    let finding = Finding::new(Code::KL860, Span::new(file, 0..content.mark_len()), message)
+    let finding = Finding::new(Code::KL860, Span::new(file, 0..content.byte_order_mark_len()), message)
         .label("Java reads the mark as part of a section name")
         .help(
             "Java fails with \"Configuration Error\" or \"Could not find a … entry\". Save the file as UTF-8 \
@@ -72,7 +72,7 @@ fn byte_order_mark(cx: &WholeRun<'_>, file: FileId) -> Option<Finding> {
 fn needs_file(cx: &Context<'_>, node: &Node, file: FileId) -> bool {
     let Some(process) = cx.process_of(node) else { return false };
     needed_jaas_file(node, process)
-        .is_some_and(|named| process.file_at(named).as_deref() == Some(cx.sources.name(file)))
+        .is_some_and(|named| process.host_path_of(named).as_deref() == Some(cx.sources.name(file)))
 }
 
 /// Whether the mistake is only where a script ends one piece of a file, to which it adds more afterwards.
@@ -117,7 +117,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
         return Vec::new();
     }
 
-    let text = &without_comment_lines(&source.content().with_blank_mark());
+    let text = &without_comment_lines(&source.content().with_blanked_byte_order_mark());
     let finding = |mistake: jaas_section::JaasMistake| {
         let message = format!("in the JAAS section {}, {}", mistake.section, mistake.problem);
         Finding::new(Code::KL860, Span::new(file, mistake.range), message)
@@ -136,7 +136,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     });
 
     let is_own_file = ends_with_any(source.name(), &[".conf", ".config", ".jaas"]) && !text.contains("{{");
-    let comment = if is_own_file { jaas_section::hash_comment(text) } else { None };
+    let comment = if is_own_file { jaas_section::find_hash_comment(text) } else { None };
     let comment = comment.map(|at| {
         Finding::new(Code::KL860, Span::new(file, at), "# does not begin a comment in a JAAS file")
             .label("Java reads this as a section name")
@@ -146,9 +146,9 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
             )
             .key("sasl.jaas.config")
     });
-    let mut mistakes = jaas_section::mistakes(text);
+    let mut mistakes = jaas_section::find_mistakes(text);
     mistakes.retain(|mistake| !ends_piece(text, &mistake.range));
-    if by_name::is_source(source.name()) {
+    if by_name::is_source_code(source.name()) {
         mistakes.retain(|mistake| is_in_string(text, mistake));
     }
     mistakes.into_iter().map(finding).chain(without_name).chain(comment).collect()
@@ -195,7 +195,7 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         return None;
     }
 
-    let meant = class::intended_class(setting.value.known()?.trim())?;
+    let meant = class::intended_class(setting.value.known_str()?.trim())?;
     let message = format!("{} names a login module that does not exist", neighbour.title());
     let finding = Finding::at(Code::KL860, setting.place(), message)
         .label("no such class")
@@ -213,7 +213,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
         settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
     if settings.get("sasl.jaas.config").is_some()
         || process.environment_gap.is_some()
-        || process.values().any(|value| value.as_str().contains(FILE))
+        || process.variable_values().any(|value| value.as_str().contains(FILE))
         || cx.model.is_in_doubt(at, DoubtAspect::Settings, FILE)
     {
         return None;

@@ -27,7 +27,7 @@ pub(super) fn check(cx: &Context<'_>, document: &PropertyFile, out: &mut Sink) {
                     .help("Save it as plain ASCII, or as UTF-8 without a byte order mark.")
                     .effect(Effect::RefusesStart, Some(by)),
             ),
-            PropertiesProblem::Invisible { .. } | PropertiesProblem::OpenEnd { .. } => {}
+            PropertiesProblem::Invisible { .. } | PropertiesProblem::TrailingBackslash { .. } => {}
         }
     }
     out.extend(super::invisible::in_file(cx, document, by));
@@ -52,7 +52,7 @@ fn is_pattern(key: &str) -> bool {
 
 /// `C:\kafka\data`, `CN=(\w+)`: Java reads each backslash as the start of an escape.
 fn lost_backslashes(cx: &Context<'_>, property: &Property) -> Option<Finding> {
-    let (key, span) = (property.key.as_str(), property.written()?);
+    let (key, span) = (property.key.as_str(), property.inline_value_span()?);
     let is_pattern = is_pattern(key);
     if !(is_path(key) || is_pattern) || property.value.slice().has_hole() {
         return None;
@@ -106,7 +106,7 @@ fn lost_backslashes(cx: &Context<'_>, property: &Property) -> Option<Finding> {
 
 /// Tools that write property files put a backslash before `=`, `:`, `#`, `!` and blanks. Any other one was meant as a part of the password.
 fn in_password(cx: &Context<'_>, property: &Property) -> Option<Finding> {
-    let (key, span) = (property.key.as_str(), property.written()?);
+    let (key, span) = (property.key.as_str(), property.inline_value_span()?);
     if !key.ends_with(".password") || property.value.slice().has_hole() {
         return None;
     }

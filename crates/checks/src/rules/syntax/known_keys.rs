@@ -26,6 +26,6 @@ pub(super) fn refuses(
     value: &str,
     versions: VersionSet,
 ) -> Option<VersionSet> {
-    let judgement = accepted_values::judge(*scopes(kind).first()?, key, value, versions);
+    let judgement = accepted_values::check_acceptance(*scopes(kind).first()?, key, value, versions);
     judgement.is_malformed().then_some(judgement.known)
 }

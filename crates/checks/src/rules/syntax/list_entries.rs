@@ -11,7 +11,7 @@ const ONLY_EQUALS: &str = "In a list, only `=` separates the name of a variable 
 /// KL018: `- NAME:value` is a name without a value.
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes() {
-        for variable in process.environment.iter().filter(|variable| variable.listed) {
+        for variable in process.environment.iter().filter(|variable| variable.is_list_entry) {
             out.extend(with_colon(cx, at, process, variable));
         }
     }

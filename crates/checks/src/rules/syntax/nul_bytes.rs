@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::mention::{has_telltale_word, contains_kafka};
+use kraftlint_knowledge::kafka::mention::{contains_kafka, mentions_kafka_or_its_settings};
 use kraftlint_reading::jinja;
 use kraftlint_reading::source::{File, Role, role_of};
 
@@ -18,7 +18,7 @@ pub(super) fn find(cx: &WholeRun<'_>, out: &mut Sink) {
                 "this template is saved as UTF-16",
                 "Ansible copies it without filling it in, and Kafka cannot read the result. Save it as UTF-8.",
             )
-        } else if file.content().is_full_of_nuls() && !is_named() {
+        } else if file.content().looks_like_unmarked_utf16() && !is_named() {
             (
                 "this file contains NUL bytes; probably UTF-16 without a byte order mark",
                 "kraftlint could not check it, and Kafka and the usual tools cannot read it. Save it as UTF-8.",
@@ -41,14 +41,14 @@ pub(super) fn find(cx: &WholeRun<'_>, out: &mut Sink) {
 fn is_template_in_utf16(file: &File) -> bool {
     file.is_ansible_template()
         && file.content().encoding().is_utf16()
-        && (jinja::has_tags(file.as_str()) || has_telltale_word(file.as_str()))
+        && (jinja::has_tags(file.as_str()) || mentions_kafka_or_its_settings(file.as_str()))
 }
 
 fn is_kafka_configuration(file: &File) -> bool {
     (is_template_in_utf16(file)
         || matches!(role_of(file.name()), Some(Role::Properties | Role::Yaml | Role::Script)))
         && !by_name::is_sample(file.name().trim_end_matches(".j2"))
-        && has_telltale_word(file.as_str())
+        && mentions_kafka_or_its_settings(file.as_str())
 }
 
 /// The files that are about Kafka, and those that name one of them. Words decide, since an unreadable file breaks the links of the
@@ -112,7 +112,7 @@ impl<'s> KafkaFiles<'s> {
 }
 
 fn is_about_kafka(file: &File) -> bool {
-    contains_kafka(file.name()) || has_telltale_word(file.as_str())
+    contains_kafka(file.name()) || mentions_kafka_or_its_settings(file.as_str())
 }
 
 /// The names by which other files refer to `file`: its own, and that of its Ansible role or else of its folder.

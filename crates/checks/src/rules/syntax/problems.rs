@@ -41,7 +41,7 @@ fn keep_cluster_ids_equal(found: &mut [Finding]) {
 fn find(cx: &WholeRun<'_>, out: &mut Sink) {
     for problem in &cx.model.problems {
         // No other file refers to a file that the search found, so the finding points at the file itself.
-        if let ComposeProblem::Unreadable { asked, path, reason } = problem {
+        if let ComposeProblem::Unreadable { referenced_at: asked, path, reason } = problem {
             if let Some(span) = asked {
                 out.push(unreadable(*span, path, reason));
                 continue;
@@ -105,7 +105,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
                 // These may only follow from the YAML error.
                 ComposeProblem::Invalid { .. }
                 | ComposeProblem::Undeclared { .. }
-                | ComposeProblem::ContainerNameTwice { .. }
+                | ComposeProblem::DuplicateContainerName { .. }
                     if broken => {}
                 ComposeProblem::Undeclared { span, message, service } => {
                     lacking.entry(message).or_default().push((*span, service));
@@ -128,7 +128,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         }
         if !lacking.is_empty() {
-            let needed = deployment.needed_by(ours.iter().copied());
+            let needed = deployment.with_dependencies(ours.iter().copied());
             let stops_nodes = |name: &str| {
                 let service = cx.model.process_named(p, name).and_then(|at| cx.model.process(at));
                 !nodes.is_empty() && service.is_some_and(|service| service.workload().profiles.is_empty())
@@ -214,7 +214,7 @@ impl Members {
 /// True when a file mentions Kafka, so that its unreadable part may be a node or a client; also for a file that is not text at all.
 fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
     let file = cx.sources.file(file);
-    let code = comments::blank(file.name(), &file.as_str().replace('\0', "")).to_ascii_lowercase();
+    let code = comments::blank_comments(file.name(), &file.as_str().replace('\0', "")).to_ascii_lowercase();
     let is_undecodable = file.encoding() == FileEncoding::InvalidUtf8 && file.name().contains("compose");
     code.contains("kafka") || is_undecodable && !code.contains("image")
 }
@@ -267,7 +267,7 @@ fn unreadable(span: Span, path: &str, reason: &ReadError) -> Finding {
 
 fn is_from_env_file(project: &Deployment, service: &str, name: &str) -> bool {
     let process = project.processes.iter().find(|process| process.name.as_str() == service);
-    process.and_then(|process| process.variable(name)).is_some_and(|variable| variable.from_file)
+    process.and_then(|process| process.variable(name)).is_some_and(|variable| variable.is_from_env_file)
 }
 
 fn invalid_env_file_of_stack(span: Span, message: &str) -> Finding {
@@ -284,7 +284,7 @@ fn one(
     out: &mut Sink,
 ) {
     match problem {
-        ComposeProblem::Unreadable { asked, path, reason } => {
+        ComposeProblem::Unreadable { referenced_at: asked, path, reason } => {
             if let Some(span) = *asked
                 && !matches!(reason, ReadError::Outside | ReadError::NotRegular)
             {
@@ -296,7 +296,7 @@ fn one(
                 .label("not a valid UTF-8 character")
                 .help("Compose rejects files that are not UTF-8. Save this one as UTF-8."),
         ),
-        ComposeProblem::Syntax { span, message, inside } => {
+        ComposeProblem::Syntax { span, message, enclosing_span: inside } => {
             let mut finding = Finding::new(Code::KL002, *span, format!("Compose cannot parse this YAML: {message}"))
                 .label("here")
                 .help("Compose rejects the whole file, so no service can start until this is fixed.");
@@ -332,7 +332,7 @@ fn one(
             let finding = Finding::new(Code::KL010, *span, format!("Compose rejects the file: {message}"));
             out.push(list_entries::advise(cx, finding.label("here").help(NOTHING_STARTS)));
         }
-        ComposeProblem::ContainerNameTwice { span, name, .. } => {
+        ComposeProblem::DuplicateContainerName { span, name, .. } => {
             let message = format!("Compose rejects the file: two services have the `container_name` {name}");
             out.push(Finding::new(Code::KL010, *span, message).label("here").help(NOTHING_STARTS));
         }
@@ -397,6 +397,6 @@ fn one(
         | ComposeProblem::Required { .. }
         | ComposeProblem::MissingReference { .. }
         | ComposeProblem::WindowsPath(_)
-        | ComposeProblem::NotSeen(_) => {}
+        | ComposeProblem::UnreadInput(_) => {}
     }
 }

@@ -14,11 +14,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
     for slips in &cx.model.template_mistakes {
         let own = slips.inventory.as_deref().and_then(|inventory| nodes.get(inventory));
-        for slip in &slips.all {
+        for slip in &slips.mistakes {
             let mut finding = finding(slips.program, slip);
             let is_new = told.insert(slip.span);
             match own {
-                Some(stopped) if slip.is_refused() => {
+                Some(stopped) if slip.is_fatal() => {
                     stopped.iter().for_each(|node| cx.blame(node, &mut finding));
                 }
                 _ if !is_new => continue,
@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn finding(program: &str, TemplateMistake { span, mistake }: &TemplateMistake) -> Finding {
+fn finding(program: &str, TemplateMistake { span, kind: mistake }: &TemplateMistake) -> Finding {
     let broken = |code: Code, what: &str, why: &str| {
         Finding::new(code, *span, format!("{program} cannot parse this {what}: {why}"))
             .label("here")
@@ -56,7 +56,7 @@ fn finding(program: &str, TemplateMistake { span, mistake }: &TemplateMistake) -
             "The task that uses it fails. Correct the tag, or put plain text between {% raw %} and {% endraw \
              %}.",
         ),
-        TemplateMistakeKind::Repeated { key, first, is_same } => {
+        TemplateMistakeKind::DuplicateKey { key, first, has_same_value: is_same } => {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))
                 .label(if *is_same { "repeats the same value" } else { "overrides the earlier value" })
                 .related(*first, "this value is ignored")
@@ -66,7 +66,13 @@ fn finding(program: &str, TemplateMistake { span, mistake }: &TemplateMistake) -
                 .key(key)
         }
         TemplateMistakeKind::Misspelt { kind, name, meant } => misspelt(*kind, *span, name, meant),
-        TemplateMistakeKind::Lacks { host, variable, used, elsewhere, is_misspelt } => {
+        TemplateMistakeKind::MissingVariable {
+            host,
+            variable,
+            used,
+            other_definition: elsewhere,
+            is_misspelt,
+        } => {
             let message = format!("{host} lacks the variable {variable}, which another host has");
             let (label, advice) = match is_misspelt {
                 true => (format!("did you mean {variable}?"), format!("Rename this variable to {variable}.")),

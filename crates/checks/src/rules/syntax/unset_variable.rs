@@ -79,7 +79,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, at: DeploymentRef, unset: BTreeMap<&st
 
 /// `docker stack deploy` does not read `.env`, so the usual advice would not work.
 fn for_stack(finding: Finding, command: &StackDeploy, name: &str) -> Finding {
-    let is_in_dotenv = command.skipped_variables.iter().any(|(skipped, _)| skipped == name);
+    let is_in_dotenv = command.unloaded_dotenv_variables.iter().any(|(skipped, _)| skipped == name);
     if command.is_also_for_compose || command.needs_script && !is_in_dotenv {
         return finding;
     }
@@ -121,8 +121,11 @@ fn env_file_with(deployment: &Deployment, name: &str) -> Option<FileId> {
     let variables =
         deployment.processes.iter().flat_map(|s| &s.environment).filter(|v| v.name.as_str() == name);
     for variable in variables {
-        let own =
-            if variable.from_file && variable.value.is_some() { Some(variable.name.span()) } else { None };
+        let own = if variable.is_from_env_file && variable.value.is_some() {
+            Some(variable.name.span())
+        } else {
+            None
+        };
         for place in variable.overrides.iter().copied().chain(own) {
             if !deployment.files.contains(&place.file) {
                 return Some(place.file);
@@ -154,7 +157,7 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
         let written = format!("${{{name}}}");
         let place = deployment.files.iter().find_map(|file| {
             let source = cx.sources.file(*file);
-            let at = comments::blank(source.name(), source.as_str()).find(&written)?;
+            let at = comments::blank_comments(source.name(), source.as_str()).find(&written)?;
             Some(Span::new(*file, at..at + written.len()))
         });
         let Some(place) = place else { continue };

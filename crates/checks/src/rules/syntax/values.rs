@@ -33,7 +33,13 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     // Variables for the image's scripts, such as passwords.
-    for variable in cx.node.entrypoint.iter().flat_map(|entry| &entry.unused_variables).filter(|v| !v.from_file && !v.listed) {
+    for variable in cx
+        .node
+        .entrypoint
+        .iter()
+        .flat_map(|entry| &entry.unused_variables)
+        .filter(|v| !v.is_from_env_file && !v.is_list_entry)
+    {
         let found = variable
             .value
             .as_ref()
@@ -44,7 +50,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// An unquoted YAML number that Compose rewrites.
 fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Finding> {
-    let value = text.known()?;
+    let value = text.known_str()?;
     if !value.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '+' | '.')) {
         return None;
     }
@@ -56,7 +62,7 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Find
         && written
             .chars()
             .all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '+' | '_' | ':' | ' '));
-    if !plain || text.slice().uses().next().is_some() {
+    if !plain || text.slice().variable_references().next().is_some() {
         return None;
     }
     // If the setting is a number, `1_000` and `1.0` still have the right value.
@@ -84,7 +90,7 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
     let value = setting.value.slice();
     let sign = value.as_str().chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
     let deployment = cx.model.deployment_of(cx.node.process)?;
-    value.known()?.get(1..).filter(|rest| rest.ends_with(sign))?;
+    value.known_str()?.get(1..).filter(|rest| rest.ends_with(sign))?;
     let help = if deployment.platform.starts_one_by_one() && !deployment.files.contains(&setting.name.file())
     {
         "Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes."
@@ -112,7 +118,10 @@ fn is_exported_by_make(cx: &OneNode<'_>, value: Slice<'_>) -> bool {
     let from_sign = file.bytes().get(value.span().range().start.saturating_sub(1)..).unwrap_or_default();
     let is_whole =
         from_sign.strip_prefix(b"=").is_some_and(|rest| rest.starts_with(value.as_str().as_bytes()));
-    is_whole && value.uses().next().is_some() && by_name::is_env_file(file.name()) && file.name() != "--env"
+    is_whole
+        && value.variable_references().next().is_some()
+        && by_name::is_env_file(file.name())
+        && file.name() != "--env"
 }
 
 /// An extra line in a variable's value, which becomes a separate setting in the properties file that the image writes.
@@ -132,10 +141,10 @@ fn split(of: &Setting, line: &Setting) -> Finding {
 /// Non-ASCII letters in a variable's value, which the image writes into a properties file.
 fn foreign(node: &Node, setting: &Setting) -> Option<Finding> {
     // An unknown image may treat its variables differently.
-    if node.unknown_image.is_some() {
+    if node.unknown_image_span.is_some() {
         return None;
     }
-    let value = setting.value.known().filter(|value| !value.is_ascii())?;
+    let value = setting.value.known_str().filter(|value| !value.is_ascii())?;
     let at = value.find(|c: char| !c.is_ascii())?;
     let known = !catalog::defs(ConfigScope::Server, setting.key()).is_empty();
     let end = value.char_indices().find(|(i, c)| *i > at && c.is_ascii()).map_or(value.len(), |(i, _)| i);
@@ -166,12 +175,12 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
     }
     for property in &document.properties.properties {
         let value = property.value.slice();
-        let Some(span) = property.written() else { continue };
+        let Some(span) = property.inline_value_span() else { continue };
         // A value that really is in ISO-8859-1 is right, and Java's escapes are ASCII. KL004 reports invisible characters.
         let is_foreign = |c: char| !c.is_ascii() && c != HOLE && invisible::name(c).is_none();
         let has_foreign = |part: Span| {
             let text = source.text(part.range());
-            span.contains(part) && !text.contains(stand_in::is) && text.contains(is_foreign)
+            span.contains(part) && !text.contains(stand_in::is_stand_in) && text.contains(is_foreign)
         };
         // In a script, other text may be between the parts of a value.
         if !value.spans().into_iter().any(has_foreign) {

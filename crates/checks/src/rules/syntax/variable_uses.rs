@@ -42,7 +42,10 @@ fn lines_of_settings(
 ) -> HashSet<(FileId, usize)> {
     let mut values = Vec::new();
     values.extend(
-        cx.model.nodes_of(at).filter_map(|node| cx.process_of(node)).flat_map(|process| process.values()),
+        cx.model
+            .nodes_of(at)
+            .filter_map(|node| cx.process_of(node))
+            .flat_map(|process| process.variable_values()),
     );
     for process in &deployment.processes {
         let program =

@@ -34,7 +34,7 @@ fn checks() -> &'static [&'static FoundingRule] {
         let relied_on = all.iter().flat_map(|row| row.relies_on.keys).copied();
         debug_assert_eq!(
             distinct(relied_on),
-            kraftlint_model::uncertainty::doubts::KEYS,
+            kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS,
             "loading must look for each of these keys"
         );
         all

@@ -79,7 +79,9 @@ impl Guard<'_> {
     /// Saved files show what a node runs with, whatever has made them.
     fn may_change(&self, node: &Node, key: &str) -> bool {
         let is_saved = match key {
-            CLUSTER_ID => node.meta_properties.iter().any(|meta| self.cx.model.snapshots.files.contains(&meta.file)),
+            CLUSTER_ID => {
+                node.meta_properties.iter().any(|meta| self.cx.model.snapshots.files.contains(&meta.file))
+            }
             _ => node.is_completed_by_snapshot,
         };
         !is_saved && !reserved_keys::has(node, key)
@@ -107,8 +109,9 @@ fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
 /// May a command in this file give the node another id than those that were compared?
 fn may_format(cx: &FoundingContext<'_>, node: &Node, file: FileId) -> bool {
     let is_compared = cx.cluster.formats.iter().any(|format| cx.sources.origin(format.tool).file == file);
-    let has_own =
-        !node.format_calls.is_empty() || !node.meta_properties.is_empty() || gap_kinds::cluster_id(cx, node).is_some();
+    let has_own = !node.format_calls.is_empty()
+        || !node.meta_properties.is_empty()
+        || gap_kinds::cluster_id(cx, node).is_some();
     node.process.is_none() && !has_own && !is_compared && !cx.is_single_node()
 }
 

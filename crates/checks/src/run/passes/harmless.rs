@@ -80,12 +80,14 @@ impl Stakes<'_> {
         works_for: ListenerAudience,
     ) -> Option<&'static str> {
         let cluster = self.clusters.get(at)?;
-        let audiences =
-            self.audiences.entry(at).or_insert_with(|| audience::by_listener(self.cx.model, cluster));
+        let audiences = self
+            .audiences
+            .entry(at)
+            .or_insert_with(|| audience::audiences_by_listener(self.cx.model, cluster));
         let widest = listeners.iter().filter_map(|name| audiences.get(name.as_str())).max()?;
 
         match widest {
-            ListenerAudience::Itself => {
+            ListenerAudience::OwnContainer => {
                 Some("the port is not published, and no broker or client here uses it")
             }
             ListenerAudience::Containers if works_for == ListenerAudience::Containers => {

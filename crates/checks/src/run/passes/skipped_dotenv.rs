@@ -9,7 +9,7 @@ pub(crate) fn point_to_commands(found: &mut [Finding], model: &Model) {
     for finding in found.iter_mut().filter(|finding| finding.code != Code::KL008) {
         let Some(command) = command_of(finding, model) else { continue };
         let place = finding.primary.span;
-        let mut skipped = command.skipped_variables.iter();
+        let mut skipped = command.unloaded_dotenv_variables.iter();
         if let Some((name, _)) = skipped.find(|(_, usage)| usage.contains(place) || place.contains(*usage)) {
             finding.push_related(command.span, format!("does not read .env, which sets {name}"));
         }

@@ -9,7 +9,7 @@ use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};
 use kraftlint_model::diff::change::pair_nodes;
-use kraftlint_model::{Table, cluster_of};
+use kraftlint_model::{Table, cluster_by_node};
 
 /// The errors and warnings about the files, for the comparison with a later revision.
 pub(crate) fn problems(found: &[Finding], cx: &Context<'_>) -> Vec<TrackedProblem> {
@@ -134,7 +134,7 @@ impl<'r> Earlier<'r> {
                 *counts.entry(cluster).or_default() += 1;
             }
         }
-        let clusters = cluster_of(&revision.clusters, &revision.model);
+        let clusters = cluster_by_node(&revision.clusters, &revision.model);
         Earlier { revision, nodes: pair_nodes(&revision.model, cx.model), clusters, by_subject, counts }
     }
 

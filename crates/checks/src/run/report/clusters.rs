@@ -127,7 +127,7 @@ fn doubts(model: &Model, sources: &Sources, cluster: &Cluster) -> Vec<Doubt> {
     let line = |span| sources.line(sources.origin(span));
     let was_read = |key: &str, place: Span| {
         let mut settings = cluster.nodes.iter().filter_map(|at| model.node(*at)?.settings.get(key));
-        settings.any(|one| one.value.known().is_some() && line(one.name.span()) == line(place))
+        settings.any(|one| one.value.known_str().is_some() && line(one.name.span()) == line(place))
     };
 
     // Doubts that only differ in their causes are listed once.
@@ -187,7 +187,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         files: files(sources, &node.files),
         versions: known(node.versions, early),
         roles: node.roles().map(kraftlint_knowledge::kafka::role::Roles::names),
-        unknown_image: node.unknown_image,
+        unknown_image: node.unknown_image_span,
         ..report::Node::default()
     };
     if wanted == Detail::Names {
@@ -234,7 +234,9 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         releases_from: node.release_evidence.iter().map(evidence).collect(),
         image: node.image.facts.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
-            IdValue::Known(text) => text.known().map(|id| mask::only_harmless("cluster.id", id).into_owned()),
+            IdValue::Known(text) => {
+                text.known_str().map(|id| mask::only_harmless("cluster.id", id).into_owned())
+            }
             _ => None,
         }),
         cluster_id_origin: if wanted >= Detail::Settings { cluster_id_origin(node) } else { None },
@@ -251,7 +253,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
 
 fn cluster_id_origin(node: &Node) -> Option<(&'static str, Span)> {
     let mut ids = node.cluster_ids.iter();
-    let id = ids.find(|id| matches!(&id.value, IdValue::Known(text) if text.known().is_some()))?;
+    let id = ids.find(|id| matches!(&id.value, IdValue::Known(text) if text.known_str().is_some()))?;
     Some((cluster_ids::source(id).trim_start_matches("the "), id.span))
 }
 
@@ -262,7 +264,7 @@ fn voters(node: &Node) -> Option<Vec<String>> {
 /// The entries of a list; `None` if it is not set, or a part is unknown.
 fn entries(node: &Node, key: &str) -> Option<Vec<String>> {
     let value = node.settings.get(key)?.value.slice();
-    let shown = Text::decoded(mask::only_harmless(key, value.known()?), value.span());
+    let shown = Text::decoded(mask::only_harmless(key, value.known_str()?), value.span());
     Some(list::non_empty_elements(shown.slice()).map(|entry| entry.as_str().to_owned()).collect())
 }
 

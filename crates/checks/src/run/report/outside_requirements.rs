@@ -70,7 +70,7 @@ pub(crate) fn place(node: &Node, need: OutsideRequirement) -> Span {
 fn has_plain_login(node: &Node, name: &str) -> Option<bool> {
     let own = |key: &str| node.settings.get(&format!("listener.name.{}.{key}", name.to_lowercase()));
     let is_plain = |setting: Option<&Setting>| setting.is_some_and(|s| s.value.as_str().trim() == "PLAIN");
-    let login = jaas::parse(own("plain.sasl.jaas.config")?.value.known()?).ok()?;
+    let login = jaas::parse(own("plain.sasl.jaas.config")?.value.known_str()?).ok()?;
     let of_quorum = node.controller_names().map(|(_, names)| names).unwrap_or_default();
     // A node that its own controller refuses shuts down.
     let gets_in = !of_quorum.iter().any(|other| other.as_str().eq_ignore_ascii_case(name))
@@ -86,5 +86,7 @@ fn has_plain_login(node: &Node, name: &str) -> Option<bool> {
 
 fn is_plugin(setting: &Setting) -> bool {
     let is_class = ends_with_any(setting.key(), &[".class", ".class.name", ".reporters"]);
-    is_class && !list::non_empty_elements(setting.value.slice()).all(|name| catalog::class(name.as_str()).is_some())
+    is_class
+        && !list::non_empty_elements(setting.value.slice())
+            .all(|name| catalog::class(name.as_str()).is_some())
 }

@@ -8,7 +8,9 @@ use kraftlint_reading::source::Sources;
 /// Marks the places from which all secret settings and variables get their values.
 pub fn hide_passed_secrets(model: &Model, sources: &mut Sources) {
     let of_clients = model.clients.iter().flat_map(|client| {
-        [&client.settings, &client.login].into_iter().chain(client.embedded_clients.iter().map(|(_, part)| part))
+        [&client.settings, &client.auth_settings]
+            .into_iter()
+            .chain(client.embedded_clients.iter().map(|(_, part)| part))
     });
     let settings = model.nodes.iter().map(|node| &node.settings).chain(of_clients);
     let settings = settings.chain(model.neighbours.iter().map(|neighbour| &neighbour.settings));
@@ -38,11 +40,11 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
     for (key, value) in values {
         let text = value.as_str();
         let is_secret = *keys.entry(key).or_insert_with(|| mask::is_secret_key(key))
-            && value.known().is_none_or(|value| mask::value(key, value) != value);
+            && value.known_str().is_none_or(|value| mask::value(key, value) != value);
         if !is_secret {
             for secret in mask::credentials(text) {
                 let secret = value.slice().range(secret);
-                hide_sources(secret, secret.known().is_some(), sources);
+                hide_sources(secret, secret.known_str().is_some(), sources);
             }
             continue;
         }
@@ -54,7 +56,7 @@ fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &
             Vec::from_iter(Some(0..text.len()))
         };
         for secret in secrets {
-            hide_sources(value.slice().range(secret), value.known().is_some(), sources);
+            hide_sources(value.slice().range(secret), value.known_str().is_some(), sources);
         }
     }
 }

@@ -9,7 +9,7 @@ use kraftlint_model::deployments::health_check::HealthCheck;
 use kraftlint_model::network::client_connections;
 use kraftlint_model::network::client_connections::{AnsweringListener, WantedRole, answer_to_probe};
 use kraftlint_model::network::node_links::{ClusterLinks, LinkBarrier, LinkOutcome, NodeLink};
-use kraftlint_model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of};
+use kraftlint_model::{BootstrapRef, Clusters, NodeRef, Table, cluster_by_node};
 
 /// To how many others the connections of a node are shown.
 const FEW: usize = 16;
@@ -27,7 +27,7 @@ impl<'m> ReportedConnections<'m> {
         clusters: &'m Clusters,
         secrets: &'m Secrets<'m>,
     ) -> ReportedConnections<'m> {
-        ReportedConnections { model, clusters, secrets, cluster_of: cluster_of(clusters, model) }
+        ReportedConnections { model, clusters, secrets, cluster_of: cluster_by_node(clusters, model) }
     }
 
     /// The connections of each client of a cluster, also those to other clusters.
@@ -37,9 +37,10 @@ impl<'m> ReportedConnections<'m> {
             let found = settings.flat_map(|setting| {
                 let setting = BootstrapRef { client: i, setting };
                 let away = home.outgoing_bootstraps.binary_search_by_key(&setting, |(away, _)| *away).ok();
-                let cluster =
-                    away.and_then(|at| self.clusters.get(home.outgoing_bootstraps.get(at)?.1)).unwrap_or(home);
-                client_connections::of_setting(self.model, cluster, setting)
+                let cluster = away
+                    .and_then(|at| self.clusters.get(home.outgoing_bootstraps.get(at)?.1))
+                    .unwrap_or(home);
+                client_connections::connections_of_setting(self.model, cluster, setting)
                     .map(|c| self.of_client(cluster, &c))
             });
             // An address in `sh -c` is in that word, and in the command inside.
@@ -54,7 +55,7 @@ impl<'m> ReportedConnections<'m> {
     pub(crate) fn of_tools(&self, cluster: &'m Cluster) -> Vec<report::Tool> {
         let mut tools = Groups::default();
         let mut seen = HashSet::default();
-        for connection in client_connections::of_cluster(self.model, cluster)
+        for connection in client_connections::connections_to_cluster(self.model, cluster)
             .iter()
             .filter(|c| c.client.is_none() && c.tool.is_some())
         {
@@ -71,7 +72,7 @@ impl<'m> ReportedConnections<'m> {
     }
 
     fn of_client(&self, cluster: &'m Cluster, connection: &ClientConnection<'m>) -> report::Connection {
-        let answer = connection.answer();
+        let answer = connection.answering_broker();
         let sent_to = answer.iter().flat_map(|answer| {
             let own = self.cluster_of.get(answer.node.node_ref).and_then(|at| self.clusters.get((*at)?));
             let told = self.brokers(own.unwrap_or(cluster)).flat_map(Node::advertised_listeners);
@@ -96,8 +97,10 @@ impl<'m> ReportedConnections<'m> {
         links: &ClusterLinks<'m>,
         node: &'m Node,
     ) -> Vec<report::Connection> {
-        let others =
-            links.listed_on(node).iter().filter(|link| link.address.id.is_none() || link.address.id != node.id());
+        let others = links
+            .listed_on(node)
+            .iter()
+            .filter(|link| link.address.id.is_none() || link.address.id != node.id());
         let mut all = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
         add_login(&mut all, "quorum", NodeCall::of(CalledRole::Controllers, node));
 

@@ -43,7 +43,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
 
     let mut nodes: Vec<&Node> = Vec::new();
     for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
-        nodes.extend(std::iter::repeat_n(node, usize::from(u8::try_from(model.copies(node)?).ok()?)));
+        nodes.extend(std::iter::repeat_n(node, usize::from(u8::try_from(model.instance_count(node)?).ok()?)));
     }
     if nodes.iter().any(|n| n.roles().is_none()) {
         return None;
@@ -92,14 +92,14 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     });
     let secrets = Secrets::new(sources);
     let topics = cluster.topics.iter().filter_map(|t| model.topics.get(*t)).filter_map(|topic| {
-        let replicas = topic.replication.as_ref()?.known()?.trim().parse().ok()?;
+        let replicas = topic.replication.as_ref()?.known_str()?.trim().parse().ok()?;
         let own = topic.configs.iter().find(|(key, _)| key.as_str() == "min.insync.replicas");
         let in_sync = match own {
             Some((_, value)) => value.number()?,
             None => known("min.insync.replicas")?,
         };
         Some(Use {
-            what: format!("topic {}", topic.name.known().map(|_| secrets.topic_name(&topic.name))?),
+            what: format!("topic {}", topic.name.known_str().map(|_| secrets.topic_name(&topic.name))?),
             is_plural: false,
             number: may_fail(replicas, in_sync),
         })
@@ -166,7 +166,7 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
     let Some(first) = observers.first() else { return Vec::new() };
 
     let adds_voter = |command: &Command| {
-        command.has_word("add-controller") && model.concerns(sources.name(command.span.file), first)
+        command.has_word("add-controller") && model.is_in_setup_of(sources.name(command.span.file), first)
     };
     // Without any first voter, the quorum was made before these files.
     if observers.len() == controllers.len() || model.all_commands().any(adds_voter) {
@@ -178,15 +178,15 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
 /// The lowest factor of the topics that a program creates in its own cluster, as far as it is known.
 fn fewest_replicas(program: &Neighbour) -> Option<i64> {
     let topics = program.program.topics.iter().filter(|topic| match topic.created {
-        TopicCreationTime::Always | TopicCreationTime::Capped => true,
-        TopicCreationTime::With(key) => {
+        TopicCreationTime::Always | TopicCreationTime::CappedAtBrokerCount => true,
+        TopicCreationTime::IfKeySet(key) => {
             program.non_blank_setting(key).is_some_and(|setting| setting.value.as_str().trim() != "false")
         }
         TopicCreationTime::AtSource | TopicCreationTime::AtTarget => false,
     });
-    let factors = topics.filter_map(|topic| match program.non_blank_setting(topic.key) {
+    let factors = topics.filter_map(|topic| match program.non_blank_setting(topic.factor_key) {
         Some(setting) => setting.value.number(),
-        None if program.is_complete => topic.default.map(i64::from),
+        None if program.is_complete => topic.default_factor.map(i64::from),
         None => None,
     });
     factors.filter(|factor| *factor > 0).min()

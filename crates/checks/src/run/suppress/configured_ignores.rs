@@ -7,7 +7,7 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
 use crate::base::path_base::PathBase;
 use crate::base::settings::{Ignore, SettingsFolder};
-use kraftlint_model::compose::stage::BASE_ALONE;
+use kraftlint_model::compose::stage::BASE_ONLY_STAGE;
 use kraftlint_reading::source::path;
 
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
@@ -49,8 +49,9 @@ fn nodes(finding: &Diagnostic) -> Vec<Cow<'_, str>> {
     }
     // Settings may still know these nodes as `base/kafka`.
     if finding.identity.added_stages.is_in_assumed {
-        let in_base =
-            |name: &String| path::child(&path::child(path::parent(name), BASE_ALONE), path::file_name(name));
+        let in_base = |name: &String| {
+            path::child(&path::child(path::parent(name), BASE_ONLY_STAGE), path::file_name(name))
+        };
         names.extend(finding.nodes.iter().map(|name| in_base(name).into()));
     }
     names

@@ -16,7 +16,7 @@ use kraftlint_model::Model;
 use kraftlint_reading::comment_signs;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::sort::StableSort as _;
-use kraftlint_reading::source::{File, FileId, MARK, Sources, Span};
+use kraftlint_reading::source::{DIRECTIVE_PREFIX, File, FileId, Sources, Span};
 
 /// The maximum number of comments between a suppression and its line.
 const MOST_BETWEEN: usize = 50;
@@ -95,7 +95,7 @@ impl Suppressions {
     ) -> Suppressions {
         let mut found = Suppressions::default();
         let checked: HashSet<&Span> = comments.iter().collect();
-        let mut all = [comments, &model.other_comments].concat();
+        let mut all = [comments, &model.comments_in_searched_files].concat();
         all.order_by_key(|comment| (comment.file, comment.start, !checked.contains(comment)));
         all.dedup_by(|later, first| later.file == first.file && later.start < first.end);
 
@@ -257,7 +257,7 @@ fn line_of(label: &Label, sources: &Sources) -> (FileId, usize) {
 fn starts_with_comment(file: &File) -> bool {
     let first =
         file.text(file.line_start(0)..file.lines().get(1).map_or(file.bytes().len(), |end| *end as usize));
-    first.starts_with("#!") || comment_signs::split(&first).is_some()
+    first.starts_with("#!") || comment_signs::split_directive(&first).is_some()
 }
 
 /// One, or for a duplicate id one less than the lines that have it. Otherwise a third node would go unnoticed.
@@ -273,10 +273,10 @@ fn comments_needed(finding: &Diagnostic, model: &Model, sources: &Sources) -> us
 
 /// The rules that a comment names, separated by commas. `None` if the comment is not for kraftlint.
 fn suppression(text: &str, comment: Span) -> Option<Suppression> {
-    let (_, body) = comment_signs::split(text)?;
+    let (_, body) = comment_signs::split_directive(text)?;
     let list = text
         .get(body.clone())?
-        .strip_prefix(MARK)
+        .strip_prefix(DIRECTIVE_PREFIX)
         .and_then(|rest| rest.trim_start().strip_prefix("ignore["))
         .and_then(|rest| rest.split_once(']'));
     let (list, behind) = list?;
@@ -294,8 +294,8 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
 
 /// A comment that tries to ignore rules in another way, such as `# kraftlint disable=KL101`.
 fn malformed(text: &str, comment: Span) -> Option<Suppression> {
-    let (_, body) = comment_signs::split(text)?;
-    let rest = text.get(body.clone())?.strip_prefix(MARK.trim_end_matches(':'))?;
+    let (_, body) = comment_signs::split_directive(text)?;
+    let rest = text.get(body.clone())?.strip_prefix(DIRECTIVE_PREFIX.trim_end_matches(':'))?;
     // `kraftlint --ignore KL101` is a command.
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start_matches([':', ' ', '\t']);
     let verb = rest.split(|sign: char| !sign.is_ascii_alphabetic()).next()?;
@@ -335,9 +335,9 @@ fn spoken_of(file: &File, start: u32) -> usize {
 
     // There may be several comments above one line.
     let comment = String::from_utf8_lossy(line(own).unwrap_or_default().1);
-    let sign = comment_signs::split(&comment).map_or("#", |(signs, _)| signs.open);
+    let sign = comment_signs::split_directive(&comment).map_or("#", |(signs, _)| signs.open);
     // A template may have ours in two forms.
-    let is_ours = |text: &[u8]| comment_signs::split(&String::from_utf8_lossy(text)).is_some();
+    let is_ours = |text: &[u8]| comment_signs::split_directive(&String::from_utf8_lossy(text)).is_some();
     let is_comment =
         |n: &usize| line(*n).is_some_and(|(_, text)| text.starts_with(sign.as_bytes()) || is_ours(text));
     own + 1 + (own + 1..).take(MOST_BETWEEN).take_while(is_comment).count()

@@ -198,17 +198,19 @@ impl<'e, 'm> Election<'e, 'm> {
         let made_up = self.made_up_voters();
         if !made_up.is_empty() {
             let others = roster.nodes.iter().filter(|node| !made_up.contains(&node.node_ref));
-            voters = others.filter_map(|node| Some(self.lists.get(&node.node_ref)?.len())).max().unwrap_or(voters);
+            voters =
+                others.filter_map(|node| Some(self.lists.get(&node.node_ref)?.len())).max().unwrap_or(voters);
         }
 
         // A broker that has taken the id of a running controller costs the quorum no vote.
         let running = HashSet::from_iter(roster.controllers().filter(|node| self.runs(node)).map(Node::id));
         let is_lost =
             |node: &&Node| self.is_voter(node) && (node.may_be_controller() || !running.contains(&node.id()));
-        let lost = match stopped.iter().any(|node| node.is_for_each_voter()) {
+        let lost = match stopped.iter().any(|node| node.is_template_for_all_voters()) {
             true => voters,
-            false => roster
-                .count(stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.node_ref))),
+            false => roster.count(
+                stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.node_ref)),
+            ),
         };
         let left = voters.saturating_sub(lost);
         Some(if left > voters / 2 {
@@ -304,10 +306,9 @@ impl<'e, 'm> Election<'e, 'm> {
         let first = *leaders.iter().min_by_key(|leader| self.size(leader))?;
         let taken: HashSet<NodeRef> = self.votes(first).iter().map(|voter| voter.node_ref).collect();
 
-        for &other in leaders
-            .iter()
-            .filter(|other| !taken.contains(&other.node_ref) && self.roster.cx.model.run_together(first, other))
-        {
+        for &other in leaders.iter().filter(|other| {
+            !taken.contains(&other.node_ref) && self.roster.cx.model.run_together(first, other)
+        }) {
             let mut votes = self.votes(other);
             votes.retain(|voter| !taken.contains(&voter.node_ref));
             if self.is_majority(other, &votes) {
@@ -418,9 +419,10 @@ impl<'e, 'm> Election<'e, 'm> {
     /// Does `server` accept the cluster id, the protocol and the login of `caller`?
     fn is_heard(&self, caller: &Node, server: &Node) -> bool {
         self.rifts.iter().all(|rift| match rift {
-            FaultImpact::Divides(camps) => {
-                camps.get(&caller.node_ref).zip(camps.get(&server.node_ref)).is_none_or(|(own, other)| own == other)
-            }
+            FaultImpact::Divides(camps) => camps
+                .get(&caller.node_ref)
+                .zip(camps.get(&server.node_ref))
+                .is_none_or(|(own, other)| own == other),
             FaultImpact::Refuses { callers, servers } => {
                 !callers.contains(&caller.node_ref) || !servers.contains(&server.node_ref)
             }

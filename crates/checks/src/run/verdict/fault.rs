@@ -150,7 +150,8 @@ impl<'m> VerdictFault<'m> {
 
     /// The reason in a verdict. The finding's own message may hold a secret.
     pub(super) fn describe(&self, roster: &ClusterRoster<'_>) -> String {
-        let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
+        let image =
+            self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known_str());
         let what = match (&self.impact, image) {
             (FaultImpact::NoImage, Some(image)) => format!("the image {image} cannot be pulled"),
             _ => self.summary().unwrap_or_else(|| format!("it has {}", self.rule().meta().fault)),
@@ -252,7 +253,7 @@ fn camps(finding: &Finding, roster: &ClusterRoster<'_>) -> HashMap<NodeRef, Clus
     for node in &roster.nodes {
         let id = effective(node);
         let is_unseen =
-            id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.first_id().is_none();
+            id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.initial_cluster_id().is_none();
         let in_secret = || Some(as_stored(gap_kinds::secret_cluster_id(roster.cx, node)?.1, node.versions));
         let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
             Some(value) => ClusterIdGroup::Written(value),

@@ -38,7 +38,7 @@ fn is_only_for_clients(roster: &ClusterRoster<'_>, finding: &Finding) -> bool {
     marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened_listener));
 
     let has_other = node.inter_broker().is_some() && !marked.is_empty();
-    has_other && !marked.iter().any(|one| node.is_between_brokers(one.listener.name))
+    has_other && !marked.iter().any(|one| node.is_inter_broker_listener(one.listener.name))
 }
 
 fn is_marked(finding: &Finding, listener: Listener<'_>) -> bool {

@@ -70,7 +70,7 @@ impl<'m> ClusterRoster<'m> {
     pub(super) fn stage(&self) -> Option<String> {
         let stages =
             Vec::from_iter(self.nodes.iter().filter_map(|node| self.cx.model.stage_of(node.process)));
-        let telling = stages.iter().find(|stage| stage.own_file.is_some()).or(stages.first())?;
+        let telling = stages.iter().find(|stage| stage.distinguishing_file.is_some()).or(stages.first())?;
         Some(match distinct(stages.iter().map(|stage| &stage.title)).len() {
             1 => telling.title.clone(),
             2 => format!("{} and 1 more host", telling.title),
@@ -97,7 +97,7 @@ impl<'m> ClusterRoster<'m> {
 
     /// How many processes run for these nodes.
     pub(super) fn count<'n>(&self, nodes: impl Iterator<Item = &'n Node>) -> usize {
-        nodes.map(|node| self.cx.model.copies(node).unwrap_or(1) as usize).sum()
+        nodes.map(|node| self.cx.model.instance_count(node).unwrap_or(1) as usize).sum()
     }
 
     /// The number of voters, if it is known.

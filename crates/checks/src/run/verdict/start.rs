@@ -33,7 +33,7 @@ pub(super) fn waiting_for(roster: &ClusterRoster<'_>, refused: &HashSet<NodeRef>
 
             waits.push((node.node_ref, other.node_ref));
             let needs_health =
-                dependency.condition.as_ref().is_some_and(|one| one.known() == Some("service_healthy"));
+                dependency.condition.as_ref().is_some_and(|one| one.known_str() == Some("service_healthy"));
             if needs_health && refused.contains(&other.node_ref) {
                 stuck.push(node.node_ref);
             }

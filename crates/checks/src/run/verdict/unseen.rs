@@ -103,9 +103,9 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
         }
     }
     if let Some(mount) = gap_kinds::missing_mount(cx, node) {
-        return (mount.why.clone(), mount.span, gap_kinds::of_gap(&mount));
+        return (mount.reason.clone(), mount.span, gap_kinds::of_gap(&mount));
     }
-    let gap = node.settings_gap.as_ref().map(|gap| gap.span).or(node.unknown_image);
+    let gap = node.settings_gap.as_ref().map(|gap| gap.span).or(node.unknown_image_span);
     (
         "the server.properties that Kafka starts with is not in these files".to_owned(),
         gap.unwrap_or(node.anchor),
@@ -116,7 +116,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
 /// A node that is scaled to zero, although no other takes its place as a voter or as a broker.
 fn needed_without_replicas<'m>(roster: &ClusterRoster<'m>) -> Option<&'m Node> {
     let (running, parked): (Vec<&Node>, Vec<&Node>) =
-        roster.nodes.iter().partition(|node| roster.cx.model.runs(node));
+        roster.nodes.iter().partition(|node| roster.cx.model.has_replicas(node));
     if parked.is_empty() {
         return None;
     }
@@ -169,14 +169,17 @@ pub(super) fn conditions(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Vec<
 
 fn has_voters_below_ordinary_service(model: &Model, node: &Node) -> bool {
     let Some((_, voters)) = node.voters().filter(|(_, voters)| voters.len() > 1) else { return false };
-    voters.iter().filter_map(|voter| voter.host()).any(|host| model.ordinary_service_in(node, host).is_some())
+    voters
+        .iter()
+        .filter_map(|voter| voter.host())
+        .any(|host| model.non_headless_service_in(node, host).is_some())
 }
 
 fn has_value_of_example(model: &Model, node: &Node) -> bool {
     let examples = &model.compose.dotenv_examples;
     let Some(process) = model.process_of(node).filter(|_| !examples.is_empty()) else { return false };
     let settings = node.settings.iter().map(|setting| &setting.value);
-    let texts = settings.chain(process.values()).chain(&process.image);
+    let texts = settings.chain(process.variable_values()).chain(&process.image);
     texts.flat_map(|text| text.slice().spans()).any(|place| examples.contains(&place.file))
 }
 
@@ -202,14 +205,15 @@ pub(super) fn needs(roster: &ClusterRoster<'_>) -> Vec<(&'static str, Span)> {
 
 /// The places where the nodes use a variable that only an example of `.env` sets, each with the path of that example.
 pub(super) fn set_in_examples(roster: &ClusterRoster<'_>) -> Vec<(Span, String)> {
-    roster.nodes.iter().flat_map(|node| &node.set_in_examples).cloned().collect()
+    roster.nodes.iter().flat_map(|node| &node.variables_set_in_examples).cloned().collect()
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.
 fn founding(roster: &ClusterRoster<'_>) -> Option<&'static str> {
     let is_open = |node: &Node| {
         node.has_static_voters() == Some(false)
-            && (node.entrypoint.is_none() || node.image.facts.formatting == EntrypointFormatting::Plain)
+            && (node.entrypoint.is_none()
+                || node.image.facts.formatting == EntrypointFormatting::ClusterIdOnly)
             && !is_left_to_operator(node, "cluster.id")
             && !node.likely_formats().iter().any(FormatCall::names_initial_voters)
     };
@@ -250,14 +254,14 @@ fn is_known_to_answer(roster: &ClusterRoster<'_>, broker: &Node) -> bool {
 }
 
 fn has_hole(node: &Node, key: &str) -> bool {
-    node.settings.get(key).is_some_and(|setting| setting.value.known().is_none())
+    node.settings.get(key).is_some_and(|setting| setting.value.known_str().is_none())
 }
 
 fn has_hidden_settings(model: &Model, node: &Node) -> bool {
     let is_built = model.process_of(node).is_some_and(|process| process.build.is_some());
     let is_hidden = |key: &&str| match node.lookup(key) {
         _ if is_left_to_operator(node, key) => false,
-        SettingLookup::Set(setting) => setting.value.known().is_none(),
+        SettingLookup::Set(setting) => setting.value.known_str().is_none(),
         // A private image may set variables that its script reads.
         _ if is_built && shows_all_settings(node) => false,
         // The other one of these two is set.

@@ -12,12 +12,12 @@ use kraftlint_model::LoadedModel;
 
 /// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
 pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
-    let is_only_gap = !node.is_image_known && node.settings_gap.is_none() && node.built.is_none();
+    let is_only_gap = !node.is_image_known && node.settings_gap.is_none() && node.built_image.is_none();
     let lists_quorum = || [VOTERS, SERVERS].iter().any(|key| node.settings.get(key).is_some());
     if !is_only_gap || !lists_quorum() || node.is_completed_by_snapshot {
         return None;
     }
-    match node.image.facts.name().filter(|_| node.unknown_image.is_some()) {
+    match node.image.facts.name().filter(|_| node.unknown_image_span.is_some()) {
         Some("bitnami") => Some("the image works like Bitnami's"),
         Some("confluent") => Some("the image works like Confluent's"),
         Some("apache") => Some("the image works like apache/kafka"),
@@ -29,10 +29,9 @@ pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
 /// Adds a hint for each further reason why such a node would not start with the vendor's image.
 pub(crate) fn add_refusals(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
     let model = &loaded.model;
-    let unknown = model
-        .nodes
-        .iter()
-        .filter(|node| !node.is_image_known && node.entrypoint.as_ref().is_some_and(|entry| !entry.is_unmodified));
+    let unknown = model.nodes.iter().filter(|node| {
+        !node.is_image_known && node.entrypoint.as_ref().is_some_and(|entry| !entry.is_unmodified)
+    });
     let assumed = Vec::from_iter(unknown.filter_map(|node| Some((node.node_ref, assumed_image(node)?))));
     if assumed.is_empty() {
         return;

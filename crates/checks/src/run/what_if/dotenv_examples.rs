@@ -61,7 +61,7 @@ pub(crate) fn merge(found: &mut Sink, loaded: &mut LoadedModel, mut other: Other
 
 /// Makes each gap that the missing `.env` causes ask for that file.
 pub(crate) fn ask_for_real_files(found: &mut [Finding], model: &Model, sources: &Sources) {
-    let places = model.nodes.iter().flat_map(|node| &node.set_in_examples);
+    let places = model.nodes.iter().flat_map(|node| &node.variables_set_in_examples);
     let examples: HashMap<_, _> = places.map(|(place, example)| (sources.line(*place), example)).collect();
     for gap in found.iter_mut().filter(|finding| finding.code == Code::KL903) {
         if let Some(example) = examples.get(&sources.line(gap.primary.span)) {

@@ -65,7 +65,7 @@ pub(crate) fn separate_findings(
     for (at, cluster) in loaded.clusters.entries() {
         for node in loaded
             .model
-            .files_in_doubt(&loaded.model.doubts, cluster)
+            .dispensable_file_nodes(&loaded.model.doubts, cluster)
             .into_iter()
             .filter_map(|node| loaded.model.node(node))
         {

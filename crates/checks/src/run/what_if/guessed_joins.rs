@@ -41,7 +41,7 @@ fn lost_errors(apart: Sink, joined: &[Finding], model: &Model, clusters: &Cluste
     let known = HashSet::from_iter(
         joined.iter().flat_map(|one| one.labels().map(|(label, _)| (one.code, label.span))),
     );
-    let cluster_of = kraftlint_model::cluster_of(clusters, model);
+    let cluster_of = kraftlint_model::cluster_by_node(clusters, model);
 
     let mut lost = Sink::new();
     for mut finding in apart

@@ -58,7 +58,7 @@ impl CopyContext<'_> {
 
     /// Looks up a source in the build context. A URL, a pattern or an unknown path is treated as a file.
     fn context_source(&self, written: &Text) -> CopySource {
-        let local = written.known().filter(|source| !source.contains("://"));
+        let local = written.known_str().filter(|source| !source.contains("://"));
         let (Some(local), Some(context)) = (local, self.build.folder.as_deref()) else {
             return CopySource { content: MountSource::Other, is_file: true };
         };
@@ -87,8 +87,11 @@ impl CopyContext<'_> {
     pub(super) fn unpacked_settings(&self, words: &[Text]) -> Option<Mount> {
         let (destination, sources) = words.split_last()?;
         // `ADD` unpacks neither downloads nor zip files.
-        let is_unpacked =
-            |name: &str| script::may_hold_settings(name) && !name.contains("://") && !name.ends_with(".zip");
+        let is_unpacked = |name: &str| {
+            script::is_archive_that_may_hold_settings(name)
+                && !name.contains("://")
+                && !name.ends_with(".zip")
+        };
         if !sources.iter().map(Text::as_str).any(is_unpacked) {
             return None;
         }

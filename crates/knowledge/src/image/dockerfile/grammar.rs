@@ -116,7 +116,7 @@ impl<'t> LineCursor<'t> {
 
     /// Joins `first` with the lines that continue it. Comments and blank lines in between are skipped.
     fn join_continued(&mut self, first: Slice<'t>, escape: char) -> Text {
-        let mut joined = Text::at(first.span());
+        let mut joined = Text::empty_at(first.span());
         let mut line = first;
         while let Some(before) = line.as_str().strip_suffix(escape) {
             joined.push(line.range(0..before.len()));
@@ -199,7 +199,7 @@ pub(super) fn json_list(rest: Slice<'_>) -> Option<Vec<Text>> {
 /// Returns `None` if the string is not closed before `end`, or has an unsupported escape.
 fn json_string(text: Slice<'_>, start: usize, end: usize) -> Option<(Text, usize)> {
     let source = text.as_str();
-    let mut string = Text::at(text.range(start..start).span());
+    let mut string = Text::empty_at(text.range(start..start).span());
     let mut literal_start = start;
     let mut at = start;
     loop {
@@ -223,5 +223,5 @@ fn json_string(text: Slice<'_>, start: usize, end: usize) -> Option<(Text, usize
         }
     }
     string.push(text.range(literal_start..at));
-    Some((string.placed(text.range(start - 1..at + 1).span()), at + 1))
+    Some((string.with_place(text.range(start - 1..at + 1).span()), at + 1))
 }

@@ -112,8 +112,7 @@ impl BuiltImage {
 
     /// Returns `true` if the image keeps the users, folders and programs of its base. It may set variables, and copy
     /// jars, key stores and configuration files.
-    // RENAME only_adds_configuration
-    pub fn only_has_settings(&self) -> bool {
+    pub fn only_adds_configuration(&self) -> bool {
         let is_data = |file: &Mount| {
             ends_with_any(file.path(), &[".properties", ".conf", ".yml", ".yaml"])
                 || is_jar_or_store(file.path())
@@ -152,7 +151,7 @@ impl RunInstruction {
     }
 
     fn parse(&self) -> Script {
-        let shell = ShellOptions { variables: &self.variables, has_no_others: false, unrolls: true };
+        let shell = ShellOptions { variables: &self.variables, has_no_other_variables: false, unrolls: true };
         let text = self.text.slice();
         json_list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
     }

@@ -140,7 +140,7 @@ fn expand_arguments(rest: Slice<'_>, variables: &DockerfileVariables) -> Vec<Tex
 
 /// Returns the text `NAME=value`.
 fn assignment(name: &Text, value: &Text) -> Text {
-    let mut text = Text::at(name.span());
+    let mut text = Text::empty_at(name.span());
     text.push(name.slice());
     text.push_decoded("=", Span { start: name.span().end, ..name.span() });
     text.push(value.slice());

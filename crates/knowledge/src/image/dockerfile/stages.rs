@@ -28,7 +28,7 @@ pub(super) fn stage_chain<'i>(
     global: &DockerfileVariables,
 ) -> Option<StageChain<'i>> {
     let target = match &build.target {
-        Some(target) => target.known()?.to_ascii_lowercase(),
+        Some(target) => target.known_str()?.to_ascii_lowercase(),
         None => String::new(),
     };
     let candidates = stages_up_to(&target, body, global)?;

@@ -124,7 +124,7 @@ impl DockerfileVariables {
 
     /// Expands the variables in a here-document or in an item of a JSON list. Quotes are kept, and a backslash protects a `$`.
     pub(super) fn expand_document(&self, text: &Text) -> Text {
-        let (mut out, mut rest) = (Text::at(text.place()), text.slice());
+        let (mut out, mut rest) = (Text::empty_at(text.place()), text.slice());
         while let Some(at) = rest.as_str().find("\\$") {
             self.expand(rest.range(0..at), &mut out);
             out.push_decoded("$", rest.range(at..at + 2).span());
@@ -173,7 +173,7 @@ impl DockerfileVariables {
                 at += c.len_utf8();
                 continue;
             }
-            let into = word.get_or_insert_with(|| Text::at(line.range(at..at).span()));
+            let into = word.get_or_insert_with(|| Text::empty_at(line.range(at..at).span()));
             match c {
                 '"' => {
                     in_double_quotes = !in_double_quotes;

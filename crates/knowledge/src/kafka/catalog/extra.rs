@@ -4,8 +4,7 @@ use super::{EXTRA_KEYS, EXTRA_PREFIXES, EXTRA_SUFFIXES, EXTRA_WHYS};
 
 /// Returns `true` for a SASL setting with a mechanism in front, such as `plain.sasl.jaas.config`. A listener prefix must be
 /// removed first, with [`strip_listener_prefix`].
-// RENAME has_mechanism_prefix
-pub fn is_of_mechanism(key: &str) -> bool {
+pub fn has_mechanism_prefix(key: &str) -> bool {
     EXTRA_SUFFIXES.iter().any(|suffix| {
         key.strip_suffix(suffix).is_some_and(|mechanism| !mechanism.is_empty() && !mechanism.contains('.'))
     })
@@ -16,7 +15,7 @@ pub fn is_of_mechanism(key: &str) -> bool {
 ///
 /// All listener overrides are allowed here. To check what they override, remove the prefix with [`strip_listener_prefix`] first.
 pub fn is_extra(key: &str) -> bool {
-    EXTRA_KEYS.binary_search(&key).is_ok() || matching_prefix(key).is_some() || is_of_mechanism(key)
+    EXTRA_KEYS.binary_search(&key).is_ok() || matching_prefix(key).is_some() || has_mechanism_prefix(key)
 }
 
 /// Returns the explanation in `catalog/extra.tsv` for a key that [`is_extra`] accepts.
@@ -33,7 +32,7 @@ fn matching_pattern(key: &str) -> Option<&'static str> {
     if let Some(prefix) = matching_prefix(key) {
         return Some(prefix);
     }
-    if !is_of_mechanism(key) {
+    if !has_mechanism_prefix(key) {
         return None;
     }
     EXTRA_SUFFIXES.iter().copied().find(|suffix| key.ends_with(suffix))

@@ -18,7 +18,7 @@ mod nearest;
 pub mod units;
 
 pub use descriptions::description;
-pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
+pub use extra::{has_mechanism_prefix, is_extra, strip_listener_prefix, why_extra};
 pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};
 pub use nearest::{NearestKey, nearest, nearest_of_mechanism, similar_keys};
 

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::letter_bag::letter_bag;
-use super::{ConfigScope, EXTRA_SUFFIXES, NAMES, TableStr, all_releases, defs, is_of_mechanism, units};
+use super::{ConfigScope, EXTRA_SUFFIXES, NAMES, TableStr, all_releases, defs, has_mechanism_prefix, units};
 use crate::spelling;
 use kraftlint_reading::sort::StableSort as _;
 
@@ -105,7 +105,7 @@ pub fn similar_keys(name: &str, limit: usize) -> Vec<&'static str> {
 /// Returns the key with a SASL mechanism in front, such as `plain.sasl.jaas.config`, that `key` is probably a misspelling of.
 pub fn nearest_of_mechanism(key: &str) -> Option<String> {
     let (mechanism, rest) = key.split_once('.')?;
-    if is_of_mechanism(key) || rest.len() > LONGEST_NAME {
+    if has_mechanism_prefix(key) || rest.len() > LONGEST_NAME {
         return None;
     }
     let typed = format!(".{rest}");

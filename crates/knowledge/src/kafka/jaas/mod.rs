@@ -141,8 +141,7 @@ pub fn has_unknown_structure(text: &str) -> bool {
 }
 
 /// Parses a JAAS file. Returns `None` if the JVM cannot read it.
-// RENAME parse_sections
-pub fn sections(text: &str) -> Option<Vec<JaasSection>> {
+pub fn parse_sections(text: &str) -> Option<Vec<JaasSection>> {
     let mut tokens = JaasTokenizer::new(text);
     let mut sections = Vec::new();
     loop {
@@ -218,13 +217,13 @@ mod tests {
     #[test]
     fn reads_files() {
         let text = "// ours\nKafkaServer {\n  a.b.C required\n  username=\"u\"\n  user_u=\"p\";\n};\n\nKafkaClient { D optional; };\n";
-        let sections = sections(text).unwrap();
+        let sections = parse_sections(text).unwrap();
         let names: Vec<_> = sections.iter().map(|s| (s.name.as_str(), s.offset)).collect();
         assert_eq!(names, [("KafkaServer", 8), ("KafkaClient", 72)]);
         assert_eq!(sections[0].entries[0].option("user_u"), Some("p"));
         for fault in ["KafkaServer { C required; }", "KafkaServer { C required user=1; };", "a.b.C required;"]
         {
-            assert_eq!(super::sections(fault), None, "{fault}");
+            assert_eq!(super::parse_sections(fault), None, "{fault}");
         }
     }
 }

@@ -22,8 +22,7 @@ pub struct JaasMistake {
 }
 
 /// Returns the first error of each section in `text`.
-// RENAME find_mistakes
-pub fn mistakes(text: &str) -> Vec<JaasMistake> {
+pub fn find_mistakes(text: &str) -> Vec<JaasMistake> {
     let mut mistakes = Vec::new();
     for (brace, _) in text.match_indices('{') {
         let Some(section) = section_name(text, brace) else { continue };
@@ -75,8 +74,7 @@ pub fn unnamed_section(text: &str) -> Option<Range<usize>> {
 }
 
 /// Returns the range of the first `#` outside the sections of a JAAS file, where only Java-style comments are allowed.
-// RENAME find_hash_comment
-pub fn hash_comment(text: &str) -> Option<Range<usize>> {
+pub fn find_hash_comment(text: &str) -> Option<Range<usize>> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // A file that starts with `key=value` is not a JAAS file, although one of its values may contain a section.
     if first.split('{').next()?.contains('=') {
@@ -155,7 +153,7 @@ mod tests {
     use super::*;
 
     fn first(text: &str) -> String {
-        let found = mistakes(text);
+        let found = find_mistakes(text);
         found
             .first()
             .map_or(String::new(), |m| format!("{}: {}", text.get(m.range.clone()).unwrap_or(""), m.problem))

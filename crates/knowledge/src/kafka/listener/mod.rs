@@ -11,7 +11,7 @@ use super::address::is_host_char;
 use super::list;
 use kraftlint_reading::text::{HOLE, Holes as _, Slice, SliceBounds, Slices, Text};
 
-pub use protocol_map::{ProtocolMap, ProtocolMapping, ReadProtocolMap};
+pub use protocol_map::{ParsedProtocolMap, ProtocolMap, ProtocolMapping};
 
 /// An entry of a listener list that Kafka can parse.
 #[derive(Debug, Clone, Copy)]
@@ -35,12 +35,12 @@ impl<'t> Listener<'t> {
 
     /// Returns the port as Kafka parses it, which may be out of range; `None` if it is unknown or does not fit a Java `int`.
     pub fn port_as_int(&self) -> Option<i32> {
-        self.port_text.known()?.parse().ok()
+        self.port_text.known_str()?.parse().ok()
     }
 
     /// Returns the host, if it is known.
     pub fn host(&self) -> Option<&'t str> {
-        self.host.known()
+        self.host.known_str()
     }
 }
 
@@ -64,7 +64,7 @@ enum UpperCaseName {
 impl UpperCaseName {
     fn new(name: Slice<'_>) -> UpperCaseName {
         match to_upper_case(name.as_str()) {
-            Cow::Borrowed(_) => UpperCaseName::AsWritten(name.extent()),
+            Cow::Borrowed(_) => UpperCaseName::AsWritten(name.to_slice_bounds()),
             Cow::Owned(upper) => UpperCaseName::Converted(upper.into()),
         }
     }
@@ -72,7 +72,7 @@ impl UpperCaseName {
     #[inline]
     fn view<'t>(&'t self, text: &'t Text) -> &'t str {
         match self {
-            UpperCaseName::AsWritten(extent) => text.part(*extent).as_str(),
+            UpperCaseName::AsWritten(extent) => text.slice_at(*extent).as_str(),
             UpperCaseName::Converted(name) => name,
         }
     }
@@ -80,17 +80,16 @@ impl UpperCaseName {
 
 /// The parsed list of listeners, stored next to its text because many rules use it.
 #[derive(Debug)]
-// RENAME ParsedListeners
-pub struct ReadListeners {
+pub struct ParsedListeners {
     listeners: Vec<StoredListener>,
     invalid_entries: Vec<SliceBounds>,
     may_have_more: bool,
 }
 
-impl ReadListeners {
+impl ParsedListeners {
     /// Parses a list of listeners.
-    pub fn parse(value: &Text) -> ReadListeners {
-        let mut parsed = ReadListeners {
+    pub fn parse(value: &Text) -> ParsedListeners {
+        let mut parsed = ParsedListeners {
             listeners: Vec::with_capacity(2),
             invalid_entries: Vec::new(),
             may_have_more: false,
@@ -99,7 +98,7 @@ impl ReadListeners {
             match parse_listener(entry) {
                 Some(listener) => parsed.listeners.push(listener),
                 None if entry.has_hole() => parsed.may_have_more = true,
-                None => parsed.invalid_entries.push(entry.extent()),
+                None => parsed.invalid_entries.push(entry.to_slice_bounds()),
             }
         }
         parsed
@@ -135,10 +134,10 @@ impl<'t> ListenerList<'t> {
         self.listeners.iter().filter_map(move |l| {
             let text = text?;
             Some(Listener {
-                entry: text.part(l.entry),
+                entry: text.slice_at(l.entry),
                 name: l.name.view(text),
-                host: text.part(l.host),
-                port_text: text.part(l.port_text),
+                host: text.slice_at(l.host),
+                port_text: text.slice_at(l.port_text),
                 port: l.port,
             })
         })
@@ -179,11 +178,11 @@ fn parse_listener(entry: Slice<'_>) -> Option<StoredListener> {
         return None;
     }
     Some(StoredListener {
-        entry: entry.extent(),
+        entry: entry.to_slice_bounds(),
         name: UpperCaseName::new(entry.range(0..name_end)),
-        host: host.extent(),
-        port_text: port_text.extent(),
-        port: port_text.known().and_then(|port| port.parse().ok()),
+        host: host.to_slice_bounds(),
+        port_text: port_text.to_slice_bounds(),
+        port: port_text.known_str().and_then(|port| port.parse().ok()),
     })
 }
 
@@ -218,7 +217,7 @@ mod tests {
     #[test]
     fn reads_listeners() {
         let t = text("plain://:9092, CONTROLLER://[::1]:9093,,X://a b:1,Y://h:1/,Z:9");
-        let read = ReadListeners::parse(&t);
+        let read = ParsedListeners::parse(&t);
         let l = read.view(&t);
         let got: Vec<_> = l.iter().map(|l| (l.name, l.host(), l.port())).collect();
         assert_eq!(got, [("PLAIN", Some(""), Some(9092)), ("CONTROLLER", Some("::1"), Some(9093))]);

@@ -25,25 +25,24 @@ struct StoredMapping {
 
 /// A parsed protocol map, stored next to its text.
 #[derive(Debug)]
-// RENAME ParsedProtocolMap
-pub struct ReadProtocolMap {
+pub struct ParsedProtocolMap {
     mappings: Vec<StoredMapping>,
     invalid_entries: Vec<SliceBounds>,
     may_have_more: bool,
 }
 
-impl ReadProtocolMap {
+impl ParsedProtocolMap {
     /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
     /// is not (`CoreUtils.parseCsvMap`).
-    pub fn parse(value: &Text) -> ReadProtocolMap {
+    pub fn parse(value: &Text) -> ParsedProtocolMap {
         let mut parsed =
-            ReadProtocolMap { mappings: Vec::new(), invalid_entries: Vec::new(), may_have_more: false };
+            ParsedProtocolMap { mappings: Vec::new(), invalid_entries: Vec::new(), may_have_more: false };
         let entries: Vec<_> = list::elements(value.slice()).collect();
         let last_non_empty = entries.iter().rposition(|entry| !entry.is_empty());
         for (index, entry) in entries.iter().enumerate() {
             if entry.is_empty() {
                 if last_non_empty.is_some_and(|last| index < last) {
-                    parsed.invalid_entries.push(entry.extent());
+                    parsed.invalid_entries.push(entry.to_slice_bounds());
                 }
                 continue;
             }
@@ -52,12 +51,12 @@ impl ReadProtocolMap {
             parsed.may_have_more |= PROTOCOLS.iter().any(|protocol| before_hole.ends_with(protocol));
             match entry.rsplit_once(b':') {
                 Some((name, protocol)) => parsed.mappings.push(StoredMapping {
-                    entry: entry.extent(),
+                    entry: entry.to_slice_bounds(),
                     name: UpperCaseName::new(name.trim()),
-                    protocol: protocol.trim().extent(),
+                    protocol: protocol.trim().to_slice_bounds(),
                 }),
                 None if entry.has_hole() => parsed.may_have_more = true,
-                None => parsed.invalid_entries.push(entry.extent()),
+                None => parsed.invalid_entries.push(entry.to_slice_bounds()),
             }
         }
         parsed
@@ -90,9 +89,9 @@ impl<'t> ProtocolMap<'t> {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = ProtocolMapping<'t>> + use<'t> {
         let text = self.text;
         self.mappings.iter().map(move |m| ProtocolMapping {
-            entry: text.part(m.entry),
+            entry: text.slice_at(m.entry),
             name: m.name.view(text),
-            protocol: text.part(m.protocol),
+            protocol: text.slice_at(m.protocol),
         })
     }
 
@@ -115,10 +114,10 @@ mod tests {
     #[test]
     fn reads_the_protocol_map() {
         let t = text("A:PLAINTEXT, b : ssl ,C,");
-        let read = ReadProtocolMap::parse(&t);
+        let read = ParsedProtocolMap::parse(&t);
         let m = read.view(&t);
         assert_eq!(m.get("B").map(|m| m.protocol.as_str()), Some("ssl"));
         assert_eq!(m.invalid_entries.len(), 1);
-        assert_eq!(ReadProtocolMap::parse(&text(",A:SSL")).invalid_entries.len(), 1);
+        assert_eq!(ParsedProtocolMap::parse(&text(",A:SSL")).invalid_entries.len(), 1);
     }
 }

@@ -24,8 +24,7 @@ pub enum PemValidity {
 }
 
 /// Checks that `text` has one or more well-formed certificates.
-// RENAME check_certificates
-pub fn certificates(text: &str) -> PemValidity {
+pub fn check_certificates(text: &str) -> PemValidity {
     let Some(entries) = entries(text, "CERTIFICATE") else {
         return PemValidity::Bad("has no base64 between BEGIN and END");
     };
@@ -41,15 +40,13 @@ pub fn certificates(text: &str) -> PemValidity {
 }
 
 /// Returns the names in the first certificate of `text`. Each name gets `place` as its location.
-// RENAME certificate_names
-pub fn names(text: &str, place: Span) -> Option<CertificateNames> {
+pub fn certificate_names(text: &str, place: Span) -> Option<CertificateNames> {
     let certificates = entries(text, "CERTIFICATE")?;
     x509::names(certificates.first()?, place)
 }
 
 /// Checks that `text` has exactly one PKCS #8 private key, which must be encrypted if and only if `has_password` is true.
-// RENAME check_private_key
-pub fn private_key(text: &str, has_password: bool) -> PemValidity {
+pub fn check_private_key(text: &str, has_password: bool) -> PemValidity {
     let Some(entries) = entries(text, "PRIVATE KEY") else {
         return PemValidity::Bad("has no base64 between BEGIN and END");
     };

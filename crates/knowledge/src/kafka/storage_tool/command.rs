@@ -72,7 +72,7 @@ pub(super) struct FeatureArgument<'a> {
 impl<'a> FeatureArgument<'a> {
     /// Returns `None` if `value` is not fully known, or has no `=`.
     pub(super) fn parse(value: Slice<'a>) -> Option<FeatureArgument<'a>> {
-        let (name, level) = value.known()?.split_once('=')?;
+        let (name, level) = value.known_str()?.split_once('=')?;
         Some(FeatureArgument { name: java::trim(name), level: java::trim(level).parse().ok() })
     }
 }

@@ -117,7 +117,7 @@ impl<'n> StoredMetaProperties<'n> {
 
     fn has_hole(&self) -> bool {
         let all = [self.version, self.cluster_id, self.node_id, self.broker_id, self.directory_id];
-        all.into_iter().flatten().any(|text| text.known().is_none())
+        all.into_iter().flatten().any(|text| text.known_str().is_none())
     }
 }
 
@@ -140,7 +140,7 @@ pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) 
         }
     }
 
-    let errors = check_ids(&parsed, command.value(&CLUSTER_ID).and_then(Slice::known), server.id);
+    let errors = check_ids(&parsed, command.value(&CLUSTER_ID).and_then(Slice::known_str), server.id);
     if !errors.is_empty() {
         return errors;
     }

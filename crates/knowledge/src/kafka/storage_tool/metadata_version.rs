@@ -80,7 +80,7 @@ pub(super) fn resolve(
         };
         RequestedLevel { level: Some(level), argument: Some(value) }
     } else if let Some(value) = sources.release_version {
-        let Some(name) = value.known() else { return Ok(None) };
+        let Some(name) = value.known_str() else { return Ok(None) };
         RequestedLevel { level: levels::parse_metadata_version(name, release), argument: Some(value) }
     } else {
         match sources.inter_broker_protocol {

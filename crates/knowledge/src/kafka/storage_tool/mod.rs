@@ -132,7 +132,7 @@ fn errors_in_release(
 ) -> Vec<FormatError> {
     match options::grammar(release).read(words) {
         Ok(ParsedArguments::Given(given)) => check_command(&FormatCommand::new(&given, release), server),
-        Ok(ParsedArguments::Open) => Vec::new(),
+        Ok(ParsedArguments::Undetermined) => Vec::new(),
         Ok(ParsedArguments::Help) => usage::check_help(release).into_iter().collect(),
         Err((word, error)) => vec![usage::explain(words, &word, error, release)],
     }

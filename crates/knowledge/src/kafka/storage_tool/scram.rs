@@ -49,7 +49,7 @@ pub(super) fn check(command: &FormatCommand<'_>, metadata_level: Option<i16>) ->
             ));
             break;
         }
-        if let Some(argument) = value.known()
+        if let Some(argument) = value.known_str()
             && let Err(why) = check_argument(argument, command.release)
         {
             let message = format!("the argument of --add-scram is not valid: {why}");

@@ -100,7 +100,7 @@ fn cluster_id_with_leading_dash(words: &[ShellWord], flag: &Text) -> Option<Form
 }
 
 fn is_known_to_newest_release(option: &Text) -> bool {
-    let words = [ShellWord { text: option.clone(), span: option.span(), random_uuid: false }];
+    let words = [ShellWord { text: option.clone(), span: option.span(), has_random_uuid: false }];
     !matches!(newest_grammar().read(&words), Err((_, UsageError::Unknown)))
 }
 

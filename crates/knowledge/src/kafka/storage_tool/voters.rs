@@ -45,7 +45,7 @@ pub fn initial_controllers(
 
 fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
     let (id, rest) = entry.split_once(b'@').ok_or("it has no @ after the node id")?;
-    let id = id.known().map(parse_node_id).transpose()?;
+    let id = id.known_str().map(parse_node_id).transpose()?;
     if rest.is_empty() {
         return Err("it has no host");
     }
@@ -66,15 +66,16 @@ fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> 
         .split_once(b':')
         .ok_or("it has no directory id after the port")?;
 
-    if let Some(text) = port.known()
+    if let Some(text) = port.known_str()
         && !text.parse::<i32>().is_ok_and(|port| u16::try_from(port).is_ok())
     {
         return Err("its port is not a number from 0 to 65535");
     }
-    if let Some(text) = directory.known() {
+    if let Some(text) = directory.known_str() {
         cluster_id::canonical(text).map_err(|_| "its directory id is not a base64 UUID of 16 bytes")?;
     }
-    let address = rest.range(0..host_end).known().zip(port.known().and_then(|port| port.parse().ok()));
+    let address =
+        rest.range(0..host_end).known_str().zip(port.known_str().and_then(|port| port.parse().ok()));
     Ok(InitialController { entry, id, address, directory })
 }
 

@@ -111,8 +111,9 @@ static MISPLACED: [MisplacedClientSetting; 8] = [
 ];
 
 /// Returns the settings in `code` that its client does not know, each with the range of its key. `code` must have no comments.
-// RENAME find_misplaced_settings
-pub fn misplaced(code: &str) -> impl Iterator<Item = (&'static MisplacedClientSetting, Range<usize>)> + '_ {
+pub fn find_misplaced_settings(
+    code: &str,
+) -> impl Iterator<Item = (&'static MisplacedClientSetting, Range<usize>)> + '_ {
     let applicable = MISPLACED.iter().filter(move |setting| setting.applies_to(code));
     applicable.filter_map(move |setting| Some((setting, setting.find_assignment(code)?)))
 }

@@ -2,7 +2,9 @@
 
 mod misplaced_settings;
 
-pub use misplaced_settings::{MisplacedClientSetting, foreign_to_librdkafka, misplaced, uses_librdkafka};
+pub use misplaced_settings::{
+    MisplacedClientSetting, find_misplaced_settings, foreign_to_librdkafka, uses_librdkafka,
+};
 
 use super::SchemeHandling;
 use kraftlint_reading::by_name;
@@ -16,12 +18,10 @@ pub struct ClientLibrary {
     pub name: &'static str,
     declaration: Declaration,
     /// The first release that works with Kafka 4 (KIP-896); empty if that is unknown.
-    // RENAME first_release_for_kafka_4
-    pub for_kafka_4: &'static [u32],
+    pub first_release_for_kafka_4: &'static [u32],
     /// The first release whose consumer groups work with Kafka 4.0.0, if that is later than the one above; else empty.
     /// Kafka 4.0.1 supports the old requests again (KAFKA-19444).
-    // RENAME first_release_for_groups_in_4_0_0
-    pub for_groups_of_4_0_0: &'static [u32],
+    pub first_release_for_groups_in_4_0_0: &'static [u32],
     /// Whether the library bundles the librdkafka release of the same number.
     pub is_librdkafka: bool,
     /// The error with which a client exits if Kafka is not up yet; empty if the library retries.
@@ -80,8 +80,8 @@ const fn library(name: &'static str, declaration: Declaration, for_kafka_4: &'st
     ClientLibrary {
         name,
         declaration,
-        for_kafka_4,
-        for_groups_of_4_0_0: &[],
+        first_release_for_kafka_4: for_kafka_4,
+        first_release_for_groups_in_4_0_0: &[],
         is_librdkafka: false,
         startup_error: "",
         scheme: SchemeHandling::Unknown,
@@ -128,7 +128,7 @@ pub static LIBRARIES: [ClientLibrary; 21] = [
         ..library("sarama", declared("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
     },
     ClientLibrary {
-        for_groups_of_4_0_0: &[0, 4, 48],
+        first_release_for_groups_in_4_0_0: &[0, 4, 48],
         scheme: SchemeHandling::Invalid,
         ..library("kafka-go", declared("go.mod", "github.com/segmentio/kafka-go", &["v"]), UNKNOWN_RELEASE)
     },
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn finds_libraries() {
         let all = |file: &str, text: &str| -> String {
-            let text = &kraftlint_reading::comments::blank(file, text);
+            let text = &kraftlint_reading::comments::blank_comments(file, text);
             let found = find(file, text).map(|(l, at, exact)| format!("{} {} {exact}", l.name, &text[at]));
             found.collect::<Vec<_>>().join(", ")
         };

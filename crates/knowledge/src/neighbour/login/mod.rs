@@ -14,18 +14,16 @@ use std::borrow::Cow;
 /// All keys are relative to the [`matched_prefix`](super::matched_prefix) of the key with the bootstrap servers.
 #[derive(Debug)]
 pub enum LoginKeys {
-    /// Kafka's standard keys, below each of these prefixes. A later prefix overrides an earlier one. See also [`TOP`].
+    /// Kafka's standard keys, below each of these prefixes. A later prefix overrides an earlier one. See also [`TOP_LEVEL`].
     Kafka(&'static [&'static str]),
     /// The program's own keys.
     Own(OwnLoginKeys),
     /// Keys that kraftlint does not interpret. The credentials are unknown if a key with one of these prefixes is set, or else absent.
-    // RENAME Opaque
-    Elsewhere(&'static [&'static str]),
+    Opaque(&'static [&'static str]),
 }
 
 /// A prefix in [`LoginKeys::Kafka`] that stands for the top-level keys, which apply to all connections.
-// RENAME TOP_LEVEL
-pub const TOP: &str = "(top)";
+pub const TOP_LEVEL: &str = "(top)";
 
 /// The protocol, mechanism, user or password of a connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,8 +33,7 @@ pub enum LoginPart<V> {
     /// Nothing is set, so the program's default applies.
     Default(&'static str),
     /// The part does not apply. For example, there is no user without SASL.
-    // RENAME NotApplicable
-    Nothing,
+    NotApplicable,
     Unknown,
 }
 
@@ -72,9 +69,9 @@ impl ConnectionCredentials<'_> {
     /// No authentication and no encryption.
     pub const NONE: ConnectionCredentials<'static> = ConnectionCredentials {
         protocol: LoginPart::Default("PLAINTEXT"),
-        mechanism: LoginPart::Nothing,
-        user: LoginPart::Nothing,
-        password: LoginPart::Nothing,
+        mechanism: LoginPart::NotApplicable,
+        user: LoginPart::NotApplicable,
+        password: LoginPart::NotApplicable,
         is_guessed: false,
     };
 }
@@ -85,7 +82,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
         match self {
             LoginPart::Set(decided) => Some(&decided.value),
             LoginPart::Default(value) => Some(value),
-            LoginPart::Nothing | LoginPart::Unknown => None,
+            LoginPart::NotApplicable | LoginPart::Unknown => None,
         }
     }
 
@@ -100,7 +97,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
 
     /// Reads the value of `setting`. A value with `${…}` is unknown, since frameworks and configuration providers replace that.
     fn of(setting: &'s Setting) -> Self {
-        match setting.value.known().map(str::trim) {
+        match setting.value.known_str().map(str::trim) {
             Some(value) if !value.contains("${") => Self::decided(value, setting),
             _ => LoginPart::Unknown,
         }
@@ -114,7 +111,7 @@ impl<'s> LoginPart<DecidedBy<'s>> {
 
     /// Reads an option, such as `username`, from a `sasl.jaas.config` setting.
     fn of_jaas_option(setting: &'s Setting, option: &str) -> Self {
-        if let Some(text) = setting.value.known()
+        if let Some(text) = setting.value.known_str()
             && let Ok(entry) = jaas::parse(text)
             && let Some(value) = entry.option(option)
         {
@@ -142,10 +139,10 @@ impl LoginKeys {
         let credentials = match self {
             LoginKeys::Kafka(prefixes) => kafka_client_credentials(prefixes, base, settings),
             LoginKeys::Own(keys) => keys.credentials(base, settings),
-            LoginKeys::Elsewhere(prefixes) if is_any_set(prefixes, base, settings) => {
+            LoginKeys::Opaque(prefixes) if is_any_set(prefixes, base, settings) => {
                 ConnectionCredentials::UNKNOWN
             }
-            LoginKeys::Elsewhere(_) => ConnectionCredentials::NONE,
+            LoginKeys::Opaque(_) => ConnectionCredentials::NONE,
         };
         if is_complete {
             return credentials;
@@ -177,7 +174,7 @@ fn kafka_client_credentials<'s>(
     settings: &'s KafkaSettings,
 ) -> ConnectionCredentials<'s> {
     let get_below = |prefix: &str, key: &str| {
-        if prefix == TOP { settings.get(key) } else { settings.get(&[base, prefix, key].concat()) }
+        if prefix == TOP_LEVEL { settings.get(key) } else { settings.get(&[base, prefix, key].concat()) }
     };
     let get = |key: &str| prefixes.iter().rev().find_map(|prefix| get_below(prefix, key));
 
@@ -242,7 +239,7 @@ mod tests {
         }
         let found = login.credentials(base, &settings, true);
         let show = |used: &LoginPart<DecidedBy<'_>>| match used {
-            LoginPart::Nothing => "-".to_owned(),
+            LoginPart::NotApplicable => "-".to_owned(),
             other => other.known().unwrap_or("?").to_owned(),
         };
         format!("{} {} {}", show(&found.protocol), show(&found.mechanism), show(&found.user))

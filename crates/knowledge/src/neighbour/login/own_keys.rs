@@ -34,16 +34,14 @@ pub struct OwnLoginKeys {
 
 impl OwnLoginKeys {
     /// Returns the settings for the user, password and mechanism that are not blank. They have no effect while `sasl_switch` is off.
-    // RENAME login_settings
-    pub fn set_for_login<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
+    pub fn login_settings<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
         let (mechanism_key, _) = self.mechanism;
         let keys = [self.user, self.password, mechanism_key];
         keys.iter().filter_map(|key| non_blank_below(base, key, settings)).collect()
     }
 
     /// Returns the settings that ask for TLS, or none if another setting turns TLS off.
-    // RENAME settings_that_request_tls
-    pub fn set_for_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
+    pub fn settings_that_request_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
         if self.setting_that_disables_tls(base, settings).is_some() {
             return Vec::new();
         }
@@ -60,7 +58,8 @@ impl OwnLoginKeys {
         let has_ca = || self.tls_settings(base, settings).any(|setting| setting.key().contains(".ca_"));
         self.tls_settings(base, settings).find(|setting| {
             let is_disabled = setting.key().ends_with(".enabled") && is_false(setting);
-            let is_insecure = setting.key().ends_with(INSECURE) && setting.value.known().is_some_and(is_true);
+            let is_insecure =
+                setting.key().ends_with(INSECURE) && setting.value.known_str().is_some_and(is_true);
             // With a CA certificate, OpenTelemetry's `configtls` uses TLS despite `insecure: true`.
             is_disabled || (is_insecure && !has_ca())
         })
@@ -96,7 +95,7 @@ impl OwnLoginKeys {
         }
 
         let implies_sasl = self.setting_that_implies_sasl(base, settings);
-        let implies_tls = self.set_for_tls(base, settings).first().copied();
+        let implies_tls = self.settings_that_request_tls(base, settings).first().copied();
         let sasl = FeatureState::of(self.sasl_switch, implies_sasl, base, settings);
         let tls = FeatureState::of(self.tls_switch, implies_tls, base, settings);
         let protocol = match (sasl, tls) {
@@ -158,7 +157,7 @@ impl<'s> FeatureState<'s> {
             return implied_by.map_or(Self::Off, Self::On);
         }
         let Some(setting) = non_blank_below(base, switch, settings) else { return Self::Off };
-        match setting.value.known() {
+        match setting.value.known_str() {
             Some(value) if is_true(value) => Self::On(setting),
             Some(_) => Self::Off,
             None => Self::Unknown,
@@ -185,7 +184,7 @@ fn non_blank_below<'s>(base: &str, key: &str, settings: &'s KafkaSettings) -> Op
 }
 
 fn is_false(setting: &Setting) -> bool {
-    setting.value.known().is_some_and(|value| value.trim() == "false")
+    setting.value.known_str().is_some_and(|value| value.trim() == "false")
 }
 
 /// Returns Kafka's spelling of a mechanism: `scram-sha512` becomes `SCRAM-SHA-512`. An unknown name is returned unchanged.

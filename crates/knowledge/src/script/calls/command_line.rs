@@ -90,7 +90,7 @@ fn has_no_client_settings(words: &[ShellWord], file_option: &str) -> bool {
     // An unknown word is only harmless as the value of one of these options. Anywhere else, it may be an option with settings.
     const OPTIONS_WITH_VALUE: [&str; 3] = ["--topic", "--partitions", "--replication-factor"];
 
-    words.iter().enumerate().all(|(i, word)| match word.text.known() {
+    words.iter().enumerate().all(|(i, word)| match word.text.known_str() {
         Some(word) => !SETTINGS_PREFIXES.iter().chain([&file_option]).any(|prefix| word.starts_with(prefix)),
         None => i
             .checked_sub(1)
@@ -151,6 +151,7 @@ fn registry_url(tool: &Text, words: &[ShellWord]) -> Option<Text> {
         return Some(word.text.slice().rsplit_once(b'=')?.1.to_text());
     }
     // An unknown word, or a file such as that of `--producer.config`, may set another URL.
-    let may_set_url = words.iter().any(|word| word.text.known().is_none_or(|word| word.contains("config")));
+    let may_set_url =
+        words.iter().any(|word| word.text.known_str().is_none_or(|word| word.contains("config")));
     (!may_set_url).then(|| Text::decoded("http://localhost:8081", tool.span()))
 }

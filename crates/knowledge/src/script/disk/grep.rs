@@ -2,7 +2,7 @@
 
 use super::{OriginalFiles, SimulatedDisk};
 use crate::script::Command;
-use crate::script::sed::{COST_PER_PATTERN, is_in_no_file, plain_regex};
+use crate::script::sed::{COST_PER_PATTERN, is_in_no_file, regex_without_alternatives};
 use kraftlint_reading::text::{Holes as _, Slice};
 
 impl SimulatedDisk {
@@ -17,7 +17,7 @@ impl SimulatedDisk {
             return None;
         }
         self.budget = self.budget.saturating_sub(COST_PER_PATTERN);
-        let regex = plain_regex(pattern.slice(), flags.contains('E'))?;
+        let regex = regex_without_alternatives(pattern.slice(), flags.contains('E'))?;
         let text = self.read(name.as_str(), original)?.text;
         if text.as_str().lines().any(|line| regex.is_match(line)) {
             return Some(true);

@@ -13,7 +13,7 @@ use super::Command;
 use super::lines::{EDIT_BUDGET, gap_for_change};
 use super::paths::{is_pattern, is_same_file};
 use super::sed::SedCall;
-use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, over_limit_gap};
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
@@ -95,7 +95,11 @@ struct PlacedPath {
 
 /// Returns a gap that names the size limit, if a property file on the `disk` has outgrown it.
 pub fn size_limit_gap(disk: &SimulatedDisk) -> Option<InputGap> {
-    Some(beyond(TOO_LARGE, disk.oversized_write?, "the file that this command writes was not checked"))
+    Some(over_limit_gap(
+        TOO_LARGE,
+        disk.oversized_write?,
+        "the file that this command writes was not checked",
+    ))
 }
 
 /// Returns the last known content of a file, and how the file may differ from it now.
@@ -104,7 +108,7 @@ pub fn last_known(
     name: &str,
     original: &mut OriginalFiles<'_>,
 ) -> (Option<SimulatedFile>, FileUncertainty) {
-    let path = disk.path(name);
+    let path = disk.resolve_path(name);
     let (content, uncertainty) = match disk.find(&path).and_then(|index| disk.files.get(index)) {
         _ if is_pattern(&path) => Default::default(),
         Some(written) => (written.content.clone(), written.uncertainty.clone()),
@@ -163,9 +167,8 @@ impl SimulatedDisk {
     }
 
     /// Changes the working directory.
-    // RENAME change_folder
-    pub fn enter(&mut self, folder: &str) {
-        self.folder = self.path(folder);
+    pub fn change_folder(&mut self, folder: &str) {
+        self.folder = self.resolve_path(folder);
     }
 
     /// Forgets what was written to the paths for which `replaced` returns `true`.
@@ -182,8 +185,7 @@ impl SimulatedDisk {
     }
 
     /// Resolves a name against the working directory.
-    // RENAME resolve_path
-    pub fn path(&self, name: &str) -> String {
+    pub fn resolve_path(&self, name: &str) -> String {
         if name.starts_with(['/', '~', HOLE]) {
             path::normalise(name)
         } else {
@@ -193,7 +195,7 @@ impl SimulatedDisk {
 
     /// Returns `true` if a command has written to the file.
     pub fn was_written(&self, name: &str) -> bool {
-        self.find(&self.path(name)).is_some()
+        self.find(&self.resolve_path(name)).is_some()
     }
 
     /// Returns the paths of the files that were written.
@@ -211,7 +213,8 @@ impl SimulatedDisk {
     fn open(&mut self, name: &str, original: &mut OriginalFiles<'_>) -> Option<SimulatedFile> {
         let (content, mut uncertainty) = last_known(self, name, original);
         // In `sed s/a/b/ FILE > FILE`, the shell empties the file before `sed` reads it.
-        let is_this_file = |other: &&Text| is_same_file(&self.path(other.as_str()), &self.path(name));
+        let is_this_file =
+            |other: &&Text| is_same_file(&self.resolve_path(other.as_str()), &self.resolve_path(name));
         if let Some(truncated) = self.truncated.iter().find(is_this_file) {
             uncertainty.add_without_text(&FileChange::Any, &gap_for_change(truncated, true));
         }

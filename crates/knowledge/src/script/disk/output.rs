@@ -18,7 +18,7 @@ impl SimulatedDisk {
         let command = commands.last().filter(|command| !command.only_starts_commands)?;
         let arguments = command.arguments();
         match (command.program(), arguments.as_slice()) {
-            _ if programs::is_silent(command) => Some(SimulatedFile::edited(Text::at(command.span))),
+            _ if programs::is_silent(command) => Some(SimulatedFile::edited(Text::empty_at(command.span))),
             ("echo", _) => print::echo(&arguments, command.span).map(SimulatedFile::edited),
             ("printf", _) => print::printf(&arguments, command.span).map(SimulatedFile::edited),
             // `ssh host cat FILE` reads from another disk.
@@ -109,7 +109,7 @@ impl SimulatedDisk {
             variables.retain(|name, _| names.contains(&name.as_str()));
         }
 
-        let mut text = Text::at(template.place());
+        let mut text = Text::empty_at(template.place());
         expand(template.slice(), &variables, &mut text);
         Some(SimulatedFile::edited(text))
     }

@@ -83,7 +83,7 @@ impl SimulatedDisk {
                         self.write(command, &name, FileWrite::Unknown, original);
                     }
                 }
-                FileEffect::Unseen => self.add_unread_program(command),
+                FileEffect::UnnamedFiles => self.add_unread_program(command),
             }
         }
         self.truncated.clear();
@@ -105,7 +105,7 @@ impl SimulatedDisk {
         // From now on, one file has two names.
         if command.program() == "ln" {
             self.add_unread_program(command);
-            self.links.push([self.path(source.as_str()), self.path(target.as_str())]);
+            self.links.push([self.resolve_path(source.as_str()), self.resolve_path(target.as_str())]);
         }
     }
 
@@ -152,9 +152,9 @@ impl SimulatedDisk {
                 if !command.is_conditional && !folder.as_str().starts_with(['-', '+']) =>
             {
                 // `cd kafka_*` leads to one folder.
-                self.enter(&folder.as_str().replace('*', HOLE.encode_utf8(&mut [0; 4])));
+                self.change_folder(&folder.as_str().replace('*', HOLE.encode_utf8(&mut [0; 4])));
             }
-            ("cd", []) if !command.is_conditional => self.enter("~"),
+            ("cd", []) if !command.is_conditional => self.change_folder("~"),
             (")" | "popd", []) if program == ")" || !command.is_conditional => {
                 self.folder = self.folder_stack.pop().unwrap_or_else(|| UNKNOWN_FOLDER.to_owned());
             }
@@ -173,6 +173,6 @@ fn unpacks_kafka(command: &Command) -> bool {
 /// Returns `true` if `command` is a download, and `file` is a local shell script.
 fn downloads_script(command: &Command, file: &Text) -> bool {
     matches!(command.program(), "curl" | "wget")
-        && by_name::is_sh(file.as_str())
+        && by_name::has_sh_extension(file.as_str())
         && !file.as_str().contains("://")
 }

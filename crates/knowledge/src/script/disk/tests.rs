@@ -9,12 +9,12 @@ const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listene
 fn after(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
-    let shell = ShellOptions { variables: &variables, has_no_others: true, unrolls: true };
+    let shell = ShellOptions { variables: &variables, has_no_other_variables: true, unrolls: true };
     let commands = shell.words(text(script).slice()).commands;
     let mut original = |path: &str| (path == NAME).then(|| text(ORIGINAL));
     let mut disk = SimulatedDisk::new(&variables);
     (1..=commands.len()).for_each(|end| disk.run(&commands[..end], &mut original));
-    Some(disk.read(NAME, &mut original)?.text.known()?.to_owned())
+    Some(disk.read(NAME, &mut original)?.text.known_str()?.to_owned())
 }
 
 #[test]

@@ -91,14 +91,12 @@ impl FileUncertainty {
     }
 
     /// Returns `true` if an uncertain edit may have set, changed or removed `key`.
-    // RENAME may_change_key
-    pub fn concerns(&self, key: &str) -> bool {
+    pub fn may_change_key(&self, key: &str) -> bool {
         self.lines.iter().any(|line| may_expand_to(&key_of(line), key))
     }
 
     /// Records a line whose key is partly unknown, and which may therefore override the keys of `earlier` lines.
-    // RENAME add_line_with_unknown_key
-    pub fn add_open_line<'k>(&mut self, key: &Text, earlier: impl Iterator<Item = &'k str>) {
+    pub fn add_line_with_unknown_key<'k>(&mut self, key: &Text, earlier: impl Iterator<Item = &'k str>) {
         let gap = InputGap::new(key.span(), GapCause::Placeholder, "this line may expand to other settings");
         let overridden = earlier.filter(|other| may_expand_to(key.as_str(), other)).map(str::to_owned);
         self.add_without_text(&FileChange::Lines(overridden.collect()), &gap);

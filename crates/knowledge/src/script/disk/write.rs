@@ -44,7 +44,7 @@ impl SimulatedDisk {
         write: FileWrite,
         original: &mut OriginalFiles<'_>,
     ) {
-        let (name, path) = (target.as_str(), self.path(target.as_str()));
+        let (name, path) = (target.as_str(), self.resolve_path(target.as_str()));
         let gap = gap_for_change(target, !matches!(write, FileWrite::Unknown));
         let change = write.assumed_change(command, name);
         let suspect = |affected, change| SuspectCommand {

@@ -45,7 +45,7 @@ pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<
         let mut argument = ToolArgument {
             name: option.map(|option| option.long),
             value,
-            is_random_uuid: word.random_uuid,
+            is_random_uuid: word.has_random_uuid,
             span: word.span,
         };
         if option.is_some_and(|option| option.takes_value)
@@ -53,7 +53,7 @@ pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<
             && let Some(next) = rest.next()
         {
             argument.value = Some(next.text.clone());
-            argument.is_random_uuid = next.random_uuid;
+            argument.is_random_uuid = next.has_random_uuid;
             argument.span = word.span.cover(next.span);
         }
         arguments.push(argument);
@@ -97,7 +97,7 @@ pub(super) fn has_unknown_option(words: &[ShellWord]) -> bool {
     let mut follows_option = false;
     for word in words {
         let text = word.text.as_str();
-        let is_unknown = text.chars().all(|c| c == HOLE) && !word.random_uuid && !text.is_empty();
+        let is_unknown = text.chars().all(|c| c == HOLE) && !word.has_random_uuid && !text.is_empty();
         if is_unknown && !follows_option {
             return true;
         }
@@ -112,7 +112,7 @@ pub(super) fn split_key_value(text: &Text) -> (Text, Text) {
         Some((key, value)) => (key.to_text(), value.to_text()),
         None => {
             let end = Span { start: text.span().end, ..text.span() };
-            (text.clone(), Text::at(end))
+            (text.clone(), Text::empty_at(end))
         }
     }
 }

@@ -41,13 +41,11 @@ pub struct FormatCall {
     /// The value of each `-f` or `--feature`.
     pub features: Vec<Text>,
     /// The script mentions `meta.properties`, so it may only format directories that are not formatted yet.
-    // RENAME mentions_meta_properties
-    pub looks_for_meta: bool,
+    pub mentions_meta_properties: bool,
     /// The folders that the script removes before the call. A long list is replaced with a hole.
     pub removed_folders: Vec<Text>,
     /// The call always runs, no folder is removed before it, and the commands after it do not run if it fails.
-    // RENAME must_succeed
-    pub is_final: bool,
+    pub must_succeed: bool,
     /// The call may not run, or the script continues if it fails.
     pub is_optional: bool,
     /// The call runs several times, each time with a new random cluster id.
@@ -102,9 +100,9 @@ pub(in crate::script) fn parse_format_call(command: &Command) -> Option<FormatCa
         release_version: None,
         add_scram: Vec::new(),
         features: Vec::new(),
-        looks_for_meta: false,
+        mentions_meta_properties: false,
         removed_folders: Vec::new(),
-        is_final: false,
+        must_succeed: false,
         is_optional: false,
         repeats_with_random_id: false,
         words: rest.to_vec(),
@@ -115,7 +113,7 @@ pub(in crate::script) fn parse_format_call(command: &Command) -> Option<FormatCa
     for ToolArgument { name, value, is_random_uuid, span } in parse_arguments(rest, FORMAT_OPTIONS) {
         match (name, value) {
             (Some("cluster-id"), Some(value)) => {
-                call.cluster_id = Some(match (is_random_uuid, value.known()) {
+                call.cluster_id = Some(match (is_random_uuid, value.known_str()) {
                     (true, _) => FormatClusterId::Random(value.span()),
                     (false, None) => FormatClusterId::Unknown(value.span()),
                     (false, Some(_)) => FormatClusterId::Known(value),

@@ -193,7 +193,7 @@ fn topics_for_other_setups(commands: &[Command], branches: &ConditionalParts<'_,
         let has_alternative = factors_per_topic.get(topic.name.as_str()).is_some_and(|count| *count > 1);
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
         let is_for_other_setup =
-            topic.likelihood == BranchLikelihood::OnRequest && topic.name.known().is_some();
+            topic.likelihood == BranchLikelihood::OnRequest && topic.name.known_str().is_some();
         if is_for_other_setup || (has_alternative && topic.likelihood >= BranchLikelihood::Unknown) {
             removed.push(topic.index);
         }

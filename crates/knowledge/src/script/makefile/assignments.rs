@@ -15,8 +15,7 @@ pub struct MakeAssignment<'c> {
 }
 
 /// Parses the assignment in a line, or in the part of a line that follows its targets.
-// RENAME parse_make_assignment
-pub fn assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
+pub fn parse_make_assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
     let (left_side, value) = line.split_once(b'=')?;
     let start = left_side.as_str().len() - without_modifiers(left_side.as_str()).len();
     let end = left_side.as_str().trim_end_matches([':', '?', '+', '!']).trim_end().len();
@@ -35,7 +34,7 @@ pub fn assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
 
 /// Returns the text of a value, unless it has a reference, an escape or a comment. make joins continued lines with one space.
 fn plain_text(value: Slice<'_>) -> Option<Text> {
-    let mut text = Text::at(value.trim().span());
+    let mut text = Text::empty_at(value.trim().span());
     for line in value.split(b'\n').map(Slice::trim) {
         let line = line.range(0..line.as_str().strip_suffix('\\').unwrap_or(line.as_str()).len()).trim();
         if line.as_str().contains(['$', '\\', '#']) {

@@ -2,10 +2,10 @@
 //!
 //! From "Conditional Parts of Makefiles" in the manual of GNU make: a condition has the values that its variables have at that line.
 
-use super::assignments::{assignment, changed_indirectly, is_name_char};
+use super::assignments::{changed_indirectly, is_name_char, parse_make_assignment};
 use super::lines::included_files;
 use super::references;
-use crate::script::environment::may_be_given;
+use crate::script::environment::may_be_set_by_system;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Slice;
 use kraftlint_reading::words::contains_any;
@@ -114,7 +114,7 @@ impl<'c> MakeConditionals<'c> {
         }
         self.values.extend(changed_indirectly(text).map(|name| (name, None)));
 
-        let Some(assigned) = assignment(line) else { return };
+        let Some(assigned) = parse_make_assignment(line) else { return };
         let name = assigned.name.as_str();
         if assigned.is_default && (self.values.contains_key(name) || self.may_be_set_elsewhere(name)) {
             return;
@@ -196,7 +196,7 @@ impl<'c> MakeConditionals<'c> {
     /// Returns `true` if a variable may come from make itself (`MAKECMDGOALS`), the environment (`USER`) or lines that were not followed.
     fn may_be_set_elsewhere(&self, name: &str) -> bool {
         let is_built_in = name.starts_with("MAKE") || name.starts_with('.') || name == "CURDIR";
-        self.has_unfollowed_lines || is_built_in || may_be_given(name)
+        self.has_unfollowed_lines || is_built_in || may_be_set_by_system(name)
     }
 }
 

@@ -14,14 +14,12 @@ pub struct MakeLine<'c> {
 
 impl<'c> MakeLine<'c> {
     /// Returns the files after `include`, `-include` or `sinclude`, as they are written.
-    // RENAME included_files
-    pub fn included(self) -> impl Iterator<Item = &'c str> {
+    pub fn included_files(self) -> impl Iterator<Item = &'c str> {
         included_files(self.text.as_str())
     }
 
     /// Splits a line into its targets and the rest: `prod` and `export DIR = prod` for `prod: export DIR = prod`.
-    // RENAME split_targets
-    pub fn for_targets(self) -> Option<(&'c str, Slice<'c>)> {
+    pub fn split_targets(self) -> Option<(&'c str, Slice<'c>)> {
         split_targets(self.text)
     }
 }

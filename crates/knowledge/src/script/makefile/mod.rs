@@ -12,7 +12,7 @@ mod recipes;
 mod references;
 mod variables;
 
-pub use assignments::{MakeAssignment, assignment};
+pub use assignments::{MakeAssignment, parse_make_assignment};
 pub use lines::MakeLine;
 pub use parts::lines;
 pub use recipes::has_one_shell;

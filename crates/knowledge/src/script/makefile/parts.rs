@@ -1,6 +1,6 @@
 //! Splits a makefile into statements and recipe lines, each with the branch that it is in.
 
-use super::assignments::{assignment, defined_name};
+use super::assignments::{defined_name, parse_make_assignment};
 use super::conditions::{BranchLikelihood, MakeBranch, MakeConditionals};
 use super::lines::{MakeLine, included_files, split_targets};
 use super::references::position_outside;
@@ -110,7 +110,7 @@ impl<'c> Splitter<'c> {
         }
 
         let is_export = matches!(text.split_whitespace().next(), Some("export" | "unexport"));
-        if is_export || assignment(line).is_some() || included_files(text).next().is_some() {
+        if is_export || parse_make_assignment(line).is_some() || included_files(text).next().is_some() {
             // A line that make skips does not end the rule.
             self.is_in_rule &= self.conditions.branch().likelihood >= BranchLikelihood::Unknown;
             return self.add_assignment(line);
@@ -120,7 +120,7 @@ impl<'c> Splitter<'c> {
             return self.push(line, Some(self.recipe));
         }
         match split_targets(line.trim()) {
-            Some((targets, rest)) if assignment(rest).is_none() => self.add_rule(line, targets),
+            Some((targets, rest)) if parse_make_assignment(rest).is_none() => self.add_rule(line, targets),
             _ => self.push(line, None),
         }
     }
@@ -131,7 +131,9 @@ impl<'c> Splitter<'c> {
     fn add_assignment(&mut self, line: Slice<'c>) {
         let text = line.as_str();
         self.push(line, None);
-        let Some(assigned) = assignment(line).filter(|assigned| assigned.value.known().is_none()) else {
+        let Some(assigned) =
+            parse_make_assignment(line).filter(|assigned| assigned.value.known_str().is_none())
+        else {
             return;
         };
         if let Some(first_break) = text.find("\n\t") {

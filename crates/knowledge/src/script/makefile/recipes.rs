@@ -36,7 +36,7 @@ pub(super) fn shells(parts: &[MakefilePart<'_>], variables: &MakeVariables) -> V
         let shares_shell = has_one_shell || recipe.variable.is_some_and(|name| exported.contains(name));
         let starts_recipe = previous_recipe.replace(recipe.number) != Some(recipe.number);
         if starts_recipe || !shares_shell {
-            shells.push(Text::at(part.text.span()));
+            shells.push(Text::empty_at(part.text.span()));
         }
         if let Some(script) = shells.last_mut() {
             Expansion { variables, targets: recipe.targets, depth: 0 }

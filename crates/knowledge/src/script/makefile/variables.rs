@@ -2,7 +2,7 @@
 //!
 //! From "Target-specific Variable Values" in the manual of GNU make: such a value also applies to the target's prerequisites.
 
-use super::assignments::{MakeAssignment, assignment, changed_indirectly};
+use super::assignments::{MakeAssignment, changed_indirectly, parse_make_assignment};
 use super::lines::MakeLine;
 use super::parts::{lines, split};
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -28,7 +28,7 @@ impl MakeVariables {
         let mut all_lines = lines(makefile);
         let mut included = Vec::new();
         for line in &all_lines {
-            for text in line.included().filter_map(read_file) {
+            for text in line.included_files().filter_map(read_file) {
                 included.push(Text::decoded(text, line.text.span()));
             }
         }
@@ -38,13 +38,13 @@ impl MakeVariables {
         let mut variables = MakeVariables::default();
         let mut prerequisites = TargetGraph::default();
         for line in all_lines {
-            let Some((targets, rest)) = line.for_targets() else {
-                if let Some(MakeAssignment { name, value, .. }) = assignment(line.text) {
+            let Some((targets, rest)) = line.split_targets() else {
+                if let Some(MakeAssignment { name, value, .. }) = parse_make_assignment(line.text) {
                     record_assignment(&mut variables.global, name.as_str(), Some(value));
                 }
                 continue;
             };
-            let Some(assigned) = assignment(rest) else {
+            let Some(assigned) = parse_make_assignment(rest) else {
                 for target in targets.split_whitespace() {
                     prerequisites.entry(target).or_default().extend(rest.as_str().split_whitespace());
                 }
@@ -130,7 +130,7 @@ impl MakeVariables {
 /// Records an assignment. The value becomes unknown if it has a hole, or if `key` was set before.
 fn record_assignment(values: &mut HashMap<String, Option<Text>>, key: &str, value: Option<Text>) {
     let is_first = !values.contains_key(key);
-    values.insert(key.to_owned(), value.filter(|value| is_first && value.known().is_some()));
+    values.insert(key.to_owned(), value.filter(|value| is_first && value.known_str().is_some()));
 }
 
 /// Returns, for each variable, the targets of the rules whose recipes change it. A rule is listed once for each change.

@@ -22,7 +22,7 @@ impl Parser<'_, '_, '_> {
         // The value of `$NAME` becomes unknown. The items are stored separately.
         let extends = std::mem::replace(appends, true);
         value.text = Text::hole(value.span);
-        value.random_uuid = false;
+        value.has_random_uuid = false;
         self.state.set_unknown(name.as_str());
 
         let start = self.offset + 1;

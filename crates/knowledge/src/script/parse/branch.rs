@@ -76,7 +76,7 @@ impl Parser<'_, '_, '_> {
     /// Records the subject of `case WORD in`.
     pub(super) fn begin_case(&mut self, words: &[ShellWord]) {
         if let (Some(conditional), [subject, _]) = (self.current_conditional(), words) {
-            conditional.subject = subject.text.known().map(str::to_owned);
+            conditional.subject = subject.text.known_str().map(str::to_owned);
         }
     }
 

@@ -161,7 +161,7 @@ impl ShellState<'_> {
             } else {
                 self.assign(
                     name.as_str(),
-                    NewValue { text: &value, is_random: word.random_uuid, exported: exports },
+                    NewValue { text: &value, is_random: word.has_random_uuid, exported: exports },
                 );
             }
             assignments.push((name.to_text(), value));

@@ -194,8 +194,8 @@ impl Parser<'_, '_, '_> {
     fn read_assignment(&mut self, name_length: usize, appends: bool) {
         let start = self.offset;
         self.offset += name_length + usize::from(appends) + 1;
-        let mut name = Text::at(self.span(start, start + name_length));
-        name.push_slice(self.source.range(start..start + name_length), shell_encoding);
+        let mut name = Text::empty_at(self.span(start, start + name_length));
+        name.push_with_encoding(self.source.range(start..start + name_length), shell_encoding);
 
         let mut builder = self.read_unsplit_word();
         let span = self.span(builder.start, self.offset);
@@ -203,7 +203,8 @@ impl Parser<'_, '_, '_> {
         {
             builder.text = Text::hole(span);
         }
-        let value = ShellWord { text: builder.text.placed(span), span, random_uuid: builder.is_random };
+        let value =
+            ShellWord { text: builder.text.with_place(span), span, has_random_uuid: builder.is_random };
         self.assignments.push(ShellAssignment { name, value, appends });
     }
 

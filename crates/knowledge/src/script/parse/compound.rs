@@ -76,7 +76,7 @@ impl Parser<'_, '_, '_> {
 
     fn open_double_bracket(&mut self) {
         let span = self.span(self.offset - "[[".len(), self.offset);
-        self.words.push(ShellWord { text: Text::decoded("[[", span), span, random_uuid: false });
+        self.words.push(ShellWord { text: Text::decoded("[[", span), span, has_random_uuid: false });
         self.head = Some(Head::Test);
         self.repetition.has_matched = None;
     }

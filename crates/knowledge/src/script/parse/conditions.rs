@@ -25,7 +25,7 @@ impl Parser<'_, '_, '_> {
         let Some((first, rest)) = command.words.split_first() else {
             // Assignments succeed unless a substitution in them fails.
             let are_known =
-                command.assignments.iter().all(|assignment| assignment.value.text.known().is_some());
+                command.assignments.iter().all(|assignment| assignment.value.text.known_str().is_some());
             return are_known.then_some(true);
         };
         match (first.text.as_str(), rest) {

@@ -41,7 +41,7 @@ impl ShellState<'_> {
 
         let inner = wrapped_command(&command.words);
         command.only_starts_commands = !matches!(inner, WrappedCommand::Nothing);
-        command.passed_on = inner.range_in(&command.words);
+        command.started_words = inner.range_in(&command.words);
         match inner {
             WrappedCommand::Nothing => command.printed = self.output_of(&command).map(Box::new),
             WrappedCommand::Script { text, host } => self.read_inline_script(&command, &text, host, depth),
@@ -114,7 +114,7 @@ impl ShellState<'_> {
             is_conditional: is_uncertain || self.is_conditional(),
             is_skipped: false,
             is_message: false,
-            passed_on: 0..0,
+            started_words: 0..0,
             reads,
             loop_test,
             function: None,
@@ -155,7 +155,7 @@ impl ShellState<'_> {
                 match &value {
                     Some(text) if !is_uncertain => self.assign(
                         name.as_str(),
-                        NewValue { text, is_random: word.random_uuid, exported: false },
+                        NewValue { text, is_random: word.has_random_uuid, exported: false },
                     ),
                     _ => self.set_unknown(name.as_str()),
                 }

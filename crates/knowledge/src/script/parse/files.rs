@@ -82,7 +82,7 @@ impl ShellState<'_> {
             return None;
         }
         let (word, words) = (called_script(command)?, without_wrappers(&command.words));
-        let written = word.known().filter(|name| !self.changed_files.contains(path::file_name(name)))?;
+        let written = word.known_str().filter(|name| !self.changed_files.contains(path::file_name(name)))?;
         let launch = match program(&words.first()?.text) {
             // dash only has `.`.
             "source" if self.may_be_dash => return None,
@@ -122,7 +122,7 @@ impl ShellState<'_> {
         match launch {
             ScriptLaunch::ByShell => paths.insert(0, self.path_of(name)),
             ScriptLaunch::Sourced => paths.push(self.path_of(name)),
-            ScriptLaunch::Direct => paths.extend(by_name::is_sh(name).then(|| name.to_owned())),
+            ScriptLaunch::Direct => paths.extend(by_name::has_sh_extension(name).then(|| name.to_owned())),
         }
         paths
     }

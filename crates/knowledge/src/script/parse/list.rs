@@ -62,8 +62,8 @@ impl Parser<'_, '_, '_> {
             Some("[" | "[[" | "test" | "grep" | "command" | "which" | "type" | "false") => {
                 ExpectedStatus::Decides
             }
-            Some(name) if programs::does_a_job(name) && !is_silenced => ExpectedStatus::Succeeds,
-            None if self.assignments.iter().all(|assignment| assignment.value.text.known().is_some()) => {
+            Some(name) if programs::is_expected_to_succeed(name) && !is_silenced => ExpectedStatus::Succeeds,
+            None if self.assignments.iter().all(|assignment| assignment.value.text.known_str().is_some()) => {
                 ExpectedStatus::Succeeds
             }
             _ => ExpectedStatus::MayFail,

@@ -46,7 +46,8 @@ struct Lister<'c> {
 
 impl Lister<'_> {
     fn parse(command: &Command) -> Option<Lister<'_>> {
-        let words: Vec<&str> = command.words.iter().map(|word| word.text.known()).collect::<Option<_>>()?;
+        let words: Vec<&str> =
+            command.words.iter().map(|word| word.text.known_str()).collect::<Option<_>>()?;
         let (rest, has_values, only_exported) = match words.as_slice() {
             ["env" | "printenv" | "/usr/bin/env"] => (&[][..], true, true),
             ["compgen", "-e", rest @ ..] | ["compgen", "-A", "export", rest @ ..] => (rest, false, true),

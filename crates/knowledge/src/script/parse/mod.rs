@@ -99,7 +99,7 @@ pub(super) fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn Scri
 }
 
 fn simple_command(words: &[Text]) -> SimpleCommand {
-    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
+    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), has_random_uuid: false };
     SimpleCommand { words: words.iter().map(word).collect(), ..SimpleCommand::default() }
 }
 

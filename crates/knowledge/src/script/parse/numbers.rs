@@ -38,7 +38,7 @@ impl Parser<'_, '_, '_> {
             Some(variable) => arithmetic::number(variable.text.as_str().trim()),
             None => self.state.is_unset(name).then_some(0),
         };
-        arithmetic::evaluate(expanded.known()?, &value)
+        arithmetic::evaluate(expanded.known_str()?, &value)
     }
 
     /// Makes all variables in an expression unknown if it may assign one, as `((ID += 100))` and `$((i++))` do.
@@ -52,7 +52,7 @@ impl Parser<'_, '_, '_> {
             self.state.set_unknown(name);
             if self.state.is_unrolling() {
                 // An uncertain assignment among the commands tells their consumers, too, that the variable has changed.
-                let value = ShellWord { text: Text::hole(span), span, random_uuid: false };
+                let value = ShellWord { text: Text::hole(span), span, has_random_uuid: false };
                 let assignments =
                     vec![ShellAssignment { name: Text::decoded(name, span), value, appends: true }];
                 self.state.add_command(

@@ -88,7 +88,7 @@ impl Parser<'_, '_, '_> {
         if self.head != Some(Head::For) || !self.quoting.splits() {
             return None;
         }
-        let mut text = Text::at(place);
+        let mut text = Text::empty_at(place);
         for line in self.state.listed_variables(first, Output::Inherited)? {
             text.push(line.slice());
             text.push_decoded("\n", place);
@@ -120,7 +120,7 @@ impl ShellState<'_> {
         // `$(< FILE)` has no command.
         let commands =
             self.script.commands.get(first..).filter(|all| self.is_unrolling() && !all.is_empty())?;
-        let mut text = Text::at(place);
+        let mut text = Text::empty_at(place);
         for command in commands.iter().filter(|command| command.substitutions == self.substitution_depth + 1)
         {
             // `>&1` writes to the substitution, too.
@@ -130,7 +130,7 @@ impl ShellState<'_> {
                 continue;
             }
             let printed = command.printed.as_ref()?;
-            match printed.known() {
+            match printed.known_str() {
                 Some(known) if printed.span() == command.span => text.push_decoded(known, place),
                 _ => text.push(printed.slice()),
             }
@@ -157,7 +157,7 @@ impl ShellState<'_> {
                     .or_else(|| computed_output(&words, command.span));
             }
         };
-        let result = filter::apply(&words, input.known()?)?;
+        let result = filter::apply(&words, input.known_str()?)?;
         let output = match input.slice().split_once(b'=') {
             // The value of `NAME=value` keeps its own place.
             Some((_, value)) if value.as_str() == result => value.to_text(),
@@ -172,7 +172,7 @@ impl ShellState<'_> {
     /// Returns the output of a command that prints the host name, a variable, a path or the content of a file.
     fn stored_output(&self, command: &[Text], place: Span) -> Option<Text> {
         let variable = |name: &str| Some(self.variable(name)?.text.clone());
-        let mut line = match *command.iter().map(Text::known).collect::<Option<Vec<_>>>()? {
+        let mut line = match *command.iter().map(Text::known_str).collect::<Option<Vec<_>>>()? {
             ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
             ["cat", file] if file.starts_with('/') => variable(file)?,
@@ -194,7 +194,7 @@ impl ShellState<'_> {
 
 /// Returns the output of a command that depends only on its arguments, such as `echo`, `seq` or `dirname`.
 fn computed_output(command: &[Text], place: Span) -> Option<Text> {
-    let words: Vec<&str> = command.iter().map(Text::known).collect::<Option<_>>()?;
+    let words: Vec<&str> = command.iter().map(Text::known_str).collect::<Option<_>>()?;
     // The shell may replace these with names of files, or with several words.
     if words.iter().any(|word| word.contains(['*', '?', '[', '{', '~'])) {
         return None;

@@ -107,7 +107,12 @@ impl Parser<'_, '_, '_> {
             return self.apply_operator(start, written, operation, builder);
         }
         let ParameterValue::Set { text: name, .. } = self.value_of(written, place) else { return None };
-        self.apply_operator(start, name.known().filter(|name| is_variable_name(name))?, operation, builder)
+        self.apply_operator(
+            start,
+            name.known_str().filter(|name| is_variable_name(name))?,
+            operation,
+            builder,
+        )
     }
 
     /// Returns the names of the variables that begin with `prefix`, if all their values are known.

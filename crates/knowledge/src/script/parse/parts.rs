@@ -21,7 +21,7 @@ impl Parser<'_, '_, '_> {
             ("#*=", Some((_, rest))) => return Some(rest.to_text()),
             _ => {}
         }
-        let (text, written) = (value.known()?, operation.as_str());
+        let (text, written) = (value.known_str()?, operation.as_str());
         let has_command = written.contains('`') || written.contains("$(");
         if !text.is_ascii() || has_command || self.depth >= MAX_DEPTH {
             return None;
@@ -111,7 +111,7 @@ impl Parser<'_, '_, '_> {
             if part.as_str().contains('\\') || (is_quoted && expanded.as_str().contains(['*', '?', '['])) {
                 return None;
             }
-            result += expanded.known()?;
+            result += expanded.known_str()?;
         }
         if is_quoted || result.len() > MAX_PATTERN_LENGTH || result.contains(['\'', '\\', '&', '~']) {
             return None;
@@ -148,8 +148,11 @@ impl Parser<'_, '_, '_> {
             return None;
         }
 
-        let text = subject.text.known()?;
-        let regex = sed::plain_regex(self.source.range(self.offset + 1..self.offset + 1 + length), true)?;
+        let text = subject.text.known_str()?;
+        let regex = sed::regex_without_alternatives(
+            self.source.range(self.offset + 1..self.offset + 1 + length),
+            true,
+        )?;
         let Some(groups) = regex.captures(text) else { return Some(Vec::new()) };
         groups.iter().map(|group| Some(subject.text.slice().range(group?.range()).to_text())).collect()
     }

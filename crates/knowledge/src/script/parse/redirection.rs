@@ -67,8 +67,12 @@ impl Parser<'_, '_, '_> {
     fn read_process_substitution(&mut self) {
         let start = self.offset;
         self.offset += 1;
-        let mut builder =
-            WordBuilder { text: Text::at(self.span(start, start)), start, is_random: false, is_quoted: true };
+        let mut builder = WordBuilder {
+            text: Text::empty_at(self.span(start, start)),
+            start,
+            is_random: false,
+            is_quoted: true,
+        };
         self.read_substitution(start, &mut builder);
         self.end_word(builder);
     }
@@ -80,7 +84,7 @@ impl Parser<'_, '_, '_> {
             // `done < FILE` belongs to no command.
             let read =
                 if self.is_at_command_start() { &mut self.state.script.items } else { &mut self.reads };
-            read.push(target.text.clone().placed(place));
+            read.push(target.text.clone().with_place(place));
         }
         match operator {
             "<<<" => {
@@ -100,7 +104,7 @@ impl Parser<'_, '_, '_> {
                 });
             }
             "<" if stream.is_none_or(|stream| stream == 0) => {
-                self.redirections.input = Some(CommandInput::File(target.text.placed(place)))
+                self.redirections.input = Some(CommandInput::File(target.text.with_place(place)))
             }
             _ if operator.contains('>') => {
                 if stream.is_none_or(|stream| stream == 1) && operator != "<>" {
@@ -108,7 +112,7 @@ impl Parser<'_, '_, '_> {
                     self.redirections.appends = operator == ">>";
                 }
                 self.redirections.hides_errors |= stream == Some(2);
-                self.redirections.writes.push(target.text.placed(place));
+                self.redirections.writes.push(target.text.with_place(place));
             }
             _ => {}
         }
@@ -150,7 +154,7 @@ impl Parser<'_, '_, '_> {
     /// Adds a word for a command that has none: `:` if it prints nothing, or `{` if its output is unknown.
     fn push_stand_in(&mut self, name: &str) {
         let span = self.span(self.offset, self.offset);
-        self.words.push(ShellWord { text: Text::decoded(name, span), span, random_uuid: false });
+        self.words.push(ShellWord { text: Text::decoded(name, span), span, has_random_uuid: false });
     }
 
     /// Ends redirections without a command: `{ … } > FILE`, `done > FILE`.
@@ -250,7 +254,7 @@ impl Parser<'_, '_, '_> {
     /// Returns the text of a here-document as its command receives it.
     fn expand_document(&mut self, written: Slice<'_>, strips_tabs: bool, is_quoted: bool) -> Text {
         let mut builder =
-            WordBuilder { text: Text::at(written.span()), start: 0, is_random: false, is_quoted: true };
+            WordBuilder { text: Text::empty_at(written.span()), start: 0, is_random: false, is_quoted: true };
         let mut inside = Parser::new(written, self.state, self.depth + 1);
         let mut starts_line = true;
         while let Some(c) = inside.peek() {
@@ -313,7 +317,7 @@ impl ShellState<'_> {
         // a `{` after them stands for their unknown output.
         let first = first.filter(|_| output != Output::Pipe);
         let text = Text::decoded(if first.is_some() { ":" } else { "{" }, span);
-        let words = vec![ShellWord { text, span, random_uuid: false }];
+        let words = vec![ShellWord { text, span, has_random_uuid: false }];
         self.add_certain_command(
             SimpleCommand { words, writes, appends, output, ..SimpleCommand::default() },
             0,

@@ -81,7 +81,8 @@ impl Parser<'_, '_, '_> {
         }
         let items: Vec<Text> =
             items.iter().flat_map(|word| numbers::expand_brace_range(&word.text)).collect();
-        if !items.iter().all(|item| item.known().is_some_and(|text| !text.contains(['*', '?', '[', '{']))) {
+        if !items.iter().all(|item| item.known_str().is_some_and(|text| !text.contains(['*', '?', '[', '{'])))
+        {
             return;
         }
         let remaining = items.into_iter().rev().map(|item| vec![item]).collect();
@@ -255,7 +256,7 @@ impl Parser<'_, '_, '_> {
             return Vec::new();
         }
         if let Some(line) = here_string
-            && line.known().is_some_and(|line| !line.contains(['\\', '\n']))
+            && line.known_str().is_some_and(|line| !line.contains(['\\', '\n']))
         {
             let values = fields.split(&line);
             return fields.names.into_iter().zip(values).collect();

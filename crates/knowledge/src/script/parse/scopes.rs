@@ -180,7 +180,7 @@ impl ShellState<'_> {
     /// Adds a command that is not in the text, at the start of `span`.
     fn add_marker(&mut self, name: &str, span: Span) {
         let span = Span { end: span.start, ..span };
-        let words = vec![ShellWord { text: Text::decoded(name, span), span, random_uuid: false }];
+        let words = vec![ShellWord { text: Text::decoded(name, span), span, has_random_uuid: false }];
         self.add_certain_command(SimpleCommand { words, ..SimpleCommand::default() }, MAX_DEPTH);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::state::{LocalVariable, ShellFunction, ShellScope, ShellScopeKind, ShellState, ShellVariable};
 use super::{MAX_DEPTH, Parser};
-use crate::script::wrapper::{is_variable_name, program, reads_script, without_wrappers};
+use crate::script::wrapper::{host_of_script_on_stdin, is_variable_name, program, without_wrappers};
 use crate::script::{Command, Output, ScriptBranch};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::text::{Slice, Text};
@@ -117,7 +117,7 @@ impl ShellState<'_> {
         };
         if self.files.is_some() && command.program() != "eval" {
             // The first word after the script is `$0`.
-            let rest = command.words.iter().skip(command.passed_on.end + 1);
+            let rest = command.words.iter().skip(command.started_words.end + 1);
             shell.arguments = Some(rest.map(|word| word.text.clone()).collect());
         }
 
@@ -246,7 +246,7 @@ impl ShellState<'_> {
         }
 
         let Some(last) = self.script.commands.last() else { return };
-        let Some(host) = reads_script(&last.words) else { return };
+        let Some(host) = host_of_script_on_stdin(&last.words) else { return };
         let mut hosts: Vec<Text> = last.hosts.clone();
         hosts.extend(host);
         // The shell replaces variables before it passes the text on, unless the delimiter is quoted.
@@ -273,7 +273,7 @@ impl ShellState<'_> {
             self.appended_to_entrypoint
                 .extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
             for inside in self.script.commands.iter_mut().skip(first).flat_map(|command| &mut command.words) {
-                inside.random_uuid |= word.random_uuid && inside.text.slice().has_hole();
+                inside.has_random_uuid |= word.has_random_uuid && inside.text.slice().has_hole();
             }
         }
         self.scopes = scopes;

@@ -28,7 +28,7 @@ pub(super) fn run_passes<'f>(
     pass: impl Fn(&mut ShellState<'_>),
 ) -> ShellState<'f> {
     let run = |state: &mut ShellState<'_>| {
-        state.knows_all_names = shell.has_no_others;
+        state.knows_all_names = shell.has_no_other_variables;
         state.initial_names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
         for (name, value) in shell.variables {
             state.export_text(name.as_str(), value);

@@ -1,7 +1,7 @@
 //! Sets and looks up variables. A variable only has a value where that value is certain.
 
 use super::state::{ShellState, ShellVariable};
-use crate::script::environment::may_be_given;
+use crate::script::environment::may_be_set_by_system;
 use crate::script::wrapper::is_variable_name;
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::text::Text;
@@ -31,8 +31,8 @@ impl ShellState<'_> {
             return None;
         }
         // In `A=1; f() { echo $A; }; A=2`, the value depends on when `f` is called.
-        let depends_on_calls =
-            self.function_depth > variable.function_depth || self.calls.may_have_set(name, variable.call_count);
+        let depends_on_calls = self.function_depth > variable.function_depth
+            || self.calls.may_have_set(name, variable.call_count);
         if depends_on_calls && self.assignment_counts.get(name).is_some_and(|count| *count > 1) {
             return None;
         }
@@ -60,7 +60,7 @@ impl ShellState<'_> {
             && !self.names_ever_set.contains(name)
             && !may_be_set_later
             && !self.calls.may_have_set(name, 0)
-            && !may_be_given(name)
+            && !may_be_set_by_system(name)
     }
 
     /// Returns the value that `NAME=value` or `NAME+=value` gives the variable, if it is known.

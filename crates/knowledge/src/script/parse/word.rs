@@ -86,7 +86,7 @@ impl Parser<'_, '_, '_> {
 
     fn read_word(&mut self, is_argument: bool) -> WordBuilder {
         let mut builder = WordBuilder {
-            text: Text::at(self.span(self.offset, self.offset)),
+            text: Text::empty_at(self.span(self.offset, self.offset)),
             start: self.offset,
             is_random: false,
             is_quoted: false,
@@ -125,9 +125,9 @@ impl Parser<'_, '_, '_> {
         if builder.is_quoted || !builder.text.as_str().is_empty() {
             let span = self.span(builder.start, self.offset);
             self.words.push(ShellWord {
-                text: builder.text.placed(span),
+                text: builder.text.with_place(span),
                 span,
-                random_uuid: builder.is_random,
+                has_random_uuid: builder.is_random,
             });
         }
     }
@@ -135,7 +135,7 @@ impl Parser<'_, '_, '_> {
     /// Appends the text between two offsets of the source to a word.
     pub(super) fn push_source(&self, from: usize, to: usize, builder: &mut WordBuilder) {
         if from < to {
-            builder.text.push_slice(self.source.range(from..to), shell_encoding);
+            builder.text.push_with_encoding(self.source.range(from..to), shell_encoding);
         }
     }
 
@@ -313,8 +313,12 @@ impl Parser<'_, '_, '_> {
         for (i, text) in texts.iter().enumerate() {
             if i > 0 {
                 if self.quoting.is_argument {
-                    let next =
-                        WordBuilder { text: Text::at(usage.span), start, is_random: false, is_quoted: true };
+                    let next = WordBuilder {
+                        text: Text::empty_at(usage.span),
+                        start,
+                        is_random: false,
+                        is_quoted: true,
+                    };
                     self.end_word(std::mem::replace(builder, next));
                 } else if self.state.separators.is_empty() {
                     builder.text.push_decoded(" ", usage.span);
@@ -357,17 +361,18 @@ impl Parser<'_, '_, '_> {
         self.state.expanded_bytes += text.as_str().len();
         builder.is_random |= is_random;
         if !splits || !text.as_str().contains([' ', '\t', '\n']) {
-            builder.text.push_use(text.slice(), usage);
+            builder.text.push_variable_value(text.slice(), usage);
             return;
         }
         let all = text.as_str();
         let mut at = 0;
         for (i, part) in all.split([' ', '\t', '\n']).enumerate() {
             if i > 0 {
-                let next = WordBuilder { text: Text::at(usage.span), start, is_random, is_quoted: false };
+                let next =
+                    WordBuilder { text: Text::empty_at(usage.span), start, is_random, is_quoted: false };
                 self.end_word(std::mem::replace(builder, next));
             }
-            builder.text.push_use(text.slice().range(at..at + part.len()), usage.clone());
+            builder.text.push_variable_value(text.slice().range(at..at + part.len()), usage.clone());
             at += part.len() + 1;
         }
     }

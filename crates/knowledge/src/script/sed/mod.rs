@@ -7,7 +7,7 @@ mod run;
 mod substitute;
 
 pub(super) use instruction::replaced_patterns;
-pub(super) use pattern::{plain_regex, undelimited_regex};
+pub(super) use pattern::{regex_without_alternatives, undelimited_regex};
 pub(super) use run::{LinePosition, SedCommands};
 
 use instruction::{SedInstruction, skip_separator};

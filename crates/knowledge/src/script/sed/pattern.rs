@@ -13,8 +13,7 @@ const MAX_COMPILED_BYTES: usize = 1 << 18;
 
 /// Compiles a pattern of `grep` or the shell. Returns `None` if the pattern has alternatives, because these programs take the
 /// longest one, and the regex crate the first.
-// RENAME regex_without_alternatives
-pub(in crate::script) fn plain_regex(pattern: Slice<'_>, is_extended: bool) -> Option<Regex> {
+pub(in crate::script) fn regex_without_alternatives(pattern: Slice<'_>, is_extended: bool) -> Option<Regex> {
     let regex = undelimited_regex(pattern, is_extended)?;
     (!has_alternatives(&regex)).then_some(regex)
 }

@@ -26,7 +26,7 @@ impl<'s> SedCommands<'s> {
 
     /// Returns the output for the input `text`, or `None` if the output is unknown.
     pub(super) fn apply(mut self, text: &Text, work: &mut usize) -> Option<Text> {
-        let mut out = Text::at(text.place());
+        let mut out = Text::empty_at(text.place());
         if text.as_str().is_empty() {
             return Some(out);
         }

@@ -21,7 +21,7 @@ pub(super) fn substitute(
         return None;
     }
 
-    let mut out = Text::at(line.place());
+    let mut out = Text::empty_at(line.place());
     if matches.is_empty() {
         out.push(line.slice());
         return Some(out);
@@ -66,7 +66,7 @@ impl EditedLine<'_> {
     /// Appends a part of the original line.
     fn copy(&mut self, range: Range<usize>) {
         let part = self.original.range(range);
-        match (part.known(), self.fallback_span) {
+        match (part.known_str(), self.fallback_span) {
             (Some(text), Some(span)) => self.out.push_decoded(text, span),
             _ => self.out.push(part),
         }
@@ -78,7 +78,8 @@ impl EditedLine<'_> {
         while !rest.is_empty() && self.out.as_str().len() <= MAX_TEXT_LENGTH {
             let length = rest.as_str().find(['\\', '&']).unwrap_or(rest.as_str().len());
             let literal = take(&mut rest, length);
-            self.out.push_slice(literal, |encoding| ValueEncoding { base: FileGrammar::Sed, ..encoding });
+            self.out
+                .push_with_encoding(literal, |encoding| ValueEncoding { base: FileGrammar::Sed, ..encoding });
 
             let escape_span = rest.range(0..2).span();
             match take_char(&mut rest) {

@@ -62,7 +62,7 @@ fn split_prefixes(word: &Text) -> (&str, Text) {
     let text = word.as_str();
     let length = text.find(|c| !"@-:+!|".contains(c)).unwrap_or(text.len());
     let executable = word.slice().range(length..text.len());
-    (word.slice().range(0..length).as_str(), executable.to_text().placed(executable.span()))
+    (word.slice().range(0..length).as_str(), executable.to_text().with_place(executable.span()))
 }
 
 /// Returns the length of the shell operator that `word` is, or of the output redirection with which it starts.
@@ -76,7 +76,7 @@ fn operator_length(word: &str) -> Option<usize> {
 fn unknown_from(word: &Text, start: usize) -> Text {
     let mut known = word.slice().range(0..start).to_text();
     known.push_hole(word.place());
-    known.placed(word.place())
+    known.with_place(word.place())
 }
 
 /// The start of a command substitution in a word.

@@ -82,7 +82,7 @@ pub fn settings(unit: Slice<'_>) -> Vec<(String, Text)> {
     while let Some(line) = lines.next() {
         let Some((key, value)) = line.split_once(b'=') else { continue };
 
-        let mut joined = Text::at(value.span());
+        let mut joined = Text::empty_at(value.span());
         let mut part = value.trim();
         while let Some(before) = part.as_str().strip_suffix('\\') {
             joined.push(part.range(0..before.len()));

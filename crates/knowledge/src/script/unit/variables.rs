@@ -35,8 +35,11 @@ impl<'v> UnitVariables<'v> {
 
         let mut arguments = Vec::new();
         for part in split_words(value) {
-            let mut argument = Text::at(word.place());
-            argument.push_use(part.text.slice(), VariableReference { span: word.span(), name: name.into() });
+            let mut argument = Text::empty_at(word.place());
+            argument.push_variable_value(
+                part.text.slice(),
+                VariableReference { span: word.span(), name: name.into() },
+            );
             arguments.push(argument);
         }
         arguments
@@ -44,7 +47,7 @@ impl<'v> UnitVariables<'v> {
 
     /// Replaces each `${NAME}` with its value and each `$$` with `$`, whatever quotes were around them.
     pub(super) fn expand_braces(&mut self, word: &Text) -> Text {
-        let (mut out, mut rest) = (Text::at(word.place()), word.slice());
+        let (mut out, mut rest) = (Text::empty_at(word.place()), word.slice());
         while let Some(dollar) = rest.as_str().find('$') {
             let after_dollar = rest.as_str().get(dollar + 1..).unwrap_or("");
             let end = match after_dollar.strip_prefix('{').and_then(|inside| inside.split('}').next()) {
@@ -53,7 +56,9 @@ impl<'v> UnitVariables<'v> {
                     out.push(rest.range(0..dollar));
                     let span = rest.range(dollar..end).span();
                     match self.charge_value(name) {
-                        Some(value) => out.push_use(value, VariableReference { span, name: name.into() }),
+                        Some(value) => {
+                            out.push_variable_value(value, VariableReference { span, name: name.into() })
+                        }
                         None => out.push_hole(span),
                     }
                     end

@@ -35,7 +35,7 @@ pub(super) fn split_words(value: Slice<'_>) -> Vec<UnitWord> {
 
 /// Consumes the word at the offset `start` of `value`. `chars` must be at that offset.
 fn read_word(value: Slice<'_>, start: usize, chars: &mut Peekable<CharIndices<'_>>) -> UnitWord {
-    let mut word = Text::at(value.range(start..start).span());
+    let mut word = Text::empty_at(value.range(start..start).span());
     let mut open_quote: Option<char> = None;
     let mut literal_start = start;
     while let Some((at, c)) = chars.next_if(|(_, c)| open_quote.is_some() || !c.is_ascii_whitespace()) {
@@ -64,7 +64,7 @@ fn read_word(value: Slice<'_>, start: usize, chars: &mut Peekable<CharIndices<'_
     let end = chars.peek().map_or(value.as_str().len(), |(end, _)| *end);
     word.push(value.range(literal_start..end));
     let written = value.range(start..end);
-    UnitWord { text: word.placed(written.span()), is_bare: !written.as_str().contains(['"', '\'', '\\']) }
+    UnitWord { text: word.with_place(written.span()), is_bare: !written.as_str().contains(['"', '\'', '\\']) }
 }
 
 /// Returns the character for an escape such as `\"` or `%%`, or `None` if it is unknown.

@@ -16,22 +16,22 @@ pub(super) fn leads_to_broker(model: &Model, from: ProcessRef, address: &Text) -
         ResolvedHost::Node(node) => has_broker_listener(node, port),
         ResolvedHost::Outside(host) => {
             nodes_claiming(model, &host).any(|node| match model.host_port_target(node, port) {
-                HostPortTarget::To(_, target) => has_broker_listener(node, target),
+                HostPortTarget::Mapped(_, target) => has_broker_listener(node, target),
                 HostPortTarget::Direct => has_broker_listener(node, port),
-                HostPortTarget::No | HostPortTarget::Unknown => false,
+                HostPortTarget::Unpublished | HostPortTarget::Unknown => false,
             })
         }
         ResolvedHost::Unknown if address::is_docker_host(host) => {
             model.nodes_of(from.deployment).any(|node| publishes_broker_listener(model, node, port))
         }
-        ResolvedHost::Own | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
+        ResolvedHost::OwnStack | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     }
 }
 
 /// Returns `true` if `address` is the name and port of a broker with which the container shares no network.
 pub(super) fn is_broker_on_other_network(model: &Model, from: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
-    let Some(node) = model.out_of_reach(from, host) else { return false };
+    let Some(node) = model.unreachable_node_named(from, host) else { return false };
 
     // If the two are defined in different files, one of the files may put both on the same network.
     has_broker_listener(node, port)
@@ -43,11 +43,13 @@ pub(super) fn is_broker_on_other_network(model: &Model, from: ProcessRef, addres
 pub(super) fn is_misplaced_localhost(model: &Model, from: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let has_broker_at_port = |node: &Node| match model.host_port_target(node, port) {
-        HostPortTarget::To(_, target) => has_broker_listener(node, target),
+        HostPortTarget::Mapped(_, target) => has_broker_listener(node, target),
         HostPortTarget::Direct => has_broker_listener(node, port),
         // Pods publish no ports, so the port is compared with the listeners directly.
-        HostPortTarget::Unknown => model.are_pods(node, from) && has_broker_listener(node, port),
-        HostPortTarget::No => false,
+        HostPortTarget::Unknown => {
+            model.are_in_same_kubernetes_deployment(node, from) && has_broker_listener(node, port)
+        }
+        HostPortTarget::Unpublished => false,
     };
     address::is_loopback(host)
         && model.has_own_container(from)
@@ -84,9 +86,9 @@ pub(super) fn resembles_broker_address(model: &Model, from: ProcessRef, address:
 
     match model.resolve_from(Some(from), host) {
         ResolvedHost::Node(node) => !may_be_jmx_port(node, port),
-        ResolvedHost::Own => model.has_own_container(from) && is_broker_port(),
+        ResolvedHost::OwnStack => model.has_own_container(from) && is_broker_port(),
         ResolvedHost::Outside(_) => {
-            if model.out_of_reach(from, host).is_some() {
+            if model.unreachable_node_named(from, host).is_some() {
                 return true;
             }
             // A container that a script starts may not have joined the broker's network.
@@ -96,7 +98,7 @@ pub(super) fn resembles_broker_address(model: &Model, from: ProcessRef, address:
                 return true;
             }
             let may_be_wrong_name =
-                model.is_unknown_to(from, host) || looks_like_kubernetes_service(model, from, host);
+                model.cannot_resolve(from, host) || looks_like_kubernetes_service(model, from, host);
             may_be_wrong_name && is_broker_port()
         }
         ResolvedHost::OtherService | ResolvedHost::Unknown => false,
@@ -123,7 +125,7 @@ fn nodes_claiming<'m>(model: &'m Model, host: &'m str) -> impl Iterator<Item = &
 
 /// Returns `true` if a port mapping forwards `host_port` to a broker listener of the node.
 fn publishes_broker_listener(model: &Model, node: &Node, host_port: u16) -> bool {
-    matches!(model.host_port_target(node, host_port), HostPortTarget::To(_, target) if has_broker_listener(node, target))
+    matches!(model.host_port_target(node, host_port), HostPortTarget::Mapped(_, target) if has_broker_listener(node, target))
 }
 
 fn has_broker_listener(node: &Node, port: u16) -> bool {

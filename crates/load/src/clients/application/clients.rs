@@ -11,9 +11,13 @@ pub(super) type NamedAddress = (Text, Text);
 /// Creates the client that is configured by `file`. The release of its Kafka library is unknown.
 pub(super) fn client_for_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<NamedAddress>) -> Client {
     let file_path = reader.sources.name(file);
-    let settings = EmbeddedClientSettings { bootstrap, parts: Vec::new() };
-    let client =
-        standalone::program(file, reader.names.below_root(file_path), path::parent(file_path), settings);
+    let settings = EmbeddedClientSettings { bootstrap, settings_by_kind: Vec::new() };
+    let client = standalone::build_program_client(
+        file,
+        reader.names.below_root(file_path),
+        path::parent(file_path),
+        settings,
+    );
     Client { versions: VersionSet::NONE, ..client }
 }
 

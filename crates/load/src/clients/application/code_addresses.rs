@@ -3,12 +3,12 @@
 use super::clients::NamedAddress;
 use super::code_files::has_identifier;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::addresses;
+use crate::shared::search::addresses::find_host_ports;
 use kraftlint_knowledge::neighbour::SPRING;
 
 /// Returns the addresses in the `code` of `file`, except for defaults that a Spring configuration file overrides.
 pub(super) fn addresses_in_code(model: &Model, file: &str, code: &Text) -> impl Iterator<Item = Text> {
-    addresses(code.slice())
+    find_host_ports(code.slice())
         .map(|address| address.to_text())
         .filter(|address| !is_overridden_by_spring(model, file, code, address))
 }

@@ -31,7 +31,7 @@ pub(super) fn read_code(reader: &mut Reader<'_>, file: &str) -> Option<Text> {
 pub(super) fn files_worth_reading<F: AsRef<str>>(reader: &Reader<'_>, mut files: Vec<F>) -> Vec<F> {
     if files.len() > MAX_FILES_OF_SMALL_PROGRAM {
         files.retain(|file| {
-            !by_name::is_test(path::file_name(file.as_ref())) && is_about_kafka(reader, file.as_ref())
+            !by_name::is_test_file(path::file_name(file.as_ref())) && is_about_kafka(reader, file.as_ref())
         });
     }
     files
@@ -46,9 +46,11 @@ pub(super) fn list_user_code(reader: &Reader<'_>, model: &Model) -> Vec<String> 
         return Vec::new();
     }
 
-    let is_code = |name: &str| by_name::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml");
+    let is_code = |name: &str| {
+        by_name::is_supported_source_code(name) || name.ends_with(".sql") || name.ends_with(".xml")
+    };
     let mut files = reader.files.listed(&is_code);
-    files.retain(|file| by_name::is_own(file, reader.names.top(model, file)));
+    files.retain(|file| by_name::belongs_to_program(file, reader.names.setup_folder(model, file)));
     files
 }
 

@@ -35,11 +35,12 @@ fn find_variable_mentions(reader: &Reader<'_>, model: &Model) -> HashMap<String,
         addresses.clone().filter_map(Placeholder::parse).map(|placeholder| placeholder.variable).collect();
 
     let search = NameSearch::new(reader, model);
-    let setups = SetupFolders::around(addresses.map(file_of));
+    let setups = SetupFolders::from_item_folders(addresses.map(file_of));
     let mut reach_by_variable = HashMap::default();
     for variable in variables {
-        let other_files = search.files(&[variable]).into_iter().filter(|file| !is_application_file(file));
-        reach_by_variable.insert(variable.to_owned(), setups.reach(other_files));
+        let other_files =
+            search.files_using(&[variable]).into_iter().filter(|file| !is_application_file(file));
+        reach_by_variable.insert(variable.to_owned(), setups.affected_by(other_files));
     }
     reach_by_variable
 }

@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 
 use super::expected_failures::expects_tool_failure;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_model::{ScriptFile, ToolInvocation, ToolRunner};
 
@@ -58,7 +58,7 @@ fn invocation(
     mut call: BrokerToolCall,
 ) -> ToolInvocation {
     let is_in_node = model.node_of(process_ref).is_some();
-    let asks_own_node = is_in_node && is_local(&call.servers);
+    let asks_own_node = is_in_node && has_only_loopback_addresses(&call.servers);
     // A call to the container's own node is checked separately, like a health check.
     if asks_own_node {
         call.follows_advertised_addresses = false;
@@ -69,7 +69,7 @@ fn invocation(
         name: is_in_node.then(|| format!("a tool in {target}")),
         call,
         settings: None,
-        asks_own_node,
+        connects_to_own_node: asks_own_node,
     }
 }
 

@@ -48,7 +48,7 @@ impl FeatureMarker {
 pub(super) fn used_features(reader: &Reader<'_>, client: &Client) -> Vec<(ClientFeature, Span)> {
     let mut features = Vec::new();
     for file in client.bootstrap.iter().map(|(_, servers)| servers.file()) {
-        if !by_name::is_program(reader.sources.name(file)) {
+        if !by_name::is_source_code_or_sql(reader.sources.name(file)) {
             continue;
         }
 

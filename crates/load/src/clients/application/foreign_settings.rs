@@ -24,7 +24,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<ForeignSetting
     let source_files = list_user_code(reader, model);
     for file in files_worth_reading(reader, source_files) {
         let Some(code) = read_code(reader, &file) else { continue };
-        for (facts, range) in library::misplaced(code.as_str()) {
+        for (facts, range) in library::find_misplaced_settings(code.as_str()) {
             settings.push(ForeignSetting { key: code.slice().range(range).to_text(), facts });
         }
         if library::uses_librdkafka(code.as_str()) {
@@ -48,7 +48,7 @@ fn find_in_named_property_files(
         .filter(|client| !client.settings.is_empty() && client.files.first().is_some_and(is_named));
 
     // Several programs may have a file with that name, so only the nearest files are used.
-    let common_path_length = |client: &Client| path::common(&client.folder, source_file).len();
+    let common_path_length = |client: &Client| path::common_folder(&client.folder, source_file).len();
     let longest = named_clients.clone().map(common_path_length).max();
     named_clients
         .filter(|client| Some(common_path_length(client)) == longest)
@@ -71,7 +71,7 @@ fn find_in_kcat_container(reader: &mut Reader<'_>, process: &Process) -> Vec<For
         process.actions().own_words().flat_map(|word| word.slice().split(b' ')).map(Slice::trim).collect();
     find_in_kcat_arguments(reader, &arguments, |file| {
         let mount = process.mount_at(file)?;
-        Some(path::join(mount.beside()?, mount.below(file)))
+        Some(path::join(mount.source_in_project()?, mount.relative_path(file)))
     })
 }
 
@@ -119,10 +119,10 @@ fn find_in_kcat_arguments(
         {
             settings.extend(unknown_to_librdkafka(&key.to_text()));
         } else if option.as_str() == "-F"
-            && let Some(path) = value.known().and_then(&resolve_path)
+            && let Some(path) = value.known_str().and_then(&resolve_path)
             && let Ok(file) = reader.open(&path)
         {
-            let parsed = reader.parse(file);
+            let parsed = reader.parse_properties(file);
             let passed_on = parsed.properties.iter().filter(|property| !is_handled_by_kcat(property));
             settings.extend(passed_on.filter_map(|property| unknown_to_librdkafka(&property.key)));
         }

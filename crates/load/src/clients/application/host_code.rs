@@ -5,7 +5,7 @@ use super::code_addresses::{addresses_in_code, named_after_file};
 use super::code_files::{bind_source, build_context, files_worth_reading, has_identifier, read_code};
 use super::proxies::is_proxy_or_monitor;
 use crate::shared::prelude::*;
-use crate::shared::search::source_code::speaks_of_kafka;
+use crate::shared::search::source_code::has_client_keyword;
 use kraftlint_knowledge::kafka::listener::Listener;
 
 /// Returns a client for each source file outside the containers that has the `localhost` address of a containerised broker.
@@ -34,23 +34,23 @@ fn list_code_outside_containers(reader: &mut Reader<'_>, model: &Model) -> Vec<S
         container_paths.extend(process.mounts.iter().filter_map(bind_source));
     }
 
-    let mut files = reader.files.listed(&by_name::is_code);
+    let mut files = reader.files.listed(&by_name::is_supported_source_code);
     files.retain(|file| {
         !path::upwards(file).any(|folder| container_paths.contains(folder))
-            && by_name::is_own(file, reader.names.top(model, file))
+            && by_name::belongs_to_program(file, reader.names.setup_folder(model, file))
     });
     files
 }
 
 fn read_client(reader: &mut Reader<'_>, model: &Model, file: &str) -> Option<Client> {
     let code = read_code(reader, file)?;
-    if !speaks_of_kafka(code.as_str()) || runs_tool_in_container(code.as_str()) {
+    if !has_client_keyword(code.as_str()) || runs_tool_in_container(code.as_str()) {
         return None;
     }
 
     let address =
         addresses_in_code(model, file, &code).find(|address| is_broker_on_localhost(model, address))?;
-    if has_dockerfile_above(reader, file, reader.names.top(model, file)) {
+    if has_dockerfile_above(reader, file, reader.names.setup_folder(model, file)) {
         return None;
     }
     Some(client_for_file(reader, code.file(), vec![named_after_file(file, address)]))
@@ -67,7 +67,8 @@ fn is_broker_on_localhost(model: &Model, address: &Text) -> bool {
     let port = port.parse().unwrap_or_default();
     let mut brokers = model.nodes.iter().filter(|node| is_broker_in_container(node));
     address::is_loopback(host)
-        && brokers.any(|broker| model.is_machine_port(broker, port) || advertises_localhost(broker, port))
+        && brokers
+            .any(|broker| model.is_reachable_on_host_port(broker, port) || advertises_localhost(broker, port))
 }
 
 fn advertises_localhost(node: &Node, port: u16) -> bool {

@@ -8,7 +8,7 @@ use super::setting_names::is_clearly_for_brokers;
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
 use crate::shared::programs::program::ProgramEntry;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{dotenv, yaml};
@@ -36,14 +36,14 @@ fn read_client(reader: &mut Reader<'_>, model: &Model, file_path: &str) -> Optio
     let entries = if path::file_name(file_path).starts_with(".env") {
         dotenv_entries(file, content)
     } else {
-        framework::common(&yaml::parse(file, content, false))
+        framework::entries_for_all_profiles(&yaml::parse(file, content, false))
     };
 
     let mut bootstrap = Vec::new();
     for ProgramEntry { key, value } in entries {
         let is_broker_key = may_hold_servers(key.as_str()) || is_clearly_for_brokers(key.as_str());
         if is_broker_key
-            && is_local(&value)
+            && has_only_loopback_addresses(&value)
             && !model
                 .deployments
                 .iter()
@@ -71,7 +71,8 @@ fn may_pass_to_container(reader: &Reader<'_>, deployment: &Deployment, file: Fil
         return true;
     }
 
-    let interpolates_key = |file: &FileId| reader.says(*file, &[&format!("${{{key}"), &format!("${key}")]);
+    let interpolates_key =
+        |file: &FileId| reader.code_contains(*file, &[&format!("${{{key}"), &format!("${key}")]);
     deployment.env_files.contains(&file) && deployment.files.iter().any(interpolates_key)
 }
 

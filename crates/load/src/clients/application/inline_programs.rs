@@ -10,8 +10,7 @@ use kraftlint_reading::properties;
 
 /// Returns a neighbour for each of the `unknown` containers that starts a known program with an embedded property file, unless the
 /// container already is a neighbour.
-// RENAME find_inline_programs
-pub(crate) fn find_inline(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {
+pub(crate) fn find_inline_programs(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {
     let neighbour_processes =
         LazyCell::new(|| model.neighbours.iter().map(|neighbour| neighbour.process).collect::<HashSet<_>>());
     unknown
@@ -24,19 +23,19 @@ pub(crate) fn find_inline(model: &Model, unknown: &[(ProcessRef, String)]) -> Ve
 fn read_program(model: &Model, process_ref: ProcessRef, name: &str) -> Option<Neighbour> {
     let (deployment, process) = (model.deployment_of(process_ref)?, model.process(process_ref)?);
     let content = embedded_properties(process)?;
-    let entries = program::entries(&properties::parse_text(content.slice()));
+    let entries = program::property_entries(&properties::parse_text(content.slice()));
 
     // The program is recognised by its keys, so all of them must be known.
     let mut keys = Vec::new();
     for entry in &entries {
-        keys.push(entry.key.known()?);
+        keys.push(entry.key.known_str()?);
     }
     let program = of_keys(&keys)?;
     if program.parser != PropertiesParser::Java || program.connections.is_empty() {
         return None;
     }
 
-    let neighbour = program::of_file(program, content.file(), name, &deployment.folder, entries);
+    let neighbour = program::neighbour_from_file(program, content.file(), name, &deployment.folder, entries);
     Some(Neighbour { process: Some(process_ref), ..neighbour })
 }
 

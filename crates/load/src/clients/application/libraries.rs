@@ -39,7 +39,7 @@ fn read_application(
 
     let old_protocol = find_old_protocol(reader, client);
     let features = used_features(reader, client);
-    ApplicationCode { libraries, is_built, misnamed: None, old_protocol, features }
+    ApplicationCode { libraries, builds_image: is_built, misnamed_variable: None, old_protocol, features }
 }
 
 /// Maps each build context to its builds, each with its position among all builds of the model.
@@ -77,7 +77,7 @@ fn builds_with_client<'m>(
 /// Returns the folder with the dependency files of an image. The Dockerfile's folder is preferred, because several programs may share
 /// one build context.
 fn dependency_folder(reader: &Reader<'_>, build: &ServiceBuild) -> Option<String> {
-    let dockerfile_folder = build.file().map(|file| path::parent(&file).to_owned());
+    let dockerfile_folder = build.dockerfile_path().map(|file| path::parent(&file).to_owned());
     let mut candidates = dockerfile_folder.into_iter().chain(build.folder.clone());
     candidates.find(|folder| by_name::find_in(reader.files, folder, &by_name::DEPENDENCY_FILES).is_some())
 }
@@ -102,7 +102,13 @@ fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -
                 if facts.scheme == SchemeHandling::Invalid { first_scheme(reader, client) } else { None };
 
             let text = dependencies.slice().range(range).to_text();
-            libraries.push(UsedLibrary { facts, text, is_exact, retries_at_startup: is_patient, refused_scheme });
+            libraries.push(UsedLibrary {
+                facts,
+                version_or_name: text,
+                has_known_version: is_exact,
+                retries_at_startup: is_patient,
+                refused_scheme,
+            });
         }
     }
     libraries
@@ -111,7 +117,8 @@ fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -
 /// Returns the key and the scheme of the client's first bootstrap address that has a scheme such as `PLAINTEXT://`.
 fn first_scheme(reader: &Reader<'_>, client: &Client) -> Option<(Text, Text)> {
     client.bootstrap.iter().find_map(|(key, servers)| {
-        let scheme = list::non_empty_elements(servers.slice()).find_map(|server| protocol_scheme(reader, server))?;
+        let scheme =
+            list::non_empty_elements(servers.slice()).find_map(|server| protocol_scheme(reader, server))?;
         Some((key.clone(), scheme))
     })
 }

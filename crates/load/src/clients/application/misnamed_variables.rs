@@ -105,13 +105,15 @@ fn settings_files_mention_either(
     context: &str,
     variables: &MisnamedVariable,
 ) -> bool {
-    let deployment_files = model.files_of_deployments();
+    let deployment_files = model.non_kubernetes_files();
     let settings_files = reader.files.listed(&|name| name.starts_with(".env") || is_settings_file(name));
 
     for file in settings_files.iter().filter(|file| path::is_below(file, context)) {
         if let Some(content) = read_code(reader, file)
             && !deployment_files.contains(&content.file())
-            && [&variables.name_in_code, &variables.name_in_container].iter().any(|name| content.as_str().contains(name.as_str()))
+            && [&variables.name_in_code, &variables.name_in_container]
+                .iter()
+                .any(|name| content.as_str().contains(name.as_str()))
         {
             return true;
         }

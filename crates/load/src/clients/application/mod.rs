@@ -38,8 +38,8 @@ mod spring_code;
 mod spring_topics;
 
 use crate::shared::prelude::*;
-pub(crate) use inline_programs::find_inline;
-use kraftlint_model::OwnCode;
+pub(crate) use inline_programs::find_inline_programs;
+use kraftlint_model::NeighbourCode;
 
 /// Adds the programs that connect to the nodes to the model.
 ///
@@ -129,7 +129,7 @@ fn add_client_details(reader: &mut Reader<'_>, model: &mut Model) {
 
     let misnamed_variables = misnamed_variables::find(reader, model);
     for (client, misnamed) in model.clients.iter_mut().zip(misnamed_variables) {
-        client.application.misnamed = misnamed;
+        client.application.misnamed_variable = misnamed;
     }
 }
 
@@ -138,12 +138,12 @@ fn add_logins(reader: &mut Reader<'_>, model: &mut Model) {
     // `login::find` reads `has_other_login`, so it is set first.
     let other_logins = property_sources::find_other_logins(reader, model);
     for (neighbour, has_other_login) in model.neighbours.iter_mut().zip(other_logins) {
-        neighbour.has_other_login |= has_other_login;
+        neighbour.may_authenticate_otherwise |= has_other_login;
     }
 
     let logins = login::find(reader, model);
     for (client, login) in model.clients.iter_mut().zip(logins) {
-        client.login = login.settings;
+        client.auth_settings = login.settings;
         client.has_all_security_settings = login.is_complete;
         client.embedded_clients.extend(login.parts);
     }
@@ -157,6 +157,6 @@ fn add_neighbour_details(reader: &mut Reader<'_>, model: &mut Model) {
 
     let details = replicas.into_iter().zip(spring_code).zip(connector_managers);
     for (neighbour, ((replicas, code), manages_connectors)) in model.neighbours.iter_mut().zip(details) {
-        neighbour.code = OwnCode { replication_factors: replicas, manages_connectors, ..code };
+        neighbour.code = NeighbourCode { replication_factors: replicas, manages_connectors, ..code };
     }
 }

@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use super::clients::NamedAddress;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::{addresses, addresses_in_content};
+use crate::shared::search::addresses::{find_host_ports, find_host_ports_outside_comments};
 
 /// The sorted paths of all settings files, which are listed on first use.
 #[derive(Default)]
@@ -42,7 +42,7 @@ pub(super) fn addresses_in_mounts(
         let target = &mount.target;
         match &mount.source {
             MountSource::Content(content) if !is_broker_configuration(content.as_str()) => {
-                let in_content = addresses_in_content(target.as_str(), content);
+                let in_content = find_host_ports_outside_comments(target.as_str(), content);
                 found.extend(in_content.map(|address| (target.clone(), address.to_text())));
             }
             MountSource::Bind(_, Some(source)) => {
@@ -99,7 +99,8 @@ pub(super) fn addresses_in_image_settings(reader: &mut Reader<'_>, process: &Pro
     };
     let Some((image, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
 
-    let includes_file = |copy: &Mount| copy.beside().is_some_and(|source| path::is_below(&file, source));
+    let includes_file =
+        |copy: &Mount| copy.source_in_project().is_some_and(|source| path::is_below(&file, source));
     let may_be_replaced =
         image.files.iter().any(|copy| mentions_configuration(&copy.target) && !includes_file(copy));
     match image.files.iter().find(|copy| includes_file(copy)) {
@@ -141,7 +142,7 @@ fn addresses_in_file(reader: &mut Reader<'_>, file: &str, target: &Text) -> Vec<
 
     let mentions_kafka =
         contains_any(&content.as_str().to_ascii_lowercase(), &["kafka", "bootstrap.servers"]);
-    addresses(content.slice())
+    find_host_ports(content.slice())
         .filter(|address| mentions_kafka || !address::is_loopback(address::host_of(address.as_str())))
         .filter(|address| !is_jmx_exporter_target(*address))
         .map(|address| (target.clone(), address.to_text()))

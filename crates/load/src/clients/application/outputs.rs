@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
-use kraftlint_knowledge::neighbour::variables::{relaxed_name, is_message_size_limit};
+use kraftlint_knowledge::neighbour::variables::{is_message_size_limit, relaxed_name};
 use kraftlint_knowledge::neighbour::{PropertiesParser, connect};
 use kraftlint_model::{Connector, ProducerOutput};
 
@@ -61,7 +61,7 @@ impl<'m> ProgramIndex<'m> {
         }
 
         files.retain(|file| reader.sources.name(*file).ends_with(".properties"));
-        let property_files = Vec::from_iter(files.iter().map(|file| reader.parse(*file)));
+        let property_files = Vec::from_iter(files.iter().map(|file| reader.parse_properties(*file)));
         let properties = property_files.iter().flat_map(|file| &file.properties);
         let mut entries = Vec::from_iter(properties.map(|property| (property.key.as_str(), &property.value)));
 

@@ -8,7 +8,7 @@ use super::clients::client_for_process;
 use super::code_files::build_context;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 
 /// Returns a client with the `localhost` addresses of each known program that runs in a container of its own.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
@@ -16,7 +16,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
 
     let mut clients = Vec::new();
     for neighbour in &model.neighbours {
-        if !neighbour.connections().any(|link| is_local(&link.servers.value)) {
+        if !neighbour.connections().any(|link| has_only_loopback_addresses(&link.servers.value)) {
             continue;
         }
         let container =
@@ -42,7 +42,7 @@ fn localhost_client(model: &Model, neighbour: &Neighbour, process_ref: ProcessRe
     let mut listed_spans = HashSet::default();
     let bootstrap = neighbour
         .servers()
-        .filter(|(_, value)| is_local(value) && !neighbour.ignores(value, process))
+        .filter(|(_, value)| has_only_loopback_addresses(value) && !neighbour.ignores_address(value, process))
         .filter(|(_, value)| listed_spans.insert(value.span()))
         .collect();
     client_for_process(model, process_ref, process.name.as_str(), bootstrap)
@@ -61,7 +61,9 @@ type ProcessesByHostPath<'m> = HashMap<&'m str, Vec<IndexedProcess<'m>>>;
 fn processes_by_host_path(model: &Model) -> ProcessesByHostPath<'_> {
     let mut by_path = ProcessesByHostPath::default();
     for (position, (process_ref, process)) in model.processes().enumerate() {
-        for host_path in process.mounts.iter().filter_map(Mount::beside).chain(build_context(process)) {
+        for host_path in
+            process.mounts.iter().filter_map(Mount::source_in_project).chain(build_context(process))
+        {
             by_path.entry(host_path).or_default().push(IndexedProcess { position, process_ref, process });
         }
     }
@@ -115,5 +117,5 @@ fn image_starts_with(reader: &mut Reader<'_>, process: &Process, file: &str) -> 
 }
 
 fn provides_file(mount: &Mount, file: &str) -> bool {
-    mount.beside().is_some_and(|source| path::is_below(file, source))
+    mount.source_in_project().is_some_and(|source| path::is_below(file, source))
 }

@@ -4,8 +4,8 @@
 use super::clients::{NamedAddress, client_for_file};
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
-use crate::shared::programs::program::{self, title};
-use crate::shared::programs::settings_files::{self, is_yaml};
+use crate::shared::programs::program::{self, file_description};
+use crate::shared::programs::settings_files::{self, is_read_as_yaml};
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_knowledge::neighbour as programs;
 
@@ -15,7 +15,7 @@ use kraftlint_knowledge::neighbour as programs;
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
     let has_brokers = model.nodes.iter().any(Node::is_broker);
     let used_files = files_in_model(model);
-    let toml_and_conf_files = reader.files.listed(&|name| !is_yaml(name));
+    let toml_and_conf_files = reader.files.listed(&|name| !is_read_as_yaml(name));
     let yaml_files = reader.files.listed(&|name| by_name::is_yaml(name));
 
     let mut found = Vec::new();
@@ -34,9 +34,11 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
             continue;
         }
 
-        reader.log.note(&file_path, true, title(neighbour.program));
-        let client =
-            Client { name: reader.names.of_file(&file_path), ..client_for_file(reader, file, bootstrap) };
+        reader.log.note(&file_path, true, file_description(neighbour.program));
+        let client = Client {
+            name: reader.names.name_for_file(&file_path),
+            ..client_for_file(reader, file, bootstrap)
+        };
         found.push((neighbour, client));
     }
     found
@@ -45,7 +47,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
 /// Opens the JAAS, nginx and HAProxy files, so that later steps check their syntax and search them for doubts.
 pub(super) fn open_jaas_and_proxy_files(reader: &mut Reader<'_>) {
     let is_jaas_or_proxy_file = |name: &str| {
-        ends_with_any(name, &by_name::PROXY_OR_JAAS_SETTINGS)
+        ends_with_any(name, &by_name::PROXY_OR_JAAS_EXTENSIONS)
             && contains_any(name, &["jaas", "nginx", "haproxy"])
     };
     for file_path in reader.files.listed(&is_jaas_or_proxy_file) {
@@ -56,7 +58,7 @@ pub(super) fn open_jaas_and_proxy_files(reader: &mut Reader<'_>) {
 
 /// Returns the files that already belong to a deployment, a client or a neighbour.
 fn files_in_model(model: &Model) -> HashSet<FileId> {
-    let mut files = model.files_of_deployments();
+    let mut files = model.non_kubernetes_files();
     for client in &model.clients {
         files.extend(client.files.iter().copied());
         files.extend(client.bootstrap.iter().map(|(_, servers)| servers.file()));
@@ -72,7 +74,7 @@ fn may_configure_known_program(reader: &Reader<'_>, file_path: &str, file: FileI
     if !reader.mentions(file, &["kafka"]) {
         return false;
     }
-    if !is_yaml(file_path) {
+    if !is_read_as_yaml(file_path) {
         return programs::may_configure_program(file_path, reader.sources.file(file).as_str());
     }
     if reader.is_manifest_or_workflow(file) {
@@ -89,8 +91,9 @@ fn read_program(reader: &mut Reader<'_>, file_path: &str, file: FileId) -> Optio
     let keys: Vec<&str> = settings.iter().map(Setting::key).collect();
     let program = programs::of_servers(file_path, &keys)?;
 
-    let name = reader.names.of_file(file_path);
-    let mut neighbour = program::of_file(program, file, &name, path::parent(file_path), Vec::new());
+    let name = reader.names.name_for_file(file_path);
+    let mut neighbour =
+        program::neighbour_from_file(program, file, &name, path::parent(file_path), Vec::new());
     for setting in settings {
         neighbour.settings.set(setting);
     }
@@ -103,7 +106,7 @@ fn read_program(reader: &mut Reader<'_>, file_path: &str, file: FileId) -> Optio
 /// Returns `true` if one of the `servers` is on `localhost`, or on a host that a node claims.
 fn names_known_host(model: &Model, servers: &Text) -> bool {
     voter::bootstrap_servers(servers.slice()).into_iter().any(|server| {
-        let host = server.address.and_then(|address| address.host.known());
+        let host = server.address.and_then(|address| address.host.known_str());
         host.is_some_and(|host| address::is_loopback(host) || !model.nodes_claiming(host).is_empty())
     })
 }

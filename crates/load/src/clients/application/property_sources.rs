@@ -7,7 +7,7 @@ use std::cell::LazyCell;
 
 use super::code_files::{build_context, read_code};
 use crate::shared::prelude::*;
-use crate::shared::programs::program::is_for_login;
+use crate::shared::programs::program::is_authentication_setting;
 use crate::shared::search::source_code;
 use kraftlint_knowledge::neighbour::PropertiesParser;
 use kraftlint_reading::comments;
@@ -21,7 +21,7 @@ pub(super) fn find_other_logins(reader: &mut Reader<'_>, model: &Model) -> Vec<b
     }
     let container_logins = LazyCell::new(|| ContainerLogins::find(model));
     let files = reader.files;
-    let source_files = LazyCell::new(|| files.listed(&by_name::is_code));
+    let source_files = LazyCell::new(|| files.listed(&by_name::is_supported_source_code));
 
     let mut may_have_other_login = |file: &Neighbour| {
         if sets_jvm_wide_login(file) {
@@ -76,7 +76,7 @@ fn may_add_login(sibling: &Neighbour, file: &Neighbour) -> bool {
 }
 
 fn has_login_settings(file: &Neighbour) -> bool {
-    file.settings.iter().any(|setting| is_for_login(setting.key()))
+    file.settings.iter().any(|setting| is_authentication_setting(setting.key()))
 }
 
 fn bootstrap_address(file: &Neighbour) -> Option<&str> {
@@ -85,7 +85,7 @@ fn bootstrap_address(file: &Neighbour) -> Option<&str> {
 
 fn sets_security_protocol(reader: &mut Reader<'_>, source_file: &str) -> bool {
     // This cached keyword search rules out most files without opening them.
-    if source_code::with_sign(reader, source_file).is_none() {
+    if source_code::content_if_relevant(reader, source_file).is_none() {
         return false;
     }
     read_code(reader, source_file)
@@ -125,7 +125,7 @@ fn may_run_application(model: &Model, process_ref: ProcessRef) -> bool {
 
 /// Returns `true` if the container has a variable for authentication, or passes such a setting as a `-D` option or a Spring property.
 fn passes_login(process: &Process) -> bool {
-    if process.variable_names().any(is_for_login) {
+    if process.variable_names().any(is_authentication_setting) {
         return true;
     }
 
@@ -134,8 +134,8 @@ fn passes_login(process: &Process) -> bool {
         process.environment.iter().filter(|variable| contains_any(variable.name.as_str(), &["OPT", "JSON"]));
     let option_values = option_variables.filter_map(|variable| variable.value.as_ref());
     option_values.chain(process.actions().operands()).any(|text| {
-        let text = comments::blank(comments::ANY_FORMAT, text.as_str());
-        contains_any(&text, &["-D", "spring"]) && is_for_login(&text)
+        let text = comments::blank_comments(comments::ANY_FORMAT, text.as_str());
+        contains_any(&text, &["-D", "spring"]) && is_authentication_setting(&text)
     })
 }
 

@@ -61,15 +61,16 @@ fn reporter_client(broker: &Node, reporter: &Reporter, classes: &Setting) -> Opt
     }
 
     let file = bootstrap_key.span().file;
-    let settings = EmbeddedClientSettings { bootstrap: vec![(bootstrap_key, servers)], parts: Vec::new() };
+    let settings =
+        EmbeddedClientSettings { bootstrap: vec![(bootstrap_key, servers)], settings_by_kind: Vec::new() };
     let name = format!("the metrics reporter of {}", broker.name);
     Some(Client {
         files: broker.files.clone(),
         process: broker.process,
         has_all_security_settings: broker.is_complete(),
-        login,
+        auth_settings: login,
         versions: VersionSet::NONE,
-        ..standalone::program(file, &name, &broker.folder, settings)
+        ..standalone::build_program_client(file, &name, &broker.folder, settings)
     })
 }
 
@@ -87,7 +88,7 @@ fn first_listener_address(broker: &Node, classes: &Setting) -> Option<NamedAddre
         return None;
     }
 
-    let host = listener.host.known()?;
+    let host = listener.host.known_str()?;
     let host = if host.is_empty() || address::is_wildcard(host) { "localhost" } else { host };
     let address = format!("{host}:{}", listener.port()?);
     Some((classes.name.clone(), Text::decoded(address, classes.value.span())))

@@ -21,7 +21,7 @@ const ON_DEMAND_FRAMEWORKS: [&str; 5] = ["flask", "fastapi", "django", "airflow"
 /// Returns `true` if the Python code and shell scripts below `folder` seem to retry, to wait for Kafka, or to connect only on demand.
 /// Also returns `true` if a file is unreadable, or if no file imports a Kafka client.
 pub(super) fn may_survive_unavailable_broker(reader: &mut Reader<'_>, folder: &str) -> bool {
-    let files = reader.files.listed(&|name| name.ends_with(".py") || by_name::is_sh(name));
+    let files = reader.files.listed(&|name| name.ends_with(".py") || by_name::has_sh_extension(name));
     let mut all_code = Vec::new();
     for file in files.iter().filter(|file| path::is_below(file, folder)) {
         let Some(code) = reader.code_at(file) else { return true };

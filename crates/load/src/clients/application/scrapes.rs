@@ -29,7 +29,7 @@ pub(super) fn find(
         let mut targets = Vec::new();
         for (_, address) in addresses_in_mounts(reader, process, &settings_files) {
             // With this label, Prometheus passes its targets on to another program, such as the blackbox exporter.
-            if !reader.says(address.file(), &["__param_target"]) {
+            if !reader.code_contains(address.file(), &["__param_target"]) {
                 targets.push(ScrapeTarget { address, is_http });
             }
         }

@@ -52,10 +52,11 @@ fn read_neighbour(
 ) -> Neighbour {
     let script_path = reader.sources.name(script);
     let name = reader.names.below_root(script_path);
-    let mut neighbour = program::of_file(program, script, name, path::parent(script_path), Vec::new());
+    let mut neighbour =
+        program::neighbour_from_file(program, script, name, path::parent(script_path), Vec::new());
 
     let words: Vec<Text> = command.words.iter().map(|word| word.text.clone()).collect();
-    program::options(&words, &mut neighbour.settings);
+    program::add_command_options(&words, &mut neighbour.settings);
     neighbour.is_complete = !words.iter().any(may_expand_to_options);
     neighbour.anchor = command.span;
     neighbour.release =

@@ -24,7 +24,7 @@ fn is_spring_file(neighbour: &Neighbour) -> bool {
 
 fn read_topic_sources(reader: &mut Reader<'_>) -> Vec<TopicSource> {
     let mut topic_sources = Vec::new();
-    for path in files_worth_reading(reader, reader.files.listed(&by_name::is_for_jvm)) {
+    for path in files_worth_reading(reader, reader.files.listed(&by_name::is_java_or_kotlin)) {
         if let Some(code) = read_code(reader, &path)
             && code.as_str().contains("NewTopic")
         {

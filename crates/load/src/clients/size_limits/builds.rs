@@ -98,7 +98,9 @@ fn builds_by_image(model: &Model) -> HashMap<&str, Option<&ServiceBuild>> {
             && let Some(image) = known_image(process)
         {
             let entry: &mut Option<&ServiceBuild> = builds.entry(image.repository).or_insert(Some(build));
-            *entry = entry.filter(|earlier| earlier.file() == build.file() && earlier.folder == build.folder);
+            *entry = entry.filter(|earlier| {
+                earlier.dockerfile_path() == build.dockerfile_path() && earlier.folder == build.folder
+            });
         }
     }
     builds

@@ -1,8 +1,8 @@
 //! Collects clues about the program that has a size limit from the settings around the limit: its role, brokers, topics and codec.
 
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{is_in_name, words};
-use crate::shared::search::addresses::{addresses, host_and_port};
+use crate::shared::programs::limit_names::{is_name_character, split_into_words};
+use crate::shared::search::addresses::{find_host_ports, host_and_port};
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
@@ -98,7 +98,8 @@ impl OwnerClues {
         // kcat produces with `-P`, consumes with `-C`, and takes its codec from `-z`, which is normalized to `z`.
         self.produces |= has(&["produce", "acks", "lingerms"]) || text.contains(" -P");
         self.consumes |= has(&["consume", "groupid"]) || text.contains(" -C");
-        let is_about_compression = has(&["compress", "codec", " z "]) || relaxed_name(heading).contains("compress");
+        let is_about_compression =
+            has(&["compress", "codec", " z "]) || relaxed_name(heading).contains("compress");
         self.compresses |= is_about_compression && names_codec(&normalized);
 
         if let Some(profile) = spring_profile(text, heading) {
@@ -126,7 +127,7 @@ impl OwnerClues {
     fn add_addresses(&mut self, text: Slice<'_>, is_broker_port: fn(u16) -> bool) {
         // In `${BROKERS:-kafka:9092}`, the `-` is not part of the host.
         let with_defaults = Text::decoded(text.as_str().replace(":-", ": "), text.span());
-        for address in addresses(with_defaults.slice()) {
+        for address in find_host_ports(with_defaults.slice()) {
             let Some((host, port)) = host_and_port(address.as_str()) else { continue };
             if is_broker_port(port) && !is_in_sentence(text.as_str(), address.as_str()) {
                 self.brokers.insert(BrokerAddress { host: host.to_ascii_lowercase(), port });
@@ -158,7 +159,7 @@ fn is_in_sentence(statement: &str, address: &str) -> bool {
 /// Returns `true` if the statement names a broker's image, its configuration file, or the tool that changes its settings.
 fn refers_to_server(statement: &str) -> bool {
     let image = ["FROM ", "image: "].iter().find_map(|key| statement.trim().strip_prefix(key));
-    image.is_some_and(kafka_signs::names_server)
+    image.is_some_and(kafka_signs::is_server_chart_or_image)
         || contains_any(statement, &["kafka-configs", "server.properties"])
 }
 
@@ -167,7 +168,8 @@ fn host_without_port(statement: &str) -> Option<&str> {
     const DOMAINS: [&str; 8] = [".com", ".net", ".org", ".io", ".cloud", ".corp", ".internal", ".local"];
     let (_, value) = statement.split_once([':', '='])?;
     let host = value.trim().trim_matches(['"', '\'', ',', ';']);
-    let is_host = host.chars().all(is_in_name) && (address::is_ip(host) || ends_with_any(host, &DOMAINS));
+    let is_host =
+        host.chars().all(is_name_character) && (address::is_ip(host) || ends_with_any(host, &DOMAINS));
     is_host.then_some(host)
 }
 
@@ -212,6 +214,6 @@ fn topic(statement: Slice<'_>) -> Option<Text> {
 /// Returns the value of a `key: value` or `key=value` statement if the key names a topic.
 fn topic_key_value(statement: &str) -> Option<&str> {
     let (key, value) = statement.split_once([':', '='])?;
-    let key = key.trim_matches(|c| !is_in_name(c));
-    TopicKey::of(&words(key).join(".")).map(|_| value)
+    let key = key.trim_matches(|c| !is_name_character(c));
+    TopicKey::of(&split_into_words(key).join(".")).map(|_| value)
 }

@@ -9,7 +9,7 @@ use super::libraries;
 use super::mention::{LimitMention, MAX_REQUEST_SIZE};
 use super::outline::FileOutline;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::has_limit;
+use crate::shared::programs::limit_names::contains_limit_name;
 use crate::shared::search::source_code;
 use kraftlint_model::clients::size_limits::DefaultProducer;
 
@@ -32,11 +32,11 @@ pub(super) fn open_producer_files(reader: &mut Reader<'_>, model: &Model) -> Vec
     }
 
     let mut opened = Vec::new();
-    for name in reader.files.listed(&by_name::is_source) {
+    for name in reader.files.listed(&by_name::is_source_code) {
         if !files::belongs_to_application(reader, model, &name) {
             continue;
         }
-        let Some(content) = source_code::with_sign(reader, &name) else { continue };
+        let Some(content) = source_code::content_if_relevant(reader, &name) else { continue };
         if contains_any(content.as_str(), &PRODUCER_PATTERNS) && !reader.files.is_ignored(&name) {
             opened.extend(reader.open(&name).ok());
         }
@@ -50,7 +50,7 @@ pub(super) fn open_producer_files(reader: &mut Reader<'_>, model: &Model) -> Vec
 pub(super) fn find_producer(reader: &Reader<'_>, file: FileId) -> Option<(LimitMention, DefaultProducer)> {
     let code = reader.code(file);
     let text = code.as_str();
-    if has_limit(text.as_bytes()) || !source_code::speaks_of_kafka(text) {
+    if contains_limit_name(text.as_bytes()) || !source_code::has_client_keyword(text) {
         return None;
     }
 

@@ -9,7 +9,7 @@ use super::mention::{LimitMention, MAX_REQUEST_SIZE, MentionedSize};
 use super::outline::FileOutline;
 use super::owner::{IGNORED_IN_CONNECTOR, LimitOwner};
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{LimitName, has_limit};
+use crate::shared::programs::limit_names::{LimitName, contains_limit_name};
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_model::Clusters;
 
@@ -50,7 +50,7 @@ impl<'m> KnownLimitLines<'m> {
     ) -> KnownLimitLines<'m> {
         let cluster_limits = cluster_limit_places(model, clusters);
         let neighbour_files = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
-        let deployed_files = model.files_of_deployments();
+        let deployed_files = model.non_kubernetes_files();
         let mut index = KnownLimitLines {
             model,
             sources,
@@ -101,7 +101,9 @@ impl<'m> KnownLimitLines<'m> {
         for (container, process) in self.model.processes() {
             for variable in &process.environment {
                 let mut texts = variable.value.iter().chain([&variable.name]);
-                let Some(text) = texts.rfind(|text| has_limit(text.as_str().as_bytes())) else { continue };
+                let Some(text) = texts.rfind(|text| contains_limit_name(text.as_str().as_bytes())) else {
+                    continue;
+                };
                 let users = self.variables.entry(original_line(self.sources, text.span())).or_default();
                 if users.last().is_none_or(|(previous, _)| previous.deployment != container.deployment) {
                     users.push((container, variable));
@@ -112,7 +114,7 @@ impl<'m> KnownLimitLines<'m> {
 
     fn add_tool_options(&mut self) {
         for (key, value) in self.model.tools.iter().flat_map(|tool| &tool.call.properties) {
-            if has_limit(key.as_str().as_bytes()) {
+            if contains_limit_name(key.as_str().as_bytes()) {
                 self.tool_options.insert(original_line(self.sources, key.span()), value);
             }
         }
@@ -134,8 +136,8 @@ impl<'m> KnownLimitLines<'m> {
         let place = Span::new(file, name.range.clone());
         let line = original_line(self.sources, place);
         // If the model uses one definition of a Helm or Ansible variable, the others are overridden or for another stage.
-        let is_modelled_variable =
-            by_name::has_variables(self.sources.name(file)) && self.modelled_names.contains(&name.written);
+        let is_modelled_variable = by_name::is_variables_file(self.sources.name(file))
+            && self.modelled_names.contains(&name.written);
         let is_ignored = self.ignored_keys.get(&line).into_iter().flatten().any(|key| key.contains(place));
 
         is_modelled_variable
@@ -148,7 +150,7 @@ impl<'m> KnownLimitLines<'m> {
     fn is_covered_by_saved_settings(&self, place: Span, name: &LimitName) -> bool {
         let file = self.sources.name(self.sources.origin(place).file);
         name.stem == "messagemaxbytes"
-            && !by_name::is_program(file)
+            && !by_name::is_source_code_or_sql(file)
             && !self.is_client_file(place.file)
             && self.model.nodes.iter().any(|node| node.is_completed_by_snapshot)
             && self.model.nodes_near(file).all(|node| node.is_completed_by_snapshot)
@@ -233,8 +235,8 @@ fn ignored_keys(model: &Model) -> Vec<&Text> {
     let mut keys = Vec::from_iter(misplaced_variables.map(|variable| &variable.name));
 
     for worker in model.neighbours.iter().filter(|neighbour| connect::is_worker(neighbour.program)) {
-        let settings =
-            [MAX_REQUEST_SIZE, "message.max.bytes", "producer.message.max.bytes"].map(|key| worker.non_blank_setting(key));
+        let settings = [MAX_REQUEST_SIZE, "message.max.bytes", "producer.message.max.bytes"]
+            .map(|key| worker.non_blank_setting(key));
         keys.extend(settings.into_iter().flatten().map(|setting| &setting.name));
     }
     for connector in
@@ -255,8 +257,9 @@ fn original_line(sources: &Sources, place: Span) -> Line {
 fn cluster_limit_places(model: &Model, clusters: &Clusters) -> Vec<Span> {
     let mut places = Vec::new();
     let node_settings = model.nodes.iter().flat_map(|node| node.settings.iter());
-    for setting in node_settings.filter(|setting| has_limit(setting.key().as_bytes())) {
-        places.extend(setting_places(&setting.name, &setting.value).chain(setting.overridden.iter().copied()));
+    for setting in node_settings.filter(|setting| contains_limit_name(setting.key().as_bytes())) {
+        places
+            .extend(setting_places(&setting.name, &setting.value).chain(setting.overridden.iter().copied()));
     }
 
     let topics =
@@ -266,13 +269,13 @@ fn cluster_limit_places(model: &Model, clusters: &Clusters) -> Vec<Span> {
     }
 
     let topics_in_files = model.topic_files.values().flatten();
-    places.extend(topics_in_files.filter_map(|topic| topic.limit.as_ref()).map(Text::span));
+    places.extend(topics_in_files.filter_map(|topic| topic.max_message_bytes.as_ref()).map(Text::span));
     places.extend(model.dynamic_settings().iter().map(|setting| setting.key.span()));
     places
 }
 
 /// Returns all places that make up a setting: its name, the pieces of its value, and the variable references in the value.
 fn setting_places(name: &Text, value: &Text) -> impl Iterator<Item = Span> {
-    let references = value.slice().uses().map(|usage| usage.span);
+    let references = value.slice().variable_references().map(|usage| usage.span);
     [name.span(), value.place()].into_iter().chain(value.slice().spans()).chain(references)
 }

@@ -155,7 +155,7 @@ impl<'m> ForeignLimitFinder<'m> {
         let mut names_in_code = HashSet::default();
         for (file, names) in names_by_file {
             let path = reader.sources.name(*file);
-            if by_name::is_source(path) {
+            if by_name::is_source_code(path) {
                 let code = reader.code(*file);
                 let in_code = names.iter().filter(|name| mentions::is_in_code(name, &code));
                 names_in_code.extend(in_code.map(|name| NameInCode::new(model, path, name.stem)));
@@ -166,7 +166,7 @@ impl<'m> ForeignLimitFinder<'m> {
 
     fn find_in_file(&mut self, file: FileId, names: &[LimitName]) -> Option<ForeignLimit> {
         let path = self.reader.sources.name(file);
-        let is_source = by_name::is_source(path);
+        let is_source = by_name::is_source_code(path);
         if !is_source && !self.reader.mentions(file, &VERBATIM_KEYS) {
             return None;
         }
@@ -201,7 +201,7 @@ impl<'m> ForeignLimitFinder<'m> {
     /// Returns `true` if the limit may reach the library under the right key.
     fn may_reach_library(&self, library: &Library, mention: &LimitMention, path: &str) -> bool {
         let name = mention.name.written.as_str();
-        if !by_name::is_source(path) {
+        if !by_name::is_source_code(path) {
             return !ends_with_any(name, &VERBATIM_KEYS) || library.accepts_key(name);
         }
         if VERBATIM_KEYS.contains(&name) && mention.size.is_some() {
@@ -224,7 +224,7 @@ impl<'m> ForeignLimitFinder<'m> {
         }
 
         let manifests = manifest_names(file);
-        let root = self.reader.names.top(self.model, file);
+        let root = self.reader.names.setup_folder(self.model, file);
         for folder in path::folders_above(file).take_while(|folder| folder.len() >= root.len()) {
             for manifest in manifests {
                 if let Some(libraries) = self.libraries_in_manifest(path::child(folder, manifest)) {
@@ -239,7 +239,7 @@ impl<'m> ForeignLimitFinder<'m> {
     fn libraries_in_manifest(&mut self, manifest: String) -> Option<Libraries> {
         let read = |name: &String| {
             let content = self.reader.content(name).ok()?;
-            Some(libraries_in_text(&comments::blank(name, content.as_str())))
+            Some(libraries_in_text(&comments::blank_comments(name, content.as_str())))
         };
         self.manifests.entry(manifest).or_insert_with_key(read).clone()
     }

@@ -7,7 +7,7 @@ use super::owner::LimitOwner;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::{self, LimitName};
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
-use kraftlint_model::LooseLimit;
+use kraftlint_model::UnattributedSizeLimit;
 
 /// The size limit of Kafka's Java producer.
 pub(super) const MAX_REQUEST_SIZE: &str = "max.request.size";
@@ -63,7 +63,7 @@ impl LimitMention {
         let name = LimitName {
             written: key.to_owned(),
             has_prefix: key != MAX_REQUEST_SIZE,
-            ..limit_names::all(MAX_REQUEST_SIZE.as_bytes()).pop()?
+            ..limit_names::find_all(MAX_REQUEST_SIZE.as_bytes()).pop()?
         };
         Some(LimitMention::new(name, place, LimitOwner::Producer))
     }
@@ -80,8 +80,8 @@ impl LimitMention {
         self.size.as_ref().map_or(self.place, |size| size.written.span())
     }
 
-    pub(super) fn to_loose_limit(&self) -> LooseLimit {
-        LooseLimit { place: self.place, bytes: self.size.as_ref().map(|size| size.bytes) }
+    pub(super) fn to_loose_limit(&self) -> UnattributedSizeLimit {
+        UnattributedSizeLimit { place: self.place, bytes: self.size.as_ref().map(|size| size.bytes) }
     }
 }
 

@@ -20,12 +20,12 @@ pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, 
     let set_aside: HashSet<FileId> = model.selection.set_aside.iter().map(|entry| entry.place.file).collect();
     let mut by_file = Vec::new();
     for file in reader.sources.ids().filter(|file| !set_aside.contains(file)) {
-        let names = limit_names::all(reader.sources.file(file).bytes());
+        let names = limit_names::find_all(reader.sources.file(file).bytes());
         if names.is_empty() {
             continue;
         }
         let path = reader.sources.name(file);
-        if by_name::is_program(path) && files::is_vendored_or_built(reader, model, path) {
+        if by_name::is_source_code_or_sql(path) && files::is_vendored_or_built(reader, model, path) {
             continue;
         }
         by_file.push((file, names));
@@ -61,7 +61,7 @@ pub(super) fn find_in_file(
         }
 
         // The default in `${app.size:1000}` does not apply if the same file sets `app.size`.
-        if !by_name::is_program(path)
+        if !by_name::is_source_code_or_sql(path)
             && let Some(variable) = mention.default_of.as_deref().map(relaxed_name)
             && variable != mention.full_key
             && keys_in_file.contains(&variable)
@@ -106,15 +106,17 @@ pub(super) fn read(
         _ if !may_set_limit_without_number(&name, owner, outline, path) => return None,
         LimitValue::Reference(referenced) => refers_to = Some(referenced),
         LimitValue::Unknown => {}
-        LimitValue::Absent if name.is_shared() => return None,
-        LimitValue::Absent if !by_name::is_program(path) && is_between_words(&name, code.as_str()) => {
+        LimitValue::Absent if name.has_shared_stem() => return None,
+        LimitValue::Absent
+            if !by_name::is_source_code_or_sql(path) && is_between_words(&name, code.as_str()) =>
+        {
             return None;
         }
         LimitValue::Absent => refers_to = Some(name.clone()),
     }
 
     let place = Span::new(code.file(), name.range.clone());
-    let may_create_topic = owner == LimitOwner::Cluster && by_name::is_source(path);
+    let may_create_topic = owner == LimitOwner::Cluster && by_name::is_source_code(path);
     let full_key = outline.key_prefix(offset) + &relaxed_name(&name.written);
     Some(LimitMention {
         compresses: compresses_by_default(&full_key, outline, offset),
@@ -137,7 +139,7 @@ fn read_value(
     outline: &FileOutline<'_>,
     path: &str,
 ) -> LimitValue {
-    let syntax = if by_name::is_program(path) { FileSyntax::Code } else { FileSyntax::Settings };
+    let syntax = if by_name::is_source_code_or_sql(path) { FileSyntax::Code } else { FileSyntax::Settings };
     let value = value::read(code.as_str(), name, syntax);
     let needs_constants = match &value {
         LimitValue::Unknown => true,
@@ -145,7 +147,7 @@ fn read_value(
         LimitValue::Reference(referenced) => owner == LimitOwner::Cluster || referenced.unit.is_none(),
         LimitValue::Number(_) | LimitValue::Absent => false,
     };
-    if !needs_constants || !by_name::is_source(path) {
+    if !needs_constants || !by_name::is_source_code(path) {
         return value;
     }
     value::evaluate_with_constants(code.as_str(), name, outline.constants()).map_or(value, LimitValue::Number)
@@ -161,7 +163,7 @@ fn may_set_limit_without_number(
     if name.unit.is_none() || !files::may_compute_values(path) {
         return false;
     }
-    let is_unclear_in_code = owner == LimitOwner::Unclear && by_name::is_program(path);
+    let is_unclear_in_code = owner == LimitOwner::Unclear && by_name::is_source_code_or_sql(path);
     !is_unclear_in_code || outline.clues_at(name.range.start).mentions_kafka
 }
 

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use super::clues::OwnerClues;
 use super::constants::Constants;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::is_in_name;
+use crate::shared::programs::limit_names::is_name_character;
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// The most bytes of a statement that are used as context. Words that are further away say nothing about a name.
@@ -225,5 +225,5 @@ fn is_web_server_key(key: &str) -> bool {
 /// Returns the first name in a statement, such as `lingerms` for `- "linger.ms": 5`.
 fn leading_key(statement: &str) -> String {
     let start = statement.trim_start_matches(|c: char| !c.is_alphanumeric());
-    relaxed_name(start.split(|c| !is_in_name(c)).next().unwrap_or_default())
+    relaxed_name(start.split(|c| !is_name_character(c)).next().unwrap_or_default())
 }

@@ -6,7 +6,7 @@
 use super::clues::{KAFKA_WORDS, OwnerClues};
 use super::outline::FileOutline;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{LimitName, REQUEST, words};
+use crate::shared::programs::limit_names::{LimitName, REQUEST_SIZE_STEM, split_into_words};
 
 /// Other servers and protocols that have limits with the same names.
 const OTHER_SYSTEM_WORDS: &str = "multipart servlet http https tomcat jetty undertow netty kestrel nginx ingress body \
@@ -58,15 +58,15 @@ pub(super) fn infer(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> 
     if is_unrelated_to_records(name) || is_http_header(name, before) {
         return LimitOwner::Unrelated;
     }
-    if by_name::is_program(file) && is_import_or_prose(before) {
+    if by_name::is_source_code_or_sql(file) && is_import_or_prose(before) {
         return LimitOwner::Unrelated;
     }
-    if name.is_shared() && is_topic_key(name) {
+    if name.has_shared_stem() && is_topic_key(name) {
         return LimitOwner::Cluster;
     }
     if is_among_broker_settings(name, outline) {
         // A producer's key has no effect on a broker.
-        return if name.is_shared() { LimitOwner::Cluster } else { LimitOwner::Unrelated };
+        return if name.has_shared_stem() { LimitOwner::Cluster } else { LimitOwner::Unrelated };
     }
 
     let context = WordContext::new(name, outline, file);
@@ -100,18 +100,22 @@ struct WordContext {
 impl WordContext {
     fn new(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> WordContext {
         let offset = name.range.start;
-        let mut levels =
-            vec![words(&name.written), words(&strip_sibling_entries(outline.text_before(offset)))];
-        levels.extend(outline.headings(offset).map(|heading| words(&strip_sibling_entries(heading))));
+        let mut levels = vec![
+            split_into_words(&name.written),
+            split_into_words(&strip_sibling_entries(outline.text_before(offset))),
+        ];
+        levels.extend(
+            outline.headings(offset).map(|heading| split_into_words(&strip_sibling_entries(heading))),
+        );
 
         let mut pipeline_owner = None;
-        if !by_name::is_program(file) {
+        if !by_name::is_source_code_or_sql(file) {
             pipeline_owner = owner_from_pipeline_section(&levels);
             // At the top level, a file name such as `producer.properties` serves as the heading.
             if levels.len() == HEADING_LEVEL {
-                levels.push(words(path::file_name(file)));
+                levels.push(split_into_words(path::file_name(file)));
             }
-        } else if !name.is_shared() && has_kafka_spelling(name) {
+        } else if !name.has_shared_stem() && has_kafka_spelling(name) {
             // Any class or function may create a producer, so its name says nothing about `max.request.size`.
             levels.truncate(HEADING_LEVEL);
         }
@@ -143,8 +147,9 @@ impl WordContext {
         }
 
         // `sources.orders.config` configures a consumer.
-        let is_in_sources =
-            name.is_shared() && level >= HEADING_LEVEL && words.first().is_some_and(|word| word == "sources");
+        let is_in_sources = name.has_shared_stem()
+            && level >= HEADING_LEVEL
+            && words.first().is_some_and(|word| word == "sources");
         if is_in_sources || has(CONSUMER_WORDS) || (level <= HEADING_LEVEL && has(MESSAGE_WORDS)) {
             return Some(LimitOwner::Unrelated);
         }
@@ -152,7 +157,7 @@ impl WordContext {
             return Some(LimitOwner::Producer);
         }
 
-        if name.is_shared() {
+        if name.has_shared_stem() {
             // kcat is a client, even if its command line names a topic or a broker.
             return (has("topic topics broker") && !has("kcat kafkacat")).then_some(LimitOwner::Cluster);
         }
@@ -193,7 +198,7 @@ fn owner_from_settings(name: &LimitName, outline: &FileOutline<'_>, context: &Wo
     let offset = name.range.start;
     let clues = outline.clues_at(offset);
     // A flat list, such as an env file, has the brokers' address next to all other settings.
-    let may_be_for_web_server = name.stem == REQUEST && outline.is_in_web_server_block(offset);
+    let may_be_for_web_server = name.stem == REQUEST_SIZE_STEM && outline.is_in_web_server_block(offset);
     let is_among_client_settings = outline.has_sibling(offset, &["acks", "lingerms"])
         || (!may_be_for_web_server
             && outline.has_sibling(offset, &["bootstrapservers", "brokers", "metadatabrokerlist"]));
@@ -204,7 +209,7 @@ fn owner_from_settings(name: &LimitName, outline: &FileOutline<'_>, context: &Wo
     if !is_for_kafka {
         return LimitOwner::Unclear;
     }
-    if !name.is_shared() {
+    if !name.has_shared_stem() {
         return LimitOwner::Producer;
     }
     if outline.has_sibling(offset, &["groupid"]) && !outline.has_sibling(offset, &["acks"]) {
@@ -237,7 +242,7 @@ fn has_kafka_word(words: &[String]) -> bool {
 fn is_library_name_out_of_context(name: &LimitName, clues: &OwnerClues) -> bool {
     match name.stem {
         "batchbytes" => !clues.mentions_kafka || name.identifier() != "BatchBytes",
-        stem => stem != REQUEST && !name.is_shared() && !clues.mentions_kafka,
+        stem => stem != REQUEST_SIZE_STEM && !name.has_shared_stem() && !clues.mentions_kafka,
     }
 }
 
@@ -260,7 +265,7 @@ fn is_among_broker_settings(name: &LimitName, outline: &FileOutline<'_>) -> bool
         && outline.headings(offset).next().is_some()
         && outline.has_sibling(offset, &["replicafetchmaxbytes", "socketrequestmaxbytes"])
         && !outline.has_sibling(offset, &["bootstrapservers", "acks"])
-        && !outline.headings(offset).any(|heading| has_word(&words(heading), PRODUCER_WORDS))
+        && !outline.headings(offset).any(|heading| has_word(&split_into_words(heading), PRODUCER_WORDS))
 }
 
 fn is_topic_key(name: &LimitName) -> bool {
@@ -275,7 +280,7 @@ fn is_topic_key(name: &LimitName) -> bool {
 fn is_unrelated_to_records(name: &LimitName) -> bool {
     name.written == "sarama.MaxRequestSize"
         || contains_any(
-            &words(&name.written).concat(),
+            &split_into_words(&name.written).concat(),
             &["metricsreporter", "metricstopic", "telemetryexporter"],
         )
 }
@@ -285,7 +290,7 @@ fn is_http_header(name: &LimitName, before: &str) -> bool {
     let previous_token =
         before.trim_end_matches([' ', '"', '\'']).rsplit([' ', ',']).next().unwrap_or_default();
     let is_header_argument =
-        before.ends_with(['"', '\'']) && has_word(&words(previous_token), "header headers");
+        before.ends_with(['"', '\'']) && has_word(&split_into_words(previous_token), "header headers");
     name.written.starts_with("X-") || previous_token == "-H" || is_header_argument
 }
 

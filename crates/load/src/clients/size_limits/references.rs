@@ -6,7 +6,7 @@
 use super::mention::{LimitMention, MAX_REQUEST_SIZE, MentionedSize};
 use super::owner::LimitOwner;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::REQUEST;
+use crate::shared::programs::limit_names::REQUEST_SIZE_STEM;
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
 /// An application's folder, and a name that is used in it.
@@ -66,14 +66,14 @@ impl<'m> LimitReferences<'m> {
 
         // Frameworks bind a key to a field whatever its spelling, such as `max-request-size` to `maxRequestSize`.
         let file = self.sources.name(mention.place.file);
-        let is_setting = !by_name::is_program(file);
+        let is_setting = !by_name::is_source_code_or_sql(file);
         if mention.owner == LimitOwner::Producer && (is_setting || mention.default_of.is_some()) {
             self.defined_names.insert((folder, mention.name.stem.to_owned()));
         }
 
-        let is_always_read = !by_name::is_spare(file)
-            && by_name::profile(file).is_none()
-            && by_name::stage(path::file_name(file)).is_none();
+        let is_always_read = !by_name::is_sample_backup_or_note(file)
+            && by_name::application_profile(file).is_none()
+            && by_name::stage_in_path(path::file_name(file)).is_none();
         if is_setting && is_always_read && mention.default_of.is_none() {
             let key = if by_name::is_env_file(file) {
                 relaxed_name(&mention.name.written)
@@ -89,8 +89,10 @@ impl<'m> LimitReferences<'m> {
         let parts = self.model.clients.iter().flat_map(|client| &client.embedded_clients);
         for setting in parts.filter_map(|(_, settings)| settings.get(MAX_REQUEST_SIZE)) {
             let file = setting.name.file();
-            if setting.value.number::<i64>().is_some() && !by_name::is_program(self.sources.name(file)) {
-                self.defined_names.insert((self.application_folder(file), REQUEST.to_owned()));
+            if setting.value.number::<i64>().is_some()
+                && !by_name::is_source_code_or_sql(self.sources.name(file))
+            {
+                self.defined_names.insert((self.application_folder(file), REQUEST_SIZE_STEM.to_owned()));
             }
         }
     }
@@ -109,7 +111,7 @@ impl<'m> LimitReferences<'m> {
 
     /// Returns the folder within which the names in `file` are matched. A folder such as `deploy` also serves the programs next to it.
     fn application_folder(&self, file: FileId) -> &'m str {
-        by_name::home(self.model.setup(self.sources.name(self.sources.template_of(file))))
+        by_name::application_root(self.model.setup(self.sources.name(self.sources.template_of(file))))
     }
 
     /// Updates a mention from the other places: whether a producer uses it, and the value of the variable that overrides its default.

@@ -91,7 +91,7 @@ fn search(
     }
 
     let mut collected = collector.finish();
-    collected.limits.sent_to = sent_to;
+    collected.limits.topics_by_file = sent_to;
     collected
 }
 

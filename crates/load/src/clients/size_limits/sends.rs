@@ -3,7 +3,7 @@
 use super::libraries::is_jvm_source;
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::has_limit;
+use crate::shared::programs::limit_names::contains_limit_name;
 
 /// The folder in which Maven and Gradle keep the code and resources of a module.
 const MAIN_SOURCE_FOLDER: &str = "src/main/";
@@ -77,7 +77,7 @@ impl SendingFiles {
         for file in distinct(files) {
             let name = reader.sources.name(file);
             let mut sent_to =
-                if by_name::is_source(name) { topics::sent_to(&reader.code(file)) } else { Vec::new() };
+                if by_name::is_source_code(name) { topics::sent_to(&reader.code(file)) } else { Vec::new() };
             if sent_to.is_empty() {
                 sent_to =
                     module_folder(name).and_then(|module| by_module.get(module)).cloned().unwrap_or_default();
@@ -115,7 +115,7 @@ impl SendingFiles {
 
 fn any_module_has_limit(sources: &Sources) -> bool {
     let mut files = sources.ids().map(|id| sources.file(id));
-    files.any(|file| module_folder(file.name()).is_some() && has_limit(file.bytes()))
+    files.any(|file| module_folder(file.name()).is_some() && contains_limit_name(file.bytes()))
 }
 
 /// Returns the folder of the JVM module that contains `file`, such as `orders/` for `orders/src/main/java/App.java`.

@@ -2,7 +2,7 @@
 
 use super::constants::Constants;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::is_in_name;
+use crate::shared::programs::limit_names::is_name_character;
 use kraftlint_knowledge::neighbour::topic_keys::is_topic_name;
 
 /// Calls whose first argument is the topic of a message.
@@ -71,7 +71,7 @@ fn topic_argument(code: &Text, arguments: Slice<'_>, constants: &Constants<'_>) 
 /// Returns the quoted topic name at the start of `text`, unless the expression goes on, as in `"orders-" + region`.
 fn topic_literal(text: Slice<'_>) -> Option<Text> {
     let content = text.as_str().strip_prefix(['"', '\''])?;
-    let (name, after_name) = content.split_at(content.find(|c| !is_in_name(c))?);
+    let (name, after_name) = content.split_at(content.find(|c| !is_name_character(c))?);
     let rest = after_name.strip_prefix(['"', '\''])?.trim_start_matches(' ');
     let ends_expression = rest.is_empty() || rest.starts_with([',', ')', ';', '\r', '\n']);
     (ends_expression && is_topic_name(name)).then(|| text.range(1..1 + name.len()).to_text())

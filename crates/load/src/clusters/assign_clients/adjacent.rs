@@ -75,7 +75,7 @@ impl AdjacentClusters<'_> {
 
     fn has_own_file(&self, client: &Client) -> bool {
         client.process.is_none()
-            && !self.by_folder.model.is_script(client)
+            && !self.by_folder.model.is_run_by_script(client)
             && client.folder == path::parent(self.sources.name(client.anchor.file))
     }
 
@@ -89,8 +89,9 @@ impl AdjacentClusters<'_> {
             return false;
         };
 
-        let is_broker_port =
-            |port| around.brokers.iter().any(|node| self.by_folder.model.is_machine_port(node, port));
+        let is_broker_port = |port| {
+            around.brokers.iter().any(|node| self.by_folder.model.is_reachable_on_host_port(node, port))
+        };
         let mut servers = client.bootstrap.iter().flat_map(|(_, servers)| group_nodes::servers(servers));
         servers.any(|(host, port)| {
             host.is_some_and(|host| address::is_loopback(&host)) && port.is_some_and(is_broker_port)
@@ -114,17 +115,17 @@ pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
     if clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).count() > 1 {
         text += " If it belongs to another one, add it to the paths of that [[cluster]] in kraftlint.toml.";
     }
-    Doubt::assumed(DoubtedClaim::Together, text)
+    Doubt::assumed(DoubtedClaim::BelongsToCluster, text)
 }
 
 /// Returns `true` if `folder` is deep in another part of the repository than `node_folder`, or in another stage.
 fn is_far(folder: &str, node_folder: &str) -> bool {
     const MAX_LEVELS: usize = 2;
 
-    let common = path::common(folder, node_folder).len();
+    let common = path::common_folder(folder, node_folder).len();
     let below = |whole: &str| whole.get(common..).unwrap_or_default().trim_start_matches('/').to_owned();
     let is_other_stage =
         |name: &str| by_name::is_stage(name) && !below(node_folder).split('/').any(|own| own == name);
-    below(by_name::home(folder)).split('/').count() > MAX_LEVELS
+    below(by_name::application_root(folder)).split('/').count() > MAX_LEVELS
         || below(folder).split('/').any(is_other_stage)
 }

@@ -125,7 +125,7 @@ impl<'s> ClusterAssignments<'s> {
 fn pipelines_with_test_brokers(sources: &Sources, model: &Model) -> HashSet<FileId> {
     let files = model.nodes.iter().filter(|node| !model.is_in_workflow(node)).map(|node| node.anchor.file);
     let (in_pipelines, others): (HashSet<_>, _) =
-        files.partition(|file| pipelines::top(sources.name(*file)).is_some());
+        files.partition(|file| pipelines::checkout_root(sources.name(*file)).is_some());
     if others.is_empty() { HashSet::default() } else { in_pipelines }
 }
 

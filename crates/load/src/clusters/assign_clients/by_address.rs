@@ -71,9 +71,9 @@ impl<'m> ClustersByAddress<'m> {
             let found = match self.model.resolve_from(from, &host) {
                 ResolvedHost::Node(node) => return self.cluster_of.get(node.node_ref).copied().flatten(),
                 ResolvedHost::Outside(host) => self.match_outside_host(host.into_owned(), port, from, folder),
-                ResolvedHost::Own if from.is_none() => self.match_listener_port(port, folder),
+                ResolvedHost::OwnStack if from.is_none() => self.match_listener_port(port, folder),
                 // A container that looks for a broker on `localhost` means the one that publishes this port.
-                ResolvedHost::Own => {
+                ResolvedHost::OwnStack => {
                     fallback = fallback.or_else(|| self.cluster_publishing(from?.deployment, port?));
                     None
                 }
@@ -99,7 +99,7 @@ impl<'m> ClustersByAddress<'m> {
     fn cluster_publishing(&mut self, deployment: DeploymentRef, port: u16) -> Option<ClusterRef> {
         let (model, cluster_of) = (self.model, &self.cluster_of);
         *self.by_published_port.entry((deployment, port)).or_insert_with(|| {
-            let node = model.nodes_of(deployment).find(|node| model.is_machine_port(node, port))?;
+            let node = model.nodes_of(deployment).find(|node| model.is_reachable_on_host_port(node, port))?;
             *cluster_of.get(node.node_ref)?
         })
     }
@@ -125,7 +125,7 @@ impl<'m> ClustersByAddress<'m> {
                     && let Some(&Some(cluster)) = cluster_of.get(*at)
                     && !model.is_in_workflow(node)
                     && (is_global || !test_pipelines.contains(&node.anchor.file))
-                    && port.is_none_or(|port| model.is_machine_port(node, port))
+                    && port.is_none_or(|port| model.is_reachable_on_host_port(node, port))
                 {
                     by_folder.add(node, cluster);
                 }
@@ -202,7 +202,7 @@ impl<'m> CandidatesByFolder<'m> {
         for folder in path::upwards(&node.folder) {
             add_to(&mut self.below, folder);
         }
-        add_to(&mut self.by_application, by_name::home(&node.folder));
+        add_to(&mut self.by_application, by_name::application_root(&node.folder));
     }
 
     /// Returns the match nearest to a client in `folder`. `is_global` says that the address means the same everywhere.
@@ -210,7 +210,7 @@ impl<'m> CandidatesByFolder<'m> {
         if let Some(&candidates) = self.inside.get(folder) {
             return Some(AddressMatch { distance: 0, candidates });
         }
-        let application = by_name::home(folder);
+        let application = by_name::application_root(folder);
         for (levels_up, above) in path::upwards(folder).enumerate() {
             // A common name such as `kafka` only refers to a node if both belong to the same application.
             let searches_subfolders = is_global || path::is_below(above, application);

@@ -3,7 +3,7 @@
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, HostPortTarget, Table};
-use kraftlint_reading::by_name::home;
+use kraftlint_reading::by_name::application_root;
 
 /// Finds the clusters around a folder.
 pub(super) struct ClustersByFolder<'m> {
@@ -94,7 +94,8 @@ impl<'m> ClustersByFolder<'m> {
         }
 
         let may_answer = |node: &&Node| {
-            !self.model.is_pod(node) && !matches!(self.model.host_port_target(node, port), HostPortTarget::No)
+            !self.model.is_pod(node)
+                && !matches!(self.model.host_port_target(node, port), HostPortTarget::Unpublished)
         };
         let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
         // Nodes on other machines may have the same port, so they are dropped if a node advertises `localhost`.
@@ -103,7 +104,7 @@ impl<'m> ClustersByFolder<'m> {
         }
 
         let [only] = found.as_slice() else { return None };
-        if !self.model.is_machine_port(only, port) {
+        if !self.model.is_reachable_on_host_port(only, port) {
             return None;
         }
         self.cluster_of.get(only.node_ref).copied().flatten()
@@ -115,7 +116,7 @@ impl<'m> ClustersByFolder<'m> {
         if let Some(in_project) = from.and_then(|at| self.by_project.get(&at.deployment)) {
             return single_cluster(in_project);
         }
-        let top = if is_in_closed_project(self.model, from) { folder } else { home(folder) };
+        let top = if is_in_closed_project(self.model, from) { folder } else { application_root(folder) };
         let mut folders = path::upwards(folder).take_while(|above| above.len() >= top.len());
         single_cluster(&folders.find_map(|above| self.by_folder.get(above))?.clusters)
     }
@@ -186,12 +187,14 @@ fn leads_to_brokers(
         }
         // `localhost`, or an IP address that no node has, may be the machine on which the only broker publishes its port.
         if is_loopback || (claimed.is_empty() && address::is_ip(host)) {
-            return !is_in_closed_project(model, from) && model.is_machine_port(only, port);
+            return !is_in_closed_project(model, from) && model.is_reachable_on_host_port(only, port);
         }
     }
     if from.is_none() {
         if is_loopback {
-            return brokers.iter().any(|node| matches!(model.host_port_target(node, port), HostPortTarget::To(..)));
+            return brokers
+                .iter()
+                .any(|node| matches!(model.host_port_target(node, port), HostPortTarget::Mapped(..)));
         }
         if brokers.iter().any(|node| is_behind_service(model, node, host)) {
             return true;

@@ -24,8 +24,10 @@ pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span,
             continue;
         }
         let script = script::parse_with_defaults(file, sources.name(file), sources.file(file).as_str());
-        for topic in ClusterCommands::of(&script).topics {
-            let Some(servers) = topic.bootstrap.filter(|servers| servers.known().is_some()) else { continue };
+        for topic in ClusterCommands::from_script(&script).topics {
+            let Some(servers) = topic.bootstrap.filter(|servers| servers.known_str().is_some()) else {
+                continue;
+            };
             if commands.contains(&topic.span) {
                 defaults.entry(topic.span).or_insert(servers);
             }
@@ -36,14 +38,14 @@ pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span,
 
 /// Returns `true` if a script creates the topic on unknown servers. In a container's command, the defaults are already filled in.
 fn has_unknown_servers(topic: &Topic) -> bool {
-    topic.process.is_none() && topic.bootstrap.as_ref().is_some_and(|servers| servers.known().is_none())
+    topic.process.is_none() && topic.bootstrap.as_ref().is_some_and(|servers| servers.known_str().is_none())
 }
 
 /// Returns the doubt about a topic that was matched by these default `servers`.
 pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<DefaultServersDoubt> {
     let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
     let text = format!("kraftlint assumes that the script connects to {host}, the default for its address.");
-    let doubt = Doubt::assumed(DoubtedClaim::Together, text).with_subject(Some(&host));
+    let doubt = Doubt::assumed(DoubtedClaim::BelongsToCluster, text).with_subject(Some(&host));
     Some(DefaultServersDoubt { doubt, targets: doubt_targets(topic) })
 }
 
@@ -53,7 +55,7 @@ pub(super) fn doubt_despite_default(topic: &Topic, servers: &Text) -> Option<Def
     let text = format!(
         "kraftlint assumes that the script connects to this cluster, although its default is {host}."
     );
-    let doubt = Doubt::assumed(DoubtedClaim::Together, text);
+    let doubt = Doubt::assumed(DoubtedClaim::BelongsToCluster, text);
     Some(DefaultServersDoubt { doubt, targets: doubt_targets(topic) })
 }
 

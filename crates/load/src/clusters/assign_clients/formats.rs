@@ -187,7 +187,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     /// Returns the node whose file has the command's absolute path below `folder` or one of its parents. The folder of a host
     /// may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
     fn node_in_disk_copy(&self, folder: &str, format: &FormatCall) -> Option<NodeRef> {
-        let config = format.config.as_ref()?.known()?.strip_prefix('/')?;
+        let config = format.config.as_ref()?.known_str()?.strip_prefix('/')?;
         let nodes =
             path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))?;
         let [only] = nodes.as_slice() else { return None };

@@ -16,7 +16,7 @@ pub(crate) mod unproven;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::LocatedScript;
 use assignments::ClusterAssignments;
-use kraftlint_model::{ClusterRef, Clusters, Table, cluster_of};
+use kraftlint_model::{ClusterRef, Clusters, Table, cluster_by_node};
 
 /// Gives each cluster its clients, neighbours, topics, tools and SCRAM users, and each node or cluster its format commands.
 ///
@@ -30,7 +30,7 @@ pub(crate) fn assign(
     let topic_files = model.topic_files.remove(&None).unwrap_or_default();
     stages::record(model, clusters);
 
-    let cluster_of = cluster_of(clusters, model);
+    let cluster_of = cluster_by_node(clusters, model);
     let assignments = ClusterAssignments::find(reader, model, clusters, &cluster_of, scripts, topic_files);
     assign_scram_users(&reader.sources, model, clusters, &cluster_of, scripts);
     assignments.record(&reader.sources, model, clusters);

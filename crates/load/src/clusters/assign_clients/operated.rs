@@ -43,8 +43,8 @@ impl<'m> BrokersByName<'m> {
         // A node in the client's deployment is nearest. Otherwise, the longer common folder wins.
         let nearness = |node: &Node| {
             let deployment = self.model.deployment_of(node.process)?;
-            let shared = path::common(&node.folder, &client.folder).len();
-            (!own.is_apart_from(deployment) && self.may_be_at(node, &host))
+            let shared = path::common_folder(&node.folder, &client.folder).len();
+            (!own.has_other_generator_than(deployment) && self.may_be_at(node, &host))
                 .then_some((std::ptr::eq(own, deployment), shared))
         };
         let nodes = self.brokers.get(first_label(&host))?.iter().copied();
@@ -57,7 +57,8 @@ impl<'m> BrokersByName<'m> {
 
     /// Returns `true` if `host` may refer to `node`. A resource without a namespace may be applied to any namespace.
     fn may_be_at(&self, node: &Node, host: &str) -> bool {
-        let is_anywhere = node.operator_member.as_ref().is_some_and(|member| member.object.namespace.is_none());
+        let is_anywhere =
+            node.operator_member.as_ref().is_some_and(|member| member.object.namespace.is_none());
         let is_service = matches!(host.split('.').nth(2), None | Some("svc"));
         (is_anywhere && is_service) || aliases(self.model, node).any(|alias| alias == host)
     }

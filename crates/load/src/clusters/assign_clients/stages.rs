@@ -5,7 +5,7 @@
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
-use kraftlint_reading::compose::stage_in;
+use kraftlint_reading::compose::stage_in_name;
 
 /// Records, for each cluster of a stage, its project and the cluster of the first stage that defines one of the same nodes.
 pub(super) fn record(model: &mut Model, clusters: &Clusters) {
@@ -23,7 +23,7 @@ pub(super) fn record(model: &mut Model, clusters: &Clusters) {
         projects.extend(staged.find_map(|node| Some((at, node.process?.deployment))));
     }
     model.compose.stages.first_clusters = first_clusters;
-    model.compose.stages.of_clusters = projects;
+    model.compose.stages.cluster_projects = projects;
 }
 
 /// The facts about a client, a neighbour, a topic or a tool that decide its stage.
@@ -145,9 +145,10 @@ impl<'m> SiblingStages<'m> {
             });
         }
         let file = self.reader.names.below_root(self.reader.sources.name(item.file));
-        if let Some(word) = stage_in(item.profile.unwrap_or(file)) {
+        if let Some(word) = stage_in_name(item.profile.unwrap_or(file)) {
             narrow(&mut candidates, |node| {
-                model.stage_of(node.process).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word)
+                model.stage_of(node.process).and_then(|stage| stage_in_name(stage.label())).as_ref()
+                    == Some(&word)
             });
         }
         if let Some(servers) = item.servers
@@ -157,7 +158,7 @@ impl<'m> SiblingStages<'m> {
             if address::is_loopback(&host)
                 && let Some(port) = port
             {
-                narrow(&mut candidates, |node| model.is_machine_port(node, port));
+                narrow(&mut candidates, |node| model.is_reachable_on_host_port(node, port));
             }
         }
         candidates.into_iter().map(|stage| stage.at).collect()

@@ -47,7 +47,7 @@ impl<'m> UnprovenMatches<'m> {
     /// Returns `true` if a client in `folder` is in another module, profile or test folder than `node`, or if `node` is an example.
     /// Folder names only matter below the folder that the two have in common.
     fn is_apart(&mut self, folder: &str, profile: Option<&str>, node: &'m Node) -> bool {
-        let common = path::common(folder, &node.folder);
+        let common = path::common_folder(folder, &node.folder);
         let mut above_node = path::upwards(&node.folder).take_while(|above| above.len() > common.len());
         if above_node.any(|above| self.is_module(above))
             && path::upwards(folder).any(|above| self.is_module(above))
@@ -65,13 +65,13 @@ impl<'m> UnprovenMatches<'m> {
             if profiles().any(|name| node_words().any(|word| word == name)) {
                 return false;
             }
-            if !profiles().any(|name| by_name::is_at_home(name) || matches!(name, "default" | "kafka")) {
+            if !profiles().any(|name| by_name::is_local_stage(name) || matches!(name, "default" | "kafka")) {
                 return true;
             }
         }
 
         let is_test_node =
-            by_name::is_for_tests(node_path) || (!client_path.is_empty() && by_name::is_test(node_file));
+            by_name::is_for_tests(node_path) || (!client_path.is_empty() && by_name::is_test_file(node_file));
         by_name::is_for_tests(client_path) != is_test_node
             || node_path.split('/').any(by_name::is_for_examples)
     }

@@ -14,15 +14,14 @@ use crate::shared::prelude::*;
 use kraftlint_model::compose::project_name::{HostLaunch, ProjectName};
 use kraftlint_model::{Clusters, DeploymentRef};
 use kraftlint_reading::compose::{ComposeStart, is_default_file};
-use kraftlint_reading::text::fits;
+use kraftlint_reading::text::matches_with_holes;
 use naming::NameEvidence;
 use scripts::{CallOnHost, RoutineCommands};
 
 /// Sets the name of each Compose project with nodes, and records its commands on hosts if it has no other commands.
 ///
 /// Returns the projects that each call of Compose on a host applies to: a map from the span of its verb to their first compose files.
-// RENAME add_project_names
-pub(crate) fn add(
+pub(crate) fn add_project_names(
     reader: &Reader<'_>,
     model: &mut Model,
     clusters: &Clusters,
@@ -47,7 +46,7 @@ pub(crate) fn add(
 
         // A call is only matched by its files and options, so it may belong to a stage or host with other variables.
         // Commands that are already known therefore take precedence.
-        if launch.own_commands.is_empty() {
+        if launch.up_commands.is_empty() {
             new_commands.push((project, Vec::from_iter(calls.iter().map(|call| call.place))));
         }
 
@@ -59,7 +58,7 @@ pub(crate) fn add(
 
     model.compose.project_names = names;
     for (project, places) in new_commands {
-        model.compose.launches.entry(project).or_default().own_commands = places;
+        model.compose.launches.entry(project).or_default().up_commands = places;
     }
     first_files_by_call(model, &calls_by_project)
 }
@@ -84,7 +83,7 @@ fn retain_starts_of_project(
 
     let stages = &model.compose.stages;
     let is_host = model.deployments.get(project).is_some_and(|deployment| deployment.host.is_some());
-    if (is_host || stages.all.contains_key(&project))
+    if (is_host || stages.by_project.contains_key(&project))
         && let Some(starts) = stages.starts.get(&project)
     {
         calls.retain(|call| starts.all.iter().any(|start| has_files_of_start(sources, &call.site, start)));
@@ -108,7 +107,7 @@ fn option_names_files(site: &HostLaunch, option: &str, files: &[impl AsRef<str>]
         && site
             .values(option)
             .zip(files)
-            .all(|(value, file)| fits(path::file_name(value), path::file_name(file.as_ref())))
+            .all(|(value, file)| matches_with_holes(path::file_name(value), path::file_name(file.as_ref())))
 }
 
 /// Inverts `calls_by_project`: maps the verb of each call to the first compose files of its projects.

@@ -1,12 +1,12 @@
 //! Derives the name of one Compose project from its files and from the commands that start it.
 
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME_VARIABLE;
 use crate::shared::shell::transfers::FileTransfer;
 use kraftlint_model::compose::launch::{ProjectLaunch, StartOptions};
 use kraftlint_model::compose::project_name::{HostLaunch, NameSource, ProjectName, WorkingDirectory};
-use kraftlint_reading::compose::{name_from_folder, names_project};
-use kraftlint_reading::text::{HOLE, fits};
+use kraftlint_reading::compose::{normalise_project_name, sets_project_name};
+use kraftlint_reading::text::{HOLE, matches_with_holes};
 
 /// The headers that git-crypt, Git LFS and Ansible Vault leave in a file in place of its readable content.
 const HIDDEN_CONTENT_HEADERS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAULT"];
@@ -27,11 +27,13 @@ impl NameEvidence<'_, '_> {
     pub(super) fn project_name(&self, earlier: Option<&ProjectName>) -> ProjectName {
         let site = match (self.agreed_site(), earlier) {
             // Merely adding or removing a command does not move a running cluster.
-            (site, Some(earlier)) if site.is_none() || earlier.site.is_none() => earlier.site.clone(),
+            (site, Some(earlier)) if site.is_none() || earlier.host_launch.is_none() => {
+                earlier.host_launch.clone()
+            }
             (site, _) => site,
         };
         let is_interpolated =
-            self.deployment.files.iter().any(|file| self.reader.mentions(*file, &[PROJECT_NAME]));
+            self.deployment.files.iter().any(|file| self.reader.mentions(*file, &[PROJECT_NAME_VARIABLE]));
         let name_option =
             site.as_ref().and_then(|site| site.values("-p").next()).filter(|name| !name.contains(HOLE));
 
@@ -59,7 +61,7 @@ impl NameEvidence<'_, '_> {
             may_be_replaced,
             is_interpolated,
             working_directory: WorkingDirectory::Unused,
-            site,
+            host_launch: site,
         }
     }
 
@@ -88,7 +90,7 @@ impl NameEvidence<'_, '_> {
                 && value.contains(HOLE)
                 && !value.ends_with(HOLE)
                 && let Some(env_file) = self.find_env_file(value)
-                && fits(value, env_file)
+                && matches_with_holes(value, env_file)
             {
                 env_file.clone_into(value);
             }
@@ -105,12 +107,12 @@ impl NameEvidence<'_, '_> {
             names.any(|name| !name.is_empty())
         };
         self.launch.options.name.is_some()
-            || reader.options.compose.env.iter().any(|(name, _)| name == PROJECT_NAME)
+            || reader.options.compose.env.iter().any(|(name, _)| name == PROJECT_NAME_VARIABLE)
             || self
                 .deployment
                 .env_files
                 .iter()
-                .any(|file| names_project(reader.sources.file(*file).content()))
+                .any(|file| sets_project_name(reader.sources.file(*file).content()))
             || self.deployment.files.iter().any(has_name_key)
     }
 
@@ -169,7 +171,7 @@ fn name_from_host_folder(site: &HostLaunch) -> Option<String> {
     if folder.contains([HOLE, '~', '%', '$']) {
         return None;
     }
-    let name = name_from_folder(folder);
+    let name = normalise_project_name(folder);
     if name.is_empty() { None } else { Some(name) }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::{self, is_on_host, path_on_host};
+use crate::shared::shell::resolved::{self, is_on_host, resolve_shell_path};
 use crate::shared::shell::routines::RoutinePurpose;
 use crate::shared::shell::transfers::{self, FileTransfer};
 use kraftlint_model::compose::project_name::HostLaunch;
@@ -33,13 +33,13 @@ impl RoutineCommands {
         candidates: &[(Candidate, FileId)],
     ) -> RoutineCommands {
         let mut commands = RoutineCommands::default();
-        let deployment_files = model.files_of_deployments();
+        let deployment_files = model.non_kubernetes_files();
         for (candidate, file) in candidates {
             if deployment_files.contains(file) || !reader.mentions(*file, &["compose", "rsync", "scp"]) {
                 continue;
             }
             if candidate.path.ends_with(".service")
-                || reader.says(*file, &["git pull", "git fetch", "scp-action"])
+                || reader.code_contains(*file, &["git pull", "git fetch", "scp-action"])
             {
                 commands.scripts_in_checkout.insert(*file);
             }
@@ -48,13 +48,16 @@ impl RoutineCommands {
             let deploy_routines = routines
                 .iter()
                 .filter(|routine| !routine.is_task() && routine.purpose != RoutinePurpose::Test);
-            for command in deploy_routines.flat_map(|routine| &routine.shells).flat_map(resolved::commands_of)
+            for command in
+                deploy_routines.flat_map(|routine| &routine.shells).flat_map(resolved::resolve_commands)
             {
-                commands.transfers.extend(transfers::made_by(*file, &command));
+                commands.transfers.extend(transfers::find_in_command(*file, &command));
             }
         }
 
-        for routine_calls in reader.calls.iter().filter(|routine_calls| routine_calls.is_lasting()) {
+        for routine_calls in
+            reader.calls.iter().filter(|routine_calls| routine_calls.starts_lasting_containers())
+        {
             let script = routine_calls.routine.file;
             commands
                 .calls
@@ -66,15 +69,16 @@ impl RoutineCommands {
 
 /// Returns `call` as a call on a host, if it is an `up` or `down` whose project directory is on one.
 fn call_on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
-    if !matches!(call.verb.as_str(), "up" | "down") || call.is_in_variable {
+    if !matches!(call.verb.as_str(), "up" | "down") || call.is_called_through_variable {
         return None;
     }
     let shell_folder = &call.folder.path;
-    let project_folder = match (call.values("--project-directory").last(), call.values("-f").next()) {
-        (Some(folder), _) => path_on_host(shell_folder, folder),
-        (None, Some(file)) => path::parent(&path_on_host(shell_folder, file)).to_owned(),
-        (None, None) => shell_folder.clone(),
-    };
+    let project_folder =
+        match (call.option_values("--project-directory").last(), call.option_values("-f").next()) {
+            (Some(folder), _) => resolve_shell_path(shell_folder, folder),
+            (None, Some(file)) => path::parent(&resolve_shell_path(shell_folder, file)).to_owned(),
+            (None, None) => shell_folder.clone(),
+        };
     if !is_on_host(&project_folder) {
         return None;
     }
@@ -90,5 +94,5 @@ fn call_on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
     let options = name_option.into_iter().chain(call.options.clone()).collect();
 
     let site = HostLaunch { folder: project_folder, place: folder_place, working_directory, options };
-    Some(CallOnHost { script, place: call.handover.place, is_up: call.is_start(), site })
+    Some(CallOnHost { script, place: call.environment.place, is_up: call.is_start(), site })
 }

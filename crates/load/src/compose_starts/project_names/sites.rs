@@ -5,12 +5,12 @@
 
 use super::scripts::{CallOnHost, RoutineCommands};
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::path_on_host;
+use crate::shared::shell::resolved::resolve_shell_path;
 use crate::shared::shell::transfers::FileTransfer;
 use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::is_default_file;
-use kraftlint_reading::text::{HOLE, fits};
+use kraftlint_reading::text::{HOLE, matches_with_holes};
 
 /// The name that replaces all file names that Compose finds by itself, such as `docker-compose.yml`, so that they compare equal.
 const DEFAULT_FILE: &str = "compose.yaml";
@@ -37,9 +37,9 @@ pub(super) fn calls_by_project<'c>(
         ProjectSearch { projects: local_projects(sources, model, clusters), sources, budget: &budget };
 
     let mut calls: HashMap<DeploymentRef, Vec<&CallOnHost>> = HashMap::default();
-    let outcome = budget.part(|| {
+    let outcome = budget.run_part(|| {
         for call in &commands.calls {
-            if !budget.spend(commands.transfers.len()) {
+            if !budget.spend_steps(commands.transfers.len()) {
                 break;
             }
             for project in search.projects_of_call(call, commands) {
@@ -82,7 +82,7 @@ impl ProjectSearch<'_> {
     fn projects_of_call(&self, call: &CallOnHost, commands: &RoutineCommands) -> Vec<&LocalProject> {
         let site = &call.site;
         let host_file = match site.values("-f").next() {
-            Some(file) => normalise_default_name(&path_on_host(&site.working_directory, file)),
+            Some(file) => normalise_default_name(&resolve_shell_path(&site.working_directory, file)),
             None => path::child(&site.folder, DEFAULT_FILE),
         };
 
@@ -113,12 +113,13 @@ impl ProjectSearch<'_> {
     fn first_match(&self, script: FileId, paths: &[String]) -> Vec<&LocalProject> {
         for relative_path in paths {
             for folder in path::folders_above(self.sources.name(script)) {
-                if !self.budget.spend(self.projects.len()) {
+                if !self.budget.spend_steps(self.projects.len()) {
                     return Vec::new();
                 }
                 let pattern = path::join(folder, relative_path);
-                let matches =
-                    Vec::from_iter(self.projects.iter().filter(|project| fits(&pattern, &project.file)));
+                let matches = Vec::from_iter(
+                    self.projects.iter().filter(|project| matches_with_holes(&pattern, &project.file)),
+                );
                 if !matches.is_empty() {
                     return if pattern.contains(HOLE) { narrow_to_one_cluster(matches) } else { matches };
                 }

@@ -93,7 +93,7 @@ impl<'c, 'r> EnvironmentCollector<'c, 'r> {
             return;
         }
 
-        let value = value.filter(|value| value.known().is_some()).cloned();
+        let value = value.filter(|value| value.known_str().is_some()).cloned();
         let is_certain = applies == Applies::Always;
         self.environment.variables.push(StartVariable {
             name: name.to_owned(),
@@ -153,7 +153,7 @@ impl<'c, 'r> EnvironmentCollector<'c, 'r> {
             Some(file) if !file.loads_more => !names.is_empty(),
             // The file was not read or imports further files, so it may set other variables too.
             _ => {
-                let may_export_unread = may_export_any || !scope.passed_on.is_empty();
+                let may_export_unread = may_export_any || !scope.exported_without_value.is_empty();
                 !names.is_empty() || (may_export_unread && !self.used_variables.is_empty())
             }
         };

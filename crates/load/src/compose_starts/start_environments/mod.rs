@@ -15,8 +15,7 @@ use routes::CallsByTarget;
 use uses::UsedVariables;
 
 /// Sets [`Deployment::start_environments`] for each Compose project with nodes.
-// RENAME add_start_environments
-pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn add_start_environments(reader: &Reader<'_>, model: &mut Model) {
     let projects =
         Vec::from_iter(model.deployments.refs().filter(|project| may_get_variables(reader, model, *project)));
     if projects.is_empty() {
@@ -61,7 +60,7 @@ fn may_get_variables(reader: &Reader<'_>, model: &Model, project: DeploymentRef)
 ///
 /// A host that lacks a stage of its peers is copied for that stage. The copy has no starts, so those of its first stage apply.
 fn project_with_starts(model: &Model, project: DeploymentRef) -> DeploymentRef {
-    match model.compose.stages.all.get(&project) {
+    match model.compose.stages.by_project.get(&project) {
         Some(stage) if starts(model, project).is_empty() => stage.first_project,
         _ => project,
     }
@@ -74,9 +73,10 @@ fn starts(model: &Model, project: DeploymentRef) -> &[ComposeStart] {
 /// Returns the span of the word `up` in each parsed command that starts `project`.
 fn up_commands(model: &Model, project: DeploymentRef) -> Vec<Span> {
     let launch_commands =
-        model.compose.launches.get(&project).into_iter().flat_map(|launch| &launch.own_commands);
-    let real_starts = starts(model, project).iter().filter(|start| start.basis != StartEvidence::Mentioned);
-    distinct(real_starts.filter_map(|start| start.place).chain(launch_commands.copied()))
+        model.compose.launches.get(&project).into_iter().flat_map(|launch| &launch.up_commands);
+    let real_starts =
+        starts(model, project).iter().filter(|start| start.evidence != StartEvidence::Mentioned);
+    distinct(real_starts.filter_map(|start| start.verb_span).chain(launch_commands.copied()))
 }
 
 /// Everything that is needed to work out the start environments of one project.
@@ -97,10 +97,10 @@ impl<'r> ProjectContext<'_, 'r> {
             Vec::from_iter(commands.into_iter().filter_map(|up| self.environment_of_command(up)));
         let has_command = !environments.is_empty();
 
-        for start in starts(self.model, project).iter().filter(|start| start.place.is_none()) {
+        for start in starts(self.model, project).iter().filter(|start| start.verb_span.is_none()) {
             // A guide often shortens the command of a script, so the script takes precedence.
-            let is_only_in_guide = start.basis == StartEvidence::Described && !has_command;
-            if is_only_in_guide || start.basis == StartEvidence::User || !start.variables.is_empty() {
+            let is_only_in_guide = start.evidence == StartEvidence::Described && !has_command;
+            if is_only_in_guide || start.evidence == StartEvidence::User || !start.variables.is_empty() {
                 environments.push(self.environment_of_unparsed_start(start));
             }
         }
@@ -118,7 +118,9 @@ impl<'r> ProjectContext<'_, 'r> {
     /// Returns `true` if the earlier revision had `project`, but no command or variables for it.
     fn existed_without_command(&self, project: DeploymentRef) -> bool {
         let Some(earlier) = self.reader.options.earlier else { return false };
-        let Some(&earlier_project) = self.model.compose.stages.earlier.get(&project) else { return false };
+        let Some(&earlier_project) = self.model.compose.stages.earlier_projects.get(&project) else {
+            return false;
+        };
         up_commands(earlier.model, earlier_project).is_empty()
             && starts(earlier.model, earlier_project).iter().all(|start| start.variables.is_empty())
     }
@@ -128,9 +130,9 @@ impl<'r> ProjectContext<'_, 'r> {
         let (routine, call) = self.calls.compose_calls.get(&up)?;
         let mut collector =
             self.new_collector(if call.is_stack() { StartTool::Stack } else { StartTool::Compose });
-        collector.add_passed_environment(&call.handover, Applies::Always);
+        collector.add_passed_environment(&call.environment, Applies::Always);
         // `ssh` and `sudo` drop the variables of the callers. Otherwise the routine may still be run without any caller.
-        if !call.handover.exports.is_cut_off {
+        if !call.environment.exports.is_environment_cleared {
             for passed in self.calls.environments_of_callers(&self.reader.sources, routine) {
                 collector.add_passed_environment(passed, Applies::Sometimes);
             }
@@ -149,7 +151,7 @@ impl<'r> ProjectContext<'_, 'r> {
     /// Returns the environment of a start that has no parsed command, such as one from a guide or from the settings.
     fn environment_of_unparsed_start(&self, start: &ComposeStart) -> StartEnvironment {
         let mut collector =
-            self.new_collector(if start.is_stack { StartTool::Stack } else { StartTool::Compose });
+            self.new_collector(if start.is_stack_deploy { StartTool::Stack } else { StartTool::Compose });
         for (name, value) in &start.variables {
             collector.add_variable(name.as_str(), Some(value), name.span(), Applies::Always);
         }

@@ -19,11 +19,13 @@ pub(super) struct CallsByTarget<'r> {
 impl<'r> CallsByTarget<'r> {
     pub(super) fn new(routines: &'r [RoutineCalls]) -> CallsByTarget<'r> {
         let mut index = CallsByTarget::default();
-        for RoutineCalls { routine, actions } in routines.iter().filter(|calls| calls.is_lasting()) {
+        for RoutineCalls { routine, actions } in
+            routines.iter().filter(|calls| calls.starts_lasting_containers())
+        {
             for action in actions {
                 match action {
                     RoutineAction::Compose(call) => {
-                        index.compose_calls.insert(call.handover.place, (routine, call));
+                        index.compose_calls.insert(call.environment.place, (routine, call));
                     }
                     RoutineAction::Run(callee, passed) => {
                         index.routine_calls.entry(callee).or_default().push((routine, passed));

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::variables_in;
-use crate::shared::shell::resolved::exports::is_name;
+use crate::shared::search::variable_references::find_compose_references;
+use crate::shared::shell::resolved::exports::is_shell_variable_name;
 use kraftlint_model::compose::start_environment::VariableUse;
 
 /// The variables that tell Compose which Docker daemon to use.
@@ -81,7 +81,9 @@ fn add_references(sources: &Sources, file: FileId, uses_by_name: &mut HashMap<St
     for line in sources.file(file).as_str().lines().filter(|line| !line.trim_start().starts_with('#')) {
         let line_above = std::mem::replace(&mut previous_line, line);
         // In a top-level secret or config, `environment: NAME` takes the content from a variable.
-        if let Some(name) = line.trim().strip_prefix("environment: ").filter(|name| is_name(name)) {
+        if let Some(name) =
+            line.trim().strip_prefix("environment: ").filter(|name| is_shell_variable_name(name))
+        {
             uses_by_name.entry(name.to_owned()).or_default();
         }
 
@@ -95,7 +97,7 @@ fn add_references(sources: &Sources, file: FileId, uses_by_name: &mut HashMap<St
         }
 
         let line_start = context.len() - line.len();
-        for (name, range) in variables_in(line) {
+        for (name, range) in find_compose_references(line) {
             let reference = line_start + range.start..line_start + range.end;
             uses_by_name
                 .entry(name.to_owned())

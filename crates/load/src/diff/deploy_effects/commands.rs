@@ -53,7 +53,7 @@ impl NodeCommandReader<'_> {
         let mut digests =
             self.read_container(process, &started.unfiltered, &visible_in_kafka_container(data_dirs));
 
-        for (init, init_start) in process.preparations.iter().zip(&started.preparations) {
+        for (init, init_start) in process.init_containers.iter().zip(&started.init_containers) {
             let dirs = visible_dirs(data_dirs, |dir| path_in_init_container(process, init, dir));
             digests.extend(self.read_container(init, init_start, &dirs));
         }
@@ -115,8 +115,8 @@ impl NodeCommandReader<'_> {
         let opaque_commands = script.commands.iter().filter(|command| runs_opaque_program(script, command));
         let mut digests = Vec::new();
         for word in distinct(opaque_commands.flat_map(|command| command.texts())) {
-            let project_mount = service.mount_at(word).filter(|mount| mount.beside().is_some());
-            let Some(file) = project_mount.and_then(|mount| mount.on_host(word)) else { continue };
+            let project_mount = service.mount_at(word).filter(|mount| mount.source_in_project().is_some());
+            let Some(file) = project_mount.and_then(|mount| mount.host_path(word)) else { continue };
             if self.reader.files.kind(&file) == Kind::File && !dirs.iter().any(|dir| dir.may_overlap(word)) {
                 digests.push(digest(self.reader.files.read(&file).ok()));
             }

@@ -39,19 +39,22 @@ pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Kubernet
 
 /// Records the commands that delete a node's data each time that its container starts, which is a problem even without a change.
 pub(crate) fn find_erasures_at_start(model: &mut Model) {
-    let erasures = model.nodes.iter().filter_map(|node| Some((node.node_ref, erasure_at_start(model, node)?)));
-    model.update_nodes(erasures.collect(), |node, erasure| node.deploy_effects.erasure_at_start = Some(erasure));
+    let erasures =
+        model.nodes.iter().filter_map(|node| Some((node.node_ref, erasure_at_start(model, node)?)));
+    model.update_nodes(erasures.collect(), |node, erasure| {
+        node.deploy_effects.erasure_at_start = Some(erasure)
+    });
 }
 
 fn erasure_at_start(model: &Model, node: &Node) -> Option<DataErasure> {
     let process = model.process_of(node)?;
     let kafka_commands = commands_run_at_each_start(&process.started().script);
-    if kafka_commands.is_empty() && process.preparations.is_empty() {
+    if kafka_commands.is_empty() && process.init_containers.is_empty() {
         return None;
     }
 
     let data_dirs = model.data_dirs(node);
-    for init in &process.preparations {
+    for init in &process.init_containers {
         let init_commands = commands_run_at_each_start(init.actions());
         let dirs = visible_dirs(&data_dirs, |dir| path_in_init_container(process, init, dir));
         if let Some(erasure) = first_erasure(init_commands, &dirs) {

@@ -23,9 +23,10 @@ struct WorkloadKey<'o> {
 impl<'o> PodWorkloads<'o> {
     pub(super) fn new(sources: &'o Sources, objects: &'o KubernetesObjects) -> PodWorkloads<'o> {
         let mut by_key = HashMap::default();
-        for (folder, object) in objects.applied(sources).filter(|(_, object)| object.pod().is_some()) {
+        for (folder, object) in objects.applied(sources).filter(|(_, object)| object.pod_template().is_some())
+        {
             by_key.insert(
-                WorkloadKey { folder, name: object.name(), name_span: object.title().span() },
+                WorkloadKey { folder, name: object.name(), name_span: object.name_text().span() },
                 object,
             );
         }
@@ -35,7 +36,7 @@ impl<'o> PodWorkloads<'o> {
     /// Returns the commands of all containers of the workload `name` in `folder`, including init containers and hooks.
     pub(super) fn commands<'w>(&'w self, folder: &'w str, name: &'w Text) -> Vec<CommandWithMounts<'w>> {
         let key = WorkloadKey { folder, name: name.as_str(), name_span: name.span() };
-        let Some(pod) = self.by_key.get(&key).and_then(|workload| workload.pod()) else {
+        let Some(pod) = self.by_key.get(&key).and_then(|workload| workload.pod_template()) else {
             return Vec::new();
         };
         let mut container_lists = vec![pod.items("spec.initContainers"), pod.items("spec.containers")];
@@ -43,7 +44,7 @@ impl<'o> PodWorkloads<'o> {
         // The manifests that kraftlint derives from Bitnami's chart lack the containers that the user adds in the values.
         if let Some(chart) = self.objects.chart_inputs.get(folder) {
             let role = if name.as_str().ends_with("-controller") { "controller" } else { "broker" };
-            for values in [&chart.values, chart.values.at(role)] {
+            for values in [&chart.values, chart.values.lookup(role)] {
                 container_lists.extend([values.items("initContainers"), values.items("sidecars")]);
             }
         }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::data_dirs::VisibleDataDir;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_knowledge::script::{CommandInput, called_script, harm};
 use kraftlint_reading::text::Holes as _;
@@ -134,7 +134,7 @@ impl<'s> ShellDigests<'s> {
 
     /// Returns a digest of a command's source text, and of the earlier assignments to the variables that it names.
     fn digest_with_variables(&self, source_text: &str) -> u64 {
-        let names = source_text.split(|c| !is_in_name(c));
+        let names = source_text.split(|c| !is_variable_name_char(c));
         let assignments = Vec::from_iter(names.filter_map(|name| self.variables.get(name)));
         digest((source_text.replace(['"', '{', '}', ' '], ""), assignments))
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::unknown_commands::{RUNTIME_VARIABLE_PREFIXES, runs_opaque_program};
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_model::deployments::start_commands::UnfilteredStart;
 
 /// The prefixes of the variables that Kafka's scripts read, besides [`RUNTIME_VARIABLE_PREFIXES`].
@@ -16,7 +16,7 @@ const ENVIRONMENT_READERS: [&str; 7] = ["awk", "compgen", "dub", "env", "envsubs
 /// Returns the name in each `$NAME` and `${NAME}` of the `code`.
 pub(super) fn referenced_variables(code: &[Text]) -> impl Iterator<Item = &str> {
     let references = code.iter().flat_map(|text| text.as_str().split('$').skip(1));
-    references.filter_map(|rest| rest.trim_start_matches('{').split(|c| !is_in_name(c)).next())
+    references.filter_map(|rest| rest.trim_start_matches('{').split(|c| !is_variable_name_char(c)).next())
 }
 
 /// Returns the variables that the node's start script only uses in messages or comments, and that nothing else can read.
@@ -34,7 +34,7 @@ pub(super) fn variables_only_logged(node: &Node, process: &Process) -> BTreeSet<
     }
 
     let used_names =
-        HashSet::from_iter(effective_code.iter().flat_map(|text| text.split(|c| !is_in_name(c))));
+        HashSet::from_iter(effective_code.iter().flat_map(|text| text.split(|c| !is_variable_name_char(c))));
     let is_unused = |name: &&str| {
         !used_names.contains(name)
             && !starts_with_any(name, &KAFKA_VARIABLE_PREFIXES)

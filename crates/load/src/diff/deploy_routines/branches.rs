@@ -6,7 +6,7 @@ use super::variables::partly_known;
 use crate::shared::compose::compose_calls::RoutineCalls;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, RoutinePurpose, ShellSession, has_word};
+use crate::shared::shell::routines::{Routine, RoutinePurpose, ShellSession, name_has_any_word};
 use kraftlint_reading::source::is_makefile;
 
 /// The conditions of GitHub Actions that hold in a normal run.
@@ -145,7 +145,7 @@ fn is_sole_condition(sources: &Sources, test: &Command, command: &Command) -> bo
     let connectors = ["&&", "||", "then"].into_iter().filter_map(|word| Some((between.find(word)?, word)));
     // Commands that only print are not listed, so the branch may have ended before `command`.
     let is_in_branch = match connectors.min() {
-        Some((_, "then")) => !has_word(&between, &["elif", "else", "fi"]),
+        Some((_, "then")) => !name_has_any_word(&between, &["elif", "else", "fi"]),
         Some((_, "&&")) => {
             !between.replace("\\\n", "").contains(['\n', ';']) && !script::is_test_command(command)
         }
@@ -174,8 +174,9 @@ impl<'r> CallsInBlocks<'r> {
     pub(super) fn new(reader: &'r Reader<'_>) -> CallsInBlocks<'r> {
         let mut word_spans = HashSet::default();
         for call in reader.calls.iter().flat_map(RoutineCalls::compose_calls) {
-            if call.handover.is_conditional {
-                word_spans.extend(call.arguments.iter().map(|word| word.span).chain([call.handover.place]));
+            if call.environment.is_conditional {
+                word_spans
+                    .extend(call.arguments.iter().map(|word| word.span).chain([call.environment.place]));
             }
         }
         CallsInBlocks { sources: &reader.sources, word_spans }
@@ -201,7 +202,7 @@ impl<'r> CallsInBlocks<'r> {
 /// Returns `true` if a command is in a branch of `case` or an uncalled function with a name such as `reset`.
 pub(super) fn is_in_reset_branch(command: &Command) -> bool {
     let mut names = script::branches_of(command).iter().filter_map(|branch| branch.name.as_deref());
-    names.any(|name| RoutinePurpose::of(name) == Some(RoutinePurpose::Reset))
+    names.any(|name| RoutinePurpose::from_name(name) == Some(RoutinePurpose::Reset))
 }
 
 /// Returns `true` if `place` is in a make `target`, between an `ifdef` or `ifeq` and its `endif`.

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::job_order::{self, JobCall};
 use super::step::{CallKind, RoutineCall, RoutineRef};
 use super::{jenkinsfile, task_files};
-use crate::platform::launch::surroundings;
-use crate::shared::files::reader::has_any;
+use crate::platform::launch::enclosing_file;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::inherited::EnclosingFile;
 use crate::shared::shell::routines::{Routine, RoutinePurpose};
@@ -50,7 +50,7 @@ impl RoutineCatalog {
 
         for name in reader.files.listed(&is_unread_task_file) {
             let routines = read_task_file(reader, &name);
-            catalog.add_file(&reader.sources, routines, EnclosingFile::Plain);
+            catalog.add_file(&reader.sources, routines, EnclosingFile::Script);
         }
         catalog
     }
@@ -58,14 +58,14 @@ impl RoutineCatalog {
     /// Adds the routines of the scripts and pipelines among the `candidates`, and of the files in which an earlier phase has found calls.
     fn add_candidates(&mut self, reader: &mut Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) {
         let files_with_calls: HashSet<FileId> = reader.calls.iter().map(|calls| calls.routine.file).collect();
-        let deployment_files = model.files_of_deployments();
+        let deployment_files = model.non_kubernetes_files();
 
         for (candidate, file) in candidates {
             let is_command_file = by_name::has_commands(&candidate.path);
             let is_pipeline =
                 || !deployment_files.contains(file) && reader.mentions(*file, &["script:", "steps:"]);
             let may_deploy = match candidate.role {
-                Role::Script => !reader.in_containers.contains(file),
+                Role::Script => !reader.scripts_in_containers.contains(file),
                 Role::Yaml => is_command_file || is_pipeline(),
                 _ => false,
             };
@@ -78,7 +78,7 @@ impl RoutineCatalog {
             let keeps_tasks = is_command_file && !reader.mentions(*file, &["condition:", "vmImage"]);
             let routines = reader.routines(candidate.role, *file);
             let routines = routines.iter().filter(|routine| keeps_tasks || !routine.is_task()).cloned();
-            self.add_file(&reader.sources, routines.collect(), surroundings(reader, candidate.role, *file));
+            self.add_file(&reader.sources, routines.collect(), enclosing_file(reader, candidate.role, *file));
         }
     }
 
@@ -86,7 +86,7 @@ impl RoutineCatalog {
     fn add_file(&mut self, sources: &Sources, routines: Vec<Routine>, enclosing_file: EnclosingFile) {
         let Some(file) = routines.first().map(|routine| routine.file) else { return };
         let file_path = sources.name(file);
-        if let Some(runner) = by_name::runner_of(file_path) {
+        if let Some(runner) = by_name::command_runner(file_path) {
             self.task_files.entry((path::parent(file_path).to_owned(), runner)).or_default().push(file);
         }
 
@@ -144,11 +144,11 @@ impl RoutineCatalog {
     /// Returns the calls that make or a pipeline makes for a routine, in the order in which they run.
     pub(super) fn implicit_calls(&self, reader: &Reader<'_>, routine: &Routine) -> Vec<ImplicitCall> {
         let file_path = reader.sources.name(routine.file);
-        let runner = by_name::runner_of(file_path).unwrap_or(CommandRunner::Make);
+        let runner = by_name::command_runner(file_path).unwrap_or(CommandRunner::Make);
         let folders = Vec::from_iter(path::folders_above(file_path).map(str::to_owned));
 
         let mut calls = Vec::new();
-        for name in &routine.needs {
+        for name in &routine.prerequisites {
             if let Some(prerequisite) = self.find_task(runner, &folders, name) {
                 let call = RoutineCall::new(prerequisite, CallKind::Prerequisite);
                 calls.push(ImplicitCall { place: routine.place, call });
@@ -183,20 +183,21 @@ impl RoutineCatalog {
 /// Returns `true` for a Jenkinsfile, a justfile or a `package.json`, whose routines no earlier phase reads.
 fn is_unread_task_file(name: &str) -> bool {
     matches!(
-        by_name::runner_of(name),
+        by_name::command_runner(name),
         Some(CommandRunner::Jenkins | CommandRunner::Just | CommandRunner::Npm)
     )
 }
 
 /// Returns the routines of a Jenkinsfile, a justfile or a `package.json`.
 fn read_task_file(reader: &mut Reader<'_>, name: &str) -> Vec<Routine> {
-    let has_keyword = reader.content(name).is_ok_and(|content| has_any(content.bytes(), &DEPLOY_KEYWORDS));
+    let has_keyword =
+        reader.content(name).is_ok_and(|content| contains_any_word(content.bytes(), &DEPLOY_KEYWORDS));
     if !has_keyword || by_name::is_sample(path::file_name(name)) || reader.files.is_ignored(name) {
         return Vec::new();
     }
 
     let Ok(file) = reader.open(name) else { return Vec::new() };
-    match by_name::runner_of(name) {
+    match by_name::command_runner(name) {
         Some(CommandRunner::Jenkins) => vec![jenkinsfile::read(&reader.sources, file)],
         Some(CommandRunner::Just) => task_files::just_recipes(&reader.sources, file),
         _ => task_files::npm_scripts(&reader.sources, &reader.yaml(file)),

@@ -57,7 +57,7 @@ pub(super) fn read_steps(cx: &DeployContext<'_>, call: &RoutineCall) -> Vec<Depl
 ///
 /// Returns `None` for a Jenkinsfile and for an included makefile such as `kafka.mk`, whose commands may run elsewhere.
 fn task_runner_folder(file: &str) -> Option<&str> {
-    if by_name::runner_of(file)? == CommandRunner::Jenkins || file.ends_with(".mk") {
+    if by_name::command_runner(file)? == CommandRunner::Jenkins || file.ends_with(".mk") {
         return None;
     }
     Some(path::parent(file))
@@ -91,8 +91,8 @@ struct StepReader<'r, 'c> {
 impl StepReader<'_, '_> {
     fn read_shell(&mut self, shell_index: usize, shell: &ShellSession) {
         let cx = self.cx;
-        let commands = script_digests(shell_index, shell).zip(resolved::commands_of(shell));
-        let commands = Vec::from_iter(commands.take_while(|_| cx.budget.spend(1)));
+        let commands = script_digests(shell_index, shell).zip(resolved::resolve_commands(shell));
+        let commands = Vec::from_iter(commands.take_while(|_| cx.budget.spend_steps(1)));
         let branch_finder = BranchFinder::new(
             &cx.reader.sources,
             &cx.nodes,

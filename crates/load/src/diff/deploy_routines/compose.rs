@@ -22,7 +22,7 @@ pub(super) fn compose_effects(
     words: &[ShellWord],
 ) -> Vec<LocatedEffect> {
     let sources = &cx.reader.sources;
-    let verb = ShellWord { text: call.verb.clone(), span: call.handover.place, random_uuid: false };
+    let verb = ShellWord { text: call.verb.clone(), span: call.environment.place, has_random_uuid: false };
     let place = span_to_report(sources, &verb);
 
     // A start is taken to apply to all nodes, because the services that it names may depend on them.
@@ -97,7 +97,7 @@ fn may_expand_to_nothing(sources: &Sources, word: &ShellWord) -> bool {
 /// A command with an env file or an overlay gives `None`, because those files may choose other volumes.
 fn project_argument(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) -> Option<ProjectArgument> {
     if call.verb.as_str() != "up"
-        || call.values("--env-file").next().is_some()
+        || call.option_values("--env-file").next().is_some()
         || call.command.files.len() > 1
     {
         return None;
@@ -106,7 +106,7 @@ fn project_argument(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) 
 
     // Find where the name is written: in `-p NAME`, in `--project-name=NAME` or in `COMPOSE_PROJECT_NAME`.
     let values = words.iter().map(|word| without_option_name(word.text.slice()));
-    let variable_value = call.handover.project_name().map(Text::slice);
+    let variable_value = call.environment.project_name().map(Text::slice);
     let written_name = values.chain(variable_value).find(|value| value.as_str() == project_name)?;
 
     let parts = partly_known(sources, written_name);

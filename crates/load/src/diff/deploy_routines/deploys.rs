@@ -43,7 +43,7 @@ fn data_removals(
         node_steps.steps.iter().enumerate().filter(|(_, step)| step.effect.deletes_data())
     {
         // Each deletion is compared with each start here, and later with each deletion of the other revision.
-        if !cx.budget.spend((starts.len() + removals.len()) * COST_PER_COMPARISON) {
+        if !cx.budget.spend_steps((starts.len() + removals.len()) * COST_PER_COMPARISON) {
             return None;
         }
         let finder = RemovalFinder { node_steps, step, step_index };

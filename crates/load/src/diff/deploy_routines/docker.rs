@@ -5,7 +5,7 @@ use super::docker_arguments::DockerArguments;
 use super::nodes::AffectedNodes;
 use super::step::{LocatedEffect, StepEffect, UnusedVolumes, span_to_report};
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::BareCommand;
+use crate::shared::shell::resolved::UnwrappedCommand;
 use kraftlint_reading::text::Holes as _;
 use script::{CommandInput, ShellWord};
 
@@ -104,7 +104,7 @@ struct EngineCall<'c> {
 impl<'c> EngineCall<'c> {
     /// Parses a command that runs Docker or Podman, directly or through `xargs`.
     fn parse(command: &'c Command) -> Option<EngineCall<'c>> {
-        let bare = BareCommand::of(command);
+        let bare = UnwrappedCommand::new(command);
         let words = if bare.name() == "xargs" {
             let program =
                 bare.arguments.iter().position(|word| matches!(word.text.as_str(), "docker" | "podman"))?;

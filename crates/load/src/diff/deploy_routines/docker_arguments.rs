@@ -28,7 +28,7 @@ impl<'c> DockerArguments<'c> {
 
     /// Returns the operands that have no unknown part.
     pub(super) fn known_operands(self) -> Vec<&'c str> {
-        self.operands().into_iter().filter_map(|word| word.text.known()).collect()
+        self.operands().into_iter().filter_map(|word| word.text.known_str()).collect()
     }
 
     /// Returns the word that turns on a flag. For `all` and `a`, that may be `--all`, `--all=true`, `-a` or `-af`.

@@ -9,7 +9,7 @@ use super::{calls, compose, docker, topics};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::compose::compose_calls::{ComposeCallFinder, RoutineAction};
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::{ResolvedCommand, path_on_host};
+use crate::shared::shell::resolved::{ResolvedCommand, resolve_shell_path};
 use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script::harm;
 
@@ -60,16 +60,16 @@ impl EffectReader<'_, '_> {
             return outcome;
         }
 
-        for action in self.compose_finder.actions_of(shell, resolved) {
+        for action in self.compose_finder.process_command(shell, resolved) {
             match action {
                 RoutineAction::Compose(call) => {
                     outcome.target = compose::compose_target(cx, &call);
-                    outcome.effects = compose::compose_effects(cx, &call, resolved.bare.arguments);
+                    outcome.effects = compose::compose_effects(cx, &call, resolved.unwrapped.arguments);
                     return outcome;
                 }
                 RoutineAction::Run(callee, environment) => {
                     outcome.target.project_name = environment.project_name().map(Text::to_string);
-                    let folders = self.compose_finder.folders(resolved);
+                    let folders = self.compose_finder.candidate_folders(resolved);
                     let call = calls::resolve_callee(
                         &cx.reader.sources,
                         cx.catalog,
@@ -96,7 +96,9 @@ impl EffectReader<'_, '_> {
         effects: &mut Vec<LocatedEffect>,
     ) {
         let (cx, command) = (self.cx, resolved.command);
-        for call in calls::task_runner_calls(cx.catalog, command, || self.compose_finder.folders(resolved)) {
+        for call in
+            calls::task_runner_calls(cx.catalog, command, || self.compose_finder.candidate_folders(resolved))
+        {
             effects.push((StepEffect::Call(call), command.span));
         }
         if command.program() == "trap" && self.trap_runs_down(shell, command) {
@@ -121,7 +123,7 @@ impl EffectReader<'_, '_> {
     ) -> Vec<LocatedEffect> {
         let mut effects = Vec::from_iter(self.topic_effect(resolved.command, Some(container)));
         for folder in harm::removed_folders(resolved.command) {
-            let path = path_on_host(&resolved.folder.path, folder.as_str());
+            let path = resolve_shell_path(&resolved.folder.path, folder.as_str());
             let removed = RemovedFolder::from_container_path(&self.cx.reader.sources, &path, container);
             effects.push((StepEffect::RemoveFolder(removed), folder.place()));
         }
@@ -130,8 +132,8 @@ impl EffectReader<'_, '_> {
 
     fn working_directory(&self, resolved: &ResolvedCommand<'_>) -> HostPath {
         let repository_paths = match self.start_folder {
-            Some(folder) => vec![path::join(folder, &resolved.folder.way)],
-            None => self.compose_finder.folders(resolved),
+            Some(folder) => vec![path::join(folder, &resolved.folder.path_from_base)],
+            None => self.compose_finder.candidate_folders(resolved),
         };
         HostPath::working_directory(&self.cx.reader.sources, &resolved.folder, repository_paths)
     }
@@ -162,7 +164,7 @@ impl EffectReader<'_, '_> {
     fn start_effect(&self, resolved: &ResolvedCommand<'_>) -> Option<StepEffect> {
         let (cx, command) = (self.cx, resolved.command);
         if script::docker_run(command).is_some() || script::starts_server(command) {
-            let repository_folder = self.compose_finder.folders(resolved).into_iter().next()?;
+            let repository_folder = self.compose_finder.candidate_folders(resolved).into_iter().next()?;
             let directory =
                 Some(HostPath::start_directory(&cx.reader.sources, &resolved.folder, &repository_folder));
             let nodes = cx.nodes.started_by(command);
@@ -174,7 +176,7 @@ impl EffectReader<'_, '_> {
             }));
         }
 
-        let call = DeployToolCall::of(command, &["helm", "kubectl", "oc"])?;
+        let call = DeployToolCall::parse(command, &["helm", "kubectl", "oc"])?;
         let replaces_pods = matches!(call.verb, "apply" | "install" | "replace" | "upgrade")
             || (call.verb == "rollout" && command.has_word("restart"));
         if !replaces_pods {
@@ -185,9 +187,9 @@ impl EffectReader<'_, '_> {
 
     /// Returns the effects of `systemctl` and `service`. Starting a unit also calls the routine of its unit file.
     fn unit_effects(&self, resolved: &ResolvedCommand<'_>) -> Vec<StepEffect> {
-        let mut words = resolved.bare.texts();
+        let mut words = resolved.unwrapped.texts();
         words.retain(|word| !word.starts_with('-'));
-        let (verb, units) = match (resolved.bare.name(), words.as_slice()) {
+        let (verb, units) = match (resolved.unwrapped.name(), words.as_slice()) {
             ("systemctl", [_, "enable", units @ ..]) if resolved.command.has_word("--now") => {
                 ("start", units)
             }
@@ -233,7 +235,7 @@ impl EffectReader<'_, '_> {
         if handler.contains(" down") {
             return true;
         }
-        if !self.cx.budget.spend(shell.commands().count()) {
+        if !self.cx.budget.spend_steps(shell.commands().count()) {
             return false;
         }
         shell

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use super::context::DeployContext;
-use crate::shared::compose::compose_calls::path_in;
+use crate::shared::compose::compose_calls::resolve_written_path;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutineStep};
 use kraftlint_model::scripts::commands::CommandOrigin;
@@ -24,11 +24,11 @@ pub(super) fn expand_routine(
         for step in &mut shell.steps {
             let text = match shell.origin {
                 CommandOrigin::Script => script_to_expand(cx.reader, routine.file, step.script(), arguments),
-                _ => step.lines().filter(|_| may_run_in_other_order(step.script())),
+                _ => step.script_text().filter(|_| may_run_in_other_order(step.script())),
             };
             if let Some(text) = text
                 && !sets_docker_variable_for_function(step.script())
-                && cx.budget.spend(text.as_str().len() * COST_PER_BYTE)
+                && cx.budget.spend_steps(text.as_str().len() * COST_PER_BYTE)
             {
                 *step = parse_unrolled(&text);
             }
@@ -38,7 +38,7 @@ pub(super) fn expand_routine(
 }
 
 fn parse_unrolled(text: &Text) -> Rc<RoutineStep> {
-    RoutineStep::of(script::ShellOptions::default().unrolled(text.slice()).without_messages())
+    RoutineStep::from_script(script::ShellOptions::default().unrolled(text.slice()).without_messages())
 }
 
 /// Returns `true` if the commands may run in another order than the default parse lists them.
@@ -72,7 +72,7 @@ fn script_to_expand(
     }
 
     let original = file_text(reader, file);
-    let mut text = Text::at(original.place());
+    let mut text = Text::empty_at(original.place());
     if let Some(arguments) = arguments {
         push_set_command(&mut text, arguments, Span::new(file, 0..0));
     }
@@ -125,13 +125,14 @@ fn sourced_libraries(reader: &Reader<'_>, file: FileId, script: &Script) -> Vec<
 
         let Some(written_path) = script::called_script(command) else { continue };
         let mut folders = path::folders_above(sources.name(file));
-        let Some(sourced) = folders.find_map(|folder| sources.find(&path_in(folder, written_path.as_str())))
+        let Some(sourced) =
+            folders.find_map(|folder| sources.find(&resolve_written_path(folder, written_path.as_str())))
         else {
             continue;
         };
 
         let has_functions =
-            by_name::is_shell(sources.file(sourced)) && !reader.script(sourced).functions.is_empty();
+            by_name::is_shell_script(sources.file(sourced)) && !reader.script(sourced).functions.is_empty();
         if has_functions && libraries.iter().all(|library| library.file != sourced) {
             libraries.push(SourcedLibrary { command_span: command.span, file: sourced });
         }

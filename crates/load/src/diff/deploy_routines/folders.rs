@@ -121,7 +121,7 @@ fn removes_relative_mount(
     let mut mount_sources = Vec::from_iter(host_paths.into_iter().flat_map(|path| path.repository_paths));
     // In an included Compose file, the source is relative to that file, which the resolved source takes into account.
     if let Some(resolved_source) = resolved_source
-        && written_source.known().is_some()
+        && written_source.known_str().is_some()
     {
         mount_sources.fill(resolved_source.clone());
     }

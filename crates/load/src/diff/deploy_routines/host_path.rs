@@ -2,8 +2,8 @@
 
 use super::variables::{VariableWithDefault, partly_known};
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
-use crate::shared::shell::resolved::{ShellDirectory, is_on_host, path_on_host};
+use crate::shared::search::variable_references::is_variable_name_char;
+use crate::shared::shell::resolved::{ShellDirectory, is_on_host, resolve_shell_path};
 use kraftlint_model::storage::partly_known::with_variable_names;
 use kraftlint_reading::text::HOLE;
 
@@ -35,12 +35,12 @@ impl HostPath {
         folder: &ShellDirectory,
         repository_paths: Vec<String>,
     ) -> HostPath {
-        if folder.is_guessed && !is_on_host(&folder.way) {
-            let base = match folder.unknown_start {
+        if folder.has_unknown_base && !is_on_host(&folder.path_from_base) {
+            let base = match folder.unknown_base_span {
                 Some(hole) => HostPath::from_hole(sources, hole),
                 None => HostPath { base: HOLE.to_string(), ..HostPath::default() },
             };
-            return base.join(&folder.way);
+            return base.join(&folder.path_from_base);
         }
 
         let repository_paths = if is_on_host(&folder.path) { Vec::new() } else { repository_paths };
@@ -104,7 +104,7 @@ impl HostPath {
             return HostPath { tail: path::normalise(path), ..HostPath::default() };
         }
         let repository_paths = self.repository_paths.iter().map(|folder| path::join(folder, path)).collect();
-        HostPath { base: self.base.clone(), tail: path_on_host(&self.tail, path), repository_paths }
+        HostPath { base: self.base.clone(), tail: resolve_shell_path(&self.tail, path), repository_paths }
     }
 
     fn full_path(&self) -> String {
@@ -151,7 +151,7 @@ fn possible_repository_folders(expression: &str, script_path: &str) -> Vec<Strin
     }
 
     let lower_case = expression.to_ascii_lowercase();
-    let mut names = lower_case.split(|c| !is_in_name(c));
+    let mut names = lower_case.split(|c| !is_variable_name_char(c));
     let is_above_script = levels_up > 0 && names.any(|name| SCRIPT_FOLDER_VARIABLES.contains(&name));
     // `$(cd "$WEB" && pwd)` may be any folder.
     let is_checkout = contains_any(expression, &CHECKOUT_WORDS) && !expression.contains("cd ");

@@ -165,7 +165,7 @@ impl<'t> Scanner<'t> {
     }
 
     fn add_shell_step(&mut self, content: Slice<'_>) {
-        let mut text = Text::at(content.span());
+        let mut text = Text::empty_at(content.span());
         for export in &self.block.exports {
             text.push_decoded(export, content.range(0..0).span());
         }
@@ -176,7 +176,7 @@ impl<'t> Scanner<'t> {
             conditions: self.block.conditions.clone(),
             is_remote: false,
             is_test: self.block.is_test,
-            steps: vec![RoutineStep::of_text(text)],
+            steps: vec![RoutineStep::from_text(text)],
         });
     }
 
@@ -193,7 +193,7 @@ impl<'t> Scanner<'t> {
                 block.folder = path::join(&block.folder, &folder.replace('$', &HOLE.to_string()));
             }
             "stage" => {
-                let purpose = RoutinePurpose::of(self.last_string);
+                let purpose = RoutinePurpose::from_name(self.last_string);
                 block.is_test |= purpose == Some(RoutinePurpose::Test);
                 self.has_deploy_stage |= purpose == Some(RoutinePurpose::Deploy);
             }

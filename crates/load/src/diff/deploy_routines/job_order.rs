@@ -2,9 +2,9 @@
 
 use super::step::CallKind;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, has_own_docker};
-use crate::shared::yaml::yaml_fields::at;
-use crate::shared::yaml::yaml_parts::pairs;
+use crate::shared::shell::routines::{Routine, has_disposable_docker};
+use crate::shared::yaml::yaml_fields::node_at_path;
+use crate::shared::yaml::yaml_parts::mapping_pairs;
 use kraftlint_reading::yaml::NodeId;
 
 /// The keys that choose the machine of a job.
@@ -36,7 +36,7 @@ pub(super) fn job_calls<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<JobCal
         calls.push(JobCall { place: routine.place, name, kind: CallKind::Command(None) });
     }
     for &item in job.get("cmds").map(|commands| tree.items(commands)).unwrap_or_default() {
-        if let Some(name) = at(tree, item, &["task"]).and_then(|name| tree.str(name)) {
+        if let Some(name) = node_at_path(tree, item, &["task"]).and_then(|name| tree.str(name)) {
             calls.push(JobCall { place: tree.span(item), name, kind: CallKind::Command(None) });
         }
     }
@@ -56,13 +56,13 @@ pub(super) fn earlier_jobs<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<&'t
 
 /// Returns `true` if a job has a Docker engine of its own, so that its containers end with the job.
 pub(super) fn is_on_hosted_runner(tree: &YamlTree, routine: &Routine) -> bool {
-    Job::find(tree, routine).is_some_and(|job| has_own_docker(tree, job.node))
+    Job::find(tree, routine).is_some_and(|job| has_disposable_docker(tree, job.node))
 }
 
 /// Returns the `environment` to which a job of GitHub or GitLab deploys.
 pub(super) fn environment<'t>(tree: &'t YamlTree, routine: &Routine) -> Option<&'t str> {
     let value = Job::find(tree, routine)?.get("environment")?;
-    tree.str(at(tree, value, &["name"]).unwrap_or(value))
+    tree.str(node_at_path(tree, value, &["name"]).unwrap_or(value))
 }
 
 /// A job of a pipeline, or a task of a Taskfile.
@@ -78,23 +78,24 @@ struct Job<'t> {
 impl<'t> Job<'t> {
     /// Returns the job that `routine` was read from, or `None` for a shared part of a pipeline, such as `.template` or `default`.
     fn find(tree: &'t YamlTree, routine: &Routine) -> Option<Job<'t>> {
-        if routine.is_shared() {
+        if routine.is_job_template() {
             return None;
         }
         tree.documents().iter().find_map(|&root| {
             // GitLab has its jobs at the top level.
-            let all_jobs = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
-            Some(Job { tree, root, all_jobs, node: at(tree, all_jobs, &[&routine.name])? })
+            let all_jobs =
+                node_at_path(tree, root, &["jobs"]).or(node_at_path(tree, root, &["tasks"])).unwrap_or(root);
+            Some(Job { tree, root, all_jobs, node: node_at_path(tree, all_jobs, &[&routine.name])? })
         })
     }
 
     fn get(&self, key: &str) -> Option<NodeId> {
-        at(self.tree, self.node, &[key])
+        node_at_path(self.tree, self.node, &[key])
     }
 
     /// Returns the job with this name in the same pipeline.
     fn sibling(&self, name: &str) -> Option<Job<'t>> {
-        Some(Job { node: at(self.tree, self.all_jobs, &[name])?, ..*self })
+        Some(Job { node: node_at_path(self.tree, self.all_jobs, &[name])?, ..*self })
     }
 
     /// Returns `true` if this job has the same runner as `later`, and no condition that `later` lacks.
@@ -109,9 +110,11 @@ impl<'t> Job<'t> {
         let Some(value) = self.get(key) else { return Vec::new() };
         let tree = self.tree;
         let name_of_item = |item: &NodeId| {
-            tree.str(at(tree, *item, &["job"]).or(at(tree, *item, &["task"])).unwrap_or(*item))
+            tree.str(
+                node_at_path(tree, *item, &["job"]).or(node_at_path(tree, *item, &["task"])).unwrap_or(*item),
+            )
         };
-        tree.listed(&value).iter().filter_map(name_of_item).collect()
+        tree.items_or_self(&value).iter().filter_map(name_of_item).collect()
     }
 
     /// Returns the jobs that this job needs, directly or through others. The most distant comes first.
@@ -142,7 +145,7 @@ impl<'t> Job<'t> {
             stages.into_iter().take_while(|stage| *stage != own_stage).zip(0..).collect();
 
         let mut jobs = Vec::new();
-        for &(key, node) in pairs(self.tree, self.all_jobs) {
+        for &(key, node) in mapping_pairs(self.tree, self.all_jobs) {
             let job = Job { node, ..*self };
             // A name such as `.deploy` belongs to a template, which does not run by itself.
             if let Some(name) = self.tree.str(key)

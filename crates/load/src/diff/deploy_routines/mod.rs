@@ -41,7 +41,7 @@ use branches::CallsInBlocks;
 use catalog::RoutineCatalog;
 use context::DeployContext;
 use kraftlint_model::scripts::deploy_routines::DeployRoutine;
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 use node_steps::NodeSteps;
 use nodes::NodeIndex;
 use sequence::StepSequences;
@@ -60,7 +60,7 @@ pub(crate) fn add(
     let mut deploys = services::deploys_that_delete_topics(&reader.sources, model);
 
     let budget = Budget::default();
-    let search_result = budget.part(|| {
+    let search_result = budget.run_part(|| {
         let variable_resolver = VariableResolver::new(reader.files, &reader.sources, &reader.full_of_nuls);
         let nodes = NodeIndex::new(&reader.sources, model, projects_on_hosts, &budget);
         let calls_in_blocks = CallsInBlocks::new(reader);
@@ -78,7 +78,7 @@ pub(crate) fn add(
         Ok((routine_deploys, _)) => deploys.extend(routine_deploys),
         Err(limit) => {
             let message = "not all commands that deploy Kafka were analysed";
-            reader.log.left_out.push(beyond(limit, Span::new(first_node_file, 0..0), message));
+            reader.log.left_out.push(over_limit_gap(limit, Span::new(first_node_file, 0..0), message));
         }
     }
 
@@ -98,7 +98,7 @@ fn find_deploys(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
         let steps = sequences.deploy_steps(routine_ref);
         let deployed_nodes = distinct(steps.iter().flat_map(|step| step.deployed_nodes()).copied());
         for node in deployed_nodes.into_iter().filter_map(|node| cx.model.node(node)) {
-            if !cx.budget.spend(steps.len()) {
+            if !cx.budget.spend_steps(steps.len()) {
                 return Vec::new();
             }
             if let Some(deploy) = deploys::summarise_deploy(&NodeSteps { cx, node, steps: &steps }, routine) {

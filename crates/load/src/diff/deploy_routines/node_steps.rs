@@ -45,7 +45,7 @@ impl<'s> NodeSteps<'s> {
 
     /// Returns `true` if a step after `start` certainly removes the node's container, or if the budget has run out.
     pub(super) fn is_torn_down_after(&self, start: &StartStep<'_>) -> bool {
-        if !self.cx.budget.spend(self.steps.len()) {
+        if !self.cx.budget.spend_steps(self.steps.len()) {
             return true;
         }
         self.steps.iter().skip(start.index).any(|step| {
@@ -82,7 +82,7 @@ impl<'s> NodeSteps<'s> {
     ) -> bool {
         let mut is_stopped = false;
         let mut is_removed = false;
-        for step in self.steps.iter().take(prune_index).take_while(|_| self.cx.budget.spend(1)) {
+        for step in self.steps.iter().take(prune_index).take_while(|_| self.cx.budget.spend_steps(1)) {
             let applies_to_container = step.hosts == prune.hosts
                 && self.is_same_project(step, start)
                 && !self.may_target_other_nodes(step);

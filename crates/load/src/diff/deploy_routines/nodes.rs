@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::platform::launch::LaunchedProjects;
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use kraftlint_model::{EndpointKind, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::{ComposeStart, is_default_file};
@@ -41,7 +41,7 @@ impl<'m> NodeIndex<'m> {
             sources,
             model,
             budget,
-            projects: LaunchedProjects::of(sources, model),
+            projects: LaunchedProjects::new(sources, model),
             projects_on_hosts,
             by_project: HashMap::default(),
             by_container: HashMap::default(),
@@ -104,7 +104,7 @@ impl<'m> NodeIndex<'m> {
     /// Returns the nodes of all stages of the project that a Compose command applies to.
     fn in_all_stages(&self, call: &ComposeCall) -> impl Iterator<Item = &'m Node> {
         // For a command on a host, the files that were copied there are better evidence than the name of its folder.
-        let first_files = match self.projects_on_hosts.get(&call.handover.place) {
+        let first_files = match self.projects_on_hosts.get(&call.environment.place) {
             Some(files) => files.clone(),
             None => Vec::from_iter(self.projects.locate(call).map(|(first_file, _)| first_file)),
         };
@@ -129,7 +129,7 @@ impl<'m> NodeIndex<'m> {
     fn is_in_called_stage(&self, call: &ComposeCall, node: &Node) -> bool {
         let Some(process) = node.process else { return false };
         let Some(starts) = self.model.compose.stages.starts.get(&process.deployment) else { return false };
-        starts.all.iter().any(|start| self.budget.spend(1) && self.uses_same_files(call, start))
+        starts.all.iter().any(|start| self.budget.spend_steps(1) && self.uses_same_files(call, start))
     }
 
     /// Returns `true` if the `-f` options of a Compose command, or else the default file names, match the files of `start`.
@@ -153,7 +153,7 @@ impl<'m> NodeIndex<'m> {
     /// Returns the nodes in the containers or pods that a command in `file` refers to by these `names`.
     pub(super) fn in_containers(&self, file: FileId, names: &[&str]) -> AffectedNodes {
         let nodes = names.iter().filter_map(|name| self.by_container.get(*name)).flatten().copied();
-        sorted(nodes.filter(|node| self.model.concerns(self.sources.name(file), node)))
+        sorted(nodes.filter(|node| self.model.is_in_setup_of(self.sources.name(file), node)))
     }
 
     /// Returns the nodes that a `docker run` or `kafka-server-start` command defines.
@@ -171,7 +171,7 @@ impl<'m> NodeIndex<'m> {
     /// Returns the nodes without a container near `file`, if `unit` is named like a Kafka server, such as `kafka` or `kafka@1`.
     pub(super) fn started_by_unit(&self, file: FileId, unit: &str) -> AffectedNodes {
         let without_instance = unit.split('@').next().unwrap_or(unit);
-        let is_for_kafka = names_server(without_instance) || unit == "confluent-server";
+        let is_for_kafka = is_server_chart_or_image(without_instance) || unit == "confluent-server";
         if is_for_kafka {
             self.near_file(file, |node| node.process.is_none())
         } else {
@@ -188,7 +188,7 @@ impl<'m> NodeIndex<'m> {
         servers: &Text,
         container_nodes: Option<&AffectedNodes>,
     ) -> AffectedNodes {
-        let Some(first_server) = servers.slice().split(b',').next().and_then(address::host_port) else {
+        let Some(first_server) = servers.slice().split(b',').next().and_then(address::parse_host_port) else {
             return AffectedNodes::default();
         };
 
@@ -206,15 +206,16 @@ impl<'m> NodeIndex<'m> {
 
         match (container_nodes, first_server.port()) {
             (Some(nodes), _) => nodes.clone(),
-            (None, Some(port)) => self
-                .near_file(file, |node| !self.model.is_pod(node) && self.model.is_machine_port(node, port)),
+            (None, Some(port)) => self.near_file(file, |node| {
+                !self.model.is_pod(node) && self.model.is_reachable_on_host_port(node, port)
+            }),
             (None, None) => AffectedNodes::default(),
         }
     }
 
     /// Returns the nodes that belong to the same setup as `file` and satisfy `predicate`.
     pub(super) fn near_file(&self, file: FileId, predicate: impl Fn(&Node) -> bool) -> AffectedNodes {
-        let nodes = self.model.nodes_near(self.sources.name(file)).take_while(|_| self.budget.spend(1));
+        let nodes = self.model.nodes_near(self.sources.name(file)).take_while(|_| self.budget.spend_steps(1));
         sorted(nodes.filter(|node| predicate(node)))
     }
 }

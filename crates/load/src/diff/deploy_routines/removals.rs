@@ -95,7 +95,7 @@ impl RemovalFinder<'_> {
     }
 
     fn is_scratch_topic(&self, topic: &PartlyKnown) -> bool {
-        let steps = self.node_steps.steps.iter().take_while(|_| self.node_steps.cx.budget.spend(1));
+        let steps = self.node_steps.steps.iter().take_while(|_| self.node_steps.cx.budget.spend_steps(1));
         topics::is_scratch_topic(topic, steps.map(|step| &*step.effect))
     }
 

@@ -87,7 +87,7 @@ impl<'s> StepSequences<'s> {
         while let Some(frame) = stack.last_mut() {
             let cost = frame.cost_per_step();
             let step = match frame.next_step() {
-                Some(step) if self.cx.budget.spend(cost) => step,
+                Some(step) if self.cx.budget.spend_steps(cost) => step,
                 _ => {
                     stack.pop();
                     continue;

@@ -14,7 +14,7 @@ pub(super) fn deploys_that_delete_topics(sources: &Sources, model: &Model) -> Ve
     let mut deploys = Vec::new();
     for (process_ref, process) in model.processes() {
         let workload = process.workload();
-        let is_test = RoutinePurpose::of(workload.name.as_str()) == Some(RoutinePurpose::Test);
+        let is_test = RoutinePurpose::from_name(workload.name.as_str()) == Some(RoutinePurpose::Test);
         // A service with a profile only starts on request.
         if is_test || workload.is_template || !workload.profiles.is_empty() {
             continue;
@@ -87,7 +87,7 @@ fn routine_key(sources: &Sources, process: &Process) -> String {
 fn nodes_at_first_server(model: &Model, client: ProcessRef, servers: &Text) -> AffectedNodes {
     let first_server = servers.as_str().split(',').next().unwrap_or_default();
     match model.resolve_from(Some(client), address::host_of(first_server)) {
-        ResolvedHost::Own => model.node_of(client).map(|node| node.node_ref).into_iter().collect(),
+        ResolvedHost::OwnStack => model.node_of(client).map(|node| node.node_ref).into_iter().collect(),
         ResolvedHost::Node(node) => [node.node_ref].into(),
         ResolvedHost::Outside(host) if host.contains('.') => model.nodes_claiming(&host).into(),
         _ => AffectedNodes::default(),

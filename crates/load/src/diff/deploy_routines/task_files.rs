@@ -2,20 +2,20 @@
 
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
-use crate::shared::yaml::yaml_fields::at;
-use crate::shared::yaml::yaml_parts::pairs;
+use crate::shared::yaml::yaml_fields::node_at_path;
+use crate::shared::yaml::yaml_parts::mapping_pairs;
 use kraftlint_model::scripts::commands::CommandOrigin;
 
 /// Returns a routine for each entry under `scripts` in a `package.json`.
 pub(super) fn npm_scripts(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
-    let scripts = tree.documents().first().and_then(|root| at(tree, *root, &["scripts"]));
+    let scripts = tree.documents().first().and_then(|root| node_at_path(tree, *root, &["scripts"]));
     let mut routines = Vec::new();
-    for &(key, value) in scripts.map(|scripts| pairs(tree, scripts)).unwrap_or_default() {
+    for &(key, value) in scripts.map(|scripts| mapping_pairs(tree, scripts)).unwrap_or_default() {
         let (Some(name), Some(text)) = (tree.str(key), tree.text(value)) else { continue };
         routines.push(Routine {
             place: tree.span(key).cover(tree.span(value)),
             // npm runs `predeploy` before `deploy`.
-            needs: vec![format!("pre{name}")],
+            prerequisites: vec![format!("pre{name}")],
             shells: vec![shell_session(text)],
             ..Routine::new(sources, tree.file(), name, RoutinePurpose::Unknown)
         });
@@ -37,7 +37,7 @@ pub(super) fn just_recipes(sources: &Sources, file: FileId) -> Vec<Routine> {
         };
         routines.push(Routine {
             place: body.iter().fold(header.span(), |place, line| place.cover(line.span())),
-            needs: dependencies,
+            prerequisites: dependencies,
             shells: recipe_shells(body),
             ..Routine::new(sources, file, name, RoutinePurpose::Unknown)
         });
@@ -94,7 +94,7 @@ fn without_line_prefix(line: Slice<'_>) -> Slice<'_> {
 fn shell_session(text: Text) -> ShellSession {
     ShellSession {
         origin: CommandOrigin::Job,
-        steps: vec![RoutineStep::of_text(text)],
+        steps: vec![RoutineStep::from_text(text)],
         ..ShellSession::default()
     }
 }

@@ -4,7 +4,7 @@ use super::step::StepEffect;
 use super::variables::partly_known;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::partly_known::PartlyKnown;
-use kraftlint_reading::text::{HOLE, Holes as _, fits};
+use kraftlint_reading::text::{HOLE, Holes as _, matches_with_holes};
 
 /// Returns the effect of `kafka-topics --create`, or of a producer, whose first message creates a missing topic.
 pub(super) fn creation_effect(sources: &Sources, command: &Command) -> Option<StepEffect> {
@@ -44,5 +44,5 @@ fn deletion_targets_topic(deleted: &PartlyKnown, created: &PartlyKnown) -> bool 
     // `--topic` takes a regular expression. One that matches every topic deletes more than the created one.
     let pattern = deleted.text.replace(".*", &HOLE.to_string());
     let has_literal_part = pattern.chars().any(|c| c != HOLE);
-    has_literal_part && fits(&pattern, &created.text)
+    has_literal_part && matches_with_holes(&pattern, &created.text)
 }

@@ -4,7 +4,7 @@
 
 use super::job_order;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, has_word};
+use crate::shared::shell::routines::{Routine, name_has_any_word};
 use kraftlint_model::scripts::commands::CommandOrigin;
 
 /// The words in a routine's name that promise an empty cluster.
@@ -62,15 +62,17 @@ pub(super) fn has_trial_name(reader: &Reader<'_>, routine: &Routine) -> bool {
     }
 
     // `build-and-run.sh` is how many projects deploy.
-    let only_builds = has_word(&name, &["build"]) && !has_word(&name, &["restart", "run", "start", "up"]);
-    (only_builds || has_word(&name, &TRIAL_WORDS))
+    let only_builds =
+        name_has_any_word(&name, &["build"]) && !name_has_any_word(&name, &["restart", "run", "start", "up"]);
+    (only_builds || name_has_any_word(&name, &TRIAL_WORDS))
         && !by_name::is_clearly_production(&name)
         && !deploys_to_lasting_environment(reader, routine)
 }
 
 /// Returns `true` for a name such as `reinit.sh` or `remove-all`, which announces that the data is deleted.
 fn promises_empty_cluster(name: &str) -> bool {
-    has_word(name, &EMPTY_CLUSTER_WORDS) || (has_word(name, &REMOVAL_WORDS) && !has_word(name, &UPDATE_WORDS))
+    name_has_any_word(name, &EMPTY_CLUSTER_WORDS)
+        || (name_has_any_word(name, &REMOVAL_WORDS) && !name_has_any_word(name, &UPDATE_WORDS))
 }
 
 /// Splits a name into lower-case words: `resetKafka` becomes `reset kafka`.

@@ -1,7 +1,7 @@
 //! Spells the variables in commands and mounts alike, so that a path in a script can be compared with a node's data location.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_model::storage::partly_known::{HoleSources, PartlyKnown};
 use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::HOLE;
@@ -43,7 +43,7 @@ impl<'t> VariableWithDefault<'t> {
             Some((name, default)) => (name, Some(default)),
             None => (content, None),
         };
-        if content.contains('$') || !name.chars().all(is_in_name) {
+        if content.contains('$') || !name.chars().all(is_variable_name_char) {
             return None;
         }
         Some(VariableWithDefault { name, default })
@@ -57,10 +57,11 @@ pub(super) fn restore_leading_variable(sources: &Sources, path: Slice<'_>) -> Op
     let first_span = *path.spans().first()?;
     let (_, first_character) = characters(path).next()?;
 
-    let (name, value_length) = match first_character.uses().next() {
+    let (name, value_length) = match first_character.variable_references().next() {
         Some(variable) => {
-            let length =
-                prefix_length(path, |character| character.uses().any(|used| used.span == variable.span));
+            let length = prefix_length(path, |character| {
+                character.variable_references().any(|used| used.span == variable.span)
+            });
             (variable.name.to_string(), length)
         }
         None => {

@@ -122,7 +122,7 @@ pub(super) fn inputs<'o>(
 
 /// Returns a line for each value that changes the pod template even if Kafka's effective settings stay the same.
 fn pod_template_lines(values: &YamlValue, role: &RolePaths, span: Span) -> Vec<Text> {
-    let role_and_global = |key: &str| [values.at(&format!("{}{key}", role.prefix)), values.at(key)];
+    let role_and_global = |key: &str| [values.lookup(&format!("{}{key}", role.prefix)), values.lookup(key)];
 
     // Settings are given either as the text of a property file or as a mapping.
     let mut lines = Vec::new();
@@ -153,5 +153,5 @@ fn pod_template_lines(values: &YamlValue, role: &RolePaths, span: Span) -> Vec<T
 fn is_chart_default(chart: &ChartInput, path: &str, part: &InputPart) -> bool {
     let InputContent::Values(values) = &part.content else { return false };
     let [value] = values.as_slice() else { return false };
-    [bitnami_chart::default_value(path, chart.newest), "{}"].contains(&value.as_str())
+    [bitnami_chart::default_value(path, chart.newest_version), "{}"].contains(&value.as_str())
 }

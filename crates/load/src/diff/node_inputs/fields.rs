@@ -4,7 +4,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_model::diff::node_inputs::{DEFINITION, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::node_inputs::{
+    CONTAINER_DEFINITION_PART, InputContent, InputPart, InputParts, TakesEffect,
+};
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::wildcard;
 
@@ -71,7 +73,7 @@ pub(super) fn to_parts(
 
 /// Adds the [`DEFINITION`] part: the `words` that the platform compares to decide whether to recreate a container.
 pub(super) fn add_definition(words: Vec<Text>, parts: &mut InputParts) {
-    InputSubject::Definition(DEFINITION)
+    InputSubject::Definition(CONTAINER_DEFINITION_PART)
         .add_to(parts, InputPart::new(InputContent::Values(words), TakesEffect::Restart));
 }
 

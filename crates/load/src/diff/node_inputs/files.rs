@@ -29,7 +29,7 @@ impl<'r> InputOpener<'r> {
     pub(super) fn new(reader: &'r Reader<'r>, model: &Model) -> InputOpener<'r> {
         let mut excluded_paths = HashSet::default();
         for dir in model.nodes.iter().flat_map(|node| model.data_dirs(node)) {
-            excluded_paths.extend(dir.mount.and_then(|mount| mount.on_host(dir.path)));
+            excluded_paths.extend(dir.mount.and_then(|mount| mount.host_path(dir.path)));
         }
         for deployment in model.deployments.iter().filter(|deployment| !deployment.is_kubernetes()) {
             let files = deployment.files.iter().chain(&deployment.env_files);
@@ -72,7 +72,7 @@ impl<'r> InputOpener<'r> {
     /// Returns a file from the sources if it is already loaded, and otherwise reads it once.
     pub(super) fn open_file(&self, name: &str) -> Result<InputFile, ReadError> {
         if let Some(id) = self.reader.sources.find(name) {
-            return Ok(InputFile::of(&self.reader.sources, id));
+            return Ok(InputFile::from_sources(&self.reader.sources, id));
         }
         self.file_cache
             .borrow_mut()

@@ -1,7 +1,7 @@
 //! Recognises commands that cannot affect a node, because they only concern other Compose services, or only create or show topics.
 
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::BareCommand;
+use crate::shared::shell::resolved::UnwrappedCommand;
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::text::HOLE;
 
@@ -42,8 +42,9 @@ impl<'m> HarmlessCommands<'m> {
 
     /// Returns `true` if `command` leaves all nodes and their data alone.
     pub(super) fn is_harmless(&self, command: &Command) -> bool {
-        let words = BareCommand::of(command).texts();
-        let compose_call = CommandLine::of(&words).and_then(|line| words.get(line.verb..)?.split_first());
+        let words = UnwrappedCommand::new(command).texts();
+        let compose_call =
+            CommandLine::parse(&words).and_then(|line| words.get(line.verb_index..)?.split_first());
         match compose_call {
             // In some releases of Compose, `down -v api` removes all volumes.
             Some((&"down", _)) => false,
@@ -180,5 +181,5 @@ fn only_creates_or_shows_topics(command: &[&str]) -> bool {
 }
 
 fn is_topics_tool(word: &str) -> bool {
-    by_name::without_sh(path::file_name(word)) == "kafka-topics"
+    by_name::without_sh_extension(path::file_name(word)) == "kafka-topics"
 }

@@ -37,7 +37,7 @@ impl AppliedObject<'_> {
     pub(super) fn add_without_restart(&self, parts: &mut InputParts) {
         let fields = fields::to_parts(self.root, |_| Some(TakesEffect::NoRestart));
         let subject = InputSubject::object(self.object.kind.as_str(), self.object.name());
-        subject.add_to(parts, InputPart::object(fields, self.object.title().span()));
+        subject.add_to(parts, InputPart::object(fields, self.object.name_text().span()));
     }
 
     /// Returns `true` if the two objects may be applied to the same namespace.
@@ -82,7 +82,7 @@ impl<'o> ObjectIndex<'o> {
         };
 
         // `applied` yields the objects from plain manifests first, and then the generated ones.
-        let plain_count = objects.plain().count();
+        let plain_count = objects.applied_as_written().count();
         for (position, (folder, object)) in objects.applied(sources).enumerate() {
             index.add(AppliedObject {
                 object,
@@ -131,12 +131,12 @@ impl<'o> ObjectIndex<'o> {
     fn add(&mut self, applied: AppliedObject<'o>) {
         let object = applied.object;
         self.objects.push(applied);
-        self.by_name_span.entry(object.title().span()).or_default().push(applied);
+        self.by_name_span.entry(object.name_text().span()).or_default().push(applied);
 
-        for volume in object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
+        for volume in object.pod_template().iter().flat_map(|pod| pod.items("spec.volumes")) {
             self.insert(BY_MOUNTED_CONFIG_MAP, volume.str("configMap.name"), applied);
             if matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod") {
-                self.insert_by_claim(volume.at("persistentVolumeClaim"), applied);
+                self.insert_by_claim(volume.lookup("persistentVolumeClaim"), applied);
             }
         }
         self.insert_by_kind(applied);
@@ -206,7 +206,7 @@ impl<'o> ObjectIndex<'o> {
 /// Labels that Kubernetes adds itself, such as `statefulset.kubernetes.io/pod-name`, are skipped: no pod template has them.
 pub(super) fn selected_labels(root: &YamlValue) -> impl Iterator<Item = (&str, &str)> {
     let selector_paths = ["spec.selector", "spec.selector.matchLabels", "spec.podSelector.matchLabels"];
-    let labels = selector_paths.into_iter().flat_map(|path| root.at(path).entries());
+    let labels = selector_paths.into_iter().flat_map(|path| root.lookup(path).entries());
     labels
         .filter(|(key, value)| value.scalar().is_some() && !key.as_str().contains("kubernetes.io/pod-"))
         .map(|(key, value)| (key.as_str(), value.as_str()))

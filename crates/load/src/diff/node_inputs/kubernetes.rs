@@ -58,7 +58,7 @@ impl<'c> KubernetesInputs<'c> {
     pub(super) fn inputs_for(&mut self, node: &'c Node) -> Option<InputPart> {
         let owner = self.defining_object(node)?;
         let name = node.operator_member.as_ref().map_or(owner.object.name(), |member| &member.pool);
-        let group = PodGroup { name_span: owner.object.title().span(), folder: owner.folder, name };
+        let group = PodGroup { name_span: owner.object.name_text().span(), folder: owner.folder, name };
         if let Some(cached) = self.cache.get(&group) {
             return Some(cached.clone());
         }
@@ -77,7 +77,7 @@ impl<'c> KubernetesInputs<'c> {
         // Strimzi calls the pods of a pool `CLUSTER-POOL-ID`.
         let strimzi_pod_set = format!("{}-{pool}", owner.object.name());
         let mut names = vec![owner.object.name(), &strimzi_pod_set];
-        for volume in owner.object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
+        for volume in owner.object.pod_template().iter().flat_map(|pod| pod.items("spec.volumes")) {
             names.push(volume.str("persistentVolumeClaim.claimName"));
         }
 
@@ -104,7 +104,7 @@ impl<'c> KubernetesInputs<'c> {
         let name = &process.workload().name;
         let folder = &self.model.deployments.get(node.process?.deployment)?.folder;
         let mut workloads =
-            index.named_at(name.span()).iter().filter(|applied| applied.object.pod().is_some());
+            index.named_at(name.span()).iter().filter(|applied| applied.object.pod_template().is_some());
         workloads
             .find(|workload| workload.folder == folder && workload.object.name() == name.as_str())
             .copied()
@@ -114,11 +114,11 @@ impl<'c> KubernetesInputs<'c> {
     ///
     /// The workload either contains the file, or mounts the ConfigMap that does.
     fn workload_using_embedded_file(&self, node: &Node) -> Option<AppliedObject<'c>> {
-        let mut objects = self.objects.of(node.anchor.file).iter();
+        let mut objects = self.objects.written_in(node.anchor.file).iter();
         let enclosing =
             objects.find(|object| object.root.place().is_some_and(|span| span.contains(node.anchor)))?;
-        let enclosing = self.cx.index.named_at(enclosing.title().span()).first()?;
-        if enclosing.object.pod().is_some() {
+        let enclosing = self.cx.index.named_at(enclosing.name_text().span()).first()?;
+        if enclosing.object.pod_template().is_some() {
             return Some(*enclosing);
         }
         self.cx.index.find_nearest(enclosing, BY_MOUNTED_CONFIG_MAP, enclosing.object.name()).first().copied()
@@ -134,12 +134,12 @@ impl<'c> KubernetesInputs<'c> {
         let (mut parts, operator_release) = match member.operator {
             Operator::Confluent => (
                 operators::confluent_inputs(&self.cx, resource),
-                self.confluent_operators.near(resource.folder),
+                self.confluent_operators.release_near(resource.folder),
             ),
             Operator::Strimzi => {
                 let cluster = self.strimzi_clusters.get(&member.first_node);
                 let pool = cluster.and_then(|cluster| self.find_pool(cluster, &member.pool));
-                let release = cluster.and_then(|cluster| cluster.operator.as_ref());
+                let release = cluster.and_then(|cluster| cluster.operator_version.as_ref());
                 (operators::strimzi_inputs(&self.cx, resource, pool, node), release)
             }
         };
@@ -157,6 +157,10 @@ impl<'c> KubernetesInputs<'c> {
 
     fn find_pool(&self, cluster: &StrimziCluster, name: &str) -> Option<&AppliedObject<'c>> {
         let pool = cluster.pools.iter().find(|pool| pool.name.as_str() == name)?;
-        self.cx.index.named_at(pool.name.span()).iter().find(|applied| applied.object.is("KafkaNodePool"))
+        self.cx
+            .index
+            .named_at(pool.name.span())
+            .iter()
+            .find(|applied| applied.object.is_kind("KafkaNodePool"))
     }
 }

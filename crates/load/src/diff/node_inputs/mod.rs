@@ -44,8 +44,8 @@ pub(crate) fn collect(
     model.applied.deployers = deployers::collect(&opener, model, objects, candidates);
 
     let search = unfollowed::search_files(reader, model, objects);
-    model.applied.searched = search.files;
-    model.applied.doubts.extend(search.doubt);
+    model.applied.lines_in_other_files = search.files;
+    model.applied.assumptions.extend(search.doubt);
 
     model.unread_inputs = unread_inputs;
     model.update_nodes(inputs, |node, parts| node.inputs = parts);

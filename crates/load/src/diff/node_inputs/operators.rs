@@ -69,7 +69,7 @@ pub(super) fn strimzi_inputs<'o>(
 ) -> InputParts {
     let is_unused_by_node = |key: &str| {
         let is_overridden =
-            OVERRIDABLE_BY_POOL.contains(&key) && pool.is_some_and(|pool| pool.root.at("spec").has(key));
+            OVERRIDABLE_BY_POOL.contains(&key) && pool.is_some_and(|pool| pool.root.lookup("spec").has(key));
         is_overridden || (key == "listeners" && node.is_controller() && !node.is_broker())
     };
 
@@ -103,11 +103,13 @@ fn add_strimzi_resource<'o>(
         Some(relative) => STRIMZI_EXCEPTIONS.effect_of_change(relative),
         None => effect_outside_pod_section(path),
     };
-    let fields =
-        InputPart::object(fields::to_parts(resource.root, effect_of_change), resource.object.title().span());
+    let fields = InputPart::object(
+        fields::to_parts(resource.root, effect_of_change),
+        resource.object.name_text().span(),
+    );
     InputSubject::object(resource.object.kind.as_str(), "").add_to(parts, fields);
 
-    for (key, value) in resource.root.at(pod_section).entries() {
+    for (key, value) in resource.root.lookup(pod_section).entries() {
         let Some(effect) = effect_of_change(&format!("{prefix}{key}")) else { continue };
         // The metrics exporter reloads its rules from the ConfigMap.
         let effect = if key.as_str() == "metricsConfig" { TakesEffect::NoRestart } else { effect };
@@ -136,12 +138,12 @@ pub(super) fn confluent_inputs<'o>(
     resource: &AppliedObject<'o>,
 ) -> InputParts {
     let mut parts = fields::to_parts(resource.root, |path| CONFLUENT_EXCEPTIONS.effect_of_change(path));
-    for (key, value) in resource.root.at("spec").entries() {
+    for (key, value) in resource.root.lookup("spec").entries() {
         add_referenced_objects(cx, resource, key.as_str(), value, TakesEffect::Restart, &mut parts);
     }
 
     // Credentials take effect in their own ways; see docs.confluent.io/operator/2.7/co-manage-authentication.html.
-    for (key, value) in resource.root.at("spec.listeners").walk() {
+    for (key, value) in resource.root.lookup("spec.listeners").walk() {
         match key {
             "jaasConfig" => {
                 if let Some(secret) = parts.get_mut(&format!("Secret {}", value.str("secretRef"))) {
@@ -183,7 +185,7 @@ fn add_referenced_objects<'o>(
 
 /// Returns the topics, users and other [`MANAGED_KINDS`] of each Kafka resource, by the span of the resource's name.
 pub(super) fn managed_objects_by_cluster(index: &ObjectIndex<'_>) -> HashMap<Span, InputPart> {
-    let clusters = index.objects.iter().filter(|applied| applied.object.is("Kafka"));
+    let clusters = index.objects.iter().filter(|applied| applied.object.is_kind("Kafka"));
     let cluster_by_folder: HashMap<&str, &str> =
         clusters.map(|kafka| (kafka.folder, kafka.object.name())).collect();
 
@@ -192,7 +194,7 @@ pub(super) fn managed_objects_by_cluster(index: &ObjectIndex<'_>) -> HashMap<Spa
         index.objects.iter().filter(|applied| MANAGED_KINDS.contains(&applied.object.kind.as_str()))
     {
         for kafka in index.find_nearest(managed, "Kafka", cluster_name(managed, &cluster_by_folder)) {
-            managed.add_without_restart(by_cluster.entry(kafka.object.title().span()).or_default());
+            managed.add_without_restart(by_cluster.entry(kafka.object.name_text().span()).or_default());
         }
     }
     by_cluster.into_iter().map(|(cluster, parts)| (cluster, InputPart::shared(parts))).collect()
@@ -200,7 +202,7 @@ pub(super) fn managed_objects_by_cluster(index: &ObjectIndex<'_>) -> HashMap<Spa
 
 /// Returns the cluster that a `managed` object names. Falls back to the cluster in the nearest enclosing folder, and then to `kafka`.
 fn cluster_name<'o>(managed: &AppliedObject<'o>, cluster_by_folder: &HashMap<&str, &'o str>) -> &'o str {
-    let strimzi_label = managed.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
+    let strimzi_label = managed.root.lookup("metadata.labels").get(CLUSTER_LABEL).as_str();
     let confluent_reference = managed.root.str("spec.kafkaClusterRef.name");
     if let Some(name) = [strimzi_label, confluent_reference].into_iter().find(|name| !name.is_empty()) {
         return name;

@@ -46,11 +46,11 @@ const IGNORED_IF_EMPTY: [&str; 7] =
 pub(super) fn normalised_words(workload: &KubernetesObject, pod: &YamlValue) -> Vec<Text> {
     let mut normaliser = Normaliser {
         words: vec![workload.kind.clone()],
-        compares_quantities_as_text: !workload.is("Deployment"),
+        compares_quantities_as_text: !workload.is_kind("Deployment"),
     };
     // The labels of a bare Pod can change while it runs, so only its spec is compared.
-    if workload.is("Pod") {
-        normaliser.add_value("spec", pod.at("spec"));
+    if workload.is_kind("Pod") {
+        normaliser.add_value("spec", pod.lookup("spec"));
     } else {
         normaliser.add_value("template", pod);
     }
@@ -71,7 +71,7 @@ impl Normaliser {
         match value {
             YamlValue::Missing => {}
             YamlValue::Unknown(span) => self.words.push(Text::hole(*span)),
-            YamlValue::Scalar(..) => self.words.extend(value.parsed()),
+            YamlValue::Scalar(..) => self.words.extend(value.canonical_scalar()),
             YamlValue::List(items, span) => {
                 for item in items.iter() {
                     self.add_value(key, item);
@@ -118,7 +118,7 @@ impl Normaliser {
         }
 
         let binary_marker = if self.compares_quantities_as_text && text.ends_with('i') { "i" } else { "" };
-        Some(format!("{}{binary_marker}", SizeNotation::Kubernetes.bytes(text)?))
+        Some(format!("{}{binary_marker}", SizeNotation::Kubernetes.parse_bytes(text)?))
     }
 }
 
@@ -137,7 +137,7 @@ fn is_same_as_omitted(parent_key: &str, key: &str, value: &YamlValue) -> bool {
         }
         YamlValue::Scalar(..) => {
             let Some(default) = default_value(parent_key, key) else { return false };
-            value.parsed().is_some_and(|text| text.as_str() == default)
+            value.canonical_scalar().is_some_and(|text| text.as_str() == default)
         }
     }
 }

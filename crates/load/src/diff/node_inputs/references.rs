@@ -84,7 +84,7 @@ impl<'o> ObjectReferences<'o> {
                     "ConfigMap" | "Secret" => data_parts(target, &keys, effect),
                     "Kustomization" => generator_parts(cx.opener, target, effect),
                     // An object that results in a Secret, such as a SealedSecret.
-                    _ => hide_values(fields::to_parts(target.root.at("spec"), |_| Some(effect))),
+                    _ => hide_values(fields::to_parts(target.root.lookup("spec"), |_| Some(effect))),
                 };
 
                 // If several objects match, the later ones are numbered: `Secret tls #2`.
@@ -95,7 +95,7 @@ impl<'o> ObjectReferences<'o> {
                 let earlier_referrers =
                     parts.get(&subject.to_string()).map_or(&[][..], |part| &part.referrers);
                 let referrers = [earlier_referrers, &referrers].concat();
-                let object = InputPart::object(content, target.object.title().span());
+                let object = InputPart::object(content, target.object.name_text().span());
                 subject.add_to(parts, InputPart { referrers, ..object });
             }
         }
@@ -128,8 +128,8 @@ fn referenced_kind(key: &str) -> Option<&'static str> {
 fn data_parts(source: &AppliedObject<'_>, used_keys: &BTreeSet<&str>, effect: TakesEffect) -> InputParts {
     let mut parts = InputParts::new();
     for field in ["binaryData", "data", "stringData"] {
-        let is_base64 = field == "data" && source.object.is("Secret");
-        for (key, value) in source.root.at(field).entries() {
+        let is_base64 = field == "data" && source.object.is_kind("Secret");
+        for (key, value) in source.root.lookup(field).entries() {
             if !used_keys.contains(ALL_KEYS) && !used_keys.contains(key.as_str()) {
                 continue;
             }
@@ -171,7 +171,7 @@ fn hide_values(mut parts: InputParts) -> InputParts {
         let InputContent::Values(values) = &part.content else { continue };
         let Some(first) = values.first() else { continue };
 
-        let mut lines = Text::at(first.span());
+        let mut lines = Text::empty_at(first.span());
         for value in values {
             lines.push(value.slice());
             lines.push_decoded("\n", value.span());

@@ -66,7 +66,7 @@ fn normalise_amount(option: &str, value: &str) -> Option<String> {
     match option.split_once('.').unwrap_or((option, "")) {
         ("mem_limit" | "mem_reservation" | "memswap_limit" | "shm_size", _)
         | ("deploy", "resources.limits.memory" | "resources.reservations.memory") => {
-            Some(SizeNotation::Docker.bytes(value)?.to_string())
+            Some(SizeNotation::Docker.parse_bytes(value)?.to_string())
         }
         ("healthcheck" | "stop_grace_period", _) => Some(duration::seconds(value)?.to_string()),
         ("cpus", _) | ("deploy", "resources.limits.cpus") => Some(value.parse::<f64>().ok()?.to_string()),

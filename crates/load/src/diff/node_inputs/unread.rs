@@ -6,7 +6,7 @@ use std::cell::LazyCell;
 
 use super::files::{InputOpener, is_irrelevant_to_nodes};
 use super::unrelated::{self, UnrelatedParts};
-use crate::platform::kubernetes::kustomize::components;
+use crate::platform::kubernetes::kustomize::resolve_components;
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use kraftlint_model::UnreadKind;
@@ -36,7 +36,7 @@ pub(super) fn related_files(
             related
                 .entry(*file)
                 .or_default()
-                .extend(release.files.iter().map(|id| InputFile::of(sources, *id)));
+                .extend(release.files.iter().map(|id| InputFile::from_sources(sources, *id)));
         }
     }
 
@@ -46,7 +46,11 @@ pub(super) fn related_files(
         let mut files = match &unread.kind {
             UnreadKind::Overlay => overlay_files(opener, objects, &unrelated, file),
             UnreadKind::Pod => {
-                vec![unrelated::blank_other_workloads(InputFile::of(sources, file), objects, unread.span)]
+                vec![unrelated::blank_other_workloads(
+                    InputFile::from_sources(sources, file),
+                    objects,
+                    unread.span,
+                )]
             }
             kind => file_with_companions(opener, model, file, kind),
         };
@@ -60,7 +64,7 @@ pub(super) fn related_files(
 
 /// Returns the files whose effect on the nodes is compared, even if they refer to something that is missing.
 fn files_compared_by_effect(model: &Model) -> HashSet<FileId> {
-    let mut files = model.files_of_deployments();
+    let mut files = model.non_kubernetes_files();
     for release in model.bitnami_releases.iter().filter(|release| release.folder.is_some()) {
         files.extend(&release.files);
     }
@@ -76,22 +80,22 @@ fn overlay_files(
 ) -> Vec<InputFile> {
     let sources = &opener.reader.sources;
     let mut layers = Vec::new();
-    for object in objects.of(file) {
+    for object in objects.written_in(file) {
         let included =
-            components(opener.reader, objects, &object.root, Some(path::parent(sources.name(file))));
-        layers.extend(included.here.iter().filter_map(|(_, root)| root.place()).map(|span| span.file));
+            resolve_components(opener.reader, objects, &object.root, Some(path::parent(sources.name(file))));
+        layers.extend(included.resolved.iter().filter_map(|(_, root)| root.place()).map(|span| span.file));
     }
     layers.push(file);
 
     let mut files = Vec::new();
     for layer in layers {
-        let kustomization = unrelated.blank_unrelated_entries(InputFile::of(sources, layer));
-        let code = comments::blank(&kustomization.name, kustomization.content.as_str()).into_owned();
+        let kustomization = unrelated.blank_unrelated_entries(InputFile::from_sources(sources, layer));
+        let code = comments::blank_comments(&kustomization.name, kustomization.content.as_str()).into_owned();
         let mut names = mentioned_paths(&kustomization.name, &code);
 
         // The manifests in `resources` are read and compared without the overlay.
         let folder = path::parent(&kustomization.name);
-        let resources = objects.of(layer).iter().flat_map(|object| object.root.items("resources"));
+        let resources = objects.written_in(layer).iter().flat_map(|object| object.root.items("resources"));
         let resources: HashSet<String> =
             resources.map(|resource| path::join(folder, resource.as_str())).collect();
         names.retain(|name| !resources.contains(name));
@@ -111,7 +115,7 @@ fn file_with_companions(
 ) -> Vec<InputFile> {
     let sources = &opener.reader.sources;
     let mut files = open_relevant_files(opener, &companion_paths(opener, file, kind));
-    files.push(InputFile::of(sources, file));
+    files.push(InputFile::from_sources(sources, file));
     if !matches!(kind, UnreadKind::Chart(_)) {
         return files;
     }

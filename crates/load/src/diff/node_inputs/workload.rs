@@ -11,8 +11,8 @@ use kraftlint_model::diff::subject::InputSubject;
 
 /// Returns the inputs that all pods of `workload` share.
 pub(super) fn inputs<'o>(cx: &ReferenceContext<'_, 'o>, workload: &AppliedObject<'o>) -> InputParts {
-    let Some(pod) = workload.object.pod() else { return InputParts::new() };
-    let pod_spec = pod.at("spec");
+    let Some(pod) = workload.object.pod_template() else { return InputParts::new() };
+    let pod_spec = pod.lookup("spec");
 
     let mut parts = fields::to_parts(pod_spec, |_| Some(TakesEffect::Restart));
     parts.append(&mut fields::to_parts(workload.root, |path| effect_outside_pod_spec(workload, path)));
@@ -22,7 +22,7 @@ pub(super) fn inputs<'o>(cx: &ReferenceContext<'_, 'o>, workload: &AppliedObject
 
     // Kubernetes does not restart a pod when its ConfigMap or Secret changes.
     find_references(pod_spec).add_to_parts(cx, workload, TakesEffect::ManualRestart, &mut parts);
-    add_selecting_objects(cx, workload, pod.at("metadata.labels"), &mut parts);
+    add_selecting_objects(cx, workload, pod.lookup("metadata.labels"), &mut parts);
     add_objects_linked_by_name(cx, workload, pod_spec, &mut parts);
     parts
 }
@@ -31,7 +31,7 @@ pub(super) fn inputs<'o>(cx: &ReferenceContext<'_, 'o>, workload: &AppliedObject
 ///
 /// Returns `None` for the pod spec and the number of replicas, which are compared separately.
 fn effect_outside_pod_spec(workload: &AppliedObject<'_>, path: &str) -> Option<TakesEffect> {
-    let pod_spec_path = if workload.object.is("Pod") { "spec" } else { "spec.template.spec" };
+    let pod_spec_path = if workload.object.is_kind("Pod") { "spec" } else { "spec.template.spec" };
     if is_at_or_below(path, &[pod_spec_path, "spec.replicas"]) {
         None
     } else if is_at_or_below(path, &["spec.template"]) {
@@ -71,7 +71,7 @@ fn add_selecting_objects<'o>(
     for label_value in label_values {
         for candidate in cx.index.find_nearest(workload, BY_SELECTED_LABEL, label_value) {
             // A Service without a selector selects no pods.
-            if candidate.object.is("Service") && !candidate.root.has("spec.selector") {
+            if candidate.object.is_kind("Service") && !candidate.root.has("spec.selector") {
                 continue;
             }
             if selected_labels(candidate.root).all(|(key, value)| labels.get(key).as_str() == value) {

@@ -17,8 +17,9 @@ pub(super) fn add_inherited_limits<'m>(
 
 /// Returns a broker's `message.max.bytes`: its saved dynamic value, else the saved value that it started with, else that in the files.
 fn message_size_limit(state: &ClusterState, node: &Node) -> Option<i64> {
-    let value_at_start = node.id().and_then(|id| state.brokers.get(&id)?.from_file.get(MESSAGE_MAX_BYTES));
-    match state.dynamic(node.id(), MESSAGE_MAX_BYTES).or(value_at_start) {
+    let value_at_start =
+        node.id().and_then(|id| state.brokers.get(&id)?.static_settings.get(MESSAGE_MAX_BYTES));
+    match state.dynamic_value(node.id(), MESSAGE_MAX_BYTES).or(value_at_start) {
         Some(saved) => Some(saved.number()?.value),
         None => node.lookup(MESSAGE_MAX_BYTES).known()?.trim().parse().ok(),
     }

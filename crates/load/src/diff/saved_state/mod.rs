@@ -65,7 +65,7 @@ fn read_state(loaded: &mut LoadedModel, folder: &StateFolder) -> ClusterState {
 /// Returns the note that says whether a file of the state was used, and if not, why.
 fn file_note(file: FileId, state: &ClusterState, sources: &Sources) -> FileNote {
     let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
-    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.what));
+    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.description));
     FileNote { path: sources.name(file).to_owned(), is_used: flaw.is_none(), description: what }
 }
 
@@ -92,7 +92,7 @@ fn attach_state(loaded: &mut LoadedModel, folder: &StateFolder, state: ClusterSt
     {
         let previous_state = cluster.state.replace(Arc::clone(&state));
         if previous_state.is_some() {
-            owner = StateOwner::Taken;
+            owner = StateOwner::ClusterHasState;
         }
     }
     loaded.model.states.push(SavedState { folder: folder.path.clone(), state, owner });

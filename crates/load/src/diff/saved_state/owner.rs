@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::compose::stage::Stage;
 use kraftlint_model::diff::change::RevisionModel;
-use kraftlint_model::snapshots::cluster_state::{StateOwner, address_of};
+use kraftlint_model::snapshots::cluster_state::{StateOwner, normalised_listeners};
 use kraftlint_model::{Cluster, ClusterRef};
 use kraftlint_reading::state::{ClusterState, StateValue};
 
@@ -35,7 +35,7 @@ pub(super) fn find_owner(
     ranking.retain(|(_, cluster)| ranked_clusters.insert(model.compose.stages.first_cluster(*cluster)));
 
     if cluster_name.is_some() {
-        return ranking.first().map_or(StateOwner::Nobody, |(_, cluster)| StateOwner::Cluster(*cluster));
+        return ranking.first().map_or(StateOwner::Unmatched, |(_, cluster)| StateOwner::Cluster(*cluster));
     }
     choose_owner(&ranking)
 }
@@ -77,7 +77,7 @@ fn matches_name(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -
     is_name_with_number
         || cluster.name == path::child(name, &stage.name)
         || is_stage_of_root
-        || model.compose.stages.plain_name(&cluster.name).as_deref() == Some(name)
+        || model.compose.stages.name_without_stage(&cluster.name).as_deref() == Some(name)
 }
 
 /// Picks the owner from a `ranking` that has the best match first.
@@ -85,9 +85,9 @@ fn choose_owner(ranking: &[(MatchScore, ClusterRef)]) -> StateOwner {
     match *ranking {
         // A single cluster owns the state unless both its id and its addresses differ. One difference is a problem to report.
         [(only, cluster)] if only.identity >= Agreement::Differs.points() => StateOwner::Cluster(cluster),
-        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Unclear,
+        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Ambiguous,
         [(best, cluster), ..] if best.is_plausible() => StateOwner::Cluster(cluster),
-        _ => StateOwner::Nobody,
+        _ => StateOwner::Unmatched,
     }
 }
 
@@ -105,13 +105,17 @@ impl ClusterIdentity {
         let voters = state.quorum.iter().flat_map(|quorum| quorum.voters.values());
         ClusterIdentity {
             cluster_ids: state.cluster_id.iter().filter_map(|id| id.text.clone()).collect(),
-            listeners: state.brokers.values().filter_map(|broker| address_of(broker.advertised()?)).collect(),
+            listeners: state
+                .brokers
+                .values()
+                .filter_map(|broker| normalised_listeners(broker.advertised_listeners()?))
+                .collect(),
             voters: voters
                 .flat_map(|voter| &voter.addresses)
                 .filter_map(StateValue::known)
                 .map(str::to_lowercase)
                 .collect(),
-            node_ids: state.members().into_keys().collect(),
+            node_ids: state.all_nodes().into_keys().collect(),
         }
     }
 
@@ -121,11 +125,11 @@ impl ClusterIdentity {
 
         for id in nodes.iter().flat_map(|node| &node.cluster_ids).chain(&cluster.ids) {
             if let IdValue::Known(text) = &id.value {
-                identity.cluster_ids.extend(text.known().map(|id| id.trim().to_owned()));
+                identity.cluster_ids.extend(text.known_str().map(|id| id.trim().to_owned()));
             }
         }
         for node in &nodes {
-            identity.listeners.extend(node.address_in_files());
+            identity.listeners.extend(node.normalised_listeners());
             identity.voters.extend(controller_addresses(node).map(str::to_lowercase));
         }
         if cluster.is_complete && nodes.iter().all(|node| node.id().is_some()) {
@@ -151,7 +155,7 @@ impl ClusterIdentity {
 /// Returns each `host:port` at which a node looks for its quorum.
 fn controller_addresses(node: &Node) -> impl Iterator<Item = &str> {
     let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
-    let lists = keys.into_iter().filter_map(|key| node.settings.get(key)?.value.known());
+    let lists = keys.into_iter().filter_map(|key| node.settings.get(key)?.value.known_str());
     lists.flat_map(|list| list.split_terminator(',')).filter_map(|entry| entry.trim().rsplit('@').next())
 }
 

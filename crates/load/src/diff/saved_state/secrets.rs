@@ -37,10 +37,10 @@ pub(super) fn hide_provided_values<'m>(
 /// Makes a broker's provided values unknown, and returns the spans to mask.
 fn forget_provided_values(broker: &mut BrokerState, in_files: &SettingsInFiles<'_>) -> Vec<Span> {
     // The broker's actual file may use a provider for other keys than the checked files do.
-    let has_providers = broker.from_file.contains_key("config.providers");
+    let has_providers = broker.static_settings.contains_key("config.providers");
 
     let mut secret_keys = HashSet::default();
-    for (key, value) in &mut broker.from_file {
+    for (key, value) in &mut broker.static_settings {
         let is_provided = in_files.provided_keys.contains(key.as_str());
         if is_provided || (has_providers && !is_safe_to_show(value, in_files)) {
             secret_keys.insert(canonical_key(key));
@@ -50,7 +50,8 @@ fn forget_provided_values(broker: &mut BrokerState, in_files: &SettingsInFiles<'
         }
     }
 
-    let secret_entries = broker.listed.iter().filter(|(key, _)| secret_keys.contains(canonical_key(key)));
+    let secret_entries =
+        broker.listed_keys.iter().filter(|(key, _)| secret_keys.contains(canonical_key(key)));
     secret_entries.map(|(_, span)| *span).collect()
 }
 

@@ -13,7 +13,7 @@ const JVM_OPTION_VARIABLES: [&str; 4] = ["JVM_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPT
 pub(super) fn are_unknown(environment: &ContainerEnvironment<'_>) -> bool {
     environment
         .get(ARGUMENTS_VARIABLE)
-        .is_some_and(|value| value.known().is_none() && value.slice().is_all_hole())
+        .is_some_and(|value| value.known_str().is_none() && value.slice().is_all_hole())
 }
 
 /// Returns the settings in `CMD_ARGS` and in the JVM options. Later settings override earlier ones.

@@ -7,7 +7,7 @@
 use super::program;
 use super::view::{ContainerView, VariableClaim};
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{IdentityKey, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::image::{self, Family, ImageFacts, variable};
 
@@ -103,11 +103,12 @@ fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<
     let mut is_outranked = false;
     for variable in server_variables(process) {
         let Some(receivers) = lines.get(&variable.name.span()) else { continue };
-        let key = IdentityKey::of(variable.name.as_str());
-        has_roles_or_voters |= key.is_some_and(IdentityKey::makes_node);
+        let key = IdentityKey::from_name(variable.name.as_str());
+        has_roles_or_voters |= key.is_some_and(IdentityKey::implies_kraft_node);
         has_unshared_identity |= key.is_some() && !receivers.are_several;
         // An env file may also be used by another project.
-        has_unshared_id |= key == Some(IdentityKey::Id) && !receivers.are_several && !variable.from_file;
+        has_unshared_id |=
+            key == Some(IdentityKey::Id) && !receivers.are_several && !variable.is_from_env_file;
         is_outranked |= receivers
             .likeliest_server
             .is_some_and(|rival| rival.evidence > evidence && rival.image != image_or_build_folder(process));
@@ -152,21 +153,21 @@ fn evidence(reader: &Reader<'_>, process: &Process) -> Evidence {
         is_certain: facts.is_kafka() || is_named_in_settings(process),
         has_ports_or_disk: publishes_listener_port(process) || has_disk,
         is_not_a_tool: facts.family != Family::Tool,
-        is_called_kafka: image_or_build_folder(process).is_some_and(kafka_signs::says_kafka),
+        is_called_kafka: image_or_build_folder(process).is_some_and(kafka_signs::mentions_kafka_or_kraft),
     }
 }
 
 /// Returns `true` if the container's listeners or voters have one of its own host names.
 fn is_named_in_settings(process: &Process) -> bool {
     let lists = server_values(process, "_LISTENERS").chain(server_values(process, "_VOTERS"));
-    let mut hosts = lists.flat_map(addresses).map(|(host, _)| host);
+    let mut hosts = lists.flat_map(hosts_and_ports).map(|(host, _)| host);
     hosts.any(|host| {
         process.endpoints().iter().any(|endpoint| endpoint.host.as_str().eq_ignore_ascii_case(host))
     })
 }
 
 fn publishes_listener_port(process: &Process) -> bool {
-    let mut listeners = server_values(process, "_LISTENERS").flat_map(addresses);
+    let mut listeners = server_values(process, "_LISTENERS").flat_map(hosts_and_ports);
     listeners.any(|(_, port)| process.instance.ports.iter().any(|published| published.target.covers(port)))
 }
 

@@ -4,7 +4,7 @@ use super::neighbour::{parse_as_property_value, value_as_received};
 use super::run::ContainerPurpose;
 use super::view::InspectedContainer;
 use crate::shared::prelude::*;
-use crate::shared::programs::program::by_kind;
+use crate::shared::programs::program::group_by_client_kind;
 use crate::shared::programs::spring_binding;
 use kraftlint_knowledge::image::{self, ContainerEnvironment};
 use kraftlint_knowledge::kafka::mention::contains_kafka;
@@ -40,7 +40,7 @@ pub(super) fn read(
         .filter_map(|variable| Some((variable.name.clone(), variable.value.clone()?)))
         .filter(|(_, value)| !value.as_str().trim().is_empty())
         .map(|(name, value)| (name, if program.is_none() { flatten_json_array(value) } else { value }));
-    let mut bootstrap = spring_binding::lists(addresses);
+    let mut bootstrap = spring_binding::join_indexed_lists(addresses);
     if bootstrap.is_empty() {
         return None;
     }
@@ -55,15 +55,18 @@ pub(super) fn read(
 
 /// Returns `true` if `variable` comes from a shared env file, although the service itself also sets bootstrap addresses.
 fn is_for_other_services(inspected: InspectedContainer<'_>, variable: &Variable) -> bool {
-    variable.from_file
-        && inspected.environment.iter().any(|other| may_hold_servers(other.name.as_str()) && !other.from_file)
+    variable.is_from_env_file
+        && inspected
+            .environment
+            .iter()
+            .any(|other| may_hold_servers(other.name.as_str()) && !other.is_from_env_file)
         && inspected.deployment.is_from_shared_env_file(variable)
 }
 
 /// Returns `true` if the program can write its own configuration file, and that file sets the same key as `variable`.
 fn is_overridden_by_file(neighbour: Option<&Neighbour>, variable: &Variable) -> bool {
     let Some(neighbour) = neighbour else { return false };
-    if neighbour.program.writes_file_with.is_empty() {
+    if neighbour.program.dynamic_config_variable.is_empty() {
         return false;
     }
     let Some(key) = neighbour.program.key_for_variable(variable.name.as_str()) else { return false };
@@ -72,10 +75,10 @@ fn is_overridden_by_file(neighbour: Option<&Neighbour>, variable: &Variable) -> 
 
 /// Converts `["a:9092", "b:9092"]` to `a:9092,b:9092`. Returns any other value unchanged.
 fn flatten_json_array(value: Text) -> Text {
-    if !value.as_str().starts_with("[\"") || value.known().is_none() {
+    if !value.as_str().starts_with("[\"") || value.known_str().is_none() {
         return value;
     }
-    let mut list = Text::at(value.place());
+    let mut list = Text::empty_at(value.place());
     for (i, address) in value.slice().split(b'"').skip(1).step_by(2).enumerate() {
         list.push_decoded(if i > 0 { "," } else { "" }, address.span());
         list.push(address);
@@ -91,10 +94,10 @@ fn env_file_as_only_evidence(inspected: InspectedContainer<'_>) -> Option<FileId
     for variable in environment.iter() {
         let name = variable.name.as_str();
         let is_bootstrap = may_hold_servers(name);
-        if !variable.from_file && (is_bootstrap || contains_kafka(name)) {
+        if !variable.is_from_env_file && (is_bootstrap || contains_kafka(name)) {
             return None;
         }
-        if variable.from_file && is_bootstrap {
+        if variable.is_from_env_file && is_bootstrap {
             env_file = env_file.or(Some(variable.name.span().file));
         }
     }
@@ -129,12 +132,16 @@ fn client_settings(
             name: variable.name.clone(),
             mapped_key: None,
             value,
-            origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
+            origin: if variable.is_from_env_file {
+                SettingOrigin::EnvFile
+            } else {
+                SettingOrigin::Environment
+            },
             overridden: variable.overrides.clone(),
         };
         settings.push((client_setting, setting));
     }
-    by_kind(settings)
+    group_by_client_kind(settings)
 }
 
 /// Removes the candidates whose only link to Kafka is an address in a shared env file. `nodes` are the nodes of `deployment`.
@@ -183,7 +190,7 @@ fn is_shared_env_file(deployment: &Deployment, file: FileId) -> bool {
     if deployment.env_files.contains(&file) {
         return true;
     }
-    let is_from_file = |variable: &Variable| variable.from_file && variable.name.span().file == file;
+    let is_from_file = |variable: &Variable| variable.is_from_env_file && variable.name.span().file == file;
     let mut users =
         deployment.processes.iter().filter(|process| process.environment.iter().any(is_from_file));
     users.nth(1).is_some()

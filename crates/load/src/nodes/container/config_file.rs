@@ -24,9 +24,13 @@ pub(super) struct MountedFile {
 /// Reads the property file that `mount` provides at `path` in the container of `node`, and records in `node` that it uses the file.
 pub(super) fn read(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path: &str) -> ConfigFile {
     match &mount.source {
-        MountSource::Bind(written_source, Some(source)) => {
-            read_bind_mount(reader, node, mount, written_source, &path::join(source, mount.below(path)))
-        }
+        MountSource::Bind(written_source, Some(source)) => read_bind_mount(
+            reader,
+            node,
+            mount,
+            written_source,
+            &path::join(source, mount.relative_path(path)),
+        ),
         MountSource::Content(text) => read_inline(reader, node, mount, text),
         _ => {
             let why = format!("kraftlint cannot see what the container has at {path}");
@@ -43,12 +47,12 @@ fn read_bind_mount(
     written_source: &Text,
     source: &str,
 ) -> ConfigFile {
-    match reader.properties(source) {
+    match reader.open_properties(source) {
         Ok((file, parsed)) => {
             node.files.push(file);
             node.mounted_files.push(file);
             ConfigFile {
-                settings: standalone::settings(&parsed, value_converter(node)),
+                settings: standalone::to_settings(&parsed, value_converter(node)),
                 is_blank: parsed.properties.is_empty() && parsed.comments.is_empty(),
                 gap: None,
             }
@@ -57,7 +61,7 @@ fn read_bind_mount(
         Err(reason) => {
             if reason == ReadError::Directory {
                 reader.log.problems.push(ComposeProblem::Unreadable {
-                    asked: Some(written_source.span()),
+                    referenced_at: Some(written_source.span()),
                     path: source.to_owned(),
                     reason: reason.clone(),
                 });
@@ -71,21 +75,21 @@ fn read_bind_mount(
 /// Reads a property file whose `text` is embedded in another file, such as a ConfigMap.
 fn read_inline(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, text: &Text) -> ConfigFile {
     let (mut parsed, has_all_keys) = if jinja::has_tags(text.as_str()) {
-        template::certain(text, TemplateSyntax::Jinja)
+        template::unconditional_properties(text, TemplateSyntax::Jinja)
     } else {
         (properties::parse_text(text.slice()), true)
     };
 
     let mut incomplete = (!has_all_keys).then(|| InputGap::unfilled_template(mount.target.span()));
     // A line with an unknown key, such as `${EXTRA_SETTINGS}`, may stand for any settings.
-    if let Some(line) = parsed.properties.extract_if(.., |line| line.key.known().is_none()).last() {
+    if let Some(line) = parsed.properties.extract_if(.., |line| line.key.known_str().is_none()).last() {
         let why = "they come from a placeholder in this line";
         incomplete = Some(InputGap::new(line.key.span(), GapCause::Placeholder, why));
     }
 
     reader.log.comments.extend(&parsed.comments);
     let is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
-    let settings = standalone::settings(&parsed, Text::clone);
+    let settings = standalone::to_settings(&parsed, Text::clone);
     node.inline_file = Some(Arc::new(parsed));
     ConfigFile { settings, is_blank, gap: incomplete }
 }
@@ -104,9 +108,9 @@ pub(super) fn value_converter(node: &Node) -> fn(&Text) -> Text {
 pub(super) fn add_format_files(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, node: &mut Node) {
     let contents = inspected.container.contents();
     let formats = &inspected.run.cluster_commands.formats;
-    for path in formats.iter().filter_map(|format| format.config.as_ref()?.known()) {
-        if let Some(source) = contents.source_of(&contents.whole_path(path))
-            && let Ok((file, _)) = reader.properties(&source)
+    for path in formats.iter().filter_map(|format| format.config.as_ref()?.known_str()) {
+        if let Some(source) = contents.project_file_at(&contents.absolute_path(path))
+            && let Ok((file, _)) = reader.open_properties(&source)
             && !node.mounted_files.contains(&file)
         {
             node.mounted_files.push(file);
@@ -148,7 +152,7 @@ pub(super) fn find_by_content(reader: &mut Reader<'_>, container: &ContainerView
         let target = mount.target.as_str();
         let has_server_settings = match &mount.source {
             MountSource::Bind(_, Some(source)) if target.ends_with(".properties") => {
-                reader.open(source).is_ok_and(|file| owner::is_server(&reader.parse(file)))
+                reader.open(source).is_ok_and(|file| owner::is_server(&reader.parse_properties(file)))
             }
             MountSource::Content(text) => owner::is_server(&properties::parse_text(text.slice())),
             _ => false,
@@ -183,7 +187,9 @@ pub(super) fn stays_empty(inspected: InspectedContainer<'_>, mount: &Mount) -> b
 /// Returns `true` if the user's own image may have files below `/mnt`, which Docker would copy to a new volume.
 fn image_may_fill_volume(container: &ContainerView<'_>) -> bool {
     match &container.built {
-        Some(built) => built.has_run_instruction || built.files.iter().any(|copy| copy.path().starts_with("/mnt")),
+        Some(built) => {
+            built.has_run_instruction || built.files.iter().any(|copy| copy.path().starts_with("/mnt"))
+        }
         None => container.process.build.is_some(),
     }
 }

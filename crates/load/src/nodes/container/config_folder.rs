@@ -61,9 +61,9 @@ pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &M
 /// Returns what messages call the source of `mount`, or `None` if it is neither a bind mount nor a named volume.
 fn describe_folder(mount: &Mount) -> Option<String> {
     match &mount.source {
-        MountSource::Bind(written, _) => Some(written.known().unwrap_or("its config folder").to_owned()),
+        MountSource::Bind(written, _) => Some(written.known_str().unwrap_or("its config folder").to_owned()),
         MountSource::Volume(name) => {
-            Some(name.known().map_or("its config volume".to_owned(), |name| format!("the volume {name}")))
+            Some(name.known_str().map_or("its config volume".to_owned(), |name| format!("the volume {name}")))
         }
         _ => None,
     }

@@ -159,7 +159,8 @@ fn record_entrypoint(
     let InspectedContainer { container, run, .. } = inspected;
     if vendor_scripts::are_patched_for_kraft(inspected, node) {
         node.has_known_patch = true;
-        let build_formats = Script { commands: run.build_commands.clone(), ..Script::default() }.format_calls();
+        let build_formats =
+            Script { commands: run.build_commands.clone(), ..Script::default() }.format_calls();
         let build_ids = build_formats.iter().filter_map(command_kinds::cluster_id);
         node.cluster_ids.extend(build_ids.filter(|id| matches!(id.value, IdValue::Known(_))));
     } else if container.runs_only_entrypoint() || run.only_leads_to_entrypoint {

@@ -50,7 +50,7 @@ fn apply_exports(environment: &mut ContainerEnvironment<'_>, run: &ContainerRun)
         }
     }
 
-    for (name, value) in run.cluster_commands.exports.iter().filter(|(name, _)| name.known().is_some()) {
+    for (name, value) in run.cluster_commands.exports.iter().filter(|(name, _)| name.known_str().is_some()) {
         environment.set(name.clone(), Some(value.clone()), SettingOrigin::Override);
     }
 

@@ -14,7 +14,7 @@ const BITNAMI_JAAS_FILES: [&str; 2] =
 /// Returns the JAAS file that the JVM options in the container's variables name.
 pub(super) fn read_jaas_file(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>) -> Option<JaasFile> {
     let mut values = inspected.environment.iter().filter_map(|variable| variable.value.as_ref());
-    let path = values.find_map(|options| JaasFile::named_in(options.as_str()))?;
+    let path = values.find_map(|options| JaasFile::path_in_options(options.as_str()))?;
     JaasFile::parse(inspected.container.read_file(reader, path)?)
 }
 
@@ -55,9 +55,9 @@ pub(super) fn read_certificate(
     node: &Node,
 ) -> Option<KeytoolCertificate> {
     let store = &node.settings.get("ssl.keystore.location")?.value;
-    let text = container.read_file(reader, store.known()?.trim())?;
+    let text = container.read_file(reader, store.known_str()?.trim())?;
     let header =
         text.slice().split(b'\n').find(|line| line.as_str().starts_with("-----BEGIN CERTIFICATE"))?;
-    let names = pem::names(text.as_str(), header.span())?;
+    let names = pem::certificate_names(text.as_str(), header.span())?;
     Some(KeytoolCertificate { store: store.clone(), names, signed_at: None })
 }

@@ -47,12 +47,13 @@ fn may_have_file(container: &ContainerView<'_>, file: &str, may_exit_with_error:
             || file.contains("/bin/")
             || mentions_entrypoint(file);
     };
-    if mount.beside().is_some_and(|source| container.files.kind(source) == Kind::File) {
+    if mount.source_in_project().is_some_and(|source| container.files.kind(source) == Kind::File) {
         return true;
     }
 
     // In place of a missing file, Docker mounts a folder.
-    let is_folder = container.mounts().any(|mount| mount.target.as_str() == file && mount.beside().is_some());
+    let is_folder =
+        container.mounts().any(|mount| mount.target.as_str() == file && mount.source_in_project().is_some());
     // A script that exits with an error expects the file to exist, such as a certificate that is generated before the start.
     may_exit_with_error && !is_folder
 }

@@ -17,7 +17,8 @@ pub(super) fn remove(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invi
         if name.is_ascii() && variable.value.as_ref().map_or("", Text::as_str).is_ascii() {
             continue;
         }
-        let visible_name = invisible::meant(name).map_or_else(|| name.to_owned(), |(visible, _)| visible);
+        let visible_name =
+            invisible::intended_word(name).map_or_else(|| name.to_owned(), |(visible, _)| visible);
         if !is_for_image(&visible_name) {
             continue;
         }
@@ -42,7 +43,7 @@ pub(super) fn remove(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invi
 ///
 /// In a value, each character gives way to its [`invisible::replacement`].
 fn clean(text: &Text, part: PropertyPart, variable: &str, removed: &mut Vec<InvisibleCharacter>) -> Text {
-    let mut cleaned = Text::at(text.place());
+    let mut cleaned = Text::empty_at(text.place());
     let mut copied_until = 0;
     for (start, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
         let end = start + character.len_utf8();

@@ -130,12 +130,12 @@ fn inline_property_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
 /// Returns `true` if, because of `problem`, a service may lack more than just variables.
 fn may_hide_part_of_service(problem: &ComposeProblem) -> bool {
     match problem {
-        ComposeProblem::MissingReference { what, .. } => *what != "env_file",
+        ComposeProblem::MissingReference { referring_key: what, .. } => *what != "env_file",
         ComposeProblem::Syntax { .. }
         | ComposeProblem::NotUtf8 { .. }
         | ComposeProblem::DuplicateKey { .. }
         | ComposeProblem::Unreadable { .. } => true,
-        ComposeProblem::NotSeen(gap) => !gap.only_hides_variables(),
+        ComposeProblem::UnreadInput(gap) => !gap.only_hides_variables(),
         _ => false,
     }
 }

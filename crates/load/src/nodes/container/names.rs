@@ -44,7 +44,8 @@ impl NamingPaths {
         deployment_ref: DeploymentRef,
         deployment: &Deployment,
     ) -> NamingPaths {
-        let Stages { all: stages, starts, plain_folders, .. } = &mut model.compose.stages;
+        let Stages { by_project: stages, starts, folders_without_stage: plain_folders, .. } =
+            &mut model.compose.stages;
         let mut path_with_stage = |file: Option<&FileId>| {
             let file =
                 path_below_root(reader, deployment, file.map_or("", |file| reader.sources.name(*file)));
@@ -55,7 +56,8 @@ impl NamingPaths {
             path::child(&stage_folder, path::file_name(&file))
         };
 
-        let independent = starts.get(&deployment_ref).into_iter().flat_map(|starts| &starts.independent);
+        let independent =
+            starts.get(&deployment_ref).into_iter().flat_map(|starts| &starts.independent_files);
         NamingPaths {
             first_file: path_with_stage(deployment.files.first()),
             independent_files: independent.map(|file| (*file, path_with_stage(Some(file)))).collect(),

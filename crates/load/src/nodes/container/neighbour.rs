@@ -4,7 +4,7 @@ use super::run::ContainerPurpose;
 use super::view::{ContainerView, InspectedContainer};
 use super::{arguments, neighbour_files};
 use crate::shared::prelude::*;
-use crate::shared::programs::program::{is_for_login, options};
+use crate::shared::programs::program::{add_command_options, is_authentication_setting};
 use crate::shared::programs::settings_files;
 use kraftlint_knowledge::image::ContainerEnvironment;
 use kraftlint_knowledge::image::reference::ImageReference;
@@ -56,8 +56,8 @@ pub(super) fn read(
         release: release_in_tag(image),
         is_complete: has_all_variables && has_all_files,
         is_started_by_image: has_all_variables && runs_start_script(program, container, run.purpose),
-        has_other_files: !has_all_files,
-        has_other_login: may_authenticate_otherwise(program, environment, &settings),
+        has_unread_files: !has_all_files,
+        may_authenticate_otherwise: may_authenticate_otherwise(program, environment, &settings),
         jaas_file: jaas_path(program, environment, &settings)
             .and_then(|path| container.read_file(reader, path)),
         build_steps: container
@@ -80,14 +80,14 @@ fn add_variables(
     settings: &mut KafkaSettings,
 ) {
     let writes_own_file = environment.iter().any(|variable| {
-        program.writes_file_with == variable.name.as_str()
-            && variable.value.as_ref().and_then(Text::known).is_some_and(is_true)
+        program.dynamic_config_variable == variable.name.as_str()
+            && variable.value.as_ref().and_then(Text::known_str).is_some_and(is_true)
     });
 
     for variable in environment.iter() {
         let Some(value) = &variable.value else { continue };
         if program.file_variables.contains(&variable.name.as_str()) {
-            settings.extend(settings_files::in_yaml(value));
+            settings.extend(settings_files::parse_embedded_yaml(value));
         }
 
         let Some(key) = program.key_for_variable(variable.name.as_str()) else { continue };
@@ -95,7 +95,8 @@ fn add_variables(
         {
             continue;
         }
-        let origin = if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
+        let origin =
+            if variable.is_from_env_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
         settings
             .set(Setting::new(variable.name.clone(), value_as_received(program, value), origin).for_key(key));
     }
@@ -105,7 +106,7 @@ fn add_variables(
 fn add_options(program: &KnownProgram, inspected: InspectedContainer<'_>, settings: &mut KafkaSettings) {
     if program.takes_options {
         settings.extend(arguments::settings(inspected.environment));
-        options(&inspected.container.words, settings);
+        add_command_options(&inspected.container.words, settings);
     }
 }
 
@@ -146,10 +147,11 @@ fn may_authenticate_otherwise(
 ) -> bool {
     // Spring also reads variables with dots in their names.
     let mut names = environment.iter().map(|variable| variable.name.as_str());
-    names.any(|name| name.contains('.') && is_for_login(name) && program.key_for_variable(name).is_none())
-        || settings
-            .iter()
-            .any(|setting| program.holds_property_file(setting.key()) && setting.value.slice().is_all_hole())
+    names.any(|name| {
+        name.contains('.') && is_authentication_setting(name) && program.key_for_variable(name).is_none()
+    }) || settings
+        .iter()
+        .any(|setting| program.holds_property_file(setting.key()) && setting.value.slice().is_all_hole())
 }
 
 /// Returns the value of a variable as `program` receives it. The image of a Java program writes its variables to a property file.
@@ -174,7 +176,7 @@ fn jaas_path<'e>(
     settings: &'e KafkaSettings,
 ) -> Option<&'e str> {
     let setting = settings.iter().find(|setting| setting.key().ends_with(".jaas.path"));
-    if let Some(path) = setting.and_then(|setting| setting.value.known()) {
+    if let Some(path) = setting.and_then(|setting| setting.value.known_str()) {
         return Some(path);
     }
 
@@ -184,7 +186,7 @@ fn jaas_path<'e>(
         expected => name == expected || name == "JAVA_TOOL_OPTIONS",
     };
     let mut variables = environment.iter().filter(|variable| has_jvm_options(variable.name.as_str()));
-    variables.find_map(|variable| JaasFile::named_in(variable.value.as_ref()?.as_str()))
+    variables.find_map(|variable| JaasFile::path_in_options(variable.value.as_ref()?.as_str()))
 }
 
 /// Returns the version numbers in the tag of `image`. No tag, or `latest`, stands for the newest release.

@@ -36,8 +36,10 @@ pub(super) fn add_mounted_settings(
                 };
                 has_read_all &= add_host_files(reader, &files, settings);
             }
-            MountSource::Content(text) if !settings_files::is_yaml(target) || text.known().is_some() => {
-                settings.extend(settings_files::in_content(target, text));
+            MountSource::Content(text)
+                if !settings_files::is_read_as_yaml(target) || text.known_str().is_some() =>
+            {
+                settings.extend(settings_files::parse_embedded_file(target, text));
             }
             _ => has_read_all = false,
         }
@@ -96,19 +98,20 @@ pub(super) fn find_syntax_error(
     program: &KnownProgram,
 ) -> Option<(Span, String)> {
     let is_yaml_config = |target: &str| program.config_paths.contains(&target) && by_name::is_yaml(target);
-    let source = container.mounts().find(|mount| is_yaml_config(mount.target.as_str()))?.beside()?;
+    let source =
+        container.mounts().find(|mount| is_yaml_config(mount.target.as_str()))?.source_in_project()?;
     let file = reader.open(source).ok()?;
     let tree = reader.yaml(file);
-    if let Some(invalid) = reader.sources.file(tree.file()).content().first_invalid() {
+    if let Some(invalid) = reader.sources.file(tree.file()).content().first_invalid_byte() {
         return Some((Span::new(tree.file(), invalid), "this is not UTF-8 text".to_owned()));
     }
 
     // Some programs fill in placeholders before they parse the file.
-    if reader.says(tree.file(), &["{{", "{%", "${"]) {
+    if reader.code_contains(tree.file(), &["{{", "{%", "${"]) {
         return None;
     }
     tree.problems().iter().find_map(|problem| match problem {
-        YamlProblem::Syntax { message, .. } => Some((tree.place(problem), message.clone())),
+        YamlProblem::Syntax { message, .. } => Some((tree.problem_span(problem), message.clone())),
         _ => None,
     })
 }

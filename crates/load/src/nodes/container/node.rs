@@ -28,7 +28,8 @@ pub(super) fn read(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, n
 
     if process.image.is_none() && process.build.is_none() {
         let why = "it has no image, so it only adds to a service in another file";
-        node.settings_gap.get_or_insert_with(|| InputGap::new(process.name.span(), GapCause::PartialFile, why));
+        node.settings_gap
+            .get_or_insert_with(|| InputGap::new(process.name.span(), GapCause::PartialFile, why));
     }
     // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
     node.is_written_by_script = run.purpose == ContainerPurpose::Server
@@ -38,7 +39,7 @@ pub(super) fn read(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, n
     add_formats_and_cluster_ids(inspected, &mut node);
 
     let build_gap = container.built.as_ref().and_then(BuiltImage::gap);
-    reader.log.problems.extend(build_gap.map(ComposeProblem::NotSeen));
+    reader.log.problems.extend(build_gap.map(ComposeProblem::UnreadInput));
     node.jaas = files::read_jaas_file(reader, inspected).map(Box::new);
     files::apply_bitnami_jaas_file(reader, container, &mut node);
     node.certificate = files::read_certificate(reader, container, &node).map(Box::new);
@@ -74,7 +75,11 @@ fn node_without_settings(
     Some(Node {
         files: configuring_files(deployment, container),
         image,
-        unknown_image: if is_entrypoint_guessed { container.image_reference().map(Text::span) } else { None },
+        unknown_image_span: if is_entrypoint_guessed {
+            container.image_reference().map(Text::span)
+        } else {
+            None
+        },
         is_image_known: image_known,
         process: Some(process_ref),
         host: deployment.host.clone(),
@@ -138,14 +143,16 @@ fn network_stack(deployment: &Deployment, process_ref: ProcessRef, process: &Pro
         Networking::Host(_) if process.instance.ordinal.is_some() => NetworkStack::Unknown,
         // Swarm chooses a machine for each service.
         Networking::Host(_) if swarm::host_network(&deployment.networks, &process.instance).is_some() => {
-            process.pinned_host().map_or(NetworkStack::SomeHost, |host| NetworkStack::Host(host.to_owned()))
+            process
+                .pinned_host()
+                .map_or(NetworkStack::UnknownHost, |host| NetworkStack::Host(host.to_owned()))
         }
         Networking::Host(_) => NetworkStack::HostOfProject(process_ref.deployment),
         _ => process
             .network_owner()
             .and_then(|name| deployment.processes.iter().position(|other| other.name.as_str() == name))
             .map_or(NetworkStack::Unknown, |index| {
-                NetworkStack::Of(ProcessRef { process: index, ..process_ref })
+                NetworkStack::SharedWith(ProcessRef { process: index, ..process_ref })
             }),
     }
 }
@@ -177,7 +184,8 @@ pub(super) fn record_completeness(
         Some(entrypoint) => {
             entrypoint.has_all_variables &= is_deployment_complete;
             let gap = container.process.environment_gap.as_ref();
-            entrypoint.is_unmodified && (entrypoint.has_all_variables || gap.is_some_and(InputGap::only_hides_variables))
+            entrypoint.is_unmodified
+                && (entrypoint.has_all_variables || gap.is_some_and(InputGap::only_hides_variables))
         }
         None => {
             run.purpose == ContainerPurpose::Server

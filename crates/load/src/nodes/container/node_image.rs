@@ -4,7 +4,7 @@ use super::config_file;
 use super::run::ContainerPurpose;
 use super::view::{ContainerView, InspectedContainer, VariableClaim};
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{IdentityKey, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::{self, Family, RecognisedImage};
 
@@ -34,24 +34,28 @@ pub(super) fn recognise(reader: &mut Reader<'_>, inspected: InspectedContainer<'
 pub(super) fn guess_family(inspected: InspectedContainer<'_>) -> Option<Family> {
     let mount_targets = inspected.container.mounts().map(|mount| mount.target.as_str());
     if inspected.container.process.build.is_some() {
-        return image::guess(mount_targets, std::iter::empty());
+        return image::guess_family(mount_targets, std::iter::empty());
     }
-    image::guess(mount_targets, inspected.environment.iter().map(|variable| variable.name.as_str()))
+    image::guess_family(mount_targets, inspected.environment.iter().map(|variable| variable.name.as_str()))
 }
 
 /// Returns `true` if the container has a mount where only Kafka's images look, or mounts a server's property file that has the
 /// container's host name. Any other server file proves nothing, because a tool may read it too.
 fn mounts_own_server_file(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> bool {
-    if image::guess(container.mounts().map(|mount| mount.target.as_str()), std::iter::empty()).is_some() {
+    if image::guess_family(container.mounts().map(|mount| mount.target.as_str()), std::iter::empty())
+        .is_some()
+    {
         return true;
     }
     let Some(mounted) = config_file::find_by_content(reader, container) else { return false };
-    let Some(file) = mounted.mount.beside().and_then(|source| reader.sources.find(source)) else {
+    let Some(file) = mounted.mount.source_in_project().and_then(|source| reader.sources.find(source)) else {
         return false;
     };
 
-    let parsed = reader.parse(file);
-    let identity_lines = parsed.properties.iter().filter(|line| IdentityKey::of(line.key.as_str()).is_some());
-    let mut hosts = identity_lines.flat_map(|line| addresses(line.value.as_str())).map(|(host, _)| host);
+    let parsed = reader.parse_properties(file);
+    let identity_lines =
+        parsed.properties.iter().filter(|line| IdentityKey::from_name(line.key.as_str()).is_some());
+    let mut hosts =
+        identity_lines.flat_map(|line| hosts_and_ports(line.value.as_str())).map(|(host, _)| host);
     hosts.any(|host| container.process.endpoints().iter().any(|endpoint| endpoint.host.as_str() == host))
 }

@@ -23,7 +23,8 @@ pub(super) fn mark_as_random(
     node: &mut Node,
 ) {
     let Some(pod_name) = container.process.instance.numbered_name() else { return };
-    let has_several_pods = pod.count.as_ref().and_then(Text::number::<u32>).is_some_and(|count| count >= 2);
+    let has_several_pods =
+        pod.replicas.as_ref().and_then(Text::number::<u32>).is_some_and(|count| count >= 2);
     if !has_several_pods {
         return;
     }
@@ -97,7 +98,7 @@ impl PodStart<'_> {
         let is_private = self.pod.volume_at(file).is_none_or(|volume| match &volume.backing {
             VolumeSource::Pod => true,
             VolumeSource::Claim(claim) => claim.ends_with(&self.pod_name),
-            VolumeSource::Machine(_) | VolumeSource::Other => false,
+            VolumeSource::HostPath(_) | VolumeSource::Other => false,
         });
 
         let mut writers = self.commands.iter().copied().filter(|other| may_write(other, file)).peekable();
@@ -121,7 +122,7 @@ fn prints_random_value(command: &Command) -> bool {
             command.texts().skip(1).all(|option| matches!(option, "-r" | "-t" | "--random" | "--time"))
         }
         "openssl" => command.has_word("rand"),
-        "echo" | "printf" => command.words.iter().any(|word| word.random_uuid),
+        "echo" | "printf" => command.words.iter().any(|word| word.has_random_uuid),
         _ => RANDOM_SOURCES.iter().any(|source| command.mentions(source)),
     }
 }

@@ -69,7 +69,7 @@ fn apply_overrides(node: &mut Node, start: &ServerStart) {
         let matching_override = overrides.next_if(|(key, _)| key.as_str() == written_key);
 
         if written_key.has_hole() {
-            edited::forget(node, |setting| script::may_expand_to(written_key, setting.key()));
+            edited::forget_values(node, |setting| script::may_expand_to(written_key, setting.key()));
             node.settings_gap.get_or_insert_with(|| {
                 InputGap::new(word.place(), GapCause::StartScript, "this argument may override them")
             });
@@ -85,7 +85,8 @@ fn apply_overrides(node: &mut Node, start: &ServerStart) {
 /// Adds the cluster id with which a `RUN` formats the storage, unless a mount hides the result or the start removes it.
 fn add_cluster_id_of_build(inspected: InspectedContainer<'_>, node: &mut Node) {
     let InspectedContainer { container, run, .. } = inspected;
-    let is_removed_at_start = run.cluster_commands.formats.iter().any(|format| !format.removed_folders.is_empty());
+    let is_removed_at_start =
+        run.cluster_commands.formats.iter().any(|format| !format.removed_folders.is_empty());
     if !keeps_data_of_image(container.process, node) || is_removed_at_start {
         return;
     }

@@ -22,7 +22,7 @@ pub(super) fn run_init_containers<'p, 'r: 'p>(
     let mut init_script = Script::default();
     let mut formatter_spans = Vec::new();
     let mut starts = Vec::new();
-    for init_process in &process.preparations {
+    for init_process in &process.init_containers {
         let container = ContainerView {
             init_files: as_mounts(init_process, &files),
             ..ContainerView::new(reader, init_process)
@@ -54,13 +54,13 @@ fn simulate(
     if container.words.is_empty() {
         walk.disk.forget_all();
     }
-    let started = walk.started();
+    let started = walk.find_start_commands();
     walk.run(&started.script.commands, |_, _| {});
 
     let earlier_paths = container.init_files.iter().map(|mount| mount.target.to_string());
     for path in earlier_paths.chain(walk.disk.written_paths()) {
         let Some(key) = volume_path(container.process, &path) else { continue };
-        match walk.file(&path) {
+        match walk.last_known_file(&path) {
             (Some(file), uncertainty) if uncertainty.is_empty() => files.insert(key, file.text),
             _ => files.remove(&key),
         };

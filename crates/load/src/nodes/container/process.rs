@@ -18,15 +18,13 @@ use kraftlint_model::{InvisibleCharacter, Topic};
 #[derive(Default)]
 pub(crate) struct ContainerResults {
     /// The containers that are neither a node nor a client with bootstrap addresses, with their names.
-    // RENAME unidentified
-    pub(crate) unknown: Vec<(ProcessRef, String)>,
+    pub(crate) unidentified: Vec<(ProcessRef, String)>,
     /// The containers whose command starts no server.
     pub(crate) without_server: HashSet<ProcessRef>,
     /// The `kafka-storage format` commands of the containers that are not nodes.
     pub(crate) formats: Vec<LocatedScript>,
     /// The nodes whose disk an init container formats, each with the spans in which that container may have settings.
-    // RENAME formatted_by_init_containers
-    pub(crate) formatted: Vec<(NodeRef, Vec<Span>)>,
+    pub(crate) formatted_by_init_containers: Vec<(NodeRef, Vec<Span>)>,
 }
 
 /// Reads one container after the other into the model.
@@ -138,9 +136,9 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         process.built = image_parts.built;
         process.is_job = is_job;
         process.scram_users = commands.scram_users;
-        process.outgoing.requests = commands.requests;
+        process.outgoing.connector_requests = commands.requests;
         process.environment_gap = variables_gap;
-        process.set_started(StartCommands { preparations, ..run.started });
+        process.set_started(StartCommands { init_containers: preparations, ..run.started });
     }
 
     /// Reads a pod after the first of its workload. This only adds a node, because everything else is the same in each pod.
@@ -168,10 +166,10 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         {
             node::record_completeness(&mut node, &container, &run, self.is_deployment_complete);
             node.invisible_characters = invisible;
-            self.model.add(node);
+            self.model.add_node(node);
         }
         if let Some(process) = deployment.processes.get_mut(process_ref.process) {
-            process.set_started(StartCommands { preparations, ..run.started });
+            process.set_started(StartCommands { init_containers: preparations, ..run.started });
         }
     }
 
@@ -198,11 +196,11 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
     ) {
         node::record_completeness(&mut node, &container, run, self.is_deployment_complete);
         node.invisible_characters = invisible;
-        node.built = container.built.map(Box::new);
+        node.built_image = container.built.map(Box::new);
 
-        let node_ref = self.model.add(node);
+        let node_ref = self.model.add_node(node);
         if !container.formatter_spans.is_empty() {
-            self.results.formatted.push((node_ref, container.formatter_spans));
+            self.results.formatted_by_init_containers.push((node_ref, container.formatter_spans));
         }
     }
 
@@ -214,7 +212,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         // No node waits for a container that is started on its own, as with `docker run`.
         if deployment.platform.starts_one_by_one() {
             for format in &mut formats {
-                format.is_final = false;
+                format.must_succeed = false;
             }
         }
         let script = ClusterCommands { formats, ..ClusterCommands::default() };
@@ -230,7 +228,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         let mut neighbour = neighbour::read(self.reader, inspected, &name);
         match client::read(inspected, &name, neighbour.as_ref()) {
             Some(candidate) => self.clients.push(candidate),
-            None => self.results.unknown.push((inspected.process_ref, name)),
+            None => self.results.unidentified.push((inspected.process_ref, name)),
         }
 
         if !self.is_deployment_complete
@@ -238,7 +236,7 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         {
             neighbour.is_complete = false;
             neighbour.is_started_by_image = false;
-            neighbour.has_other_files = true;
+            neighbour.has_unread_files = true;
         }
         neighbour
     }

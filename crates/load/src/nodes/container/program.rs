@@ -22,8 +22,8 @@ pub(super) fn read(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> Co
     }
     let start = start_input::for_container(container);
     let mut walk = ScriptWalk::new(reader, &start);
-    let started = walk.started();
-    let build_commands = walk.build;
+    let started = walk.find_start_commands();
+    let build_commands = walk.build_commands;
     let script = &started.script;
 
     // Without an entrypoint or a command, the base image's CMD runs, which is treated as the image's own entrypoint.
@@ -38,7 +38,7 @@ pub(super) fn read(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> Co
         purpose = ContainerPurpose::Entrypoint;
     }
 
-    let mut cluster_commands = ClusterCommands::of(script);
+    let mut cluster_commands = ClusterCommands::from_script(script);
     cluster_commands.exports.extend(assignments_before_entrypoint(script));
     ContainerRun {
         purpose,
@@ -98,7 +98,8 @@ fn sourced_user_file(command: &Command) -> Option<&Text> {
 }
 
 fn may_add_files_before_entrypoint(script: &Script, purpose: ContainerPurpose) -> bool {
-    let runs_entrypoint = |command: &Command| command.texts().any(mentions_entrypoint) && !command.only_starts_commands;
+    let runs_entrypoint =
+        |command: &Command| command.texts().any(mentions_entrypoint) && !command.only_starts_commands;
     script
         .commands
         .iter()
@@ -113,7 +114,7 @@ fn may_add_files(command: &Command, purpose: ContainerPurpose) -> bool {
     match command.program() {
         "keytool" | "update-ca-certificates" => true,
         "rm" => false,
-        _ => script::written_by(command).is_none_or(|files| !files.iter().all(is_server_file)),
+        _ => script::files_written_by(command).is_none_or(|files| !files.iter().all(is_server_file)),
     }
 }
 
@@ -192,7 +193,7 @@ fn purpose_of_command(container: &ContainerView<'_>, command: &Command) -> Conta
 
     let program_path = first_word.text.as_str();
     let file_name = path::file_name(program_path);
-    let name = by_name::without_sh(file_name);
+    let name = by_name::without_sh_extension(file_name);
     match name {
         // A shell without a script waits for a user.
         _ if script::is_shell(name) && script::called_script(command).is_none() => ContainerPurpose::Idle,

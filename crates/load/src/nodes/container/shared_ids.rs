@@ -5,7 +5,7 @@ use crate::shared::properties::edited;
 
 /// Makes the id and the addresses of such nodes unknown, because the program probably gives each node its own.
 pub(super) fn forget_shared_identities(reader: &Reader<'_>, nodes: &mut [Node]) {
-    if reader.assumed.rewritten.is_empty() {
+    if reader.assumed.rewritten_nodes.is_empty() {
         return;
     }
 
@@ -17,7 +17,7 @@ pub(super) fn forget_shared_identities(reader: &Reader<'_>, nodes: &mut [Node]) 
     for node in nodes {
         let Some(span) = rewritable_id_span(reader, node) else { continue };
         if node_counts.get(&span).is_some_and(|count| *count > 1) {
-            edited::forget(node, is_identity_from_file);
+            edited::forget_values(node, is_identity_from_file);
         }
     }
 }
@@ -26,7 +26,7 @@ pub(super) fn forget_shared_identities(reader: &Reader<'_>, nodes: &mut [Node]) 
 fn rewritable_id_span(reader: &Reader<'_>, node: &Node) -> Option<Span> {
     let id = node.id_setting()?;
     let is_written_in_file = id.origin == SettingOrigin::File && id.name.file() == id.value.file();
-    if !is_written_in_file || !reader.assumed.rewritten.contains(&(node.process, node.anchor)) {
+    if !is_written_in_file || !reader.assumed.rewritten_nodes.contains(&(node.process, node.anchor)) {
         return None;
     }
     Some(id.value.span())

@@ -17,7 +17,7 @@ pub(super) fn read(
 ) {
     let InspectedContainer { container, run, .. } = inspected;
     let sample = sample_file_releases(reader, container, node).map(|versions| (versions, config.span()));
-    let start = ContainerStart { sample, ..start_input::for_container(container) };
+    let start = ContainerStart { sample_files: sample, ..start_input::for_container(container) };
     let commands = &run.started.script.commands;
     let server_index = commands.iter().rposition(script::starts_server).unwrap_or(commands.len());
     let (before_server, from_server) = commands.split_at(server_index);
@@ -26,18 +26,18 @@ pub(super) fn read(
     walk.run(before_server, |walk, command| {
         record_formatted_dirs(walk, command, &run.cluster_commands.formats, node)
     });
-    let (simulated, mut uncertainty) = walk.file(config.as_str());
-    let ScriptWalk { disk, read: mut used_files, .. } = walk;
+    let (simulated, mut uncertainty) = walk.last_known_file(config.as_str());
+    let ScriptWalk { disk, files_read: mut used_files, .. } = walk;
     reader.log.left_out.extend(script::size_limit_gap(&disk));
 
-    let path = start.contents.whole_path(&disk.path(config.as_str()));
-    let mount = start.contents.mount_at(&path);
-    let original = start.contents.text_at(reader, &path);
+    let path = start.added_files.absolute_path(&disk.resolve_path(config.as_str()));
+    let mount = start.added_files.mount_at(&path);
+    let original = start.added_files.text_at(reader, &path);
     let has_unknown_edit = simulated.is_none() && (original.is_some() || disk.was_written(config.as_str()));
     if let Some(file) = simulated
         && !original.as_ref().is_some_and(|original| is_unchanged(original, &file.text))
     {
-        let parsed = edited::parse_known(&file.text, &mut uncertainty);
+        let parsed = edited::parse_known_keys(&file.text, &mut uncertainty);
         apply_edited_file(reader, node, &start, &parsed, config.span());
     } else {
         apply_original_file(reader, node, mount.as_ref(), &path, config);
@@ -48,11 +48,12 @@ pub(super) fn read(
 
     // A wrapper around the start command, as in `/boot.py kafka-server-start.sh …`, may edit a writable file.
     if !mount.is_some_and(|mount| mount.read_only) {
-        uncertainty.unread_program = uncertainty.unread_program.or(from_server.first().and_then(script::unread_wrapper));
+        uncertainty.unread_program =
+            uncertainty.unread_program.or(from_server.first().and_then(script::unknown_wrapper_span));
     }
-    edited::apply_doubt(reader, node, &uncertainty);
+    edited::apply_uncertainty(reader, node, &uncertainty);
     if has_unknown_edit {
-        edited::forget(node, |_| true);
+        edited::forget_values(node, |_| true);
         node.settings_gap.get_or_insert_with(|| {
             InputGap::new(
                 config.span(),
@@ -72,7 +73,7 @@ fn record_formatted_dirs(
 ) {
     if let [FormatCall { span, config: Some(config), .. }] = formats
         && *span == command.span
-        && let (Some(file), uncertainty) = walk.file(config.as_str())
+        && let (Some(file), uncertainty) = walk.last_known_file(config.as_str())
     {
         node.formatted_dirs = edited::log_dirs(&file).filter(|_| uncertainty.is_empty());
     }
@@ -92,11 +93,11 @@ fn apply_edited_file(
     config_span: Span,
 ) {
     reader.log.comments.extend(&parsed.comments);
-    edited::apply(node, parsed, config_span, config_file::value_converter(node));
+    edited::apply_properties(node, parsed, config_span, config_file::value_converter(node));
     name_settings_after_variables(node, &start.variables);
-    if start.has_plain_base {
+    if start.has_generic_base_image {
         let empty_settings = node.settings.iter().filter(|setting| setting.value.as_str().is_empty());
-        reader.assumed.left_empty.extend(empty_settings.map(|setting| setting.name.span()));
+        reader.assumed.keys_left_empty.extend(empty_settings.map(|setting| setting.name.span()));
     }
 }
 
@@ -125,7 +126,7 @@ fn add_used_files(reader: &mut Reader<'_>, node: &mut Node, mut used_files: Vec<
     });
     for file in distinct(used_files) {
         let provides_setting = node.settings.iter().any(|setting| setting.name.file() == file);
-        if provides_setting || owner::is_server(&reader.parse(file)) {
+        if provides_setting || owner::is_server(&reader.parse_properties(file)) {
             node.files.push(file);
             node.mounted_files.push(file);
         }
@@ -153,6 +154,7 @@ fn sample_file_releases(
     if is_image_known && matches!((image.namespace, image.name), ("apache" | "strimzi", "kafka")) {
         return Some(node.versions);
     }
-    let unpacked = edited::unpacked(container.built.as_ref()?.release_mentions.iter().map(Text::as_str))?;
+    let unpacked =
+        edited::unpacked_release(container.built.as_ref()?.release_mentions.iter().map(Text::as_str))?;
     Some(reader.options_of_process(container.process).kafka_version.unwrap_or(unpacked))
 }

@@ -20,17 +20,17 @@ pub(super) fn for_container<'c>(container: &'c ContainerView<'_>) -> ContainerSt
         || container.words.iter().any(|word| word.as_str().contains('$'));
 
     ContainerStart {
-        contents: container.contents(),
-        built: container.built.as_ref(),
+        added_files: container.contents(),
+        built_image: container.built.as_ref(),
         words: &container.words,
         folder: working_directory(container, has_plain_base).unwrap_or_default(),
         variables: if may_use_variables { environment::for_shell(container) } else { Vec::new() },
-        has_no_others: may_use_variables && are_all_variables_known(container),
-        has_plain_base,
+        has_no_other_variables: may_use_variables && are_all_variables_known(container),
+        has_generic_base_image: has_plain_base,
         has_service_links: matches!(container.process.networking(), Networking::Flat),
         sh_may_be_dash: sh_may_be_dash(container, has_plain_base),
         is_entrypoint: Box::new(|word| container.names_entrypoint(word)),
-        sample: None,
+        sample_files: None,
     }
 }
 
@@ -38,7 +38,7 @@ pub(super) fn for_container<'c>(container: &'c ContainerView<'_>) -> ContainerSt
 fn working_directory<'c>(container: &'c ContainerView<'_>, has_plain_base: bool) -> Option<&'c str> {
     let mut options = container.process.other_options.iter();
     if let Some(option) = options.rfind(|option| is_working_directory_option(&option.name)) {
-        return option.value.known();
+        return option.value.known_str();
     }
 
     // Without a `WORKDIR`, the folder is `/`, but a vendor's base image may have a working directory of its own.

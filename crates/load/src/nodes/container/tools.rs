@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 
@@ -35,7 +35,7 @@ pub(super) fn read(
         }
     } else if let Some(check) = health_script_mentioning(process, "kafka") {
         // A call to `localhost` is skipped, because an unknown image may have a broker of its own.
-        calls.extend(check.calls().into_iter().filter(|call| !is_local(&call.servers)));
+        calls.extend(check.calls().into_iter().filter(|call| !has_only_loopback_addresses(&call.servers)));
     }
 
     let mut cache = SettingsCache::default();
@@ -46,7 +46,7 @@ pub(super) fn read(
     for mut call in own_node_checks {
         call.follows_advertised_addresses = false;
         let invocation = to_invocation(reader, container, process_ref, call, &mut cache);
-        invocations.push(ToolInvocation { asks_own_node: true, ..invocation });
+        invocations.push(ToolInvocation { connects_to_own_node: true, ..invocation });
     }
     invocations
 }
@@ -74,13 +74,13 @@ fn to_invocation(
         let entry = cache.entry(file.as_str().to_owned());
         entry.or_insert_with_key(|path| read_settings_file(reader, container, &call, path)).clone()
     });
-    let settings = file_settings.or_else(|| tool_settings::of_options(&call));
+    let settings = file_settings.or_else(|| tool_settings::from_command_line(&call));
     ToolInvocation {
         runner: ToolRunner::Container(process_ref),
         name: None,
         call,
         settings,
-        asks_own_node: false,
+        connects_to_own_node: false,
     }
 }
 
@@ -92,9 +92,9 @@ fn read_settings_file(
     path: &str,
 ) -> Option<Arc<KafkaSettings>> {
     let text = if call.is_file_written_by_script {
-        tool_settings::written(reader, &container.words, call)?
+        tool_settings::written_config_file(reader, &container.words, call)?
     } else {
         container.read_file(reader, path)?
     };
-    tool_settings::read(reader, &text)
+    tool_settings::parse_config_file(reader, &text)
 }

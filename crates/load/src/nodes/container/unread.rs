@@ -2,7 +2,7 @@
 
 use super::start_input;
 use super::view::InspectedContainer;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::scripts::uses_entrypoint;
@@ -89,15 +89,15 @@ fn starts_kafka_from_unread_file(reader: &Reader<'_>, inspected: InspectedContai
         .started
         .script
         .own_words()
-        .map(|word| contents.whole_path(&path::join(working_dir, word.as_str())));
+        .map(|word| contents.absolute_path(&path::join(working_dir, word.as_str())));
     // With a command of its own, a service may only use the image's tools.
     let copies = if container.process.has_command() { &[] } else { contents.copies };
     let copied_paths = copies.iter().map(|copy| copy.path().to_owned());
 
-    let mut files = named_paths.chain(copied_paths).filter_map(|path| contents.source_of(&path));
+    let mut files = named_paths.chain(copied_paths).filter_map(|path| contents.project_file_at(&path));
     files.any(|file| {
         reader
             .content(&file)
-            .is_ok_and(|text| has_any(text.bytes(), &["kafka-server-start", "kafka.Kafka\""]))
+            .is_ok_and(|text| contains_any_word(text.bytes(), &["kafka-server-start", "kafka.Kafka\""]))
     })
 }

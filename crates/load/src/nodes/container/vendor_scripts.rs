@@ -45,7 +45,7 @@ fn may_run_unread_script(container: &ContainerView<'_>, run: &ContainerRun, targ
     }
     let image = container.image_facts();
     let is_settings_file = image.default_file == Some(target);
-    if is_settings_file || run.started.called.iter().any(|call| call.path == target) {
+    if is_settings_file || run.started.script_calls.iter().any(|call| call.path == target) {
         return false;
     }
 
@@ -62,7 +62,7 @@ pub(super) fn find_change(container: &ContainerView<'_>, run: &ContainerRun) -> 
     }
     let commands = run.build_commands.iter().chain(&run.started.script.commands);
     let mut written_files =
-        commands.filter(|command| !is_known_patch(command)).filter_map(script::written_by).flatten();
+        commands.filter(|command| !is_known_patch(command)).filter_map(script::files_written_by).flatten();
     written_files.find(generates_settings).map(|file| file.span())
 }
 

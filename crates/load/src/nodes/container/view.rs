@@ -71,7 +71,7 @@ impl<'s> ContainerView<'s> {
         AddedFiles {
             files: self.files,
             mounts: &self.process.mounts,
-            prepared: &self.init_files,
+            from_init_containers: &self.init_files,
             copies: self.built.as_ref().map_or(&[], |built| &built.files),
             context: self.context.as_ref(),
         }
@@ -120,7 +120,7 @@ impl<'s> ContainerView<'s> {
         let Some(built) = &self.built else { return false };
         let base = ImageReference::parse(built.base.as_str());
         base.is_official()
-            || (base.is_of_docker_hub() && matches!(base.namespace, "" | "library" | "azul" | "bellsoft"))
+            || (base.is_from_docker_hub() && matches!(base.namespace, "" | "library" | "azul" | "bellsoft"))
     }
 
     /// Returns `true` if the container runs an unknown program, in an image that the user builds on a base without Kafka.

@@ -29,7 +29,7 @@ pub(super) fn add(
     match owner {
         PropertyFileOwner::Client(kind) => add_client_file(reader, model, file, kind, parsed),
         PropertyFileOwner::Program(program) if program.parser == PropertiesParser::Framework => {
-            return ApplicationProfile::of_properties(file, program, parsed, &reader.sources);
+            return ApplicationProfile::from_properties(file, program, parsed, &reader.sources);
         }
         PropertyFileOwner::Program(program) => add_program_file(reader, model, file, program, parsed),
         PropertyFileOwner::Server
@@ -49,7 +49,8 @@ pub(super) fn add_client_file(
     parsed: &Arc<Properties>,
 ) {
     let path = reader.sources.name(file);
-    let mut client = standalone::client(file, &reader.names.of_file(path), path::parent(path), kind, parsed);
+    let mut client =
+        standalone::build_client(file, &reader.names.name_for_file(path), path::parent(path), kind, parsed);
     assume_external_jaas_config(reader, file, &mut client);
     reader.log.note(path, true, "client properties");
     add_client_with_document(reader, model, client, file, parsed);
@@ -64,22 +65,28 @@ fn add_program_file(
     parsed: &Arc<Properties>,
 ) {
     let path = reader.sources.name(file);
-    let (name, folder) = (reader.names.of_file(path), path::parent(path));
+    let (name, folder) = (reader.names.name_for_file(path), path::parent(path));
     if program.name == connect::CONNECTOR.name {
         model.connectors.extend(Connector::of_properties(parsed));
     }
     if !program.connections.is_empty() {
-        model.neighbours.push(program::of_file(program, file, &name, folder, program::entries(parsed)));
+        model.neighbours.push(program::neighbour_from_file(
+            program,
+            file,
+            &name,
+            folder,
+            program::property_entries(parsed),
+        ));
     }
 
-    let title = program::title(program);
-    let Some(settings) = EmbeddedClientSettings::new(program, &program::entries(parsed)) else {
+    let title = program::file_description(program);
+    let Some(settings) = EmbeddedClientSettings::new(program, &program::property_entries(parsed)) else {
         reader.log.note(path, false, format!("{title}, without Kafka's clients"));
         return;
     };
     reader.log.note(path, true, title);
 
-    let client = standalone::program(file, &name, folder, settings);
+    let client = standalone::build_program_client(file, &name, folder, settings);
     if program.parser == PropertiesParser::Java {
         add_client_with_document(reader, model, client, file, parsed);
     } else {
@@ -95,23 +102,24 @@ pub(super) fn add_applications(
 ) {
     // The second loop replaces this note for each file that has a profile with clients.
     for ApplicationProfile { file, program, .. } in applications {
-        let note = format!("{}, without Kafka's clients", program::title(program));
+        let note = format!("{}, without Kafka's clients", program::file_description(program));
         reader.log.note(reader.sources.name(*file), false, note);
     }
 
-    let clients = framework::clients(applications, &reader.sources);
+    let clients = framework::resolve_clients(applications, &reader.sources);
     for (application, (settings, profile)) in applications.iter().zip(clients) {
         let path = reader.sources.name(application.file).to_owned();
         let (name, folder) = (application.name(&reader.sources, reader.names), path::parent(&path));
         if !application.program.connections.is_empty() {
             let entries = application.entries.clone();
-            let program = program::of_file(application.program, application.file, &name, folder, entries);
+            let program =
+                program::neighbour_from_file(application.program, application.file, &name, folder, entries);
             model.neighbours.push(Neighbour { profile: profile.clone(), ..program });
         }
 
         let Some(settings) = settings else { continue };
-        reader.log.note(&path, true, program::title(application.program));
-        let mut client = standalone::program(application.file, &name, folder, settings);
+        reader.log.note(&path, true, program::file_description(application.program));
+        let mut client = standalone::build_program_client(application.file, &name, folder, settings);
         if application.program.name == SPRING
             && !client.embedded_clients.is_empty()
             && let Some(versions) = spring_boot::client_versions(reader, &client.folder)
@@ -132,7 +140,7 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
     let release = mention::find_releases(path::parent(&rendered.path)).pop();
 
     // The new clients and programs take their name and folder from the host, not from the template.
-    let template_name = reader.names.of_file(reader.sources.name(file));
+    let template_name = reader.names.name_for_file(reader.sources.name(file));
     for client in model.clients.iter_mut().skip(first_client) {
         client.name = client.name.replacen(&template_name, &rendered.name, 1);
         client.files = vec![reader.sources.template_of(file)];
@@ -155,19 +163,19 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
 fn add_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered: &ClientFile) -> Option<InputGap> {
     let file = rendered.text.file();
     let mut parsed = properties::parse_text(rendered.text.slice());
-    let unknown_lines = parsed.properties.iter().find(|line| line.key.known().is_none()).map(|line| {
+    let unknown_lines = parsed.properties.iter().find(|line| line.key.known_str().is_none()).map(|line| {
         InputGap::new(line.key.span(), GapCause::Placeholder, "these lines are only known when Ansible runs")
     });
 
     if role_of(&rendered.path) == Some(Role::Yaml) {
         let incomplete = unknown_lines.filter(|gap| reader.sources.text(gap.span).starts_with(ANY_LINES));
-        let applications = ApplicationProfile::of_yaml(&reader.yaml(file)).unwrap_or_default();
+        let applications = ApplicationProfile::from_yaml(&reader.yaml(file)).unwrap_or_default();
         add_applications(reader, model, &applications);
         return incomplete;
     }
 
-    parsed.properties.retain(|line| line.key.known().is_some());
-    if let Some(owner) = owner::of(&rendered.path, &parsed) {
+    parsed.properties.retain(|line| line.key.known_str().is_some());
+    if let Some(owner) = owner::detect_owner(&rendered.path, &parsed) {
         let applications = add(reader, model, file, owner, &Arc::new(parsed));
         add_applications(reader, model, &applications);
     }
@@ -187,7 +195,8 @@ fn assume_external_jaas_config(reader: &Reader<'_>, file: FileId, client: &mut C
     let is_rendered = reader.sources.file(file).rendering().is_some();
     let exists = |name: &&str| reader.files.kind(&path::join(&client.folder, name)) == Kind::File;
     if is_rendered || by_name::CLIENT_JAAS_FILES.iter().any(exists) {
-        let setting = Setting::new(implicit_value(KEY, client.anchor), Text::hole(client.anchor), SettingOrigin::File);
+        let setting =
+            Setting::new(implicit_value(KEY, client.anchor), Text::hole(client.anchor), SettingOrigin::File);
         client.settings.set(setting);
     }
 }
@@ -202,12 +211,18 @@ fn add_client_with_document(
 ) {
     let kind = PropertyFileKind::Client(client.kind);
     let client = Some(add_client(reader, model, client));
-    model.property_files.push(PropertyFile { file, properties: Arc::clone(parsed), kind, node: None, client });
+    model.property_files.push(PropertyFile {
+        file,
+        properties: Arc::clone(parsed),
+        kind,
+        node: None,
+        client,
+    });
 }
 
 /// Adds `client` to the model, and returns its index. A Kafka version that the user has configured overrides the detected one.
 fn add_client(reader: &Reader<'_>, model: &mut Model, client: Client) -> usize {
-    let versions = reader.options_in(client.anchor.file).kafka_version.unwrap_or(client.versions);
+    let versions = reader.options_of_file(client.anchor.file).kafka_version.unwrap_or(client.versions);
     model.clients.push(Client { versions, ..client });
     model.clients.len() - 1
 }

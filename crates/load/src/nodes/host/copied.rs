@@ -35,13 +35,13 @@ pub(super) fn apply_dockerfiles(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             continue;
         };
 
-        let base = image::recognise(&image.built.base, reader.options_of(node).images);
-        if reader.options_of(node).kafka_version.is_none() && base.is_version_from_tag {
+        let base = image::recognise(&image.built.base, reader.options_of_node(node).images);
+        if reader.options_of_node(node).kafka_version.is_none() && base.is_version_from_tag {
             node.versions = base.versions;
             node.image = RecognisedImage { facts: node.image.facts, ..base };
         }
         apply_build_and_start(reader, node, &image);
-        node.built = Some(Box::new(image.built));
+        node.built_image = Some(Box::new(image.built));
     }
 }
 
@@ -53,7 +53,7 @@ fn find_image(reader: &mut Reader<'_>, node: &Node, file: &str, folder: &str) ->
     let build = ServiceBuild { folder: Some(folder.to_owned()), ..ServiceBuild::default() };
     let (built, dockerfile) = dockerfiles::read(reader, &build)?;
 
-    let has_kafka = image::identify(&built.base, reader.options_of(node).images).is_kafka()
+    let has_kafka = image::identify(&built.base, reader.options_of_node(node).images).is_kafka()
         || built.base.as_str().contains("kafka")
         || dockerfile.is_some_and(|dockerfile| dockerfiles::installs_kafka(reader, dockerfile));
     if !has_kafka {
@@ -78,20 +78,21 @@ fn path_in_image(built: &BuiltImage, file: &str) -> Option<String> {
 /// Simulates the build of `image` and its start script up to the start of Kafka, and applies the result to `node`.
 fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &ImageWithCopy) {
     let ImageWithCopy { built, copy_path, .. } = image;
-    let words =
-        Vec::from_iter(dockerfile::start_command(None, None, Some(built)).flat_map(|words| &words.words).cloned());
+    let words = Vec::from_iter(
+        dockerfile::start_command(None, None, Some(built)).flat_map(|words| &words.words).cloned(),
+    );
     let start = container_start(reader.files, image, &words);
 
     let mut walk = ScriptWalk::new(reader, &start);
-    let script = walk.started().script;
+    let script = walk.find_start_commands().script;
     let server_start = script.commands.iter().rposition(script::starts_server);
     let (before_server, _) = script.commands.split_at(server_start.unwrap_or(script.commands.len()));
     walk.run(before_server, |_, _| {});
-    let (edited_file, mut uncertainty) = walk.file(copy_path);
-    let ScriptWalk { disk, build, .. } = walk;
+    let (edited_file, mut uncertainty) = walk.last_known_file(copy_path);
+    let ScriptWalk { disk, build_commands: build, .. } = walk;
     reader.log.left_out.extend(script::size_limit_gap(&disk));
 
-    let is_copy = |path: &Text| disk.path(path.as_str()) == *copy_path;
+    let is_copy = |path: &Text| disk.resolve_path(path.as_str()) == *copy_path;
     let mut formats = Script { commands: build, ..Script::default() }.format_calls();
     formats.extend(script.format_calls());
     // The format commands in separate script files are matched with their nodes later.
@@ -104,8 +105,8 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
         && is_property_file
         && disk.was_written(copy_path)
     {
-        let parsed = edited::parse_known(&file.text, &mut uncertainty);
-        node.replace_settings(standalone::settings(&parsed, placeholder::replace_with_holes));
+        let parsed = edited::parse_known_keys(&file.text, &mut uncertainty);
+        node.replace_settings(standalone::to_settings(&parsed, placeholder::replace_with_holes));
     }
 
     let starts_with_copy =
@@ -116,7 +117,7 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
         edited::mark_rewritten(reader, node, gap);
     }
     if is_property_file {
-        edited::apply_doubt(reader, node, &uncertainty);
+        edited::apply_uncertainty(reader, node, &uncertainty);
     }
 }
 
@@ -134,23 +135,23 @@ fn container_start<'c>(
         .iter()
         .filter(|(name, value)| name.as_str() == "PATH" || value.as_str().starts_with('/'));
     ContainerStart {
-        contents: AddedFiles {
+        added_files: AddedFiles {
             files,
             mounts: &[],
-            prepared: &[],
+            from_init_containers: &[],
             copies: &built.files,
             context: Some(context),
         },
-        built: Some(built),
+        built_image: Some(built),
         words,
         folder: &built.workdir,
         variables: path_variables.cloned().collect(),
-        has_no_others: false,
-        has_plain_base: true,
+        has_no_other_variables: false,
+        has_generic_base_image: true,
         has_service_links: false,
         sh_may_be_dash: false,
         is_entrypoint: Box::new(|_| false),
-        sample: None,
+        sample_files: None,
     }
 }
 
@@ -160,7 +161,7 @@ fn add_formats(node: &mut Node, formats: Vec<FormatCall>, is_for_node: impl Fn(&
     for format in &node.format_calls {
         // An id from a variable is not certain, because whoever builds or runs the image may override the variable.
         if let Some(FormatClusterId::Known(id)) = &format.cluster_id
-            && id.slice().uses().next().is_none()
+            && id.slice().variable_references().next().is_none()
             && is_for_node(format)
         {
             node.cluster_ids.extend(command_kinds::cluster_id(format));

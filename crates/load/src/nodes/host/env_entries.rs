@@ -17,7 +17,7 @@ pub(super) fn add_to_deployments(reader: &Reader<'_>, model: &mut Model) {
 
     for deployment in model.deployments.iter_mut() {
         let is_used = |name: &str| {
-            deployment.files.iter().any(|file| reader.says(*file, &[name]))
+            deployment.files.iter().any(|file| reader.code_contains(*file, &[name]))
                 || script_uses.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
         };
         let entries = deployment.env_files.iter().flat_map(|file| read_entries(reader, *file));
@@ -44,8 +44,8 @@ fn variables_used_by_scripts<'m>(
         }
     }
 
-    let setups = SetupFolders::around(deployment_folders.iter().map(String::as_str));
-    scripts_by_variable.into_iter().map(|(name, files)| (name, setups.reach(files))).collect()
+    let setups = SetupFolders::from_item_folders(deployment_folders.iter().map(String::as_str));
+    scripts_by_variable.into_iter().map(|(name, files)| (name, setups.affected_by(files))).collect()
 }
 
 /// Returns the entries of an env file. If the file is an example, the entries that the user must fill in are left out.

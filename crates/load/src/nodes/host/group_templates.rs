@@ -13,7 +13,7 @@ pub(super) fn quorum_from_group(reader: &mut Reader<'_>, node: &Node, template: 
     let quorum = QUORUM_KEYS.iter().find_map(|key| node.settings.get(key))?;
     let span = quorum.value.span();
     let line = rest_of_line(template, span)?;
-    if quorum.value.known().is_some() {
+    if quorum.value.known_str().is_some() {
         return None;
     }
 

@@ -18,7 +18,7 @@ pub(super) fn mark_shared_hosts(model: &mut Model, scripts: &[LocatedScript]) {
         // A script that starts Kafka inside its containers may mount the folders in a loop, as in `-v ./node$i:/config`.
         let allows_patterns = script.starts.iter().any(|start| start.host.is_some());
         for node in model.nodes.iter_mut() {
-            if node.stack != NetworkStack::SomeHost || !path::is_below(&node.folder, folder) {
+            if node.stack != NetworkStack::UnknownHost || !path::is_below(&node.folder, folder) {
                 continue;
             }
 
@@ -39,7 +39,7 @@ pub(super) fn mark_shared_hosts(model: &mut Model, scripts: &[LocatedScript]) {
 }
 
 fn uses_host_network(run: &DockerRun) -> bool {
-    run.network.as_ref().and_then(|network| network.known()) == Some("host")
+    run.network.as_ref().and_then(|network| network.known_str()) == Some("host")
 }
 
 /// Returns the last component of the source of `volume`: `node1` for `./kafka/node1/:/config`.

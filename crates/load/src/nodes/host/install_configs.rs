@@ -50,7 +50,7 @@ pub(super) fn simulate(
             continue;
         }
 
-        let (path, file) = (disk.path(config_argument), disk.read(config_argument, original)?);
+        let (path, file) = (disk.resolve_path(config_argument), disk.read(config_argument, original)?);
         // A second start with the same file may be another node, or a restart.
         if configs.iter().any(|earlier| earlier.path == path) {
             return None;
@@ -85,7 +85,7 @@ fn execute_format(
     }
     let config_argument = call.config.as_ref()?.as_str();
     let log_dirs = disk.read(config_argument, original).as_ref().and_then(edited::log_dirs);
-    Some(ExecutedFormat { config_path: disk.path(config_argument), call, log_dirs })
+    Some(ExecutedFormat { config_path: disk.resolve_path(config_argument), call, log_dirs })
 }
 
 /// Returns `true` if `started` is the untouched `config/server.properties`, although the script has written and formatted another file.

@@ -31,7 +31,7 @@ pub(super) fn releases(
     }
 
     let explicit_release = reader
-        .options_in(file)
+        .options_of_file(file)
         .kafka_version
         .or_else(|| edited::only_release(reader.code(file).as_str().lines()));
     if explicit_release.is_some() {

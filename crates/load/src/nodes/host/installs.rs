@@ -24,7 +24,9 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, text: &Text)
 
     let mut parsed_configs = Vec::new();
     for config in &configs {
-        let Some(parsed) = edited::parse(&config.file.text).filter(owner::is_server) else { return false };
+        let Some(parsed) = edited::parse_if_keys_known(&config.file.text).filter(owner::is_server) else {
+            return false;
+        };
         parsed_configs.push(parsed);
     }
     if !installer.creates_new_files(&configs)
@@ -33,8 +35,8 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, text: &Text)
         return false;
     }
 
-    let script_name = reader.names.of_file(reader.sources.name(text.file()));
-    let base_name = by_name::without_sh(&script_name);
+    let script_name = reader.names.name_for_file(reader.sources.name(text.file()));
+    let base_name = by_name::without_sh_extension(&script_name);
     let mut used_sources = HashSet::default();
     for (index, (config, parsed)) in configs.into_iter().zip(parsed_configs).enumerate() {
         let mut sources = source_files(&config.file.text);
@@ -77,8 +79,8 @@ impl<'t> Installer<'t> {
     ) -> Installer<'t> {
         let file = text.file();
         let code = reader.code(file);
-        let unpacked_release = edited::unpacked(code.as_str().lines())
-            .map(|unpacked| reader.options_in(file).kafka_version.unwrap_or(unpacked));
+        let unpacked_release = edited::unpacked_release(code.as_str().lines())
+            .map(|unpacked| reader.options_of_file(file).kafka_version.unwrap_or(unpacked));
         let installed_release = match unpacked_release {
             Some(_) => None,
             None => installed_sample::releases(reader, model, &script, file),
@@ -95,7 +97,7 @@ impl<'t> Installer<'t> {
         if configs.is_none() {
             reader.log.left_out.extend(script::size_limit_gap(&disk));
             let gap = self.unpacked_release.and_then(|release| unanalysed_sample_gap(&self.script, release));
-            reader.log.problems.extend(gap.map(ComposeProblem::NotSeen));
+            reader.log.problems.extend(gap.map(ComposeProblem::UnreadInput));
         }
         configs
     }
@@ -109,12 +111,12 @@ impl<'t> Installer<'t> {
         };
         if let Some(relative_path) = relative_path
             && !relative_path.starts_with('/')
-            && edited::may_be_read(relative_path)
-            && let Some(text) = reader.text(&path::join(&self.folder, relative_path))
+            && edited::may_be_server_config_source(relative_path)
+            && let Some(text) = reader.read_text(&path::join(&self.folder, relative_path))
         {
             return Some(text);
         }
-        edited::sample(path, self.unpacked_release.or(self.installed_release)?, self.sample_span)
+        edited::sample_text(path, self.unpacked_release.or(self.installed_release)?, self.sample_span)
     }
 
     /// Returns `true` unless each of `configs` is an unchanged copy of a separate text that is also found without this script.
@@ -147,13 +149,13 @@ impl<'t> Installer<'t> {
         parsed: &Properties,
     ) -> Node {
         let file = self.text.file();
-        let versions = reader.options_in(file).versions();
-        let mut node = standalone::node(file, name, &self.folder, parsed, versions, false);
-        edited::apply(&mut node, parsed, self.sample_span, placeholder::replace_with_holes);
+        let versions = reader.options_of_file(file).default_versions();
+        let mut node = standalone::build_node(file, name, &self.folder, parsed, versions, false);
+        edited::apply_properties(&mut node, parsed, self.sample_span, placeholder::replace_with_holes);
         if self.installed_release.is_some() {
             installed_sample::remove_sample_settings(&mut node);
         }
-        server_starts::change(&mut node, &Vec::from_iter(&config.start));
+        server_starts::apply_to_node(&mut node, &Vec::from_iter(&config.start));
         node.is_written_by_script = true;
         node.cluster_ids.extend(config.formats.iter().filter_map(command_kinds::cluster_id));
 
@@ -174,7 +176,7 @@ impl<'t> Installer<'t> {
 /// Returns a gap if `script` starts Kafka with the sample file of `release`, after edits that could not be simulated.
 fn unanalysed_sample_gap(script: &Script, release: VersionSet) -> Option<InputGap> {
     let config = script.server_starts().into_iter().find_map(|start| start.config)?;
-    edited::sample(config.as_str(), release, config.span())?;
+    edited::sample_text(config.as_str(), release, config.span())?;
 
     let edits = script.possible_edits();
     let may_be_edited = PossibleEdits::for_path(config.as_str(), &edits).reason().is_some();
@@ -219,7 +221,7 @@ fn add_in_place_of_sources(model: &mut Model, node: Node, sources: &[FileId]) {
     let source_nodes: Vec<NodeRef> =
         sources.iter().filter_map(|file| node_of_property_file(model, *file)).collect();
     let Some((first, merged)) = source_nodes.split_first() else {
-        model.add(node);
+        model.add_node(node);
         return;
     };
 

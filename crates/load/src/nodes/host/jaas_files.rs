@@ -1,10 +1,10 @@
 //! Finds the JAAS files of nodes outside containers: those that a script passes to the JVM, and those that are merely nearby.
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::LocatedScript;
-use crate::shared::shell::server_starts::reads_variables;
+use crate::shared::shell::server_starts::sources_another_file;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::ServerStart;
 use kraftlint_model::JaasFile;
@@ -24,8 +24,8 @@ pub(super) fn mark_nodes_near_jaas_file(reader: &Reader<'_>, model: &mut Model) 
 
     let mut files = reader.files.listed(&|name| name.contains("jaas") || name.ends_with(".conf"));
     files.retain(|file| mentions_server_section(reader, file));
-    let setups = SetupFolders::around(model.nodes.iter().map(|node| node.folder.as_str()));
-    let reach = setups.reach(files.iter().map(String::as_str));
+    let setups = SetupFolders::from_item_folders(model.nodes.iter().map(|node| node.folder.as_str()));
+    let reach = setups.affected_by(files.iter().map(String::as_str));
 
     let nodes = model.nodes.iter().filter(|node| may_use_jaas_file(node));
     let updates = nodes.map(|node| (node.node_ref, reach.covers(&node.folder))).collect();
@@ -46,10 +46,10 @@ pub(super) fn assign_from_node_folders(reader: &mut Reader<'_>, model: &mut Mode
 
     for node in model.nodes.iter_mut().filter(|node| node.process.is_none() && node.jaas.is_none()) {
         let mut scripts = node.starts.iter().filter_map(|start| model.scripts.get(start.span.file));
-        if scripts.all(|script| reads_variables(&script.actions))
+        if scripts.all(|script| sources_another_file(&script.actions))
             && let Some([only_file]) = by_folder.get(&node.folder).map(Vec::as_slice)
         {
-            node.jaas = reader.text(only_file).and_then(parse_unless_template).map(Box::new);
+            node.jaas = reader.read_text(only_file).and_then(parse_unless_template).map(Box::new);
         }
     }
 }
@@ -70,7 +70,7 @@ pub(super) fn read_for_start(
         suffixes.flat_map(|suffix| [&script.folder, &node.folder].map(|folder| path::join(folder, suffix)));
 
     let text = text_written_by_script(reader, start.span.file, jaas_path)
-        .or_else(|| paths.find_map(|path| reader.text(&path)))?;
+        .or_else(|| paths.find_map(|path| reader.read_text(&path)))?;
     parse_unless_template(text)
 }
 
@@ -91,5 +91,5 @@ fn parse_unless_template(text: Text) -> Option<JaasFile> {
 }
 
 fn mentions_server_section(reader: &Reader<'_>, file: &str) -> bool {
-    reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["KafkaServer"]))
+    reader.content(file).is_ok_and(|text| contains_any_word(text.bytes(), &["KafkaServer"]))
 }

@@ -18,8 +18,8 @@ pub(super) fn encoding_problem(files: &dyn Files, source: &File) -> Option<Scrip
         Some(ScriptEncodingProblem::Utf16)
     } else if first_line.ends_with(b"\r") && !is_role_template(name) && !git_converts_to_lf(files, name) {
         Some(ScriptEncodingProblem::Crlf)
-    } else if content.mark_len() > 0 && content.body().starts_with("#!") {
-        Some(ScriptEncodingProblem::WithMark)
+    } else if content.byte_order_mark_len() > 0 && content.body().starts_with("#!") {
+        Some(ScriptEncodingProblem::ByteOrderMark)
     } else {
         None
     }

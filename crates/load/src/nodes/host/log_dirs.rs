@@ -70,12 +70,16 @@ fn may_belong_to(sources: &Sources, model: &Model, node: NodeRef, meta: &MetaPro
 fn unformatted_dirs(files: &dyn Files, node: &Node) -> Vec<String> {
     let mut dirs = log_dirs(node);
     // If the node's `/data/d1` is at `host/data/d1`, its `/data/d2` is expected at `host/data/d2`.
-    let prefix = node.meta_properties.iter().find_map(|meta| dirs.iter().find_map(|dir| meta.folder.strip_suffix(dir)));
+    let prefix = node
+        .meta_properties
+        .iter()
+        .find_map(|meta| dirs.iter().find_map(|dir| meta.folder.strip_suffix(dir)));
     let Some(prefix) = prefix else { return Vec::new() };
 
     dirs.retain(|dir| {
         let folder = format!("{prefix}{dir}");
-        !node.meta_properties.iter().any(|meta| meta.folder == folder) && files.kind(&folder) == Kind::Directory
+        !node.meta_properties.iter().any(|meta| meta.folder == folder)
+            && files.kind(&folder) == Kind::Directory
     });
     dirs
 }

@@ -30,7 +30,7 @@ pub(super) fn select_standalone(
     }
 
     let mounts = model.processes().flat_map(|(_, process)| &process.mounts);
-    let mounted_paths: HashSet<&str> = mounts.filter_map(Mount::beside).collect();
+    let mounted_paths: HashSet<&str> = mounts.filter_map(Mount::source_in_project).collect();
     let names_in_commands = file_names_in_commands(reader, candidates);
 
     credential_files.retain(|file| {
@@ -45,7 +45,7 @@ pub(super) fn select_standalone(
 fn file_names_in_commands(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> HashSet<String> {
     let mut names = HashSet::default();
     for (candidate, file) in candidates {
-        for script in reader.scripts_with(candidate.role, *file, &[".properties"]) {
+        for script in reader.scripts_mentioning(candidate.role, *file, &[".properties"]) {
             let words =
                 script.commands.iter().flat_map(Command::texts).flat_map(|word| word.split(['=', ' ']));
             names.extend(words.map(|word| path::file_name(word).to_owned()));

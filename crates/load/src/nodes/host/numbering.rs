@@ -16,11 +16,11 @@ pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model)
     for node in model.nodes.iter().filter(|node| node.process.is_none() && model.is_on_unlisted_hosts(node)) {
         let file = reader.sources.template_of(node.anchor.file);
         let name = reader.sources.name(file).to_owned();
-        let Some(text) = reader.text(&name) else { continue };
+        let Some(text) = reader.read_text(&name) else { continue };
 
         // Only the settings of this temporary node are used, so it needs no name or folder.
-        let (parsed, _) = template::certain(&text, TemplateSyntax::Jinja);
-        let unrendered = standalone::node(file, "", "", &parsed, node.versions, false);
+        let (parsed, _) = template::unconditional_properties(&text, TemplateSyntax::Jinja);
+        let unrendered = standalone::build_node(file, "", "", &parsed, node.versions, false);
         updates.extend(find(&unrendered, &text).map(|numbering| (node.node_ref, numbering)));
     }
     model.update_nodes(updates, |node, numbering| node.numbering = Some(numbering));

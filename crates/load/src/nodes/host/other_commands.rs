@@ -30,7 +30,7 @@ pub(super) fn add_topics(
 
     let rendered_tasks = TaskSpans::new(rendered);
     for TopicScript { folder, script } in scripts {
-        for topic in ClusterCommands::of(&script).topics {
+        for topic in ClusterCommands::from_script(&script).topics {
             // A pipeline often creates the topics of another cluster, whose address is a variable.
             if !has_variable_address(&topic) && !rendered_tasks.overlaps(topic.span) {
                 model.topics.extend(Topic::from_command(&topic, &folder, None));
@@ -52,7 +52,7 @@ fn find_in_yaml(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, Fi
             CommandOrigin::Container => false,
             _ => !compose_files.contains(file),
         };
-        for (_, script) in reader.steps_with(*file, &[TOPICS_TOOL], &is_unread) {
+        for (_, script) in reader.steps_mentioning(*file, &[TOPICS_TOOL], &is_unread) {
             scripts.push(TopicScript { folder: path::parent(&candidate.path).to_owned(), script });
         }
     }
@@ -62,7 +62,7 @@ fn find_in_yaml(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, Fi
 /// Returns each line of a Windows script that mentions `kafka-topics`, parsed as a shell command.
 fn find_in_windows_scripts(reader: &mut Reader<'_>) -> Vec<TopicScript> {
     let mut scripts = Vec::new();
-    for name in reader.files.listed(&by_name::is_for_windows) {
+    for name in reader.files.listed(&by_name::is_windows_script) {
         let Ok(file) = reader.open(&name) else { continue };
         if !reader.mentions(file, &[TOPICS_TOOL]) {
             continue;
@@ -80,7 +80,7 @@ fn find_in_windows_scripts(reader: &mut Reader<'_>) -> Vec<TopicScript> {
 /// Returns `true` if the bootstrap server of `topic` is unknown, or has a variable such as `$env:KAFKA` or `%KAFKA%`.
 fn has_variable_address(topic: &CreateTopic) -> bool {
     let Some(bootstrap) = &topic.bootstrap else { return false };
-    bootstrap.known().is_none_or(|address| address.contains(['$', '%']))
+    bootstrap.known_str().is_none_or(|address| address.contains(['$', '%']))
 }
 
 /// The spans of the commands of Ansible tasks, by file and start offset.

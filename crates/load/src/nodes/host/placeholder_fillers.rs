@@ -16,18 +16,21 @@ pub(super) fn find_reach(
     candidates: &[(Candidate, FileId)],
     property_files: &[FileId],
 ) -> SetupReach {
-    let mut with_placeholders = Vec::from_iter(property_files.iter().map(|file| reader.parse(*file)));
+    let mut with_placeholders =
+        Vec::from_iter(property_files.iter().map(|file| reader.parse_properties(*file)));
     with_placeholders.retain(|parsed| has_placeholder(parsed) && owner::is_server(parsed));
     if with_placeholders.is_empty() {
         return SetupReach::default();
     }
 
-    let servers = property_files.iter().filter(|file| reader.says(**file, &["listeners", "process.roles"]));
+    let servers =
+        property_files.iter().filter(|file| reader.code_contains(**file, &["listeners", "process.roles"]));
     let folders = servers.map(|file| path::parent(reader.sources.name(*file)));
-    let setups = SetupFolders::around(folders.chain(model.nodes.iter().map(|node| node.folder.as_str())));
+    let setups =
+        SetupFolders::from_item_folders(folders.chain(model.nodes.iter().map(|node| node.folder.as_str())));
 
     let mut config_users =
-        NameSearch::new(reader, model).files(&[".properties", "envsubst", "kafka-server-start"]);
+        NameSearch::new(reader, model).files_using(&[".properties", "envsubst", "kafka-server-start"]);
     // The image of a node may contain the property file, and a start script that fills it in.
     config_users.extend(model.nodes.iter().map(|node| reader.sources.name(node.anchor.file)));
     let fillers = candidates
@@ -38,7 +41,7 @@ pub(super) fn find_reach(
 
     let variables = variable_names(&with_placeholders);
     let setters = reader.sources.ids().filter(|file| may_set_any_variable(reader, *file, &variables));
-    setups.reach(fillers.chain(setters.map(|file| reader.sources.name(file))))
+    setups.affected_by(fillers.chain(setters.map(|file| reader.sources.name(file))))
 }
 
 fn has_placeholder(parsed: &Properties) -> bool {

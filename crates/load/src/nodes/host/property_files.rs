@@ -24,8 +24,11 @@ struct Deferred {
 
 /// Reads every property file and adds to the model what it configures.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let mounted: NodesByMountedFile =
-        model.nodes.iter().flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.node_ref))).collect();
+    let mounted: NodesByMountedFile = model
+        .nodes
+        .iter()
+        .flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.node_ref)))
+        .collect();
     let files = select_files(reader, model, candidates, &mounted);
     let filled_in = placeholder_fillers::find_reach(reader, model, candidates, &files);
 
@@ -33,7 +36,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     for file in files {
         match mounted.get(&file) {
             Some(node) => {
-                let parsed = reader.parse(file);
+                let parsed = reader.parse_properties(file);
                 record_server_file(reader, model, file, parsed, *node);
             }
             None => read_unmounted(reader, model, file, &filled_in, &mut deferred),
@@ -41,10 +44,10 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
 
     for file in login_files::select_standalone(reader, model, candidates, deferred.credential_files) {
-        let parsed = reader.parse(file);
+        let parsed = reader.parse_properties(file);
         client_files::add_client_file(reader, model, file, ClientKind::Admin, &parsed);
     }
-    framework::read_yaml(reader, model, candidates, &mut deferred.applications);
+    framework::add_yaml_applications(reader, model, candidates, &mut deferred.applications);
     client_files::add_applications(reader, model, &deferred.applications);
     log_dirs::assign(reader, model, deferred.metas);
 }
@@ -58,8 +61,11 @@ fn select_files(
     candidates: &[(Candidate, FileId)],
     mounted: &NodesByMountedFile,
 ) -> Vec<FileId> {
-    let ignored_by_images: HashSet<&str> =
-        model.nodes.iter().filter_map(|node| model.unread_file(node)?.beside()).collect();
+    let ignored_by_images: HashSet<&str> = model
+        .nodes
+        .iter()
+        .filter_map(|node| model.ignored_properties_mount(node)?.source_in_project())
+        .collect();
 
     let mut files: Vec<FileId> = mounted.keys().copied().collect();
     for (candidate, file) in candidates {
@@ -97,10 +103,10 @@ fn read_unmounted(
     deferred: &mut Deferred,
 ) {
     let path = reader.sources.name(file).to_owned();
-    let parsed = reader.parse(file);
-    match owner::of(&path, &parsed) {
+    let parsed = reader.parse_properties(file);
+    match owner::detect_owner(&path, &parsed) {
         Some(PropertyFileOwner::Server) => {
-            let node = model.add(build_node(reader, file, &parsed, filled_in));
+            let node = model.add_node(build_node(reader, file, &parsed, filled_in));
             record_server_file(reader, model, file, parsed, node);
         }
         Some(owner @ (PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_))) => {
@@ -111,10 +117,16 @@ fn read_unmounted(
             reader.log.note(&path, false, "a template: another tool decides which of its lines apply");
         }
         Some(PropertyFileOwner::Directory) => {
-            deferred.metas.push(standalone::meta(file, path::parent(&path), &parsed));
+            deferred.metas.push(standalone::read_meta_properties(file, path::parent(&path), &parsed));
             reader.log.note(&path, true, "meta.properties of a formatted directory");
             let kind = PropertyFileKind::Meta;
-            model.property_files.push(PropertyFile { file, properties: parsed, kind, node: None, client: None });
+            model.property_files.push(PropertyFile {
+                file,
+                properties: parsed,
+                kind,
+                node: None,
+                client: None,
+            });
         }
         None => {
             reader.log.note(&path, false, "no settings of a Kafka server or client");
@@ -131,13 +143,14 @@ fn build_node(reader: &Reader<'_>, file: FileId, parsed: &Properties, filled_in:
     let relative_path = reader.names.below_root(path);
     // A build or a test may also replace the placeholders in its resources, and the user those in a pasted text.
     let is_used_verbatim = !filled_in.covers(path)
-        && !reader.options.caveats.files.contains_key(path)
+        && !reader.options.partial_input.files.contains_key(path)
         && !relative_path.contains("/resources/")
         && !by_name::is_for_tests(relative_path);
 
-    let name = reader.names.of_file(path);
-    let versions = reader.options_in(file).versions();
-    let mut node = standalone::node(file, &name, path::parent(path), parsed, versions, is_used_verbatim);
+    let name = reader.names.name_for_file(path);
+    let versions = reader.options_of_file(file).default_versions();
+    let mut node =
+        standalone::build_node(file, &name, path::parent(path), parsed, versions, is_used_verbatim);
     if reader.assumed.perhaps_mounted.contains(path) {
         let why = "a container may get it from its host, and add settings from variables";
         node.settings_gap.get_or_insert_with(|| InputGap::new(node.anchor, GapCause::Elsewhere, why));

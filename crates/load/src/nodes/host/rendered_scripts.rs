@@ -11,10 +11,10 @@ use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 /// Adds `scripts`, the topics that they create and the tools that they call to the model.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostScript]) {
     for script in scripts {
-        let commands = ClusterCommands::of(&reader.script(script.file));
-        model
-            .topics
-            .extend(commands.topics.iter().filter_map(|topic| Topic::from_command(topic, &script.folder, None)));
+        let commands = ClusterCommands::from_script(&reader.script(script.file));
+        model.topics.extend(
+            commands.topics.iter().filter_map(|topic| Topic::from_command(topic, &script.folder, None)),
+        );
         model.tools.extend(commands.calls.into_iter().map(|call| tool_invocation(reader, script, call)));
 
         // The rules about shell syntax do not apply to a task, whose command may run without a shell.
@@ -30,12 +30,12 @@ fn tool_invocation(reader: &mut Reader<'_>, script: &HostScript, mut call: Broke
     let settings = if script.may_fail || call.is_file_written_by_script {
         None
     } else if let Some(text) = call.file.as_ref().and_then(|path| script.files.get(path.as_str())) {
-        tool_settings::read(reader, text)
+        tool_settings::parse_config_file(reader, text)
     } else {
-        tool_settings::of_options(&call)
+        tool_settings::from_command_line(&call)
     };
 
     let name = reader.names.below_root(reader.sources.name(script.file)).to_owned();
     let runner = ToolRunner::Script { name, folder: script.folder.clone(), is_on_host: false };
-    ToolInvocation { runner, name: None, call, settings, asks_own_node: false }
+    ToolInvocation { runner, name: None, call, settings, connects_to_own_node: false }
 }

@@ -106,8 +106,8 @@ impl NodeFile<'_> {
 
         if self.is_at(&edit.file) {
             // After `cp node1.properties server.properties`, the checked file is the result, or one of several that are each checked.
-            let is_unchanged_copy =
-                !edit.changes_content && edit.source.iter().all(|source| source.as_str().contains(".properties"));
+            let is_unchanged_copy = !edit.changes_content
+                && edit.source.iter().all(|source| source.as_str().contains(".properties"));
             return self.started_as.is_some() || !is_unchanged_copy;
         }
 

@@ -27,13 +27,17 @@ pub(super) fn read(
         is_for_kafka,
         is_executable: reader.files.is_executable(source.name()),
         encoding_problem: line_ends::encoding_problem(reader.files, source),
-        requests: if reader.in_containers.contains(&file) { Vec::new() } else { actions.connect_requests() },
+        requests: if reader.scripts_in_containers.contains(&file) {
+            Vec::new()
+        } else {
+            actions.connect_requests()
+        },
         certificates: actions.certificates(),
         deploys_stack: actions.commands.iter().any(deploys_swarm_stack),
         starts: compose_starts,
-        releases: reader.releases(file),
+        releases: reader.mentioned_releases(file),
         java_releases: if is_for_kafka { java_releases(&reader.code(file)) } else { Vec::new() },
-        parsed: reader.whole_script(file),
+        parsed: reader.script_with_messages(file),
         actions,
     }
 }
@@ -62,7 +66,8 @@ fn java_releases(code: &Text) -> Vec<(Span, u32)> {
         let command = code.as_str().get(..offset).and_then(|before| before.rsplit(['\n', '&', ';']).next());
         command.is_some_and(|command| command.split(' ').any(|word| matches!(word, "purge" | "remove")))
     };
-    let releases =
-        java::mentioned_releases(code.as_str()).into_iter().filter(|(_, range)| !is_being_removed(range.start));
+    let releases = java::mentioned_releases(code.as_str())
+        .into_iter()
+        .filter(|(_, range)| !is_being_removed(range.start));
     releases.map(|(release, range)| (Span::new(code.file(), range), release)).collect()
 }

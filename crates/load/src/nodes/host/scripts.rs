@@ -57,7 +57,7 @@ fn read_script(
     template_names: &[&str],
 ) -> Option<LocatedScript> {
     let parsed = reader.script(file);
-    let mut commands = ClusterCommands::of(&parsed);
+    let mut commands = ClusterCommands::from_script(&parsed);
     let folder = path::parent(path).to_owned();
     model.scripts.created.add(&folder, &parsed);
     if !commands.edits.is_empty() || parsed.mentions(".properties") {
@@ -78,7 +78,7 @@ fn read_script(
 
     // The nodes of a script that runs in a container, or that renders one of the templates, exist already.
     if script::is_shell_script(path)
-        && !reader.in_containers.contains(&file)
+        && !reader.scripts_in_containers.contains(&file)
         && !parsed.mentions_any(template_names)
     {
         let text = script_text(reader, file);
@@ -126,9 +126,10 @@ fn add_rendered_units_and_container_scripts(reader: &Reader<'_>, model: &mut Mod
         model.scripts.push(script_files::read(reader, *unit, Vec::new(), ScriptSubject::Kafka));
     }
 
-    let is_unread_shell_script =
-        |file: &FileId| by_name::is_shell(reader.sources.file(*file)) && model.scripts.get(*file).is_none();
-    for file in distinct(reader.in_containers.iter().copied().filter(is_unread_shell_script)) {
+    let is_unread_shell_script = |file: &FileId| {
+        by_name::is_shell_script(reader.sources.file(*file)) && model.scripts.get(*file).is_none()
+    };
+    for file in distinct(reader.scripts_in_containers.iter().copied().filter(is_unread_shell_script)) {
         model.scripts.push(script_files::read(reader, file, Vec::new(), ScriptSubject::Other));
     }
 }
@@ -140,8 +141,8 @@ fn read_pipeline_formats(
     path: &str,
     file: FileId,
 ) -> Option<LocatedScript> {
-    let formats = pipelines::remote_formats(reader, file, script::parse_words).format_calls();
-    let folder = pipelines::top(path)?.to_owned();
+    let formats = pipelines::remote_format_steps(reader, file, script::parse_words).format_calls();
+    let folder = pipelines::checkout_root(path)?.to_owned();
     let is_on_host = |node: &Node| node.process.is_none() && path::is_below(&node.folder, &folder);
     if formats.is_empty() || !model.nodes.iter().any(is_on_host) {
         return None;
@@ -160,7 +161,7 @@ fn read_provisioning(
     file: FileId,
 ) -> Option<LocatedScript> {
     let cloud_init_commands = read_cloud_init(reader, model, path, file);
-    let ansible_edits = ansible::containers::edits(reader, file);
+    let ansible_edits = ansible::containers::property_file_edits(reader, file);
     let commands = if ansible_edits.is_empty() {
         cloud_init_commands?
     } else {
@@ -176,10 +177,10 @@ fn read_cloud_init(
     path: &str,
     file: FileId,
 ) -> Option<ClusterCommands> {
-    let text = cloud_init::commands(reader, file, "kafka-")?;
+    let text = cloud_init::runcmd_script(reader, file, "kafka-")?;
     let parsed = script::parse_words(text.slice()).without_messages();
     let mut commands =
-        ClusterCommands { possible_edits: parsed.possible_edits(), ..ClusterCommands::of(&parsed) };
+        ClusterCommands { possible_edits: parsed.possible_edits(), ..ClusterCommands::from_script(&parsed) };
 
     // The simulation of the commands would miss the files from `write_files`.
     if !cloud_init::writes_files(&reader.yaml(file))
@@ -204,7 +205,7 @@ fn add_installed_nodes(
     }
     let edits_property_file =
         commands.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"));
-    let may_install = edits_property_file || reader.says(text.file(), &[".tgz"]);
+    let may_install = edits_property_file || reader.code_contains(text.file(), &[".tgz"]);
     if !may_install || !installs::add_nodes(reader, model, text) {
         return false;
     }

@@ -41,7 +41,7 @@ fn mounts_of_non_node_containers(model: &Model) -> HashSet<HostMount<'_>> {
     let node_processes: HashSet<ProcessRef> = model.nodes.iter().filter_map(|node| node.process).collect();
     let mut mounts = HashSet::default();
     for (_, process) in model.processes().filter(|(process_ref, _)| !node_processes.contains(process_ref)) {
-        for source in process.mounts.iter().filter_map(Mount::beside) {
+        for source in process.mounts.iter().filter_map(Mount::source_in_project) {
             let endpoints = process.instance.endpoints.iter();
             mounts.extend(endpoints.map(|endpoint| HostMount { host: endpoint.host.as_str(), source }));
         }

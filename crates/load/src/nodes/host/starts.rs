@@ -29,7 +29,7 @@ pub(super) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Locat
         let groups = group_by_node_id(starts);
         let Some((first_group, other_groups)) = groups.split_first() else { continue };
         if let Some(node) = model.nodes.get_mut(node_ref) {
-            server_starts::change(node, first_group);
+            server_starts::apply_to_node(node, first_group);
         }
         for group in other_groups {
             add_node_with_same_file(reader, model, node_ref, group);
@@ -68,7 +68,7 @@ fn match_starts<'s>(
 /// Groups the `starts` of one file by the node id that they override. The group that keeps the file's id comes first.
 fn group_by_node_id(starts: Vec<&ServerStart>) -> Vec<Vec<&ServerStart>> {
     // An id that is only known when the script runs may equal any other, so there is no evidence of a second node.
-    if starts.iter().any(|start| start.overridden_id().is_some_and(|id| id.known().is_none())) {
+    if starts.iter().any(|start| start.overridden_id().is_some_and(|id| id.known_str().is_none())) {
         return vec![starts];
     }
 
@@ -97,7 +97,7 @@ fn add_node_with_same_file(
 ) {
     let Some(original) = model.nodes.get(original) else { return };
     let Some(&file) = original.files.first() else { return };
-    let parsed = reader.parse(file);
+    let parsed = reader.parse_properties(file);
 
     let path = reader.sources.name(file);
     let relative_path = reader.names.below_root(path);
@@ -105,7 +105,7 @@ fn add_node_with_same_file(
     let name =
         format!("{} (node.id={id})", relative_path.strip_suffix(".properties").unwrap_or(relative_path));
 
-    let mut node = standalone::node(file, &name, path::parent(path), &parsed, original.versions, true);
-    server_starts::change(&mut node, starts);
-    model.add(node);
+    let mut node = standalone::build_node(file, &name, path::parent(path), &parsed, original.versions, true);
+    server_starts::apply_to_node(&mut node, starts);
+    model.add_node(node);
 }

@@ -30,8 +30,8 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, candidates: 
     let files_in_use = files_with_node_settings(model);
     let existing_node_count = model.nodes.len();
     for (candidate, file) in templates.into_iter().filter(|(_, file)| !files_in_use.contains(file)) {
-        let Some(text) = reader.text(&candidate.path) else { continue };
-        let (parsed, has_all_keys) = template::certain(&text, TemplateSyntax::Jinja);
+        let Some(text) = reader.read_text(&candidate.path) else { continue };
+        let (parsed, has_all_keys) = template::unconditional_properties(&text, TemplateSyntax::Jinja);
         if !owner::is_server(&parsed) {
             continue;
         }
@@ -44,10 +44,10 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, candidates: 
         }
 
         let template = ServerTemplate { file: *file, path: &candidate.path, text, parsed, has_all_keys };
-        let node = model.add(context.build_node(reader, &template));
+        let node = model.add_node(context.build_node(reader, &template));
         model.property_files.push(PropertyFile::of_node(*file, Arc::new(template.parsed), node));
         // Parsing the file through the reader records its comments.
-        reader.parse(*file);
+        reader.parse_properties(*file);
         reader.log.note(&candidate.path, true, "a template of server properties");
     }
 }
@@ -76,14 +76,14 @@ struct TemplateContext<'c> {
 impl<'c> TemplateContext<'c> {
     fn new(reader: &Reader<'_>, model: &Model, templates: &[&'c (Candidate, FileId)]) -> TemplateContext<'c> {
         let paths = || templates.iter().copied().map(|(candidate, _)| candidate.path.as_str());
-        let setups = SetupFolders::around(paths().map(path::parent));
+        let setups = SetupFolders::from_item_folders(paths().map(path::parent));
         let is_yaml = |file: &&str| role_of(file) == Some(Role::Yaml);
 
         let editors = files_that_add_settings(&NameSearch::new(reader, model));
-        let files_with_id = NameSearch::new(reader, model).files(&["node.id", "node\\.id"]);
+        let files_with_id = NameSearch::new(reader, model).files_using(&["node.id", "node\\.id"]);
         TemplateContext {
-            edited: setups.reach(editors.into_iter().filter(is_yaml)),
-            renumbered: setups.reach(files_with_id.into_iter().filter(is_yaml)),
+            edited: setups.affected_by(editors.into_iter().filter(is_yaml)),
+            renumbered: setups.affected_by(files_with_id.into_iter().filter(is_yaml)),
             names_in_roles: paths().filter(|file| is_in_role(file)).map(path::file_name).collect(),
         }
     }
@@ -91,8 +91,8 @@ impl<'c> TemplateContext<'c> {
     fn build_node(&self, reader: &mut Reader<'_>, template: &ServerTemplate<'_>) -> Node {
         let name = reader.names.below_root(template.path);
         let folder = path::parent(template.path);
-        let versions = reader.options_in(template.file).versions();
-        let mut node = standalone::node(template.file, name, folder, &template.parsed, versions, false);
+        let versions = reader.options_of_file(template.file).default_versions();
+        let mut node = standalone::build_node(template.file, name, folder, &template.parsed, versions, false);
 
         // Ansible searches the role first, so a template with the same name outside the role may never be used.
         let is_shadowed =
@@ -103,10 +103,11 @@ impl<'c> TemplateContext<'c> {
 
         let is_renumbered = self.renumbered.covers(template.path);
         let is_for_one_host =
-            by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());
+            by_name::is_host_name(path::file_name(name).split('.').next().unwrap_or_default());
         let keeps_id = node.id().is_none() || !is_renumbered;
         if keeps_id && !is_for_one_host && !is_shadowed {
-            node.quorum_of_group = group_templates::quorum_from_group(reader, &node, template.text.as_str());
+            node.group_quorum_span =
+                group_templates::quorum_from_group(reader, &node, template.text.as_str());
         }
         group_templates::restore_voter_port(&mut node, &template.text);
         node.numbering = numbering::find(&node, &template.text).filter(|_| !is_shadowed && !is_renumbered);
@@ -115,7 +116,8 @@ impl<'c> TemplateContext<'c> {
 }
 
 fn is_property_template(candidate: &Candidate) -> bool {
-    matches!(candidate.role, Role::Lookalike | Role::Properties) && jinja::is_template(&candidate.path)
+    matches!(candidate.role, Role::Lookalike | Role::Properties)
+        && jinja::has_jinja_extension(&candidate.path)
 }
 
 /// Returns the files from which nodes have read settings as property files.
@@ -129,14 +131,16 @@ fn files_with_node_settings(model: &Model) -> HashSet<FileId> {
 
 /// Returns the files that use one of the [`EDITING_MODULES`], or that pass `--override` to Kafka.
 fn files_that_add_settings<'a>(search: &NameSearch<'a>) -> HashSet<&'a str> {
-    let mut files = search.files(&EDITING_MODULES);
-    for place in search.places("--override") {
+    let mut files = search.files_using(&EDITING_MODULES);
+    for place in search.find_uses("--override") {
         let name = search.reader.sources.name(place.file);
         if files.contains(name) || search.name_at(place.file, place.start) != "--override" {
             continue;
         }
         // Many other programs also have this option.
-        if kafka_signs::says_kafka(name) || search.reader.says(place.file, &["kafka", ".properties"]) {
+        if kafka_signs::mentions_kafka_or_kraft(name)
+            || search.reader.code_contains(place.file, &["kafka", ".properties"])
+        {
             files.insert(name);
         }
     }
@@ -147,7 +151,7 @@ fn files_that_add_settings<'a>(search: &NameSearch<'a>) -> HashSet<&'a str> {
 fn may_be_generated_from(node: &Node, template: &Properties) -> bool {
     template.properties.iter().all(|property| {
         let Some(value) = value_in_file(node, property.key.as_str()) else { return false };
-        property.value.known().is_none_or(|fixed| value.trim() == fixed.trim())
+        property.value.known_str().is_none_or(|fixed| value.trim() == fixed.trim())
     })
 }
 

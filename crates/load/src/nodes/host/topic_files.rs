@@ -1,7 +1,7 @@
 //! Reads property files with the settings of a topic, and links them to the `kafka-configs` commands that apply them.
 
 use crate::shared::prelude::*;
-use crate::shared::properties::owner::TOPIC_NAMES;
+use crate::shared::properties::owner::TOPIC_NAME_KEYS;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Topic, TopicFile};
 
@@ -19,12 +19,12 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, pars
     let value = |key: &str| Some(&parsed.properties.iter().rfind(|line| line.key.as_str() == key)?.value);
     let path = reader.sources.name(file);
 
-    let explicit_name = TOPIC_NAMES.into_iter().find_map(value).map(|name| name.as_str().trim());
+    let explicit_name = TOPIC_NAME_KEYS.into_iter().find_map(value).map(|name| name.as_str().trim());
     let name = explicit_name.or_else(|| topic_name_from_path(path)).map(str::to_owned);
     let limit = value(SIZE_LIMIT_KEY).cloned();
 
     reader.log.note(path, limit.is_some(), FILE_NOTE);
-    model.topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
+    model.topic_files.entry(None).or_default().push(TopicFile { file, name, max_message_bytes: limit });
 }
 
 /// Returns the topic that `file` is named after: `orders` for `orders.properties` and for `topic-orders.properties`.
@@ -62,7 +62,7 @@ pub(super) fn resolve_config_files(reader: &mut Reader<'_>, model: &mut Model) {
     let mut applied = HashSet::default();
     for (topic, path) in model.topics.iter_mut().zip(paths) {
         let Some(path) = path else { continue };
-        let Ok((file, parsed)) = reader.properties(&path) else { continue };
+        let Ok((file, parsed)) = reader.open_properties(&path) else { continue };
 
         // The last entry is a stand-in for the settings in the file.
         topic.configs.pop();
@@ -83,7 +83,7 @@ fn config_file_argument(topic: &Topic) -> Option<&str> {
 fn locate_config_file(model: &Model, topic: &Topic, paths_by_name: &PathsByFileName) -> Option<String> {
     let argument = config_file_argument(topic)?;
     if let Some(process) = topic.process.and_then(|process| model.process(process)) {
-        return process.file_at(argument);
+        return process.host_path_of(argument);
     }
 
     let candidates = paths_by_name.get(path::file_name(argument))?;
@@ -94,7 +94,7 @@ fn locate_config_file(model: &Model, topic: &Topic, paths_by_name: &PathsByFileN
 
     // The script may run in another folder, or on a host that gets a copy of the file.
     let root =
-        if by_name::is_for_scripts(&topic.folder) { path::parent(&topic.folder) } else { &topic.folder };
+        if by_name::is_scripts_folder(&topic.folder) { path::parent(&topic.folder) } else { &topic.folder };
     let mut below_root =
         candidates.iter().filter(|file| path::folders_above(file).any(|folder| folder == root));
     let first = below_root.next()?;

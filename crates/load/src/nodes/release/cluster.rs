@@ -8,15 +8,14 @@ use kraftlint_model::{Cluster, Clusters, ReleaseEvidence, ReleaseEvidenceKind, T
 
 /// Adds evidence from its cluster to each node whose release is not named directly. All nodes of a cluster run the same release, or
 /// two releases during an upgrade.
-// RENAME narrow_by_cluster
-pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
+pub(crate) fn narrow_by_cluster(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
     for cluster in clusters {
         narrow_by_formats(nodes, cluster);
 
         let Some(evidence) = evidence_from_members(nodes, cluster) else { continue };
         for node_ref in &cluster.nodes {
             if let Some(node) = nodes.get_mut(*node_ref)
-                && !node.is_release_told()
+                && !node.is_release_stated()
                 && let Some(versions) = narrowed_versions(node, &evidence)
             {
                 let named = NamedReleases { versions, ..evidence.named };
@@ -31,7 +30,7 @@ fn narrow_by_formats(nodes: &mut Table<NodeRef, Node>, cluster: &Cluster) {
     // The evidence from the cluster's commands only depends on a node's releases, which most nodes have in common.
     let mut cluster_evidence_cache = HashMap::default();
     for node_ref in &cluster.nodes {
-        let Some(node) = nodes.get_mut(*node_ref).filter(|node| !node.is_release_told()) else { continue };
+        let Some(node) = nodes.get_mut(*node_ref).filter(|node| !node.is_release_stated()) else { continue };
         // Only KRaft mode needs formatting, so the key that suggested a release before 3.0 is a leftover.
         let is_formatted = !node.format_calls.is_empty() || !cluster.formats.is_empty();
         if node.is_before_3_0() && is_formatted {
@@ -43,8 +42,9 @@ fn narrow_by_formats(nodes: &mut Table<NodeRef, Node>, cluster: &Cluster) {
         let cluster_evidence = cluster_evidence_cache
             .entry(versions)
             .or_insert_with(|| evidence_in_formats(&cluster.formats, versions));
-        for evidence in
-            evidence_in_formats(&node.format_calls, versions).into_iter().chain(cluster_evidence.iter().cloned())
+        for evidence in evidence_in_formats(&node.format_calls, versions)
+            .into_iter()
+            .chain(cluster_evidence.iter().cloned())
         {
             if let Some(versions) = narrowed_versions(node, &evidence) {
                 node.add_release_evidence(ReleaseEvidence { named: NamedReleases::of(versions), ..evidence });
@@ -62,7 +62,7 @@ fn narrowed_versions(node: &Node, evidence: &ReleaseEvidence) -> Option<VersionS
 /// Returns all releases that are named directly for a node of `cluster`, or else those of the node with the fewest possible releases.
 fn evidence_from_members(nodes: &Table<NodeRef, Node>, cluster: &Cluster) -> Option<ReleaseEvidence> {
     let members = || cluster.nodes.iter().filter_map(|node_ref| nodes.get(*node_ref));
-    let mut with_named_release = members().filter(|node| node.is_release_told());
+    let mut with_named_release = members().filter(|node| node.is_release_stated());
     let (source, versions) = if let Some(first) = with_named_release.next() {
         (first, with_named_release.fold(first.versions, |versions, node| versions.or(node.versions)))
     } else {

@@ -10,11 +10,11 @@ const CURRENT_RELEASE_URLS: [&str; 3] =
     ["downloads.apache.org/kafka/", "dlcdn.apache.org/kafka/", "www.apache.org/dist/kafka/"];
 
 /// Returns at most one download for each script and Dockerfile.
-// RENAME find_downloads
-pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<KafkaDownload> {
+pub(crate) fn find_downloads(reader: &Reader<'_>, model: &Model) -> Vec<KafkaDownload> {
     let sources = &reader.sources;
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
-    let built_dockerfiles = processes.filter_map(|process| sources.find(&process.build.as_ref()?.file()?));
+    let built_dockerfiles =
+        processes.filter_map(|process| sources.find(&process.build.as_ref()?.dockerfile_path()?));
     let named_dockerfiles = sources
         .ids()
         .filter(|file| by_name::dockerfile_variant(path::file_name(sources.name(*file))).is_some());
@@ -36,7 +36,7 @@ fn download_in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<
     let address = CURRENT_RELEASE_URLS.iter().find_map(|url| find_download_url(code.slice(), url))?;
 
     let built_releases = releases_in_node_image(reader, model, file);
-    let releases = if built_releases.is_empty() { reader.releases(file) } else { built_releases };
+    let releases = if built_releases.is_empty() { reader.mentioned_releases(file) } else { built_releases };
     Some(KafkaDownload { address, releases })
 }
 
@@ -58,7 +58,8 @@ fn releases_in_node_image(
     model: &Model,
     dockerfile: FileId,
 ) -> Vec<(Span, NamedReleases)> {
-    let mut images = model.nodes_near(reader.sources.name(dockerfile)).filter_map(|node| node.built.as_ref());
+    let mut images =
+        model.nodes_near(reader.sources.name(dockerfile)).filter_map(|node| node.built_image.as_ref());
     let Some(image) = images.find(|image| image.base.file() == dockerfile) else { return Vec::new() };
 
     let mut releases = Vec::new();

@@ -10,7 +10,7 @@ pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, cluste
         let cluster_evidence = evidence_in_scripts(sources, model, cluster.ids.iter().map(|id| id.span.file));
         for node_ref in &cluster.nodes {
             let Some(node) = model.node(*node_ref) else { continue };
-            if node.process.is_some() || node.is_release_told() {
+            if node.process.is_some() || node.is_release_stated() {
                 continue;
             }
 

@@ -17,8 +17,8 @@ mod tools;
 mod unpacked;
 
 use crate::shared::prelude::*;
-pub(crate) use cluster::share;
-pub(crate) use downloads::downloads;
+pub(crate) use cluster::narrow_by_cluster;
+pub(crate) use downloads::find_downloads;
 pub(crate) use installers::share_from_installers;
 use kraftlint_knowledge::kafka::mention::{self, ReleaseMention};
 use kraftlint_knowledge::kafka::version::{NamedReleases, with_kraft};
@@ -27,14 +27,13 @@ use scripts::ScriptReleases;
 use unpacked::UnpackedReleases;
 
 /// Determines the Kafka release of each node, and of the client files that tools in containers read.
-// RENAME determine_releases
-pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn determine_releases(reader: &Reader<'_>, model: &mut Model) {
     tools::assign_client_releases(reader, model);
     let scripts = ScriptReleases::read(&reader.sources, model);
     let unpacked = UnpackedReleases::find(reader.files);
 
     let deployments = &model.deployments;
-    for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
+    for node in model.nodes.iter_mut().filter(|node| !node.is_release_stated()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // For a KRaft node, a tag such as `my/kafka:1.2.0` is the version of the user's image, and not of Kafka.
         if node.image.is_before_3_0 && node.image.facts.is_unknown() && is_kraft(node) {
@@ -74,14 +73,18 @@ fn infer_release(node: &mut Node, process: Option<&Process>) {
     if node.versions != VersionSet::all()
         && let Some(image) = image_reference(node, process)
     {
-        node.add_release_evidence(image_evidence(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
+        node.add_release_evidence(image_evidence(
+            ReleaseEvidenceKind::Image,
+            image,
+            NamedReleases::of(node.versions),
+        ));
     }
     settings::narrow_by_settings(node);
 }
 
 /// Returns the strongest evidence that names the release in an option, or in the node's own image, commands or paths.
 fn direct_evidence(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
-    if let Some(versions) = reader.options_of(node).kafka_version {
+    if let Some(versions) = reader.options_of_node(node).kafka_version {
         return Some(ReleaseEvidence {
             kind: ReleaseEvidenceKind::Option,
             text: "--kafka-version".to_owned(),
@@ -92,13 +95,16 @@ fn direct_evidence(reader: &Reader<'_>, node: &Node, process: Option<&Process>) 
     if node.image.is_version_from_tag
         && let Some(image) = image_reference(node, process)
     {
-        let kind =
-            if node.built.is_some() { ReleaseEvidenceKind::Dockerfile } else { ReleaseEvidenceKind::Tag };
+        let kind = if node.built_image.is_some() {
+            ReleaseEvidenceKind::Dockerfile
+        } else {
+            ReleaseEvidenceKind::Tag
+        };
         let named = NamedReleases { versions: node.versions, is_before_catalog: node.image.is_before_3_0 };
         return Some(image_evidence(kind, image, named));
     }
 
-    let mut build_texts = node.built.iter().flat_map(|built| &built.release_mentions);
+    let mut build_texts = node.built_image.iter().flat_map(|built| &built.release_mentions);
     build_texts
         .find_map(|text| evidence_in_text(ReleaseEvidenceKind::Dockerfile, text.slice()))
         .or_else(|| evidence_in_runtime_paths(node, process))
@@ -151,7 +157,7 @@ fn evidence_near_host_node(
 }
 
 fn evidence_in_pasted_text(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
-    reader.options.caveats.files.get(reader.sources.name(node.anchor.file))?.release.clone()
+    reader.options.partial_input.files.get(reader.sources.name(node.anchor.file))?.release.clone()
 }
 
 /// Returns the release in the Dockerfile next to the node's start script, or one folder up, if that Dockerfile mentions the script.
@@ -161,7 +167,7 @@ fn evidence_in_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvi
     let dockerfile = folders.find_map(|folder| {
         reader.sources.find(&by_name::find_in(reader.files, folder, &by_name::DOCKERFILES)?)
     })?;
-    if !reader.says(dockerfile, &[path::file_name(script)]) {
+    if !reader.code_contains(dockerfile, &[path::file_name(script)]) {
         return None;
     }
     evidence_in_text(ReleaseEvidenceKind::Dockerfile, reader.code(dockerfile).slice())
@@ -180,7 +186,7 @@ fn image_evidence(kind: ReleaseEvidenceKind, image: &Text, named: NamedReleases)
 
 /// Returns the base image of the node's Dockerfile, or else the image that its container runs.
 fn image_reference<'t>(node: &'t Node, process: Option<&'t Process>) -> Option<&'t Text> {
-    node.built.as_ref().map(|built| &built.base).or_else(|| process?.image.as_ref())
+    node.built_image.as_ref().map(|built| &built.base).or_else(|| process?.image.as_ref())
 }
 
 fn is_kraft(node: &Node) -> bool {

@@ -34,5 +34,9 @@ fn releases_of_tool(reader: &Reader<'_>, model: &Model, tool: &ToolInvocation) -
         return None;
     }
     let image = image::recognise(process.image.as_ref()?, reader.options_of_process(process).images);
-    if image.facts.is_kafka() && image.is_version_from_tag && !image.is_before_3_0 { Some(image.versions) } else { None }
+    if image.facts.is_kafka() && image.is_version_from_tag && !image.is_before_3_0 {
+        Some(image.versions)
+    } else {
+        None
+    }
 }

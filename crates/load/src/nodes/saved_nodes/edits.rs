@@ -4,9 +4,9 @@
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use super::{SavedNodeFolders, home_of_saved_file};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
-use kraftlint_model::snapshots::nodes::{FOLDER, FileDigests};
+use kraftlint_model::snapshots::nodes::{FileDigests, SNAPSHOT_FOLDER};
 
 /// The words that show that a file in a general format, such as YAML, may deploy Kafka.
 const KAFKA_KEYWORDS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
@@ -15,8 +15,7 @@ impl SavedNodeFolders {
     /// Records the digests of each home's files, and compares them with those of the earlier revision.
     ///
     /// This must run before [`Self::close_gaps`], which removes unread deployments from the model.
-    // RENAME find_outdated_files
-    pub(crate) fn notice_edits(&self, reader: &Reader<'_>, model: &mut Model) {
+    pub(crate) fn find_outdated_files(&self, reader: &Reader<'_>, model: &mut Model) {
         if self.homes.is_empty() || !reader.options.is_compared {
             return;
         }
@@ -32,7 +31,7 @@ impl SavedNodeFolders {
                 );
             }
 
-            let key = reader.names.below_root(&path::child(folder, FOLDER)).to_owned();
+            let key = reader.names.below_root(&path::child(folder, SNAPSHOT_FOLDER)).to_owned();
             if let Some(earlier) = reader.options.earlier
                 && let Some(previous) = earlier.model.snapshots.digests.get(&key)
                 && let Some(source) = source_changed_without_saved_files(previous, &current)
@@ -78,14 +77,16 @@ fn may_deploy_nodes(reader: &Reader<'_>, file: &str, relative_path: &str) -> boo
     if by_name::is_for_provisioning(file) || by_name::is_template(relative_path) || is_env_file {
         return true;
     }
-    if !by_name::has_general_format(relative_path)
+    if !by_name::has_general_purpose_format(relative_path)
         || relative_path.starts_with('.')
         || relative_path.contains("kraftlint")
     {
         return false;
     }
-    by_name::is_among_deployers(relative_path)
-        || reader.content(file).is_ok_and(|text| has_any(&text.bytes().to_ascii_lowercase(), &KAFKA_KEYWORDS))
+    by_name::has_deployment_path(relative_path)
+        || reader
+            .content(file)
+            .is_ok_and(|text| contains_any_word(&text.bytes().to_ascii_lowercase(), &KAFKA_KEYWORDS))
 }
 
 /// Returns a source file that was edited, added or deleted, unless the saved files have changed too.

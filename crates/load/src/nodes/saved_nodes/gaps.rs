@@ -24,10 +24,10 @@ impl SavedNodeFolders {
 
         let saved_files = &model.snapshots.files;
         model.problems.retain(|problem| {
-            let ComposeProblem::NotSeen(gap) = problem else { return true };
+            let ComposeProblem::UnreadInput(gap) = problem else { return true };
             // Saved nodes close no gap in the saved files themselves, and none that concerns a client.
             saved_files.contains(&gap.span.file)
-                || reader.log.unseen_clients.contains(&gap.span)
+                || reader.log.client_problem_spans.contains(&gap.span)
                 || self.coverage_at(reader, gap.span) == Coverage::Nothing
         });
 
@@ -73,7 +73,7 @@ fn required_coverage(kind: &UnreadKind) -> Option<Coverage> {
         | UnreadKind::EnvFile
         | UnreadKind::Template
         | UnreadKind::Settings
-        | UnreadKind::NotRendered { what: "overlay", .. } => Some(Coverage::Settings),
+        | UnreadKind::NotRendered { input_kind: "overlay", .. } => Some(Coverage::Settings),
         UnreadKind::Chart(_)
         | UnreadKind::Release
         | UnreadKind::Values

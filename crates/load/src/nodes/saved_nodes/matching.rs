@@ -153,7 +153,7 @@ pub(super) fn is_single_running_node(model: &Model, node: &Node) -> bool {
     let is_whole_set =
         model.pod(node).is_some_and(|pod| pod.fixed_spec.is_some()) && model.ordinal(node).is_none();
     let is_image = matches!(model.platform(node.process), Platform::Dockerfile);
-    model.copies(node) == Some(1) && !is_whole_set && !is_image && !has_placeholder_release_name(node)
+    model.instance_count(node) == Some(1) && !is_whole_set && !is_image && !has_placeholder_release_name(node)
 }
 
 /// Returns `true` if the node's chart was rendered with Helm's default `release-name`, so that its real pods and Services have other names.
@@ -170,7 +170,7 @@ pub(super) fn quorum_hosts(node: &Node) -> Vec<Cow<'_, str>> {
         (Some((_, voters)), _) => voters.iter().filter_map(|voter| voter.host()).collect(),
         (None, Some(list)) => voter::bootstrap_servers(list.slice())
             .iter()
-            .filter_map(|server| server.address?.host.known())
+            .filter_map(|server| server.address?.host.known_str())
             .collect(),
         (None, None) => Vec::new(),
     };
@@ -195,7 +195,7 @@ impl<'m> NodeIndex<'m> {
             for name in possible_names(model, node) {
                 index.names.entry(name).or_default().push(node);
             }
-            for host in distinct(same_node::hosts(node)) {
+            for host in distinct(same_node::listener_hosts(node)) {
                 index.listener_hosts.entry(host).or_default().push(node);
             }
             if let Some(id) = node.id() {
@@ -215,7 +215,7 @@ impl<'m> NodeIndex<'m> {
         let server = saved.server.as_ref()?;
         let voter_host =
             server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
-        let mut hosts = same_node::hosts(server).chain(voter_host.map(address::to_lower_case));
+        let mut hosts = same_node::listener_hosts(server).chain(voter_host.map(address::to_lower_case));
         hosts.find_map(|host| {
             self.find_named(&host, saved).or_else(|| self.find_named(host.split('.').next()?, saved))
         })
@@ -225,9 +225,10 @@ impl<'m> NodeIndex<'m> {
     /// with the saved node, or have the same list.
     fn by_id(&self, saved: &SavedNode) -> Option<NodeRef> {
         find_unique(self.ids.get(&saved.id()?)?, |node| {
-            match (&saved.server, node.quorum_list().and_then(Text::known)) {
+            match (&saved.server, node.quorum_list().and_then(Text::known_str)) {
                 (Some(server), Some(list)) => {
-                    share_controller(node, server) || server.quorum_list().and_then(Text::known) == Some(list)
+                    share_controller(node, server)
+                        || server.quorum_list().and_then(Text::known_str) == Some(list)
                 }
                 _ => may_be_in_same_cluster(node, saved),
             }
@@ -236,7 +237,7 @@ impl<'m> NodeIndex<'m> {
 
     /// Finds the node that has a listener on the same host.
     fn by_listener(&self, saved: &SavedNode) -> Option<NodeRef> {
-        let mut hosts = same_node::hosts(saved.server.as_ref()?);
+        let mut hosts = same_node::listener_hosts(saved.server.as_ref()?);
         hosts.find_map(|host| {
             find_unique(self.listener_hosts.get(host.as_ref())?, |node| may_be_in_same_cluster(node, saved))
         })
@@ -272,7 +273,7 @@ fn possible_names(model: &Model, node: &Node) -> Vec<String> {
     let mut names = Vec::from_iter(node.name.split('/').chain(suffixes).chain([node.name.as_str()]));
 
     let endpoints = model.process_of(node).into_iter().flat_map(Process::endpoints);
-    names.extend(endpoints.filter_map(|endpoint| endpoint.host.known()));
+    names.extend(endpoints.filter_map(|endpoint| endpoint.host.known_str()));
     if let Some(host) = &node.host {
         names.push(&host.name);
         names.extend(host.address.as_deref());

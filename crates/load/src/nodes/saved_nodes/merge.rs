@@ -5,7 +5,7 @@
 //! [`SnapshotView::Saved`].
 
 use crate::shared::prelude::*;
-use kraftlint_model::snapshots::nodes::{FOUNDING_KEYS, SnapshotDifference, SnapshotView};
+use kraftlint_model::snapshots::nodes::{CORE_KEYS, SnapshotDifference, SnapshotView};
 
 /// Merges the settings of `saved` into the node `node_ref`, and marks that node as finished.
 pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, view: SnapshotView) {
@@ -18,7 +18,7 @@ pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, v
         model
             .snapshots
             .differences
-            .extend(FOUNDING_KEYS.iter().filter_map(|key| find_difference(node, &saved, key)));
+            .extend(CORE_KEYS.iter().filter_map(|key| find_difference(node, &saved, key)));
         fill_unknown_settings(node, &saved);
     }
     node.files.extend(saved.files);
@@ -35,7 +35,7 @@ fn fill_operator_node(node: &mut Node, saved: &Node) {
 
     for saved_setting in saved.settings.iter() {
         let is_unknown = match node.settings.get(saved_setting.key()) {
-            Some(setting) => setting.origin != SettingOrigin::Image && setting.value.known().is_none(),
+            Some(setting) => setting.origin != SettingOrigin::Image && setting.value.known_str().is_none(),
             // Of the keys that an incomplete resource does not show, only the message size limit is taken over.
             None => node.settings_gap.is_some() && saved_setting.key() == "message.max.bytes",
         };
@@ -76,9 +76,9 @@ fn overwrite_settings(node: &mut Node, saved: &Node) {
 fn set_complete_settings(node: &mut Node, settings: KafkaSettings) {
     node.replace_settings(settings);
     node.settings_gap = None;
-    node.never_added = &[];
+    node.keys_never_added_by_installer = &[];
     node.is_written_by_script = false;
-    node.unknown_image = None;
+    node.unknown_image_span = None;
     node.is_image_known = true;
 }
 
@@ -91,14 +91,14 @@ fn keeps_setting(node: &Node, setting: &Setting, saved: &Node) -> bool {
     // The saved file lacks the key. If the node is incomplete, an unknown script or image may have dropped the setting.
     let reaches_kafka = setting.origin == SettingOrigin::Override
         || (node.is_complete() && !turned_out_unset(setting, saved));
-    reaches_kafka || (is_certain(node, setting) && FOUNDING_KEYS.contains(&setting.key()))
+    reaches_kafka || (is_certain(node, setting) && CORE_KEYS.contains(&setting.key()))
 }
 
 /// Returns `true` for a founding key with an unknown value that the saved file lacks. The value was probably empty, or not meant for
 /// this node.
 fn turned_out_unset(setting: &Setting, saved: &Node) -> bool {
-    setting.value.known().is_none()
-        && FOUNDING_KEYS.contains(&setting.key())
+    setting.value.known_str().is_none()
+        && CORE_KEYS.contains(&setting.key())
         && saved.settings.get(setting.key()).is_none()
 }
 
@@ -109,7 +109,7 @@ fn is_certain(node: &Node, setting: &Setting) -> bool {
         SettingOrigin::File => node.settings_gap.is_none(),
         SettingOrigin::Environment | SettingOrigin::EnvFile | SettingOrigin::Override => true,
     };
-    is_final && setting.value.known().is_some()
+    is_final && setting.value.known_str().is_some()
 }
 
 fn has_same_value(setting: &Setting, other: &Setting) -> bool {

@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
-use kraftlint_model::snapshots::nodes::{FOLDER, SnapshotView};
+use kraftlint_model::snapshots::nodes::{SNAPSHOT_FOLDER, SnapshotView};
 use saved::SavedNode;
 
 /// All `kraftlint-nodes` folders.
@@ -52,8 +52,7 @@ enum Coverage {
 
 impl SavedNodeFolders {
     /// Takes the saved files out of `found`, so that no other phase makes a node of them.
-    // RENAME take_from
-    pub(crate) fn take(
+    pub(crate) fn take_from(
         reader: &mut Reader<'_>,
         found: &mut FoundFiles,
         view: SnapshotView,
@@ -103,7 +102,7 @@ impl SavedNodeFolders {
 
         replace::remove_nodes(model, &replaced_nodes);
         for (folder, node) in new_nodes {
-            let node_ref = model.add(node);
+            let node_ref = model.add_node(node);
             model.snapshots.successors.insert(folder.clone(), node_ref);
         }
     }
@@ -136,7 +135,7 @@ impl Home {
         nodes: &mut Vec<NodeRef>,
         view: SnapshotView,
     ) -> Vec<Node> {
-        let saved_nodes = saved::read(reader, &path::child(folder, FOLDER), &self.saved_files);
+        let saved_nodes = saved::read(reader, &path::child(folder, SNAPSHOT_FOLDER), &self.saved_files);
         model.snapshots.files.extend(&self.saved_files);
         let matches = matching::match_nodes(model, nodes, &saved_nodes);
 
@@ -170,8 +169,8 @@ impl Home {
 
 /// Returns the home of a saved file: `mq` for `mq/kraftlint-nodes/kafka1/server.properties`. Returns `None` for any other file.
 fn home_of_saved_file(file: &str) -> Option<&str> {
-    if !file.contains(FOLDER) {
+    if !file.contains(SNAPSHOT_FOLDER) {
         return None;
     }
-    path::folders_above(file).find(|folder| path::file_name(folder) == FOLDER).map(path::parent)
+    path::folders_above(file).find(|folder| path::file_name(folder) == SNAPSHOT_FOLDER).map(path::parent)
 }

@@ -4,7 +4,7 @@
 use super::matching::{is_single_running_node, quorum_hosts};
 use crate::shared::prelude::*;
 use kraftlint_model::HostPortTarget;
-use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
+use kraftlint_model::snapshots::nodes::CORE_KEYS;
 
 /// Returns the `candidates` from which the `saved_nodes` may have been deployed.
 pub(super) fn find_replaced<'m>(
@@ -15,7 +15,8 @@ pub(super) fn find_replaced<'m>(
     let saved_controllers: HashSet<_> = saved_nodes.iter().flat_map(quorum_hosts).collect();
     let saved_ids: HashSet<i32> = saved_nodes.iter().filter_map(Node::id).collect();
     // The resources of operators refer to their nodes by index, so neither these nodes nor any before them can be removed.
-    let last_operator_node = model.nodes.iter().rfind(|node| node.operator_member.is_some()).map(|node| node.node_ref);
+    let last_operator_node =
+        model.nodes.iter().rfind(|node| node.operator_member.is_some()).map(|node| node.node_ref);
     let removable =
         candidates.iter().filter(|node_ref| last_operator_node.is_none_or(|last| **node_ref > last));
 
@@ -35,12 +36,12 @@ pub(super) fn find_replaced<'m>(
 }
 
 fn is_partly_known(model: &Model, node: &Node) -> bool {
-    let mut founding_settings = FOUNDING_KEYS.iter().filter_map(|key| node.settings.get(key));
+    let mut founding_settings = CORE_KEYS.iter().filter_map(|key| node.settings.get(key));
     node.settings_gap.is_some()
         || !node.is_image_known
         || node.id().is_none()
         || !is_single_running_node(model, node)
-        || founding_settings.any(|setting| setting.value.known().is_none())
+        || founding_settings.any(|setting| setting.value.known_str().is_none())
 }
 
 /// Returns `true` for a property file with a single controller that nothing is known to start, such as the default file in a machine image.
@@ -59,7 +60,7 @@ pub(super) fn container_without_controller_port(
     let [container] = replaced else { return None };
     let port = saved.controller_listeners()?.first()?.port()?;
     let runs_on_each_host = is_single_running_node(model, container) && saved.quorum_spans_hosts();
-    if runs_on_each_host && matches!(model.host_port_target(container, port), HostPortTarget::No) {
+    if runs_on_each_host && matches!(model.host_port_target(container, port), HostPortTarget::Unpublished) {
         return Some(container.anchor);
     }
     None
@@ -68,11 +69,14 @@ pub(super) fn container_without_controller_port(
 /// Removes the `replaced` nodes from the model, and renumbers the nodes after them.
 pub(super) fn remove_nodes(model: &mut Model, replaced: &HashSet<NodeRef>) {
     let mut new_refs = HashMap::default();
-    for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.node_ref)) {
-        new_refs.insert(node.node_ref, model.add(node));
+    for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.node_ref))
+    {
+        new_refs.insert(node.node_ref, model.add_node(node));
     }
 
-    model.property_files.retain(|document| document.node.is_none_or(|old_ref| new_refs.contains_key(&old_ref)));
+    model
+        .property_files
+        .retain(|document| document.node.is_none_or(|old_ref| new_refs.contains_key(&old_ref)));
     for document in &mut model.property_files {
         document.node = document.node.and_then(|old_ref| new_refs.get(&old_ref).copied());
     }

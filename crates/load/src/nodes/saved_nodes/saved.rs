@@ -53,9 +53,9 @@ pub(super) fn read(reader: &mut Reader<'_>, root: &str, files: &[FileId]) -> Vec
     for file in files {
         let file_path = reader.sources.name(file).to_owned();
         let folder = path::parent(&file_path);
-        let parsed = reader.parse(file);
-        if matches!(owner::of(&file_path, &parsed), Some(PropertyFileOwner::Directory)) {
-            meta_files.push(standalone::meta(file, folder, &parsed));
+        let parsed = reader.parse_properties(file);
+        if matches!(owner::detect_owner(&file_path, &parsed), Some(PropertyFileOwner::Directory)) {
+            meta_files.push(standalone::read_meta_properties(file, folder, &parsed));
         } else if !owner::is_server(&parsed) {
             reader.log.note(&file_path, false, "no settings of a Kafka server");
         } else if nodes_by_folder.contains_key(folder) {
@@ -82,18 +82,25 @@ pub(super) fn read(reader: &mut Reader<'_>, root: &str, files: &[FileId]) -> Vec
 pub(super) fn report_unused(reader: &mut Reader<'_>, file: FileId, reason: &str) {
     reader.log.note(reader.sources.name(file), false, reason);
     let gap = InputGap::new(Span { file, start: 0, end: 0 }, GapCause::Elsewhere, reason);
-    reader.log.problems.push(ComposeProblem::NotSeen(gap));
+    reader.log.problems.push(ComposeProblem::UnreadInput(gap));
 }
 
 /// Builds the node for a saved `server.properties`, named after its folder. Secrets are treated as unknown, so the user may mask them
 /// in any way.
 fn read_server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) -> Node {
-    let file_name = reader.names.of_file(reader.sources.name(file));
+    let file_name = reader.names.name_for_file(reader.sources.name(file));
     let name = match path::parent(&file_name) {
         "" => &file_name,
         folder_name => folder_name,
     };
-    let node = standalone::node(file, name, folder, parsed, reader.options_in(file).versions(), true);
+    let node = standalone::build_node(
+        file,
+        name,
+        folder,
+        parsed,
+        reader.options_of_file(file).default_versions(),
+        true,
+    );
 
     let settings = parsed.properties.iter().map(|line| {
         let is_secret = is_secret_key(line.key.as_str());

@@ -6,9 +6,9 @@ use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::scripts::machine_setup::RandomDirectoryIds;
 
 /// Records the generated directory ids on each node whose format command has them.
-// RENAME record_generated_ids
-pub(crate) fn find(sources: &Sources, model: &mut Model) {
-    let updates = model.nodes.iter().filter_map(|node| Some((node.node_ref, generated_ids(sources, model, node)?)));
+pub(crate) fn record_generated_ids(sources: &Sources, model: &mut Model) {
+    let updates =
+        model.nodes.iter().filter_map(|node| Some((node.node_ref, generated_ids(sources, model, node)?)));
     model.update_nodes(updates.collect(), |node, ids| node.machine_setup.random_directories = Some(ids));
 }
 
@@ -44,6 +44,6 @@ fn always_generates_id(expansion: &str) -> bool {
 fn runs_on_node(node: &Node, format: &FormatCall, model: &Model) -> bool {
     let is_in_service =
         model.deployment_of(node.process).is_some_and(|deployment| !deployment.platform.starts_one_by_one());
-    let has_fixed_config = format.config.as_ref().is_some_and(|file| file.known().is_some());
+    let has_fixed_config = format.config.as_ref().is_some_and(|file| file.known_str().is_some());
     format.host.is_none() && has_fixed_config && (is_in_service || node.machine_setup.format.is_some())
 }

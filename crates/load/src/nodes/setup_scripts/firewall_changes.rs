@@ -36,7 +36,7 @@ impl ScriptFirewallChanges {
                 return Some(step.clone());
             }
             // The other host may be an alias of this machine, so the rules that it gets may open a port here.
-            if step.change.rules().is_empty() { None } else { as_uncertain(step) }
+            if step.change.added_rules().is_empty() { None } else { as_uncertain(step) }
         })
     }
 }
@@ -54,19 +54,19 @@ fn collect_steps(script: &Script) -> Vec<StepOnHost> {
         steps.extend(command_steps);
         commands.resize(steps.len(), command);
     }
-    reloads::settle(&mut steps, expects_no_later_reload);
+    reloads::apply_reloads(&mut steps, expects_no_later_reload);
 
     let remote_hosts =
-        commands.iter().map(|command| command.hosts.first().and_then(Text::known).map(str::to_owned));
+        commands.iter().map(|command| command.hosts.first().and_then(Text::known_str).map(str::to_owned));
     remote_hosts.zip(steps).map(|(remote_host, step)| StepOnHost { remote_host, step }).collect()
 }
 
 fn steps_of_command(command: &Command) -> Vec<FirewallStep> {
-    let steps = tasks::of_command(command, command.span);
+    let steps = tasks::command_steps(command, command.span);
     if steps.is_empty()
         && let Some(change) = indirect_change(command)
     {
-        return changes::in_any(&change, command.span);
+        return changes::steps_for_any_firewall(&change, command.span);
     }
     steps
 }
@@ -88,7 +88,8 @@ fn indirect_change(command: &Command) -> Option<FirewallChange> {
     if mentions(&CONFIG_PATHS) || mentions(&CLOSING_COMMANDS) || command.has_word("deny") {
         return Some(FirewallChange::unknown(command.span));
     }
-    (mentions(&OPENING_COMMANDS) || command.has_word("allow")).then(|| FirewallChange::may_open(command.span))
+    (mentions(&OPENING_COMMANDS) || command.has_word("allow"))
+        .then(|| FirewallChange::may_open_any_port(command.span))
 }
 
 /// Returns `true` if `command` starts Kafka, directly or through `systemctl`.
@@ -103,16 +104,19 @@ pub(super) fn starts_kafka(command: &Command) -> bool {
 ///
 /// Returns `None` if nothing is left of the step.
 pub(super) fn as_uncertain(step: &FirewallStep) -> Option<FirewallStep> {
-    let removes_deny_rule = || step.change.removed().iter().any(|rule| rule.action == FirewallAction::Deny);
+    let removes_deny_rule =
+        || step.change.removed_rules().iter().any(|rule| rule.action == FirewallAction::Deny);
     let change = match &step.change {
-        FirewallChange::Add(_) | FirewallChange::Loose(_) if !step.change.is_outgoing() => {
-            let allow_rules = step.change.rules().iter().filter(|rule| rule.allows());
-            FirewallChange::Loose(allow_rules.map(FirewallRule::uncertain).collect())
+        FirewallChange::Add(_) | FirewallChange::AddUntracked(_) if !step.change.is_outgoing() => {
+            let allow_rules = step.change.added_rules().iter().filter(|rule| rule.allows());
+            FirewallChange::AddUntracked(allow_rules.map(FirewallRule::uncertain).collect())
         }
-        FirewallChange::Remove(_) if removes_deny_rule() => FirewallChange::may_open(step.place),
+        FirewallChange::Remove(_) if removes_deny_rule() => FirewallChange::may_open_any_port(step.place),
         // firewalld's default zone is `public`. Another zone, such as `trusted`, may accept more.
-        FirewallChange::DefaultZone(zone) if zone != "public" => FirewallChange::may_open(step.place),
-        FirewallChange::Stop | FirewallChange::Disable => FirewallChange::may_open(step.place),
+        FirewallChange::SetDefaultZone(zone) if zone != "public" => {
+            FirewallChange::may_open_any_port(step.place)
+        }
+        FirewallChange::Stop | FirewallChange::Disable => FirewallChange::may_open_any_port(step.place),
         // `ufw enable` is kept, because it only has an effect if another script has ufw rules for Kafka.
         FirewallChange::Start if step.manager == FirewallManager::Ufw => FirewallChange::Start,
         _ => return None,

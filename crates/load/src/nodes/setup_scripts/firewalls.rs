@@ -64,12 +64,13 @@ fn find_scripts(reader: &Reader<'_>, model: &Model, files: &[(Candidate, FileId)
 fn host_commands(reader: &Reader<'_>, role: Role, file: FileId) -> Option<Script> {
     match role {
         Role::Script
-            if reader.script_mentions(file, &tasks::SIGNS) && !reader.in_containers.contains(&file) =>
+            if reader.script_mentions(file, &tasks::FIREWALL_WORDS)
+                && !reader.scripts_in_containers.contains(&file) =>
         {
             Some(script_nodes::unrolled(reader, file))
         }
         Role::Yaml => {
-            let lines = cloud_init::commands(reader, file, "kafka")?;
+            let lines = cloud_init::runcmd_script(reader, file, "kafka")?;
             Some(script::ShellOptions::default().unrolled(lines.slice()).without_messages())
         }
         _ => None,
@@ -125,7 +126,7 @@ fn names_kafka_port(step: &FirewallStep, listener_ports: &[u16]) -> bool {
     let covers_kafka_port = |rule: &FirewallRule| {
         listener_ports.iter().chain(&[DEFAULT_KAFKA_PORT]).any(|port| rule.ports.contains(port))
     };
-    let mut rules = step.change.rules().iter().chain(step.change.removed());
+    let mut rules = step.change.added_rules().iter().chain(step.change.removed_rules());
     // A rule for all ports starts at 0, and says nothing about Kafka.
     rules.any(|rule| *rule.ports.start() > 0 && covers_kafka_port(rule))
 }
@@ -162,7 +163,7 @@ impl MachineScripts {
             Vec::from_iter(steps_of(&self.possible).iter().filter_map(firewall_changes::as_uncertain));
         steps.extend(steps_of(&self.likely));
 
-        let firewalls = replay::firewalls(&steps);
+        let firewalls = replay::final_firewalls(&steps);
         (!firewalls.is_empty()).then(|| firewalls.into())
     }
 }

@@ -18,16 +18,18 @@ use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
 
 /// Records for each node the only command that may format it, and whether it gets a random cluster id of its own.
-// RENAME assign_to_nodes
-pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
+pub(crate) fn assign_to_nodes(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     for (node_ref, candidates) in collect_candidates(reader, model, clusters) {
-        let Some(Node { format_calls: formats, machine_setup: scripted, .. }) = model.nodes.get_mut(node_ref) else { continue };
+        let Some(Node { format_calls: formats, machine_setup: scripted, .. }) = model.nodes.get_mut(node_ref)
+        else {
+            continue;
+        };
         if candidates.iter().all(|candidate| candidate.drawn_id.is_some()) {
             // Prefer a script that every host seems to run.
             scripted.random_id = candidates
                 .iter()
                 .filter_map(|candidate| candidate.drawn_id.clone())
-                .min_by_key(|id| id.narrowed_by.is_some());
+                .min_by_key(|id| id.limiting_path_word.is_some());
         }
         if formats.is_empty()
             && let [only] = candidates.as_slice()
@@ -113,7 +115,11 @@ impl FormatCandidate {
         let is_standalone = run.format.standalone.is_some();
         FormatCandidate {
             format: (formats_all_nodes && narrowed_by.is_none()).then(|| run.format.clone()),
-            drawn_id: id_span.map(|place| RandomClusterId { place, narrowed_by, is_standalone }),
+            drawn_id: id_span.map(|place| RandomClusterId {
+                place,
+                limiting_path_word: narrowed_by,
+                is_standalone,
+            }),
         }
     }
 }
@@ -124,9 +130,9 @@ fn formatting_scripts(reader: &Reader<'_>, model: &Model, cluster: &Cluster) -> 
         standalone_kraft_nodes(model, cluster).flat_map(|node| &node.format_calls).chain(&cluster.formats);
     let mut files = BTreeSet::from_iter(formats.map(|format| format.span.file));
     files.retain(|file| {
-        model.scripts.get(*file).is_some() || pipelines::top(reader.sources.name(*file)).is_some()
+        model.scripts.get(*file).is_some() || pipelines::checkout_root(reader.sources.name(*file)).is_some()
     });
-    files.retain(|file| !reader.in_containers.contains(file));
+    files.retain(|file| !reader.scripts_in_containers.contains(file));
     files
 }
 
@@ -148,7 +154,7 @@ fn format_runs<'r>(
 ) -> Vec<FormatRun<'r>> {
     let formats = script.format_calls();
     let steps_per_format = target_nodes.len() * script_nodes::STEPS_PER_NODE + script.commands.len();
-    if !reader.log.affords(file, formats.len() * steps_per_format) {
+    if !reader.log.try_charge_comparison(file, formats.len() * steps_per_format) {
         return Vec::new();
     }
 
@@ -169,14 +175,14 @@ fn format_runs<'r>(
 
     // The caller compares each run with the nodes of all runs.
     let steps = runs.len() * runs.iter().map(|run| run.nodes.len()).sum::<usize>();
-    if reader.log.affords(file, steps) { runs } else { Vec::new() }
+    if reader.log.try_charge_comparison(file, steps) { runs } else { Vec::new() }
 }
 
 /// Returns the `nodes` without a known format command that `format` is probably for, going by its host and config path.
 fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &FormatCall) -> Vec<&'m Node> {
     let Some(config) = format.config.as_ref().map(Text::as_str) else { return Vec::new() };
     nodes.retain(|node| is_standalone_kraft_node(node));
-    if let Some(host) = format.host.as_ref().and_then(Text::known) {
+    if let Some(host) = format.host.as_ref().and_then(Text::known_str) {
         nodes.retain(|node| is_named_in(node, host));
     }
 
@@ -219,7 +225,7 @@ fn may_skip_hosts(script: &Script, format: &Command) -> bool {
 
 /// Returns the word in `script_path` which suggests that not every host runs the script, such as `first` in `format-first.sh`.
 fn narrowing_word<'p>(script_path: &'p str, format: &FormatCall) -> Option<&'p str> {
-    let word = by_name::narrowing_word(script_path)?;
+    let word = by_name::host_restricting_word(script_path)?;
     // `--initial-controllers` is meant for every controller, even if the script's file name has a word such as `backup`.
     let is_for_all_controllers =
         format.initial_controllers.is_some() && !by_name::is_retired(path::parent(script_path));

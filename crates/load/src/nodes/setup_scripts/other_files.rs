@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
-use kraftlint_model::{OtherFile, ScriptFile};
+use kraftlint_model::{ConfigPathMismatch, ScriptFile};
 use kraftlint_reading::text::Holes as _;
 
 const ZOOKEEPER_SAMPLE: &str = "config/server.properties";
@@ -26,14 +26,13 @@ struct MachinePaths {
 }
 
 /// Records both paths on each node whose settings are at one path, while its scripts start Kafka with another.
-// RENAME record_path_mismatches
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+pub(crate) fn record_path_mismatches(reader: &mut Reader<'_>, model: &mut Model) {
     let mut paths_by_node: BTreeMap<NodeRef, MachinePaths> = BTreeMap::new();
     let mut finder = ScriptNodeFinder::new(model);
     for script in model.scripts.iter() {
         let may_have_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
         if may_have_paths
-            && !reader.in_containers.contains(&script.file)
+            && !reader.scripts_in_containers.contains(&script.file)
             && !script_nodes::is_in_side_folder(reader, model, script.file)
         {
             collect_paths(reader, &mut finder, script, &mut paths_by_node);
@@ -42,7 +41,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
 
     for (node_ref, paths) in paths_by_node {
         let Some(node) = model.nodes.get_mut(node_ref) else { continue };
-        node.other_file = find_mismatch(&reader.sources, node, &paths).map(Box::new);
+        node.config_path_mismatch = find_mismatch(&reader.sources, node, &paths).map(Box::new);
     }
 }
 
@@ -61,7 +60,8 @@ fn collect_paths(
 
     let sources = &reader.sources;
     let started = started_paths(reader, script);
-    let formatted = Vec::from_iter(script.actions.format_calls().into_iter().filter_map(|format| format.config));
+    let formatted =
+        Vec::from_iter(script.actions.format_calls().into_iter().filter_map(|format| format.config));
     let written = Vec::from_iter(script.actions.edits().into_iter().map(|edit| edit.file));
 
     let is_started = |node: &&Node| started.iter().any(|path| is_file_of_node(sources, path.as_str(), node));
@@ -113,7 +113,7 @@ fn looks_like_sample(node: &Node) -> bool {
 }
 
 /// Returns the path of the settings of `node` and the started path, if the scripts only start files that they never write or format.
-fn find_mismatch(sources: &Sources, node: &Node, paths: &MachinePaths) -> Option<OtherFile> {
+fn find_mismatch(sources: &Sources, node: &Node, paths: &MachinePaths) -> Option<ConfigPathMismatch> {
     let is_migrating = node.settings.get("zookeeper.connect").is_some();
     if !node.is_kraft() || is_migrating || paths.starts_configured_server || looks_like_sample(node) {
         return None;
@@ -131,7 +131,7 @@ fn find_mismatch(sources: &Sources, node: &Node, paths: &MachinePaths) -> Option
     }
 
     let written = settings_path(sources, node, paths, started)?;
-    Some(OtherFile { written, started: started.clone() })
+    Some(ConfigPathMismatch { written, started: started.clone() })
 }
 
 /// Returns the path that the settings of `node` have on its machine, or `None` if it is unknown or another rule covers the case.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::nearby::{NearbyNodes, is_named_in};
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::shared_end;
+use crate::shared::properties::same_node::count_matching_path_suffix;
 use crate::shared::shell::pipelines;
 use kraftlint_model::NetworkStack;
 use kraftlint_reading::text::HOLE;
@@ -67,7 +67,7 @@ impl<'m> ScriptNodeFinder<'m> {
         }
 
         // A number selects a node, as in `setup-3.sh` or `host3/setup.sh`.
-        let host_folders = folder.rsplit('/').filter(|name| by_name::names_host(name));
+        let host_folders = folder.rsplit('/').filter(|name| by_name::is_host_name(name));
         let nodes = match [file_name].into_iter().chain(host_folders).find_map(by_name::host_number) {
             Some(number) if nearby.all.len() > 1 => nearby.by_number.get(&number),
             _ => Some(&nearby.all),
@@ -100,18 +100,18 @@ impl<'m> ScriptNodeFinder<'m> {
 
 /// Returns `true` if `node` uses the network of a host that is not in an Ansible inventory. Playbooks set up the hosts of an inventory.
 fn is_on_unmanaged_host(node: &Node) -> bool {
-    matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
+    matches!(node.stack, NetworkStack::UnknownHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
         && node.host.as_ref().is_none_or(|host| host.place.is_none())
 }
 
 /// Returns `true` if `node` belongs to no container, known host or image.
 pub(super) fn is_standalone(node: &Node) -> bool {
-    node.process.is_none() && node.host.is_none() && node.built.is_none()
+    node.process.is_none() && node.host.is_none() && node.built_image.is_none()
 }
 
 /// Charges the budget for comparing `script` with `nodes`, and returns the nodes unless the budget has run out.
 fn charge_budget<'m>(reader: &mut Reader<'_>, script: FileId, nodes: &[&'m Node]) -> Option<Vec<&'m Node>> {
-    reader.log.affords(script, nodes.len() * STEPS_PER_NODE).then(|| nodes.to_vec())
+    reader.log.try_charge_comparison(script, nodes.len() * STEPS_PER_NODE).then(|| nodes.to_vec())
 }
 
 /// Returns the path of `file` relative to its setup folder, in lower case.
@@ -122,7 +122,7 @@ pub(super) fn path_below_setup(reader: &Reader<'_>, model: &Model, file: FileId)
 
 /// Returns `true` if `file` is in a subfolder of its setup such as `old` or `examples`, which suggests that not every host runs it.
 pub(super) fn is_in_side_folder(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
-    by_name::narrowing_word(path::parent(&path_below_setup(reader, model, file))).is_some()
+    by_name::host_restricting_word(path::parent(&path_below_setup(reader, model, file))).is_some()
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -168,7 +168,7 @@ fn retain_role(nodes: &mut Vec<&Node>, role: NamedRole) {
 /// Returns how many trailing components of `config_path` match the path of the file of `node`.
 pub(super) fn matching_components(sources: &Sources, config_path: &str, node: &Node) -> usize {
     let Some(file) = node.files.first() else { return 0 };
-    shared_end(config_path, sources.name(*file))
+    count_matching_path_suffix(config_path, sources.name(*file))
 }
 
 /// Keeps the nodes whose files match `config_path` best. If not even a file name matches, keeps all nodes and returns `false`.
@@ -186,8 +186,8 @@ pub(super) fn is_installed_path(path: &str) -> bool {
 /// Returns the commands of a script or CI pipeline, with shell loops unrolled and function calls expanded.
 pub(super) fn unrolled(reader: &Reader<'_>, file: FileId) -> Script {
     let source = reader.sources.file(file);
-    if pipelines::top(source.name()).is_some() {
-        return pipelines::remote_formats(reader, file, |lines| {
+    if pipelines::checkout_root(source.name()).is_some() {
+        return pipelines::remote_format_steps(reader, file, |lines| {
             script::ShellOptions::default().unrolled(lines)
         });
     }

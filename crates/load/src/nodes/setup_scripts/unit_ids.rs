@@ -4,7 +4,7 @@
 //! and above it, then next to the unit.
 
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::{id_variable, id_with_value};
+use crate::shared::shell::command_kinds::{cluster_id_from_value, variable_of_unknown_id};
 use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Cluster, Clusters, ScriptFile};
@@ -35,7 +35,8 @@ fn unresolved_id<'m>(sources: &Sources, node: &'m Node, cluster: &'m Cluster) ->
         return None;
     }
 
-    let shared_prefix_len = |id: &NodeClusterId| path::common(&node.folder, sources.name(id.span.file)).len();
+    let shared_prefix_len =
+        |id: &NodeClusterId| path::common_folder(&node.folder, sources.name(id.span.file)).len();
     let longest = ids.iter().map(shared_prefix_len).max()?;
     let mut nearest = ids.iter().filter(|id| shared_prefix_len(id) == longest);
     let first = nearest.next()?;
@@ -49,7 +50,7 @@ fn resolve_id(
     node: &Node,
     id: &NodeClusterId,
 ) -> Option<NodeClusterId> {
-    let variable = id_variable(&reader.sources, id)?;
+    let variable = variable_of_unknown_id(&reader.sources, id)?;
     let id_path = reader.sources.name(id.span.file);
     let unit_path = script::unit_of_drop_in(id_path).unwrap_or(id_path).to_owned();
     let unit = model.scripts.get(reader.sources.find(&unit_path)?)?;
@@ -60,15 +61,15 @@ fn resolve_id(
     // A later file overrides an earlier one, so the search goes backwards, and ends at a file that cannot be found.
     for env_file in Vec::from_iter(unit.values("EnvironmentFile")).into_iter().rev() {
         let file = find_env_file(reader, env_file.as_str(), &node.folder, path::parent(&unit_path))?;
-        let text = reader.text(&file)?;
-        let bom_len = reader.sources.file(text.file()).content().mark_len();
+        let text = reader.read_text(&file)?;
+        let bom_len = reader.sources.file(text.file()).content().byte_order_mark_len();
         let assignments = script::unit_lines(text.slice().range(bom_len..text.as_str().len()));
         let Some((_, value)) = assignments.iter().rfind(|(key, _)| *key == variable) else { continue };
 
         reader.log.note(&file, true, "the variables of a systemd unit");
         let source = reader.sources.file(value.file());
         reader.log.comments.extend(script::comment_lines(value.file(), source.as_str()));
-        return id_with_value(&placeholder::replace_with_holes(&literal_value(value)?));
+        return cluster_id_from_value(&placeholder::replace_with_holes(&literal_value(value)?));
     }
     None
 }
@@ -89,7 +90,7 @@ fn find_env_file(
     // A leading `-` tells systemd that the file is optional.
     let relative_path = env_file.trim_start_matches('-').strip_prefix('/')?;
     let suffixes = std::iter::successors(Some(relative_path), |rest| Some(rest.split_once('/')?.1));
-    let common_ancestor = path::common(node_folder, unit_folder);
+    let common_ancestor = path::common_folder(node_folder, unit_folder);
     let folders = path::upwards(node_folder)
         .take_while(|folder| folder.len() >= common_ancestor.len())
         .chain([unit_folder]);

@@ -13,9 +13,8 @@ pub(super) struct HostBatch<'h> {
 }
 
 /// Splits `hosts` into batches. `serial` is a size or a list of sizes, such as `[1, "50%"]`, of which the last one is repeated.
-// RENAME split_into_batches
-pub(super) fn of<'h>(hosts: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'h>> {
-    let sizes = serial.listed();
+pub(super) fn split_into_batches<'h>(hosts: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'h>> {
+    let sizes = serial.as_list();
     let mut batches = Vec::new();
     let mut remaining = hosts;
 
@@ -35,11 +34,11 @@ pub(super) fn of<'h>(hosts: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'
 
 /// Returns the number of hosts for one entry of `serial`, such as `2` or `"30%"`, or `None` if the entry is unknown or invalid.
 fn batch_size(size: &JinjaValue, host_count: usize) -> Option<usize> {
-    if let Some(percent) = size.source().strip_suffix('%') {
+    if let Some(percent) = size.raw_text().strip_suffix('%') {
         return Some((host_count.saturating_mul(percent.parse().ok()?) / 100).max(1));
     }
 
-    let number = size.as_integer().or_else(|| size.source().parse().ok())?;
+    let number = size.as_integer().or_else(|| size.raw_text().parse().ok())?;
     // `serial: 0` and `serial: -1` mean all hosts.
     if number > 0 { number.try_into().ok() } else { Some(host_count) }
 }

@@ -15,21 +15,20 @@ use kraftlint_model::Host;
 pub(super) struct PlaybookResult {
     pub(super) hosts: Vec<Arc<Host>>,
     /// The nodes and containers of each host, in the order of `hosts`. For cp-ansible, a single entry has those of all hosts.
-    // RENAME machines_by_host
-    pub(super) each: Vec<TemplatedMachines>,
+    pub(super) machines_by_host: Vec<TemplatedMachines>,
     /// What the tasks did to each host, in the order of `hosts`, followed by an entry for `localhost`.
     pub(super) setups: Vec<HostSetup>,
     /// The YAML files that were read for the playbook.
     pub(super) files: Vec<FileId>,
     /// Whether nodes of this playbook were chosen for the model. Several playbooks may set up a node on the same host.
-    // RENAME has_chosen_nodes
-    pub(super) gives_nodes: bool,
+    pub(super) has_chosen_nodes: bool,
 }
 
 impl PlaybookResult {
     /// Returns `true` if the playbook sets up nodes, but those of another playbook were chosen.
     fn is_unused_alternative(&self) -> bool {
-        !self.gives_nodes && self.each.iter().any(|machines| machines.servers().next().is_some())
+        !self.has_chosen_nodes
+            && self.machines_by_host.iter().any(|machines| machines.server_roles().next().is_some())
     }
 
     fn changes_firewall(&self) -> bool {
@@ -38,14 +37,13 @@ impl PlaybookResult {
 }
 
 /// Returns the clients, scripts and tools that the playbooks set up for the inventory in `folder`, whose chosen nodes are `nodes`.
-// RENAME read_programs
-pub(super) fn programs(
+pub(super) fn read_programs(
     reader: &mut Reader<'_>,
     results: Vec<PlaybookResult>,
     nodes: &TemplatedMachines,
     folder: &str,
 ) -> HostPrograms {
-    let mut programs = HostPrograms::beside(nodes, &reader.sources);
+    let mut programs = HostPrograms::new(nodes, &reader.sources);
     let localhost = Host::new("localhost", folder);
 
     for result in results {
@@ -53,24 +51,24 @@ pub(super) fn programs(
         if result.is_unused_alternative() {
             continue;
         }
-        let source_count = programs.sources.len();
+        let source_count = programs.source_files.len();
         let changes_firewall = result.changes_firewall();
 
         let hosts = result.hosts.iter().map(Arc::as_ref).chain([&localhost]);
         for (host, setup) in hosts.zip(&result.setups) {
-            programs.read(reader, PlayedHost { host, setup });
+            programs.read_host(reader, PlayedHost { host, setup });
         }
-        for (host, machines) in result.hosts.iter().zip(result.each) {
-            if machines.servers().next().is_none() {
+        for (host, machines) in result.hosts.iter().zip(result.machines_by_host) {
+            if machines.server_roles().next().is_none() {
                 for deployment in machines.deployments {
                     programs.add_containers(&reader.sources, host, deployment);
                 }
             }
         }
 
-        let has_added_programs = programs.sources.len() > source_count;
+        let has_added_programs = programs.source_files.len() > source_count;
         if has_added_programs || changes_firewall {
-            programs.sources.extend(result.files);
+            programs.source_files.extend(result.files);
         }
     }
     programs
@@ -84,7 +82,7 @@ pub(super) fn add_firewalls(
     results: &[PlaybookResult],
     unknown_change: Option<Span>,
 ) {
-    let initial_steps = unknown_change.map(changes::unknown).unwrap_or_default();
+    let initial_steps = unknown_change.map(changes::unknown_steps).unwrap_or_default();
     let mut steps_by_machine: HashMap<&str, Vec<FirewallStep>> = HashMap::default();
 
     // The playbook of the nodes is first in `results`. It is replayed last, so that it decides whether a firewall is on.
@@ -98,7 +96,7 @@ pub(super) fn add_firewalls(
     }
 
     for (machine, steps) in steps_by_machine {
-        machines.firewalls.insert(machine.to_owned(), replay::firewalls(&steps));
+        machines.firewalls.insert(machine.to_owned(), replay::final_firewalls(&steps));
     }
 }
 
@@ -107,21 +105,20 @@ fn firewall_steps(result: &PlaybookResult, setup: &HostSetup) -> Vec<FirewallSte
     let mut steps = setup.firewall.clone();
     // Something else may reload the firewall after this playbook.
     let is_final = false;
-    reloads::settle(&mut steps, is_final);
+    reloads::apply_reloads(&mut steps, is_final);
 
     // A playbook that closes a port and does not set up the nodes may only be for a failure test, or for removing the cluster.
     for step in &mut steps {
-        step.is_conditional |= !result.gives_nodes && step.change.closes();
+        step.is_conditional |= !result.has_chosen_nodes && step.change.may_close_ports();
     }
     steps
 }
 
 /// Returns the location of the first `ufw` or `firewall-cmd` command in each script. A task or a person may run the script on any host.
-// RENAME find_firewall_scripts
-pub(super) fn firewall_scripts(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Span> {
+pub(super) fn find_firewall_scripts(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Span> {
     let mut places = Vec::new();
     for (candidate, file) in candidates {
-        if candidate.role != Role::Script || !reader.mentions(*file, &tasks::SIGNS) {
+        if candidate.role != Role::Script || !reader.mentions(*file, &tasks::FIREWALL_WORDS) {
             continue;
         }
         let script = reader.script(*file);

@@ -13,24 +13,21 @@ pub(super) struct AnsibleConfig {
     pub(super) ignored_extensions: Vec<String>,
     pub(super) roles_path: Vec<String>,
     /// Whether `hash_behaviour = merge` is set.
-    // RENAME merges_dictionaries
-    pub(super) merges: bool,
+    pub(super) merges_dictionaries: bool,
     /// Whether `private_role_vars` is on, which hides the variables of a role from the rest of the play.
-    // RENAME has_private_role_vars
-    pub(super) has_private_roles: bool,
+    pub(super) has_private_role_vars: bool,
     pub(super) strategy: Option<String>,
     run_tags: Vec<String>,
     skip_tags: Vec<String>,
     /// Whether a setting such as `vars_plugins` may change any variable of a host.
-    // RENAME has_unsupported_setting
-    pub(super) is_open: bool,
+    pub(super) has_unsupported_setting: bool,
 }
 
 impl AnsibleConfig {
     /// Parses the `ansible.cfg` in `folder`. Section headers are ignored.
     pub(super) fn parse(text: &[u8], folder: &str) -> AnsibleConfig {
         let mut config = AnsibleConfig::default();
-        for (key, value) in kafka_signs::lines(text).filter_map(|line| line.pair()) {
+        for (key, value) in kafka_signs::lines(text).filter_map(|line| line.key_and_value()) {
             // `;` starts a comment.
             let value = value.split(';').next().unwrap_or_default();
             let words = value.split([',', ':', ' ', '[', ']', '"', '\'']);
@@ -42,21 +39,20 @@ impl AnsibleConfig {
                 "inventory" => config.inventory = paths(),
                 "inventory_ignore_extensions" | "ignore_extensions" => config.ignored_extensions = strings(),
                 "roles_path" => config.roles_path = paths(),
-                "hash_behaviour" => config.merges = words == ["merge"],
-                "private_role_vars" => config.has_private_roles = is_yes(value.trim()),
+                "hash_behaviour" => config.merges_dictionaries = words == ["merge"],
+                "private_role_vars" => config.has_private_role_vars = is_truthy(value.trim()),
                 "strategy" => config.strategy = strings().pop(),
                 // `run` and `skip` are in the section `[tags]`.
                 "run" => config.run_tags = strings(),
                 "skip" => config.skip_tags = strings(),
-                _ => config.is_open |= !followed::is_harmless_setting(key, &words),
+                _ => config.has_unsupported_setting |= !followed::is_harmless_setting(key, &words),
             }
         }
         config
     }
 
     /// Returns `true` if a task with `task_tags` runs when the command line has neither `--tags` nor `--skip-tags`.
-    // RENAME runs_task_with_tags
-    pub(super) fn runs(&self, task_tags: &[&str]) -> bool {
+    pub(super) fn runs_task_with_tags(&self, task_tags: &[&str]) -> bool {
         let is_selected = tag_matches("always", task_tags)
             || (self.run_tags.is_empty() && tag_matches("all", task_tags))
             || self.run_tags.iter().any(|tag| tag_matches(tag, task_tags));
@@ -75,14 +71,12 @@ fn tag_matches(tag: &str, task_tags: &[&str]) -> bool {
 }
 
 /// Returns `true` if Ansible reads `word` as true in a setting or a module option.
-// RENAME is_truthy
-pub(super) fn is_yes(word: &str) -> bool {
-    followed::has("true yes on 1 y t", &word.to_lowercase())
+pub(super) fn is_truthy(word: &str) -> bool {
+    followed::contains_word("true yes on 1 y t", &word.to_lowercase())
 }
 
 /// Returns the names of the variables that a script or a workflow passes to `ansible-playbook` with `-e` or `--extra-vars`.
-// RENAME extra_variable_names
-pub(super) fn extra_variables(text: &[u8]) -> Vec<String> {
+pub(super) fn extra_variable_names(text: &[u8]) -> Vec<String> {
     let mut names = Vec::new();
     let mut is_continuation = false;
     for line in kafka_signs::lines(text) {

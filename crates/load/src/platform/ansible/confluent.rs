@@ -41,25 +41,22 @@ const KEYS_NEVER_ADDED: [&str; 6] = [
     "socket.request.max.bytes",
 ];
 
-// RENAME CONTROLLER_GROUP
-pub(super) const CONTROLLERS: &str = ConfluentRole::Controller.group();
+pub(super) const CONTROLLER_GROUP: &str = ConfluentRole::Controller.group();
 const BROKER_GROUP: &str = ConfluentRole::Broker.group();
 
 /// Returns `true` if `inventory` has the groups of cp-ansible for a KRaft cluster. One with ZooKeeper hosts is still being migrated.
-// RENAME is_kraft_inventory
-pub(super) fn is_for(inventory: &Inventory) -> bool {
+pub(super) fn is_kraft_inventory(inventory: &Inventory) -> bool {
     let has_hosts = |name: &str| inventory.group(name).is_some_and(|group| !group.hosts.is_empty());
-    has_hosts(CONTROLLERS) && inventory.group(BROKER_GROUP).is_some() && !has_hosts("zookeeper")
+    has_hosts(CONTROLLER_GROUP) && inventory.group(BROKER_GROUP).is_some() && !has_hosts("zookeeper")
 }
 
 /// Returns `true` if `playbook` belongs to a copy of cp-ansible itself, according to the `galaxy.yml` next to it or one folder up.
 ///
 /// The roles of cp-ansible compute the settings with Python filters, so evaluating them takes long and yields no node.
-// RENAME is_collection_playbook
-pub(super) fn owns(repository: &mut AnsibleRepository<'_, '_>, playbook: &str) -> bool {
+pub(super) fn is_collection_playbook(repository: &mut AnsibleRepository<'_, '_>, playbook: &str) -> bool {
     let mut stems = path::folders_above(playbook).take(2).map(|folder| path::child(folder, "galaxy"));
-    let Some(file) = stems.find_map(|stem| repository.with_ending(&stem)) else { return false };
-    let metadata = repository.value(&file);
+    let Some(file) = stems.find_map(|stem| repository.find_by_stem(&stem)) else { return false };
+    let metadata = repository.read_yaml(&file);
     let field = |key: &str| metadata.get(key).and_then(JinjaValue::as_str);
     field("namespace") == Some("confluent") && field("name") == Some("platform")
 }
@@ -72,17 +69,17 @@ pub(super) fn variables_of_caller(
     let reader = &repository.reader;
     let calls_collection =
         reader.sources.find(playbook).is_some_and(|file| reader.mentions(file, &["confluent.platform"]));
-    if !calls_collection || owns(repository, playbook) {
+    if !calls_collection || is_collection_playbook(repository, playbook) {
         return Vec::new();
     }
 
     let mut layers = Vec::new();
-    let mut pending = repository.value(playbook).listed().to_vec();
+    let mut pending = repository.read_yaml(playbook).as_list().to_vec();
     while let Some(entry) = pending.pop() {
         for (key, value) in entry.entries() {
-            match key.source().rsplit('.').next() {
-                Some("vars" | "set_fact") => layers.push(VariableLayer::Doubted(value.clone())),
-                Some("pre_tasks" | "roles" | "tasks" | "block") => pending.extend_from_slice(value.listed()),
+            match key.raw_text().rsplit('.').next() {
+                Some("vars" | "set_fact") => layers.push(VariableLayer::Uncertain(value.clone())),
+                Some("pre_tasks" | "roles" | "tasks" | "block") => pending.extend_from_slice(value.as_list()),
                 _ => {}
             }
         }
@@ -92,9 +89,9 @@ pub(super) fn variables_of_caller(
 
 /// Returns a node for each host in the groups `kafka_controller` and `kafka_broker`, and the clients of the inventory.
 pub(super) fn read(run: &mut PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>]) -> TemplatedMachines {
-    let inventory = run.world.inventory.clone();
+    let inventory = run.state.inventory.clone();
     // cp-ansible refuses to run without `hash_behaviour = merge`.
-    run.world.merges = true;
+    run.state.merges_dictionaries = true;
     let collection = Collection::new(run, &inventory);
     let mut machines = TemplatedMachines::default();
 
@@ -107,7 +104,7 @@ pub(super) fn read(run: &mut PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>]) -> Te
             let member = GroupMember { host, host_index, role, place: group.name.place() };
             let Some(node) = collection.read_node(run, member, &mut context, &mut machines) else { continue };
 
-            if !run.budget.keep(copies::bytes_of_node(&node.settings)) {
+            if !run.budget.spend_bytes(copies::bytes_of_node(&node.settings)) {
                 return machines;
             }
             if run.repository.reader.options.is_compared {
@@ -137,7 +134,7 @@ struct GroupMember<'h> {
 
 impl GroupMember<'_> {
     fn has_both_roles(self) -> bool {
-        [BROKER_GROUP, CONTROLLERS].iter().all(|name| self.host.groups.iter().any(|group| group == name))
+        [BROKER_GROUP, CONTROLLER_GROUP].iter().all(|name| self.host.groups.iter().any(|group| group == name))
     }
 }
 
@@ -156,7 +153,7 @@ impl Collection {
         let required_release = confluent_release::required_release(run);
         let sasl_template = if run.repository.reader.options.is_compared { SASL_TEMPLATE } else { "" };
         let template = [BASE_TEMPLATE, sasl_template, CUSTOM_PROPERTIES_TEMPLATE].concat();
-        let omitted_settings = inventory.group(CONTROLLERS).map(|group| {
+        let omitted_settings = inventory.group(CONTROLLER_GROUP).map(|group| {
             InputGap::new(
                 group.name.place(),
                 GapCause::CpAnsible,
@@ -192,18 +189,19 @@ impl Collection {
         machines.tool_folders.extend(tool_folder.map(|folder| (host.folder.clone(), folder)));
 
         let reader = &mut *run.repository.reader;
-        let settings = rendered::as_file(reader, &settings);
-        let (mut node, _) = nodes::node(reader, host, has_both_roles.then_some(role.name()), &settings);
+        let settings = rendered::add_rendered_file(reader, &settings);
+        let (mut node, _) =
+            nodes::node_from_properties(reader, host, has_both_roles.then_some(role.name()), &settings);
         node.template = Some("the nodes".to_owned());
         if node.settings_gap.as_ref().is_none_or(|gap| gap.cause != GapCause::UnknownLines) {
             node.settings_gap = self.omitted_settings.clone();
-            node.never_added = &KEYS_NEVER_ADDED;
+            node.keys_never_added_by_installer = &KEYS_NEVER_ADDED;
         }
         if role == ConfluentRole::Controller {
-            node.alias = alias.map(Box::new);
+            node.cp_ansible_alias = alias.map(Box::new);
         }
         if let Some(release) = package_release.or(self.required_release.clone())
-            && reader.options_of(&node).kafka_version.is_none()
+            && reader.options_of_node(&node).kafka_version.is_none()
         {
             node.add_release_evidence(release);
         }
@@ -218,8 +216,8 @@ impl Collection {
         context: &TaskContext,
     ) -> Option<TracedText> {
         let (rendered, is_combined) = run.evaluate(member.host_index, context, |evaluator| {
-            let rendered = evaluator.file(Text::decoded(&self.template, member.place).slice());
-            (rendered, evaluator.variable("kraft_combined").truth())
+            let rendered = evaluator.render_file(Text::decoded(&self.template, member.place).slice());
+            (rendered, evaluator.evaluate_variable("kraft_combined").truthiness())
         });
         if is_combined == Some(true) {
             return None;
@@ -241,13 +239,13 @@ impl Collection {
             items.push(DeliveredItem::SkipsRestarts);
         }
         items.extend(self.required_release.as_ref().and_then(confluent_release::version_item));
-        run.budget.keep(items.iter().map(DeliveredItem::bytes).sum());
+        run.budget.spend_bytes(items.iter().map(DeliveredItem::estimated_bytes).sum());
 
         AnsibleDelivery {
             role: role.name().to_owned(),
             source,
             is_for_kafka: false,
-            takes: TakesEffect::Restart,
+            takes_effect: TakesEffect::Restart,
             items,
         }
     }
@@ -266,20 +264,26 @@ fn template_parameters(member: GroupMember<'_>, uses_node_id: Option<bool>) -> V
 
 /// Returns `true` if cp-ansible is told not to restart a node. A role's variable, such as `kafka_broker_skip_restarts`, takes precedence.
 fn skips_restarts(role: ConfluentRole, evaluator: &mut JinjaEvaluator<'_>) -> bool {
-    let for_role = evaluator.variable(&format!("{}_skip_restarts", role.group()));
-    let value =
-        if for_role.is_defined() == Some(true) { for_role } else { evaluator.variable("skip_restarts") };
-    value.truth() == Some(true)
+    let for_role = evaluator.evaluate_variable(&format!("{}_skip_restarts", role.group()));
+    let value = if for_role.is_defined() == Some(true) {
+        for_role
+    } else {
+        evaluator.evaluate_variable("skip_restarts")
+    };
+    value.truthiness() == Some(true)
 }
 
 /// Returns the alias that cp-ansible's filter `resolve_hostname` gives a host, unless aliasing is off or the user may set the voters.
 fn host_alias(evaluator: &mut JinjaEvaluator<'_>) -> Option<Text> {
-    let is_enabled = matches!(evaluator.variable("hostname_aliasing_enabled"), JinjaValue::Bool(true, _));
-    if !is_enabled || evaluator.variable("kafka_controller_quorum_voters").is_defined() != Some(false) {
+    let is_enabled =
+        matches!(evaluator.evaluate_variable("hostname_aliasing_enabled"), JinjaValue::Bool(true, _));
+    if !is_enabled
+        || evaluator.evaluate_variable("kafka_controller_quorum_voters").is_defined() != Some(false)
+    {
         return None;
     }
 
-    let names = ["hostname", "ansible_host"].map(|name| evaluator.variable(name));
+    let names = ["hostname", "ansible_host"].map(|name| evaluator.evaluate_variable(name));
     let name = names.iter().find(|name| name.is_defined() != Some(false))?;
-    Some(name.text(name.place()?).to_text())
+    Some(name.to_traced_text(name.place()?).to_text())
 }

@@ -33,9 +33,9 @@ fn first_defined(
     default: Option<&str>,
 ) -> Option<String> {
     for name in names {
-        let value = evaluator.variable(name);
+        let value = evaluator.evaluate_variable(name);
         if value.is_defined()? {
-            return Some(value.text(value.place()?).as_str().to_owned());
+            return Some(value.to_traced_text(value.place()?).as_str().to_owned());
         }
     }
     default.map(str::to_owned)

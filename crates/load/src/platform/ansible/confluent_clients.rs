@@ -26,7 +26,7 @@ const COMPONENTS: [(&str, Component); 4] = [
 pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) -> Vec<Client> {
     let mut clients = Vec::new();
     for (group_name, component) in COMPONENTS {
-        let Some(group) = run.world.inventory.group(group_name) else { continue };
+        let Some(group) = run.state.inventory.group(group_name) else { continue };
         let place = group.name.place();
         let prefix = component.variable_prefix(group_name);
         let mut seen_settings = HashSet::default();
@@ -36,7 +36,8 @@ pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &
             let settings = run.evaluate(host_index, &TaskContext::default(), |evaluator| {
                 component.evaluate_settings(evaluator, &prefix, place)
             });
-            if !run.spend(settings.size()) || !seen_settings.insert(settings.json(place).as_str().to_owned())
+            if !run.spend(settings.size())
+                || !seen_settings.insert(settings.to_json(place).as_str().to_owned())
             {
                 continue;
             }
@@ -49,7 +50,7 @@ pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &
             clients.push(Client {
                 anchor: place,
                 settings_gap: gap_if_unknown(&settings, place),
-                ..standalone::program(place.file, name, folder, client_settings)
+                ..standalone::build_program_client(place.file, name, folder, client_settings)
             });
         }
     }
@@ -95,33 +96,35 @@ impl Component {
             }
         };
         let expression = format!("({servers}) | combine({prefix}_custom_properties | default({{}}))");
-        evaluator.expression(&Text::decoded(expression, place))
+        evaluator.evaluate_expression(&Text::decoded(expression, place))
     }
 
     /// Divides the dictionary `settings` into the bootstrap servers and the settings of each client inside the component.
     fn client_settings(self, settings: &JinjaValue, place: Span) -> EmbeddedClientSettings {
-        let text = |value: &JinjaValue| value.text(place).to_text();
+        let text = |value: &JinjaValue| value.to_traced_text(place).to_text();
         let mut entries = Vec::from_iter(
             settings.entries().map(|(key, value)| ProgramEntry { key: text(key), value: text(value) }),
         );
-        let bootstrap =
-            program::bootstrap(entries.iter().filter(|entry| entry.key.as_str() == "bootstrap.servers"));
+        let bootstrap = program::bootstrap_entries(
+            entries.iter().filter(|entry| entry.key.as_str() == "bootstrap.servers"),
+        );
 
         // cp-ansible adds security settings of its own, so those of the user cannot be checked in isolation.
         entries.retain(|entry| !is_security_key(entry.key.as_str()));
         let parts = match self {
-            Component::Program(known_program) => program::parts(known_program, &entries),
+            Component::Program(known_program) => program::client_settings_by_kind(known_program, &entries),
             Component::Replicator(kind) => {
                 let ignores_case = false;
-                let settings =
-                    entries.into_iter().map(|entry| program::in_file(entry.key, entry.value, ignores_case));
+                let settings = entries
+                    .into_iter()
+                    .map(|entry| program::file_setting(entry.key, entry.value, ignores_case));
                 vec![(kind, settings.collect())]
             }
         };
-        EmbeddedClientSettings { bootstrap, parts }
+        EmbeddedClientSettings { bootstrap, settings_by_kind: parts }
     }
 }
 
 fn is_security_key(key: &str) -> bool {
-    program::is_for_login(key) || key.contains("ssl.")
+    program::is_authentication_setting(key) || key.contains("ssl.")
 }

@@ -12,14 +12,14 @@ const VERSIONS_WITHOUT_BROKER_NODE_ID: [&str; 2] = ["7.", "8.0"];
 
 /// Returns the release of cp-ansible in the `requirements.yml` nearest to the inventory. By default, it installs the same platform release.
 pub(super) fn required_release(run: &mut PlaybookRun<'_, '_, '_>) -> Option<ReleaseEvidence> {
-    let inventory_path = run.repository.reader.sources.name(*run.world.inventory.files.first()?).to_owned();
+    let inventory_path = run.repository.reader.sources.name(*run.state.inventory.files.first()?).to_owned();
     let mut stems = path::folders_above(&inventory_path).flat_map(|folder| {
         ["requirements", "collections/requirements"].map(|name| path::child(folder, name))
     });
-    let file = stems.find_map(|stem| run.repository.with_ending(&stem))?;
+    let file = stems.find_map(|stem| run.repository.find_by_stem(&stem))?;
 
-    let requirements = run.repository.value(&file);
-    let collection = requirements.get("collections")?.listed().iter().find(|entry| is_cp_ansible(entry))?;
+    let requirements = run.repository.read_yaml(&file);
+    let collection = requirements.get("collections")?.as_list().iter().find(|entry| is_cp_ansible(entry))?;
     let version = collection.get("version")?;
     // The version may be a git tag such as `v8.1.0`, or a constraint such as `==8.1.0`.
     parse_release(version.as_str()?.trim_start_matches(['v', '=']), version.place()?)
@@ -28,14 +28,14 @@ pub(super) fn required_release(run: &mut PlaybookRun<'_, '_, '_>) -> Option<Rele
 /// Returns `true` if an entry of `requirements.yml` names cp-ansible, by its Galaxy name or by its git URL.
 fn is_cp_ansible(collection: &JinjaValue) -> bool {
     let Some(name) = collection.get("name") else { return false };
-    name.source() == "confluent.platform" || name.source().contains("cp-ansible")
+    name.raw_text() == "confluent.platform" || name.raw_text().contains("cp-ansible")
 }
 
 /// Returns the release that the variable `confluent_package_version` names.
 pub(super) fn package_release(evaluator: &mut JinjaEvaluator<'_>) -> Option<ReleaseEvidence> {
-    let version = evaluator.variable("confluent_package_version");
+    let version = evaluator.evaluate_variable("confluent_package_version");
     let place = version.place()?;
-    parse_release(version.text(place).as_str(), place)
+    parse_release(version.to_traced_text(place).as_str(), place)
 }
 
 fn parse_release(version: &str, place: Span) -> Option<ReleaseEvidence> {
@@ -57,7 +57,7 @@ pub(super) fn broker_uses_node_id(
         return Some(!starts_with_any(&release.text, &VERSIONS_WITHOUT_BROKER_NODE_ID));
     }
     // `broker_id` is right for every release, because cp-ansible 8.1 and later stop if it differs from `node_id`.
-    if evaluator.variable("broker_id").is_defined() == Some(true) {
+    if evaluator.evaluate_variable("broker_id").is_defined() == Some(true) {
         return Some(false);
     }
     // On a host with both roles, `node_id` may only be meant for the controller.

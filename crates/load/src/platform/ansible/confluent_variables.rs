@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use super::marks::{DeliveryBuilder, leaves};
+use super::marks::{DeliveryBuilder, scalars_with_paths};
 use super::run::{PlaybookRun, TaskContext};
 use super::variables::VariableLayer;
 use crate::shared::files::ansible_delivery::DeliveredItem;
@@ -79,9 +79,12 @@ pub(super) fn delivered_items(
     let mut items = Vec::new();
 
     for name in variables_for_node(run, host, role) {
-        let written = run.variables(host, context).variable(None, name);
+        let written = run.visible_variables(host, context).variable(None, name);
         if let JinjaValue::Unknown = written {
-            builder.mark_value(name, &JinjaValue::list(run.variables(host, context).candidates(name)));
+            builder.mark_value(
+                name,
+                &JinjaValue::list(run.visible_variables(host, context).possible_values(name)),
+            );
         } else {
             builder.mark_holes_in_value(&written);
         }
@@ -90,11 +93,11 @@ pub(super) fn delivered_items(
             continue;
         }
 
-        let value = run.evaluate(host, context, |evaluator| evaluator.value(&written));
-        for (name, scalar) in leaves(name, &value) {
+        let value = run.evaluate(host, context, |evaluator| evaluator.render_value(&written));
+        for (name, scalar) in scalars_with_paths(name, &value) {
             items.extend(copied_files(run, context, &name, scalar));
             if let Some(place) = scalar.place() {
-                items.push(DeliveredItem::Value { name, value: scalar.text(place).to_text() });
+                items.push(DeliveredItem::Value { name, value: scalar.to_traced_text(place).to_text() });
             }
         }
     }
@@ -112,12 +115,12 @@ fn variables_for_node<'r>(
     role: ConfluentRole,
 ) -> BTreeSet<&'r str> {
     let mut names = BTreeSet::new();
-    for layer in run.world.hosts.get(host).into_iter().flat_map(|host| &host.written) {
-        if let VariableLayer::Known(variables) | VariableLayer::Doubted(variables) = layer
+    for layer in run.state.hosts.get(host).into_iter().flat_map(|host| &host.inventory_vars) {
+        if let VariableLayer::Known(variables) | VariableLayer::Uncertain(variables) = layer
             && run.spend(variables.size())
         {
             names.extend(
-                variables.entries().map(|(name, _)| name.source()).filter(|name| affects_node(name, role)),
+                variables.entries().map(|(name, _)| name.raw_text()).filter(|name| affects_node(name, role)),
             );
         }
     }
@@ -152,7 +155,7 @@ fn copied_files(
     let sources = &run.repository.reader.sources;
     let hidden_place =
         value.place().filter(|place| sources.file(place.file).hidden().contains(&place.range()));
-    let written = hidden_place.map_or(value.source().into(), |place| sources.text(place));
+    let written = hidden_place.map_or(value.raw_text().into(), |place| sources.text(place));
     let looks_like_path = path::file_name(&written).contains('.') && !written.contains(' ');
     if !looks_like_path {
         return Vec::new();
@@ -170,12 +173,12 @@ fn copied_files(
 ///
 /// For `/home/ci/certs/ca.pem`, this tries `home/ci/certs/ca.pem`, then `ci/certs/ca.pem`, and so on.
 fn find_by_suffix(run: &PlaybookRun<'_, '_, '_>, context: &TaskContext, written_path: &str) -> Vec<String> {
-    let folders = Vec::from_iter(path::upwards(&run.home).map(str::to_owned));
+    let folders = Vec::from_iter(path::upwards(&run.playbook_folder).map(str::to_owned));
     let suffixes = std::iter::successors(Some(written_path.trim_start_matches('/')), |rest| {
         Some(rest.split_once('/')?.1)
     });
     for suffix in suffixes {
-        let matches = [run.find(context, "files", suffix), run.repository.find(&folders, suffix)];
+        let matches = [run.find_files(context, "files", suffix), run.repository.find_files(&folders, suffix)];
         if let Some(files) = matches.into_iter().find(|files| !files.is_empty()) {
             return files;
         }

@@ -10,8 +10,7 @@ use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem, YamlStyle};
 const MAX_DEPTH: usize = 32;
 
 /// Returns the first document of `file`. The value is unknown if the file is encrypted or has a syntax error.
-// RENAME read_yaml
-pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
+pub(super) fn read_yaml(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
     if reader.sources.file(file).bytes().starts_with(b"$ANSIBLE_VAULT") {
         return JinjaValue::Unknown;
     }
@@ -20,14 +19,13 @@ pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
         return JinjaValue::Unknown;
     }
 
-    let has_only_secrets = is_vault(reader.sources.name(file));
+    let has_only_secrets = is_secrets_file(reader.sources.name(file));
     let mut decoder = Decoder { tree: &tree, sources: &mut reader.sources };
     tree.documents().first().map_or(JinjaValue::Null, |root| decoder.decode(*root, has_only_secrets, 0))
 }
 
 /// Returns `true` if the name of a variable file says that it only holds secrets, as in `group_vars/all/vault.yml`.
-// RENAME is_secrets_file
-pub(super) fn is_vault(file: &str) -> bool {
+pub(super) fn is_secrets_file(file: &str) -> bool {
     let mut words = path::file_name(file).split(['.', '-', '_']);
     // `tasks/secrets.yml` holds tasks, not variables.
     words.any(|word| matches!(word, "vault" | "secret" | "secrets" | "passwords"))
@@ -35,8 +33,7 @@ pub(super) fn is_vault(file: &str) -> bool {
 }
 
 /// Returns `true` if the name of a variable or a key says that its value is a secret.
-// RENAME is_secret_name
-pub(super) fn is_secret(name: &str) -> bool {
+pub(super) fn is_secret_name(name: &str) -> bool {
     name.starts_with("vault_") || is_secret_key(name)
 }
 
@@ -83,7 +80,7 @@ impl Decoder<'_> {
             let key = self.decode_key(entry.key);
             // An inventory group may have any name, such as `vault_servers`.
             let is_group = tree.get(entry.value, "hosts").is_some();
-            let is_value_secret = is_in_secret || (is_secret(key.source()) && !is_group);
+            let is_value_secret = is_in_secret || (is_secret_name(key.raw_text()) && !is_group);
             (key, self.decode(entry.value, is_value_secret, depth + 1))
         }))
     }
@@ -106,9 +103,9 @@ impl Decoder<'_> {
             // These strings are never templates.
             Some("!unsafe" | "!vault") => JinjaValue::string(text.as_str(), text.span()),
             None if self.tree.style(node) == Some(YamlStyle::Plain) => {
-                parse_unquoted(&text).unwrap_or_else(|| JinjaValue::written(text))
+                parse_unquoted(&text).unwrap_or_else(|| JinjaValue::string_or_template(text))
             }
-            None | Some("!!str") => JinjaValue::written(text),
+            None | Some("!!str") => JinjaValue::string_or_template(text),
             Some(_) => JinjaValue::Unknown,
         };
         if is_in_secret || tag == Some("!vault") { conceal(value, self.sources) } else { value }
@@ -123,7 +120,7 @@ fn parse_unquoted(text: &Text) -> Option<JinjaValue> {
     }
     // PyYAML does not read `y` and `n` as booleans.
     if word.len() > 1
-        && let Some(truth) = schema::boolean(word)
+        && let Some(truth) = schema::parse_yaml_boolean(word)
     {
         return Some(JinjaValue::Bool(truth, place));
     }

@@ -1,10 +1,10 @@
 //! Evaluates the tasks that set the variables of a host or make them unknown: `set_fact`, `include_vars`, `assert` and `fail`.
 
-use super::marks::leaves;
+use super::marks::scalars_with_paths;
 use super::repository::prefer_yaml;
 use super::run::{PlaybookRun, TaskContext, TaskHosts, TaskRound};
 use super::task::{self, TaskCertainty};
-use super::variables::{self, BYTES_OF_VARIABLE, VariableLayer};
+use super::variables::{self, BYTES_PER_VARIABLE, VariableLayer};
 use super::{data, rehearsal};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{self, JinjaValue};
@@ -15,54 +15,54 @@ const MAX_FOLDER_DEPTH: usize = 4;
 
 impl PlaybookRun<'_, '_, '_> {
     /// Sets the fact `name` on `host`, as `set_fact` and `register` do.
-    // RENAME set_host_fact
-    pub(super) fn set(&mut self, host: usize, name: &str, value: JinjaValue) {
-        let Some(variables) = self.world.hosts.get_mut(host) else { return };
+    pub(super) fn set_host_fact(&mut self, host: usize, name: &str, value: JinjaValue) {
+        let Some(variables) = self.state.hosts.get_mut(host) else { return };
 
-        let bytes = value.bytes();
+        let bytes = value.estimated_bytes();
         match variables.facts.insert(name.to_owned(), value) {
-            Some(old) => self.budget.keep(bytes.saturating_sub(old.bytes())),
-            None => self.budget.keep(BYTES_OF_VARIABLE + name.len() + bytes),
+            Some(old) => self.budget.spend_bytes(bytes.saturating_sub(old.estimated_bytes())),
+            None => self.budget.spend_bytes(BYTES_PER_VARIABLE + name.len() + bytes),
         };
 
         // The implicit `localhost` is only added to `hostvars` when it gets its first fact.
-        if self.world.hostvars.get(variables.name.as_str()).is_none() {
+        if self.state.hostvars.get(variables.name.as_str()).is_none() {
             let entry = JinjaValue::map([(variables.name.clone().into(), JinjaValue::Host(host))]);
-            self.world.hostvars = self.world.hostvars.combine(&entry, false);
+            self.state.hostvars = self.state.hostvars.combine(&entry, false);
         }
     }
 
     /// Makes all variables of `host` unknown whose name matches `pattern`, in which each hole is a wildcard.
-    // RENAME forget_matching_variables
-    pub(super) fn forget(&mut self, host: usize, pattern: &str) {
-        let Some(variables) = self.world.hosts.get_mut(host) else { return };
-        self.budget.spend(variables.facts.len());
+    pub(super) fn forget_matching_variables(&mut self, host: usize, pattern: &str) {
+        let Some(variables) = self.state.hosts.get_mut(host) else { return };
+        self.budget.spend_steps(variables.facts.len());
         variables.facts.retain(|name, _| !script::may_expand_to(pattern, name));
-        self.add_layers(host, &[VariableLayer::Fitting(pattern.into())]);
+        self.add_included_layers(host, &[VariableLayer::Matching(pattern.into())]);
     }
 
     /// Adds `layers` to the variables of `host`, with the precedence of `include_vars`.
-    // RENAME add_included_layers
-    pub(super) fn add_layers(&mut self, host: usize, layers: &[VariableLayer]) {
-        if let Some(variables) = self.world.hosts.get_mut(host)
-            && self.budget.keep(layers.len() * BYTES_OF_VARIABLE)
+    pub(super) fn add_included_layers(&mut self, host: usize, layers: &[VariableLayer]) {
+        if let Some(variables) = self.state.hosts.get_mut(host)
+            && self.budget.spend_bytes(layers.len() * BYTES_PER_VARIABLE)
         {
-            variables.included.extend_from_slice(layers);
+            variables.included_vars.extend_from_slice(layers);
         }
     }
 
     /// Returns the hosts that receive the variables that `round` sets, and how certain that is. `task_hosts` have reached the task.
-    // RENAME variable_recipients
-    pub(super) fn owners(&self, round: TaskRound<'_>, task_hosts: &TaskHosts) -> (Vec<usize>, TaskCertainty) {
-        let uncertain = round.chance.min(TaskCertainty::Perhaps);
+    pub(super) fn variable_recipients(
+        &self,
+        round: TaskRound<'_>,
+        task_hosts: &TaskHosts,
+    ) -> (Vec<usize>, TaskCertainty) {
+        let uncertain = round.certainty.min(TaskCertainty::Perhaps);
 
         if let Some(delegate) = &round.context.delegate
             && round.context.delegates_facts
         {
-            let delegate = self.text(round.host, round.context, delegate);
+            let delegate = self.render_text(round.host, round.context, delegate);
             return match delegate.as_ref().and_then(|name| name.known()) {
-                Some(name) => (Vec::from_iter(self.host(name)), round.chance),
-                None => ((0..self.world.hosts.len()).collect(), uncertain),
+                Some(name) => (Vec::from_iter(self.host_number(name)), round.certainty),
+                None => ((0..self.state.hosts.len()).collect(), uncertain),
             };
         }
 
@@ -70,43 +70,44 @@ impl PlaybookRun<'_, '_, '_> {
         if round.context.runs_once {
             let is_first_host_known = self.play.is_in_order
                 && task_hosts.iter().all(|(_, certainty)| *certainty > TaskCertainty::Unfollowed);
-            return (self.play.batch.clone(), if is_first_host_known { round.chance } else { uncertain });
+            return (self.play.batch.clone(), if is_first_host_known { round.certainty } else { uncertain });
         }
-        (vec![round.host], round.chance)
+        (vec![round.host], round.certainty)
     }
 
     /// Runs one iteration of a `set_fact` task.
-    // RENAME run_set_fact
-    pub(super) fn set_facts(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
+    pub(super) fn run_set_fact(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
         let facts =
-            self.evaluate(round.host, round.context, |evaluator| evaluator.value(&round.task.options));
-        let (recipients, certainty) = self.owners(round, task_hosts);
+            self.evaluate(round.host, round.context, |evaluator| evaluator.render_value(&round.task.options));
+        let (recipients, certainty) = self.variable_recipients(round, task_hosts);
 
         // With `set_fact: "{{ facts }}"`, even the names come from an expression.
         if !matches!(facts, JinjaValue::Map(_)) || round.task.option(&[""]).is_some() {
             for host in recipients {
-                self.forget(host, &HOLE.to_string());
+                self.forget_matching_variables(host, &HOLE.to_string());
             }
             return;
         }
 
         for (key, value) in facts.entries() {
             let Some(place) = key.place() else { continue };
-            let written_name = JinjaValue::written(Text::decoded(key.source(), place));
-            let Some(name) = self.text(round.host, round.context, &written_name) else { continue };
+            let written_name = JinjaValue::string_or_template(Text::decoded(key.raw_text(), place));
+            let Some(name) = self.render_text(round.host, round.context, &written_name) else { continue };
             if !self.spend(recipients.len()) {
                 return;
             }
 
             let is_certain =
-                self.is_assignment_certain(TaskRound { chance: certainty, ..round }, key.source(), value);
-            let written_value = round.task.options.get(key.source()).unwrap_or(&JinjaValue::Null);
+                self.is_assignment_certain(TaskRound { certainty, ..round }, key.raw_text(), value);
+            let written_value = round.task.options.get(key.raw_text()).unwrap_or(&JinjaValue::Null);
             for &host in &recipients {
                 self.record_assignment(host, name.as_str(), written_value);
                 match name.known() {
-                    Some(name) if is_certain => self.set(host, name, value.clone()),
-                    Some(name) => self.set(host, name, JinjaValue::Unknown),
-                    None => self.forget(host, &rehearsal::with_plain_holes(name.as_str())),
+                    Some(name) if is_certain => self.set_host_fact(host, name, value.clone()),
+                    Some(name) => self.set_host_fact(host, name, JinjaValue::Unknown),
+                    None => {
+                        self.forget_matching_variables(host, &rehearsal::without_stand_ins(name.as_str()))
+                    }
                 }
             }
         }
@@ -114,10 +115,10 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Records that `set_fact` may have assigned the unevaluated `written_value` to `name`.
     fn record_assignment(&mut self, host: usize, name: &str, written_value: &JinjaValue) {
-        if let Some(variables) = self.world.hosts.get_mut(host)
-            && self.budget.keep(size_of::<(String, JinjaValue)>() + name.len())
+        if let Some(variables) = self.state.hosts.get_mut(host)
+            && self.budget.spend_bytes(size_of::<(String, JinjaValue)>() + name.len())
         {
-            variables.assigned.push((name.to_owned(), written_value.clone()));
+            variables.fact_assignments.push((name.to_owned(), written_value.clone()));
         }
     }
 
@@ -126,36 +127,39 @@ impl PlaybookRun<'_, '_, '_> {
         if value.is_defined() != Some(true) {
             return false;
         }
-        if self.world.rehearsal.is_some() {
+        if self.state.rehearsal.is_some() {
             // `run_once` runs once for each batch, so hosts may get different values if the batches are unknown.
             if round.context.runs_once && !self.play.is_exact_batch {
                 return false;
             }
-            if round.chance == TaskCertainty::Perhaps {
-                let old = self.evaluate(round.host, round.context, |evaluator| evaluator.variable(name));
-                return rehearsal::fills_gap(&old, value);
+            if round.certainty == TaskCertainty::Perhaps {
+                let old =
+                    self.evaluate(round.host, round.context, |evaluator| evaluator.evaluate_variable(name));
+                return rehearsal::supplies_missing_value(&old, value);
             }
         }
-        round.chance == TaskCertainty::Always
+        round.certainty == TaskCertainty::Always
     }
 
     /// Runs one iteration of an `assert` or `fail` task.
     ///
     /// If the task rejects a placeholder such as `changeme`, a successful run must override that variable on the command line.
-    // RENAME run_assert_or_fail
-    pub(super) fn guard(&mut self, round: TaskRound<'_>) {
-        let assertions = round.task.option(&["that"]).map(JinjaValue::listed);
-        let conditions = assertions.or(round.written.get("when").map(JinjaValue::listed)).unwrap_or_default();
+    pub(super) fn run_assert_or_fail(&mut self, round: TaskRound<'_>) {
+        let assertions = round.task.option(&["that"]).map(JinjaValue::as_list);
+        let conditions =
+            assertions.or(round.task_yaml.get("when").map(JinjaValue::as_list)).unwrap_or_default();
 
         let mut placeholders = Vec::new();
         self.evaluate(round.host, round.context, |evaluator| {
             for condition in conditions {
                 let is_passing_assertion = assertions.is_some()
-                    && task::chance(std::slice::from_ref(condition), evaluator) == TaskCertainty::Always;
+                    && task::evaluate_conditions(std::slice::from_ref(condition), evaluator)
+                        == TaskCertainty::Always;
                 if !is_passing_assertion {
-                    let words = condition.source().split(|c: char| !c.is_alphanumeric() && c != '_');
-                    placeholders
-                        .extend(words.filter(|word| variables::is_placeholder(&evaluator.variable(word))));
+                    let words = condition.raw_text().split(|c: char| !c.is_alphanumeric() && c != '_');
+                    placeholders.extend(
+                        words.filter(|word| variables::is_placeholder(&evaluator.evaluate_variable(word))),
+                    );
                 }
             }
         });
@@ -164,55 +168,55 @@ impl PlaybookRun<'_, '_, '_> {
         placeholders.retain(|name| *name != "item");
 
         // A task that may not run depends on something that only the run knows, and proves nothing about the variables.
-        if round.chance == TaskCertainty::Always {
-            self.world.from_outside.extend(placeholders.into_iter().map(str::to_owned));
+        if round.certainty == TaskCertainty::Always {
+            self.state.extra_variables.extend(placeholders.into_iter().map(str::to_owned));
         }
     }
 
     /// Runs one iteration of an `include_vars` task.
-    // RENAME run_include_vars
-    pub(super) fn include_variables(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
-        let (recipients, certainty) = self.owners(round, task_hosts);
-        let mut layers = match (round.task.option(&["", "file"]), self.option(round, &["dir"])) {
-            (Some(file), _) => self.variables_in(round.host, round.context, file, certainty),
+    pub(super) fn run_include_vars(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
+        let (recipients, certainty) = self.variable_recipients(round, task_hosts);
+        let mut layers = match (round.task.option(&["", "file"]), self.render_option(round, &["dir"])) {
+            (Some(file), _) => self.read_variable_file(round.host, round.context, file, certainty),
             (None, Some(folder)) => self.layers_in_folder(round, folder.as_str()),
             (None, None) => Vec::new(),
         };
         if layers.is_empty() {
             layers.push(VariableLayer::Unreadable);
         }
-        if self.option(round, &["", "file"]).is_some_and(|file| file.known().is_none()) {
+        if self.render_option(round, &["", "file"]).is_some_and(|file| file.known().is_none()) {
             layers.splice(0..0, self.layers_in_searched_files(round));
         }
 
         // With the option `name`, all variables are put into one dictionary of that name.
-        if let Some(name) = self.option(round, &["name"]) {
+        if let Some(name) = self.render_option(round, &["name"]) {
             let layer = match (layers.as_slice(), certainty, name.known()) {
                 ([VariableLayer::Known(variables)], TaskCertainty::Always, Some(_)) => {
                     VariableLayer::Known(JinjaValue::map([(name.into(), variables.clone())]))
                 }
-                _ => VariableLayer::Fitting(name.as_str().into()),
+                _ => VariableLayer::Matching(name.as_str().into()),
             };
             layers = vec![layer];
         }
 
         for host in recipients {
-            self.add_layers(host, &layers);
+            self.add_included_layers(host, &layers);
         }
     }
 
     /// Returns the variables, with unknown values, of the files and folders that a task lists for `first_found` or `fileglob`.
     fn layers_in_searched_files(&mut self, round: TaskRound<'_>) -> Vec<VariableLayer> {
         // The list is in `with_first_found` or `with_fileglob`, or in the task's `vars` if a lookup is used.
-        let search_loop = task::loop_of(round.written).filter(|(key, _)| key.source().starts_with("with_f"));
-        let lists = search_loop.map(|(_, items)| items).into_iter().chain(round.written.get("vars"));
+        let search_loop =
+            task::loop_of(round.task_yaml).filter(|(key, _)| key.raw_text().starts_with("with_f"));
+        let lists = search_loop.map(|(_, items)| items).into_iter().chain(round.task_yaml.get("vars"));
 
         let mut layers = Vec::new();
-        for (_, written) in lists.flat_map(|list| leaves("", list)) {
-            let Some(name) = self.text(round.host, round.context, written) else { continue };
+        for (_, written) in lists.flat_map(|list| scalars_with_paths("", list)) {
+            let Some(name) = self.render_text(round.host, round.context, written) else { continue };
             let name = name.as_str().replace('*', &HOLE.to_string());
             let patterns = [format!("{name}/{HOLE}"), name];
-            let mut files = patterns.map(|pattern| self.find(round.context, "vars", &pattern)).concat();
+            let mut files = patterns.map(|pattern| self.find_files(round.context, "vars", &pattern)).concat();
             files.retain(|file| !is_main_vars_file(file));
             layers.extend(self.layers_in_guessed_files(files));
         }
@@ -224,31 +228,32 @@ impl PlaybookRun<'_, '_, '_> {
         let patterns =
             (1..=MAX_FOLDER_DEPTH).map(|depth| [folder, &format!("/{HOLE}").repeat(depth)].concat());
         let mut files =
-            Vec::from_iter(patterns.flat_map(|pattern| self.find(round.context, "vars", &pattern)));
+            Vec::from_iter(patterns.flat_map(|pattern| self.find_files(round.context, "vars", &pattern)));
         if round.task.option(&["extensions"]).is_none() {
             files.retain(|file| ends_with_any(file, &[".yml", ".yaml", ".json"]));
         }
 
         let has_filter =
             round.task.option(&["depth", "extensions", "files_matching", "ignore_files"]).is_some();
-        self.guess_if(has_filter || folder.contains(HOLE), |run| run.layers_with_unknown_values(&files))
+        self.read_as_guess_if(has_filter || folder.contains(HOLE), |run| {
+            run.layers_with_unknown_values(&files)
+        })
     }
 
     /// Returns the variables, with unknown values, of `files` that match a pattern and that Ansible may never open.
     fn layers_in_guessed_files(&mut self, mut files: Vec<String>) -> Vec<VariableLayer> {
         prefer_yaml(&mut files);
-        self.guess_if(true, |run| run.layers_with_unknown_values(&files))
+        self.read_as_guess_if(true, |run| run.layers_with_unknown_values(&files))
     }
 
     fn layers_with_unknown_values(&mut self, files: &[String]) -> Vec<VariableLayer> {
-        files.iter().map(|file| self.repository.layer(file).doubted()).collect()
+        files.iter().map(|file| self.repository.read_variables(file).to_uncertain()).collect()
     }
 
     /// Returns the variables in the file that `vars_files` or `include_vars` names as `written`.
     ///
     /// If it is uncertain which file is read, or whether one is read at all, the variables of all matching files have unknown values.
-    // RENAME read_variable_file
-    pub(super) fn variables_in(
+    pub(super) fn read_variable_file(
         &mut self,
         host: usize,
         context: &TaskContext,
@@ -258,16 +263,16 @@ impl PlaybookRun<'_, '_, '_> {
         let Some(path) = self.variable_file_path(host, context, written) else {
             return vec![VariableLayer::Unreadable];
         };
-        let mut files = self.find(context, "vars", &path);
+        let mut files = self.find_files(context, "vars", &path);
         let is_name_known = !path::file_name(&path).contains(HOLE);
         files.retain(|file| is_name_known || !is_main_vars_file(file));
 
         let is_certain = is_name_known && certainty == TaskCertainty::Always;
         match files.as_slice() {
-            [] if data::is_vault(&path) => vec![VariableLayer::Vault(None)],
+            [] if data::is_secrets_file(&path) => vec![VariableLayer::Vault(None)],
             [] if is_certain => vec![VariableLayer::Unreadable],
-            [] => vec![self.missing(context, "vars", &path)],
-            [file] if is_certain => vec![self.repository.layer(file)],
+            [] => vec![self.layer_for_missing_file(context, "vars", &path)],
+            [file] if is_certain => vec![self.repository.read_variables(file)],
             [_] if is_name_known => self.layers_with_unknown_values(&files),
             _ => self.layers_in_guessed_files(files),
         }
@@ -275,26 +280,34 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Evaluates the path of a variable file. The result may have holes.
     fn variable_file_path(&self, host: usize, context: &TaskContext, written: &JinjaValue) -> Option<String> {
-        let path = self.text(host, context, written)?;
-        let has_failed = path.as_str().chars().eq([HOLE]) && written.source().contains("{{");
+        let path = self.render_text(host, context, written)?;
+        let has_failed = path.as_str().chars().eq([HOLE]) && written.raw_text().contains("{{");
         if !has_failed {
             return Some(path.as_str().to_owned());
         }
         // In `vars/{{ env }}.yml`, an undefined `env` may come from the command line. The text around it still narrows the search.
-        Some(jinja::with_holes(&Text::decoded(written.source(), written.place()?)).as_str().to_owned())
+        Some(
+            jinja::replace_tags_with_holes(&Text::decoded(written.raw_text(), written.place()?))
+                .as_str()
+                .to_owned(),
+        )
     }
 
     /// Returns the layer for a file that is not in the repository. `subfolder` is where a role keeps such files, such as `vars`.
     ///
     /// A file that git ignores probably exists when Ansible runs, so it may override any variable.
-    // RENAME layer_for_missing_file
-    pub(super) fn missing(&self, context: &TaskContext, subfolder: &str, file: &str) -> VariableLayer {
+    pub(super) fn layer_for_missing_file(
+        &self,
+        context: &TaskContext,
+        subfolder: &str,
+        file: &str,
+    ) -> VariableLayer {
         let file = file.trim_start_matches([HOLE, '/']);
         let is_ignored_in = |folder: &String| self.repository.is_ignored(&path::join(folder, file));
-        if self.folders(context, subfolder).iter().any(is_ignored_in) {
+        if self.search_folders(context, subfolder).iter().any(is_ignored_in) {
             VariableLayer::Unreadable
         } else {
-            VariableLayer::Unseen
+            VariableLayer::Missing
         }
     }
 }

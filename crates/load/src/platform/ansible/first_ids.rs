@@ -6,13 +6,13 @@
 use std::sync::Arc;
 
 use super::rehearsal::Rehearsal;
-use super::rendered::as_file;
+use super::rendered::add_rendered_file;
 use super::run::{PlaybookRun, TaskContext};
 use super::setup::HostSetup;
 use crate::platform::machines::TemplatedMachines;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
-use kraftlint_model::{FirstId, Host};
+use kraftlint_model::{Host, InitialClusterId};
 use kraftlint_reading::jinja::{StandIn, TracedText};
 use kraftlint_reading::text::{HOLE, Holes as _};
 
@@ -20,8 +20,7 @@ use kraftlint_reading::text::{HOLE, Holes as _};
 const ID_VARIABLE_SUFFIX: &str = "CLUSTER_ID";
 
 /// Returns `true` if a node or a container in `machines` has an unknown cluster id.
-// RENAME has_unknown_cluster_id
-pub(super) fn are_needed(machines: &TemplatedMachines) -> bool {
+pub(super) fn has_unknown_cluster_id(machines: &TemplatedMachines) -> bool {
     let mut ids = machines.nodes.iter().flat_map(|(node, _)| &node.cluster_ids);
     let processes = machines.deployments.iter().flat_map(|deployment| &deployment.processes);
     ids.any(|id| matches!(id.value, IdValue::Unknown))
@@ -30,22 +29,21 @@ pub(super) fn are_needed(machines: &TemplatedMachines) -> bool {
 
 fn is_unknown_id_variable(variable: &Variable) -> bool {
     variable.name.as_str().ends_with(ID_VARIABLE_SUFFIX)
-        && variable.value.as_ref().and_then(Text::known).is_none()
+        && variable.value.as_ref().and_then(Text::known_str).is_none()
 }
 
 /// Rehearses `playbook`, and stores the cluster ids of each host in the [`Host`] of its nodes and containers.
-// RENAME add_first_ids
-pub(super) fn add(
+pub(super) fn add_first_ids(
     mut run: PlaybookRun<'_, '_, '_>,
     playbook: &str,
     machines_by_host: &mut [TemplatedMachines],
 ) {
-    run.world.rehearsal = Some(Rehearsal::of(playbook));
-    run.playbook(playbook, &TaskContext::default());
-    let mut commands_by_host = run.world.rehearsal.take().unwrap_or_default().commands;
+    run.state.rehearsal = Some(Rehearsal::new(playbook));
+    run.run_playbook(playbook, &TaskContext::default());
+    let mut commands_by_host = run.state.rehearsal.take().unwrap_or_default().commands;
 
     for (host_index, (machines, setup)) in machines_by_host.iter_mut().zip(&run.setups).enumerate() {
-        if !run.spend(setup.steps()) {
+        if !run.spend(setup.steps_to_read()) {
             return;
         }
         let commands = commands_by_host.remove(&host_index).unwrap_or_default();
@@ -54,21 +52,25 @@ pub(super) fn add(
         let node_hosts = machines.nodes.iter_mut().map(|(node, _)| &mut node.host);
         let container_hosts = machines.deployments.iter_mut().map(|deployment| &mut deployment.host);
         for host in node_hosts.chain(container_hosts).flatten() {
-            *host = Arc::new(Host { first_ids: ids.clone(), ..Host::clone(host) });
+            *host = Arc::new(Host { initial_cluster_ids: ids.clone(), ..Host::clone(host) });
         }
     }
 }
 
 /// Returns the cluster ids in the `commands` that ran on a host, and in the files and tasks of its `setup`.
-fn ids_on_host(reader: &mut Reader<'_>, setup: &HostSetup, commands: Vec<TracedText>) -> Vec<FirstId> {
+fn ids_on_host(
+    reader: &mut Reader<'_>,
+    setup: &HostSetup,
+    commands: Vec<TracedText>,
+) -> Vec<InitialClusterId> {
     let mut ids = Vec::new();
     for (path, text) in texts_that_may_have_id(setup, commands) {
         // The hole of each stand-in is removed, so that the shell parser treats the stand-in like any other word.
-        let holes = StandIn::all_in(text.as_str()).map(|(_, start)| start..start + HOLE.len_utf8());
-        let text = as_file(reader, &text.replace(&Vec::from_iter(holes), ""));
+        let holes = StandIn::find_all(text.as_str()).map(|(_, start)| start..start + HOLE.len_utf8());
+        let text = add_rendered_file(reader, &text.replace(&Vec::from_iter(holes), ""));
 
         ids.extend(text.slice().split(b'\n').filter_map(id_in_assignment));
-        if by_name::is_sh(path) || path.ends_with(".service") {
+        if by_name::has_sh_extension(path) || path.ends_with(".service") {
             ids.extend(ids_in_format_commands(&script::parse_file(text.file(), path, text.as_str())));
         }
     }
@@ -88,8 +90,8 @@ fn texts_that_may_have_id(setup: &HostSetup, commands: Vec<TracedText>) -> Vec<(
     for file in &setup.files {
         texts.extend(file.contents.as_ref().map(|rendered| (file.path.as_str(), rendered.text.clone())));
     }
-    for (module, options) in &setup.tasks {
-        texts.extend(module.place().map(|place| ("task", options.json(place))));
+    for (module, options) in &setup.container_and_edit_tasks {
+        texts.extend(module.place().map(|place| ("task", options.to_json(place))));
     }
 
     texts.retain(|(_, text)| {
@@ -99,7 +101,7 @@ fn texts_that_may_have_id(setup: &HostSetup, commands: Vec<TracedText>) -> Vec<(
 }
 
 /// Returns the id in a line with `CLUSTER_ID=…` or `CLUSTER_ID: …`.
-fn id_in_assignment(line: Slice<'_>) -> Option<FirstId> {
+fn id_in_assignment(line: Slice<'_>) -> Option<InitialClusterId> {
     let (before, after) = line.as_str().split_once(ID_VARIABLE_SUFFIX)?;
     let value = after.trim_start_matches('"').strip_prefix([':', '='])?.trim_start_matches([' ', '"', '\'']);
     // Skip comments, expansions such as `${CLUSTER_ID:-x}`, and values that only pass on a variable, as in `CLUSTER_ID=$ID`.
@@ -113,7 +115,7 @@ fn id_in_assignment(line: Slice<'_>) -> Option<FirstId> {
 }
 
 /// Returns the id of each `kafka-storage format` command in `script`.
-fn ids_in_format_commands(script: &Script) -> Vec<FirstId> {
+fn ids_in_format_commands(script: &Script) -> Vec<InitialClusterId> {
     let mut ids = Vec::new();
     for format in script.format_calls() {
         let value = match format.cluster_id {
@@ -126,10 +128,10 @@ fn ids_in_format_commands(script: &Script) -> Vec<FirstId> {
 }
 
 /// Returns the id that is written as `text`. `config` is the property file that a format command names.
-fn first_id(text: Text, source: IdSource, config: Option<Text>) -> FirstId {
+fn first_id(text: Text, source: IdSource, config: Option<Text>) -> InitialClusterId {
     let span = text.span();
-    let stand_in = StandIn::of(text.as_str());
+    let stand_in = StandIn::for_whole_text(text.as_str());
     let is_known = stand_in.is_none() && !text.as_str().is_empty() && !text.as_str().has_hole();
     let value = if is_known { IdValue::Known(text) } else { IdValue::Unknown };
-    FirstId { id: NodeClusterId { value, source, span }, stand_in, config }
+    InitialClusterId { id: NodeClusterId { value, source, span }, stand_in, config }
 }

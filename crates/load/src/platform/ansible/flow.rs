@@ -3,7 +3,7 @@
 use super::followed::{self, AnsibleModule};
 use super::progress::EarlyExit;
 use super::roles::AnsibleRole;
-use super::run::{PlaybookRun, TaskContext, TaskHosts, at_most};
+use super::run::{PlaybookRun, TaskContext, TaskHosts, limit_certainty};
 use super::task::{self, AnsibleTask, TaskCertainty};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
@@ -37,7 +37,7 @@ impl MetaAction {
             "end_host" => MetaAction::End(EndScope::Host),
             "end_batch" => MetaAction::End(EndScope::Batch),
             "end_play" => MetaAction::End(EndScope::Play),
-            _ if followed::has(followed::HARMLESS_META_ACTIONS, name) => MetaAction::Harmless,
+            _ if followed::contains_word(followed::HARMLESS_META_ACTIONS, name) => MetaAction::Harmless,
             _ => MetaAction::Unsupported,
         }
     }
@@ -45,15 +45,14 @@ impl MetaAction {
 
 impl PlaybookRun<'_, '_, '_> {
     /// Runs a `meta` task on `hosts`.
-    // RENAME run_meta_task
-    pub(super) fn meta(
+    pub(super) fn run_meta_task(
         &mut self,
         written: &JinjaValue,
         task: &AnsibleTask<'_>,
         hosts: &TaskHosts,
         context: &TaskContext,
     ) {
-        let action = MetaAction::parse(task.option(&[""]).map_or("", JinjaValue::source));
+        let action = MetaAction::parse(task.option(&[""]).map_or("", JinjaValue::raw_text));
         let evaluated_hosts = match action {
             MetaAction::FlushHandlers => return self.flush_handlers(hosts, context),
             // The condition is only evaluated for the first host, which decides for all.
@@ -62,9 +61,9 @@ impl PlaybookRun<'_, '_, '_> {
         };
 
         for &(host, certainty) in hosts.iter().take(evaluated_hosts) {
-            self.each_round(written, (host, certainty), context, |run, _, certainty| match action {
+            self.for_each_round(written, (host, certainty), context, |run, _, certainty| match action {
                 MetaAction::End(scope) => run.end_early(scope, host, hosts, certainty),
-                MetaAction::Unsupported => run.forget(host, &HOLE.to_string()),
+                MetaAction::Unsupported => run.forget_matching_variables(host, &HOLE.to_string()),
                 MetaAction::FlushHandlers | MetaAction::Harmless => {}
             });
         }
@@ -80,7 +79,7 @@ impl PlaybookRun<'_, '_, '_> {
                 }
             }
             EndScope::Play => {
-                for host in 0..self.world.hosts.len() {
+                for host in 0..self.state.hosts.len() {
                     self.record_early_exit(scope, host, certainty);
                 }
             }
@@ -88,51 +87,52 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     fn record_early_exit(&mut self, scope: EndScope, host: usize, certainty: TaskCertainty) {
-        let Some(moment) = self.world.hosts.get(host).map(|variables| variables.now()) else { return };
+        let Some(moment) = self.state.hosts.get(host).map(|variables| variables.checkpoint()) else { return };
         let progress = &mut self.progress;
-        let exits = if scope == EndScope::Role { &mut progress.left_role } else { &mut progress.left_play };
-        let exit = exits.entry(host).or_insert(EarlyExit { chance: certainty, moment });
-        exit.chance = exit.chance.max(certainty);
+        let exits = if scope == EndScope::Role { &mut progress.role_exits } else { &mut progress.play_exits };
+        let exit = exits.entry(host).or_insert(EarlyExit { certainty, checkpoint: moment });
+        exit.certainty = exit.certainty.max(certainty);
         self.spend(1);
 
         // The host may drop out of the variables that list the active hosts.
         if scope == EndScope::Host {
             let host_lists = ["ansible_play_hosts", "ansible_play_batch", "play_hosts"];
-            self.play.special.extend(host_lists.map(|name| (name, JinjaValue::Unknown)));
+            self.play.host_lists.extend(host_lists.map(|name| (name, JinjaValue::Unknown)));
         }
     }
 
     /// Makes the variables unknown that each host has set since its possible early exit from a play, a role or a block.
-    // RENAME forget_variables_since_exits
-    pub(super) fn close(&mut self, exits: HashMap<usize, EarlyExit>) {
+    pub(super) fn forget_variables_since_exits(&mut self, exits: HashMap<usize, EarlyExit>) {
         // A rehearsal simulates a first run in which nothing fails.
-        if self.world.rehearsal.is_some() {
+        if self.state.rehearsal.is_some() {
             return;
         }
         for (host, exit) in exits {
-            if let Some(variables) = self.world.hosts.get_mut(host) {
-                variables.doubt_since(exit.moment);
+            if let Some(variables) = self.state.hosts.get_mut(host) {
+                variables.make_unknown_since(exit.checkpoint);
             }
         }
     }
 
     /// Runs the tasks under `block`, `rescue` and `always`.
-    // RENAME run_block
-    pub(super) fn block(&mut self, block: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
+    pub(super) fn run_block(&mut self, block: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
         // If the play continues after a failure, each host may have skipped any part of the block.
         let mut exits = HashMap::default();
         if recovers_from_failure(block) {
             for &(host, _) in hosts {
-                if let Some(variables) = self.world.hosts.get(host) {
-                    exits.insert(host, EarlyExit { chance: TaskCertainty::Perhaps, moment: variables.now() });
+                if let Some(variables) = self.state.hosts.get(host) {
+                    exits.insert(
+                        host,
+                        EarlyExit { certainty: TaskCertainty::Perhaps, checkpoint: variables.checkpoint() },
+                    );
                 }
             }
         }
 
-        self.tasks(block.get("block"), hosts, context);
-        self.close(exits);
-        self.tasks(block.get("rescue"), &at_most(TaskCertainty::Perhaps, hosts), context);
-        self.tasks(block.get("always"), hosts, context);
+        self.run_tasks(block.get("block"), hosts, context);
+        self.forget_variables_since_exits(exits);
+        self.run_tasks(block.get("rescue"), &limit_certainty(TaskCertainty::Perhaps, hosts), context);
+        self.run_tasks(block.get("always"), hosts, context);
     }
 
     /// Runs the handlers that may have been notified.
@@ -144,20 +144,20 @@ impl PlaybookRun<'_, '_, '_> {
         }
 
         let handler_lists = self.read_handler_lists();
-        let hosts = at_most(TaskCertainty::Unfollowed, hosts);
+        let hosts = limit_certainty(TaskCertainty::Unfollowed, hosts);
         for (handlers, mut handler_context) in handler_lists {
             handler_context.is_handler = true;
             handler_context.is_throttled = context.is_throttled;
-            for handler in handlers.listed() {
-                if self.spend(self.progress.notified.len()) && self.progress.may_notify(handler) {
+            for handler in handlers.as_list() {
+                if self.spend(self.progress.notified.len()) && self.progress.may_be_notified(handler) {
                     handler_context.handler = Some(handler.clone());
-                    self.tasks(Some(handler), &hosts, &handler_context);
+                    self.run_tasks(Some(handler), &hosts, &handler_context);
                 }
             }
         }
 
         // A flush under a condition or in a task file may have been skipped for some hosts, so their notifications remain.
-        if context.conditions.is_empty() && context.files.is_empty() {
+        if context.conditions.is_empty() && context.task_files.is_empty() {
             self.progress.notified.clear();
         }
     }
@@ -165,14 +165,14 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the list of handlers of each role, followed by that of the play, each with the context in which its handlers run.
     fn read_handler_lists(&mut self) -> Vec<(JinjaValue, TaskContext)> {
         let mut lists = Vec::new();
-        for role in &self.progress.with_handlers {
+        for role in &self.progress.handler_roles {
             let Some(folder) = &role.folder else { continue };
-            let Some(file) = self.repository.with_ending(&path::child(folder, "handlers/main")) else {
+            let Some(file) = self.repository.find_by_stem(&path::child(folder, "handlers/main")) else {
                 continue;
             };
             let mut context = TaskContext::default().in_role(role, folder);
-            context.files.push(file.clone());
-            lists.push((self.repository.value(&file), context));
+            context.task_files.push(file.clone());
+            lists.push((self.repository.read_yaml(&file), context));
         }
         lists.extend(self.progress.handlers.clone().map(|handlers| (handlers, TaskContext::default())));
         lists
@@ -181,15 +181,14 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns `hosts` with the certainty that each runs `role`. Ansible skips a role that has run before, unless it allows duplicates.
     ///
     /// Also stores the number of the role in `context`, so that its tasks can record that it has run.
-    // RENAME hosts_yet_to_run_role
-    pub(super) fn yet_to_run(
+    pub(super) fn hosts_yet_to_run_role(
         &mut self,
         role: &AnsibleRole,
         hosts: &TaskHosts,
         context: &mut TaskContext,
     ) -> Vec<(usize, TaskCertainty)> {
-        let next_number = self.progress.roles.len();
-        let role_number = *self.progress.roles.entry(role.identity()).or_insert(next_number);
+        let next_number = self.progress.role_numbers.len();
+        let role_number = *self.progress.role_numbers.entry(role.identity()).or_insert(next_number);
         context.role_number = Some(role_number);
 
         let mut hosts = hosts.to_vec();
@@ -202,31 +201,32 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     /// Records the handlers that the current task notifies, and that its role has run on the hosts that do not skip the task.
-    // RENAME record_task_progress
-    pub(super) fn note_task(&mut self, hosts: &TaskHosts, context: &TaskContext) {
-        self.progress.notified.extend(context.notifies.iter().map(|name| name.source().to_owned()));
+    pub(super) fn record_task_progress(&mut self, hosts: &TaskHosts, context: &TaskContext) {
+        self.progress.notified.extend(context.notifies.iter().map(|name| name.raw_text().to_owned()));
 
         let Some(role_number) = context.role_number else { return };
         for &(host, reaches_task) in hosts {
             let ran_before = self.certainty_that_role_ran(role_number, host);
             if ran_before < reaches_task {
-                let meets_conditions =
-                    self.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator));
+                let meets_conditions = self.evaluate(host, context, |evaluator| {
+                    task::evaluate_conditions(&context.conditions, evaluator)
+                });
                 let runs_now = meets_conditions.min(reaches_task);
-                self.progress.has_run.insert((role_number, host), ran_before.max(runs_now));
+                self.progress.role_has_run.insert((role_number, host), ran_before.max(runs_now));
             }
         }
     }
 
     fn certainty_that_role_ran(&self, role_number: usize, host: usize) -> TaskCertainty {
-        self.progress.has_run.get(&(role_number, host)).copied().unwrap_or(TaskCertainty::Never)
+        self.progress.role_has_run.get(&(role_number, host)).copied().unwrap_or(TaskCertainty::Never)
     }
 }
 
 /// Returns `true` if `block` has `rescue` tasks, and none of them is an `assert` or a `fail`.
 fn recovers_from_failure(block: &JinjaValue) -> bool {
-    let rescue = block.get("rescue").map_or(&[][..], JinjaValue::listed);
-    let fails =
-        |task: &JinjaValue| AnsibleTask::of(task).is_some_and(|task| task.module == AnsibleModule::Guard);
+    let rescue = block.get("rescue").map_or(&[][..], JinjaValue::as_list);
+    let fails = |task: &JinjaValue| {
+        AnsibleTask::parse(task).is_some_and(|task| task.module == AnsibleModule::AssertOrFail)
+    };
     !rescue.is_empty() && !rescue.iter().any(fails)
 }

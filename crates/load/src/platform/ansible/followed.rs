@@ -20,8 +20,7 @@ pub(super) enum AnsibleModule {
     Regroup,
     Meta,
     /// `assert` and `fail`.
-    // RENAME AssertOrFail
-    Guard,
+    AssertOrFail,
     Template,
     Copy,
     /// `command` and `shell`.
@@ -52,8 +51,7 @@ impl AnsibleModule {
     }
 
     /// Returns `true` if each of the `options` of this module is supported or harmless.
-    // RENAME supports_options
-    pub(super) fn follows(self, options: &JinjaValue) -> bool {
+    pub(super) fn supports_options(self, options: &JinjaValue) -> bool {
         let supported = match self {
             AnsibleModule::ImportTasks | AnsibleModule::IncludeTasks => "file apply static",
             AnsibleModule::ImportRole | AnsibleModule::IncludeRole => {
@@ -68,7 +66,9 @@ impl AnsibleModule {
             _ => return true,
         };
         // The free-form argument, as in `include_tasks: setup.yml`, has an empty key.
-        options.entries().all(|(key, _)| key.source().is_empty() || has(supported, key.source()))
+        options
+            .entries()
+            .all(|(key, _)| key.raw_text().is_empty() || contains_word(supported, key.raw_text()))
     }
 }
 
@@ -103,11 +103,10 @@ const UNSUPPORTED_SETTINGS: [(&str, &str); 6] = [
 ];
 
 /// Returns the module that the `key` of a task names, such as `ansible.builtin.copy`, or `None` if it is not one that matters.
-// RENAME parse_module
-pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
+pub(super) fn parse_module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
     // In the short form, such as `file: path=/a state=link`, all options are one string, which is searched as a whole.
     let option_contains =
-        |option: &str, word: &str| options.get(option).unwrap_or(options).source().contains(word);
+        |option: &str, word: &str| options.get(option).unwrap_or(options).raw_text().contains(word);
     let may_control_firewall = || {
         option_contains("name", "firewalld")
             || option_contains("name", "ufw")
@@ -123,7 +122,7 @@ pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
         "set_fact" => AnsibleModule::SetFact,
         "add_host" | "group_by" => AnsibleModule::Regroup,
         "meta" => AnsibleModule::Meta,
-        "assert" | "fail" => AnsibleModule::Guard,
+        "assert" | "fail" => AnsibleModule::AssertOrFail,
         "template" => AnsibleModule::Template,
         "copy" => AnsibleModule::Copy,
         "command" | "shell" => AnsibleModule::Command,
@@ -141,48 +140,58 @@ pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
 
 /// Returns `true` if the value of `action` or `local_action` names a module that sets variables, as in `action: set_fact id=1`.
 fn action_sets_variables(action: &JinjaValue) -> bool {
-    let name = action.get("module").unwrap_or(action).source().split(' ').next();
-    name.and_then(|name| module(name, &JinjaValue::Null)).is_some_and(AnsibleModule::sets_variables)
+    let name = action.get("module").unwrap_or(action).raw_text().split(' ').next();
+    name.and_then(|name| parse_module(name, &JinjaValue::Null)).is_some_and(AnsibleModule::sets_variables)
 }
 
 /// Returns whether the keyword `key` with `value` is supported or harmless, or `None` if `key` is not a keyword.
 ///
 /// The keyword may belong to a play, a role, a block or a task. For a task, `task_module` is its module.
-// RENAME keyword_support
-pub(super) fn keyword(key: &str, value: &JinjaValue, task_module: Option<AnsibleModule>) -> Option<bool> {
+pub(super) fn keyword_support(
+    key: &str,
+    value: &JinjaValue,
+    task_module: Option<AnsibleModule>,
+) -> Option<bool> {
     Some(match key {
         "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
         "until" | "retries" | "failed_when" => !task_module.is_some_and(AnsibleModule::sets_variables),
-        "loop_control" => value.entries().all(|(key, _)| has(SUPPORTED_LOOP_CONTROL_KEYS, key.source())),
-        "module_defaults" => {
-            value.entries().all(|(name, options)| are_harmless_defaults(name.source(), options))
+        "loop_control" => {
+            value.entries().all(|(key, _)| contains_word(SUPPORTED_LOOP_CONTROL_KEYS, key.raw_text()))
         }
-        _ if has(HARMLESS_KEYWORDS, key) || has(SUPPORTED_KEYWORDS, key) || key.starts_with("with_") => true,
+        "module_defaults" => {
+            value.entries().all(|(name, options)| are_harmless_defaults(name.raw_text(), options))
+        }
+        _ if contains_word(HARMLESS_KEYWORDS, key)
+            || contains_word(SUPPORTED_KEYWORDS, key)
+            || key.starts_with("with_") =>
+        {
+            true
+        }
         _ => return None,
     })
 }
 
 /// Returns `true` if the `options` that `module_defaults` gives the module `name` can be ignored.
 fn are_harmless_defaults(name: &str, options: &JinjaValue) -> bool {
-    let Some(module) = module(name, options) else { return true };
+    let Some(module) = parse_module(name, options) else { return true };
     // `force: false` would keep `template` and `copy` from replacing a file.
-    !module.sets_variables() && module.follows(options) && options.get("force").is_none()
+    !module.sets_variables() && module.supports_options(options) && options.get("force").is_none()
 }
 
 /// Returns `true` if `key` is a keyword of tasks. Any other key of a task names its module, and any other key of a role is a parameter.
 pub(super) fn is_keyword_of_task(key: &str) -> bool {
-    keyword(key, &JinjaValue::Null, None).is_some() && !has(PLAY_ONLY_KEYWORDS, key)
+    keyword_support(key, &JinjaValue::Null, None).is_some() && !contains_word(PLAY_ONLY_KEYWORDS, key)
 }
 
 /// Returns `true` unless the setting `key` of `ansible.cfg` changes the variables of hosts in an unsupported way.
 pub(super) fn is_harmless_setting(key: &str, values: &[&str]) -> bool {
     let unsupported = UNSUPPORTED_SETTINGS.iter().find(|(name, _)| *name == key);
-    unsupported.is_none_or(|(_, harmless_values)| values.iter().all(|value| has(harmless_values, value)))
+    unsupported
+        .is_none_or(|(_, harmless_values)| values.iter().all(|value| contains_word(harmless_values, value)))
 }
 
 /// Returns `true` if `word` is one of the space-separated words in `list`.
-// RENAME contains_word
-pub(super) fn has(list: &str, word: &str) -> bool {
+pub(super) fn contains_word(list: &str, word: &str) -> bool {
     // The substring search rules out most words before the list is split.
     list.contains(word) && list.split(' ').any(|listed| listed == word)
 }

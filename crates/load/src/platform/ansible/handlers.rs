@@ -40,7 +40,7 @@ impl PlaybookRun<'_, '_, '_> {
         let (text, payload_digest) = match payload {
             TaskPayload::Nothing => (None, digest("")),
             TaskPayload::Template(_, Some(rendered)) | TaskPayload::Content(rendered) => {
-                (Some(rendered.text.to_text()), digest((rendered.text.as_str(), &rendered.uncertain)))
+                (Some(rendered.text.to_text()), digest((rendered.text.as_str(), &rendered.conditional_texts)))
             }
             TaskPayload::Template(file, None) => {
                 let text = script::text_with_mark(*file, self.repository.reader.sources.file(*file).as_str());
@@ -51,14 +51,14 @@ impl PlaybookRun<'_, '_, '_> {
             TaskPayload::Files(names) => (None, self.digest_of_files(names)),
         };
 
-        let dest = options.get("dest").and_then(|dest| self.text(host, context, dest));
+        let dest = options.get("dest").and_then(|dest| self.render_text(host, context, dest));
         let path = dest.map(|dest| dest.as_str().replace(HOLE, "…"));
         TaskOutcome { task: place, path, text, digest: payload_digest, restart: None }
     }
 
     /// Returns one digest for the contents of the files `names`. Each file is only read once in a run.
     fn digest_of_files(&self, names: &[String]) -> u64 {
-        let mut cache = self.digests.borrow_mut();
+        let mut cache = self.copied_file_digests.borrow_mut();
         let read = |name: &String| digest(self.repository.reader.files.read(name).ok());
         let digests = names.iter().map(|name| *cache.entry(name.clone()).or_insert_with_key(read));
         digest(Vec::from_iter(digests))
@@ -78,22 +78,23 @@ impl PlaybookRun<'_, '_, '_> {
     ) {
         let mut digests = vec![outcome.digest];
         for item in items {
-            if let DeliveredItem::Marks { marks, .. } = item {
+            if let DeliveredItem::Digests { marks, .. } = item {
                 digests.extend(marks.iter().map(|mark| mark.digest));
             }
         }
         outcome.digest = digest((digests, &outcome.path));
 
         // With `force: false`, an existing file is never changed.
-        let force = options.get("force").and_then(|force| self.text(host, context, force));
-        let only_creates = force.is_some_and(|force| force.known().is_some_and(|word| !config::is_yes(word)));
+        let force = options.get("force").and_then(|force| self.render_text(host, context, force));
+        let only_creates =
+            force.is_some_and(|force| force.known().is_some_and(|word| !config::is_truthy(word)));
         let names = if only_creates { Vec::new() } else { self.sent_signals(written, host, context) };
         if names.is_empty() {
             outcome.text = None;
         }
 
         let bytes = size_of::<TaskOutcome>() + outcome.text.as_ref().map_or(0, |text| text.as_str().len());
-        if self.budget.keep(bytes)
+        if self.budget.spend_bytes(bytes)
             && let Some(setup) = self.setups.get_mut(host)
         {
             let signals = names.into_iter().map(|name| ChangeSignal { name, outcome: setup.outcomes.len() });
@@ -103,9 +104,13 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     /// If the task `written` runs because earlier tasks changed something, records on their outcomes whether it restarts Kafka.
-    // RENAME record_triggered_restarts
-    pub(super) fn answer_signals(&mut self, written: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) {
-        if self.progress.signals.is_empty() || context.is_dry {
+    pub(super) fn record_triggered_restarts(
+        &mut self,
+        written: &JinjaValue,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) {
+        if self.progress.signals.is_empty() || context.is_check_mode {
             return;
         }
         let may_be_sequential = context.is_throttled || context.runs_once || context.delegate.is_some();
@@ -116,8 +121,8 @@ impl PlaybookRun<'_, '_, '_> {
             if triggers.is_empty() {
                 continue;
             }
-            self.each_round(written, (host, certainty), context, |run, context, _| {
-                if let Some((effect, place)) = run.effect(written, host, context) {
+            self.for_each_round(written, (host, certainty), context, |run, context, _| {
+                if let Some((effect, place)) = run.effect_on_kafka(written, host, context) {
                     let is_certain = effect == EffectOnKafka::RestartsKafka;
                     run.attach_restart(
                         &triggers,
@@ -147,14 +152,16 @@ impl PlaybookRun<'_, '_, '_> {
 
         // Either name may have holes.
         let is_awaited = |signal: &&ChangeSignal| {
-            awaited.iter().any(|name| script::may_expand_to(&signal.name, name) || script::may_expand_to(name, &signal.name))
+            awaited.iter().any(|name| {
+                script::may_expand_to(&signal.name, name) || script::may_expand_to(name, &signal.name)
+            })
         };
         distinct(signals.iter().filter(is_awaited).map(|signal| signal.outcome))
     }
 
     /// Returns the names under which other tasks learn of a change by the task `written`: those in `notify` and `register`.
     fn sent_signals(&self, written: &JinjaValue, host: usize, context: &TaskContext) -> Vec<String> {
-        if written.get("changed_when").and_then(JinjaValue::truth) == Some(false) {
+        if written.get("changed_when").and_then(JinjaValue::truthiness) == Some(false) {
             return Vec::new();
         }
         let names =
@@ -171,7 +178,7 @@ impl PlaybookRun<'_, '_, '_> {
         let handler_names = entries.flat_map(|entry| [entry.get("name"), entry.get("listen")]).flatten();
         let mut names = self.evaluate_signal_names(handler_names, host, context);
 
-        for condition in context.conditions.iter().map(JinjaValue::source) {
+        for condition in context.conditions.iter().map(JinjaValue::raw_text) {
             if condition.contains("changed") {
                 names.extend(condition.split(|c: char| !c.is_alphanumeric() && c != '_').map(str::to_owned));
             }
@@ -188,9 +195,9 @@ impl PlaybookRun<'_, '_, '_> {
     ) -> Vec<String> {
         let mut names = Vec::new();
         for written in values {
-            let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
-            let Some(place) = written.listed().iter().find_map(JinjaValue::place) else { continue };
-            names.extend(value.listed().iter().map(|name| name.text(place).as_str().to_owned()));
+            let value = self.evaluate(host, context, |evaluator| evaluator.render_value(written));
+            let Some(place) = written.as_list().iter().find_map(JinjaValue::place) else { continue };
+            names.extend(value.as_list().iter().map(|name| name.to_traced_text(place).as_str().to_owned()));
         }
         names
     }

@@ -115,7 +115,7 @@ fn parse_variable(
     let (name, written) = assignment.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
     let mut value = parse_value(written, budget);
 
-    if data::is_secret(name.as_str()) {
+    if data::is_secret_name(name.as_str()) {
         // Only scalars can be concealed, so any other secret is first replaced with a string that covers all of its text.
         if matches!(value, JinjaValue::List(_) | JinjaValue::Map(_) | JinjaValue::Unknown) {
             value = JinjaValue::string("secret", written.span());
@@ -150,7 +150,9 @@ fn parse_python_literal(written: Slice<'_>, budget: &Budget) -> JinjaValue {
         "None" => JinjaValue::Null,
         _ if is_decimal_number(text) => parse_decimal_number(text, place),
         _ if text.starts_with(['"', '\'']) => parse_quoted_string(literal),
-        _ if text.starts_with("{{") || text.starts_with("{%") => JinjaValue::written(written.to_text()),
+        _ if text.starts_with("{{") || text.starts_with("{%") => {
+            JinjaValue::string_or_template(written.to_text())
+        }
         _ if text.starts_with(['[', '{']) => parse_collection(literal, budget),
         // Tuples such as `(1, 2)` and `1,2`, and numbers such as `0x1f` and `1_000`, are not supported.
         _ if text.starts_with('(')
@@ -159,7 +161,7 @@ fn parse_python_literal(written: Slice<'_>, budget: &Budget) -> JinjaValue {
         {
             JinjaValue::Unknown
         }
-        _ => JinjaValue::written(written.to_text()),
+        _ => JinjaValue::string_or_template(written.to_text()),
     }
 }
 
@@ -185,13 +187,13 @@ fn parse_quoted_string(literal: Slice<'_>) -> JinjaValue {
     if contents.as_str().contains('\\') || contents.as_str().contains(is_opening_quote) {
         return JinjaValue::Unknown;
     }
-    JinjaValue::written(contents.to_text())
+    JinjaValue::string_or_template(contents.to_text())
 }
 
 /// Parses a list or a dictionary as a Jinja expression. The value is unknown if it contains a variable or a template.
 fn parse_collection(literal: Slice<'_>, budget: &Budget) -> JinjaValue {
-    let value = JinjaEvaluator::new(&UnknownVariables, budget).expression(&literal.to_text());
-    let is_constant = value.json(literal.span()).known().is_some() && !literal.as_str().contains("{{");
+    let value = JinjaEvaluator::new(&UnknownVariables, budget).evaluate_expression(&literal.to_text());
+    let is_constant = value.to_json(literal.span()).known().is_some() && !literal.as_str().contains("{{");
     if is_constant { value } else { JinjaValue::Unknown }
 }
 

@@ -3,15 +3,14 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, says_kafka};
+use crate::shared::search::kafka_signs::{self, mentions_kafka_or_kraft};
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
-use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, over_limit_gap};
 use kraftlint_reading::yaml::NodeId;
 
 /// The names of the folders in which inventories are usually kept.
-// RENAME INVENTORY_FOLDERS
-pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
+pub(crate) const INVENTORY_FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
 
 /// The keys that a group may have in a YAML inventory, separated by spaces.
 pub(super) const GROUP_KEYS: &str = "children hosts vars";
@@ -20,27 +19,28 @@ pub(super) const GROUP_KEYS: &str = "children hosts vars";
 #[derive(Clone, Copy)]
 pub(super) struct InventoryFile {
     /// The location that represents the file: its group for Kafka, or else its first group or line.
-    // RENAME anchor
-    pub(super) sign: Span,
+    pub(super) anchor: Span,
     /// Whether the format is YAML rather than INI.
     pub(super) is_yaml: bool,
 }
 
 /// Returns all files that look like an inventory, sorted by path.
-// RENAME find_inventory_files
-pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<InventoryFile> {
+pub(super) fn find_inventory_files(
+    reader: &mut Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+) -> Vec<InventoryFile> {
     let mut inventories = find_ini_inventories(reader, candidates);
 
     for (candidate, file) in candidates {
-        if candidate.role != Role::Yaml || !has_key_for_hosts(reader, *file) {
+        if candidate.role != Role::Yaml || !mentions_hosts_key(reader, *file) {
             continue;
         }
         let tree = reader.yaml(*file);
         let anchor = yaml_anchor(&tree).or_else(|| broken_yaml_anchor(reader.sources.name(*file), &tree));
-        inventories.extend(anchor.map(|anchor| InventoryFile { sign: anchor, is_yaml: true }));
+        inventories.extend(anchor.map(|anchor| InventoryFile { anchor, is_yaml: true }));
     }
 
-    inventories.order_by_key(|inventory| reader.sources.name(inventory.sign.file));
+    inventories.order_by_key(|inventory| reader.sources.name(inventory.anchor.file));
     inventories
 }
 
@@ -59,28 +59,28 @@ fn find_ini_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileI
             && !files.is_ignored(name)
             && let Ok(file) = reader.open(name)
         {
-            inventories.push(InventoryFile { sign: Span::new(file, anchor), is_yaml: false });
+            inventories.push(InventoryFile { anchor: Span::new(file, anchor), is_yaml: false });
         }
     }
     inventories
 }
 
 /// Returns the gap to report if the work on the inventory at `place` has reached a limit. `outcome` is the result of `Budget::part`.
-// RENAME gap_for_limit
-pub(super) fn left_out<T>(
+pub(super) fn gap_for_limit<T>(
     outcome: &Result<(T, Option<BudgetLimit>), BudgetLimit>,
     place: Span,
 ) -> Option<InputGap> {
     match outcome {
         Ok((_, None)) => None,
-        Ok((_, Some(limit))) => Some(beyond(limit, place, "this Ansible inventory was only checked in part")),
-        Err(limit) => Some(beyond(limit, place, "this Ansible inventory was not checked")),
+        Ok((_, Some(limit))) => {
+            Some(over_limit_gap(limit, place, "this Ansible inventory was only checked in part"))
+        }
+        Err(limit) => Some(over_limit_gap(limit, place, "this Ansible inventory was not checked")),
     }
 }
 
 /// Returns `true` if `file` contains `hosts:` without a `_` before it. This rules out Compose files with `extra_hosts:` without parsing.
-// RENAME mentions_hosts_key
-pub(super) fn has_key_for_hosts(reader: &Reader<'_>, file: FileId) -> bool {
+pub(super) fn mentions_hosts_key(reader: &Reader<'_>, file: FileId) -> bool {
     let bytes = reader.sources.file(file).bytes();
     memchr::memmem::find_iter(bytes, b"hosts:")
         .any(|start| !bytes.get(..start).is_some_and(|before| before.ends_with(b"_")))
@@ -125,9 +125,9 @@ fn ini_anchor(file: &str, text: &[u8]) -> Option<Range<usize>> {
     let header = kafka_signs::lines(text)
         .zip(kafka_signs::lines(text).skip(1))
         .filter(|(line, next)| is_header(line.text) && is_host_line(next.text, allows_mistakes))
-        .min_by_key(|(line, _)| !says_kafka(line.text));
+        .min_by_key(|(line, _)| !mentions_kafka_or_kraft(line.text));
     if let Some((line, _)) = header {
-        return Some(line.place(line.text));
+        return Some(line.range_of(line.text));
     }
 
     let first_line = kafka_signs::lines(text).next()?;
@@ -135,7 +135,7 @@ fn ini_anchor(file: &str, text: &[u8]) -> Option<Range<usize>> {
     {
         return None;
     }
-    Some(first_line.place(first_line.text.split_whitespace().next()?))
+    Some(first_line.range_of(first_line.text.split_whitespace().next()?))
 }
 
 /// Returns `true` for a line such as `kafka1` or `kafka1 id=1`. With `allows_mistakes`, the second word may lack its `=`.
@@ -157,7 +157,7 @@ fn is_host_line(line: &str, allows_mistakes: bool) -> bool {
 fn yaml_anchor(tree: &YamlTree) -> Option<Span> {
     let entries = tree.entries(*tree.documents().first()?);
     let groups = entries.into_iter().filter(|entry| is_yaml_group(tree, entry.value));
-    let group = groups.min_by_key(|group| !tree.str(group.key).is_some_and(says_kafka))?;
+    let group = groups.min_by_key(|group| !tree.str(group.key).is_some_and(mentions_kafka_or_kraft))?;
     Some(tree.span(group.key))
 }
 
@@ -180,5 +180,5 @@ fn broken_yaml_anchor(file: &str, tree: &YamlTree) -> Option<Span> {
     let line = kafka_signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
     let is_broken_inventory =
         has_standard_name(file) && line.text.ends_with(':') && yaml_mistakes::syntax_error(tree).is_some();
-    is_broken_inventory.then(|| Span::new(tree.file(), line.place(line.text)))
+    is_broken_inventory.then(|| Span::new(tree.file(), line.range_of(line.text)))
 }

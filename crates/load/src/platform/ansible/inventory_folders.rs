@@ -3,11 +3,11 @@
 //! Files belong together if `ansible.cfg` names them or their folder, or if they share an inventory folder and complement each other.
 //! A *stage* is an environment such as `dev` or `prod`.
 
-use super::inventories::{self, FOLDERS, GROUP_KEYS, InventoryFile};
-use super::inventory::{ALL, Inventory, UNGROUPED};
+use super::inventories::{self, GROUP_KEYS, INVENTORY_FOLDERS, InventoryFile};
+use super::inventory::{ALL_GROUP, Inventory, UNGROUPED};
 use super::repository::AnsibleRepository;
 use super::{data, followed, ini};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::budget::Budget;
@@ -35,8 +35,10 @@ enum Supplement {
 }
 
 /// Reads the inventories that `files` belong to. Inventories without hosts are left out.
-// RENAME read_inventories
-pub(super) fn read(repository: &mut AnsibleRepository<'_, '_>, files: &[InventoryFile]) -> Vec<Inventory> {
+pub(super) fn read_inventories(
+    repository: &mut AnsibleRepository<'_, '_>,
+    files: &[InventoryFile],
+) -> Vec<Inventory> {
     let mut files_by_source = Groups::default();
     for file in files {
         files_by_source.add(source_of(repository, file), *file);
@@ -45,8 +47,8 @@ pub(super) fn read(repository: &mut AnsibleRepository<'_, '_>, files: &[Inventor
     let budget = Budget::shared_by(files.len());
     let mut inventories = Vec::new();
     for (source, files) in files_by_source {
-        let outcome = budget.part(|| read_source(repository, &source, &files, &budget));
-        let gaps = files.iter().filter_map(|file| inventories::left_out(&outcome, file.sign));
+        let outcome = budget.run_part(|| read_source(repository, &source, &files, &budget));
+        let gaps = files.iter().filter_map(|file| inventories::gap_for_limit(&outcome, file.anchor));
         repository.reader.log.left_out.extend(gaps);
         if let Ok((source_inventories, _)) = outcome {
             inventories.extend(source_inventories);
@@ -58,7 +60,7 @@ pub(super) fn read(repository: &mut AnsibleRepository<'_, '_>, files: &[Inventor
 
 /// Returns the paths with which `inventory_file` is probably passed to Ansible: those in `ansible.cfg`, its folder, or only itself.
 fn source_of(repository: &AnsibleRepository<'_, '_>, inventory_file: &InventoryFile) -> InventorySource {
-    let file = repository.reader.sources.name(inventory_file.sign.file);
+    let file = repository.reader.sources.name(inventory_file.anchor.file);
     let folder = path::parent(file);
 
     // If the configured folder has files such as `prod.ini` and `dev.ini`, one of them is chosen on the command line.
@@ -70,14 +72,15 @@ fn source_of(repository: &AnsibleRepository<'_, '_>, inventory_file: &InventoryF
     }
 
     let is_folder_one_inventory = is_stage_folder(folder)
-        || (FOLDERS.contains(&path::file_name(folder)) && !names_stage_below(file, folder));
+        || (INVENTORY_FOLDERS.contains(&path::file_name(folder)) && !names_stage_below(file, folder));
     let path = if is_folder_one_inventory { folder } else { file };
     InventorySource { paths: vec![path.to_owned()], is_configured: false }
 }
 
 /// Returns `true` for a folder such as `prod` or `inventories/eu`.
 fn is_stage_folder(folder: &str) -> bool {
-    by_name::is_stage(path::file_name(folder)) || FOLDERS.contains(&path::file_name(path::parent(folder)))
+    by_name::is_stage(path::file_name(folder))
+        || INVENTORY_FOLDERS.contains(&path::file_name(path::parent(folder)))
 }
 
 /// Returns `true` if the part of the path `file` that follows `folder` contains the name of a stage.
@@ -86,7 +89,7 @@ fn names_stage_below(file: &str, folder: &str) -> bool {
 }
 
 fn has_hosts(inventory: &Inventory) -> bool {
-    inventory.groups.get(ALL).is_some_and(|all| !all.hosts.is_empty())
+    inventory.groups.get(ALL_GROUP).is_some_and(|all| !all.hosts.is_empty())
 }
 
 /// Reads `source` as one inventory if its files belong together, and otherwise each of the `host_files` on its own.
@@ -97,7 +100,7 @@ fn read_source(
     budget: &Budget,
 ) -> Vec<Inventory> {
     let separate =
-        host_files.iter().filter_map(|file| parse_files(repository.reader, &[*file], file.sign, budget));
+        host_files.iter().filter_map(|file| parse_files(repository.reader, &[*file], file.anchor, budget));
     let separate = Vec::from_iter(separate.filter(has_hosts));
     let Some(place) = separate.first().map(|first| first.place) else { return separate };
     if !source.is_configured && !belong_together(&separate, &repository.reader.sources) {
@@ -122,7 +125,7 @@ fn read_merged(
     let mut is_dynamic = false;
     for name in list_files(repository, source) {
         let file_id = repository.reader.sources.find(&name);
-        if let Some(file) = host_files.iter().find(|file| Some(file.sign.file) == file_id) {
+        if let Some(file) = host_files.iter().find(|file| Some(file.anchor.file) == file_id) {
             files.push(*file);
             continue;
         }
@@ -146,13 +149,13 @@ fn read_merged(
     let mut merged = parse_files(repository.reader, &files, place, budget).filter(has_hosts)?;
     merged.folders =
         source.paths.iter().map(|entry| variables_folder(repository, entry).to_owned()).collect();
-    merged.is_open = is_dynamic;
+    merged.is_dynamic = is_dynamic;
     Some(merged)
 }
 
 /// Returns the folder that has the `group_vars` and `host_vars` for `entry`, which is an inventory file or folder.
 fn variables_folder<'p>(repository: &AnsibleRepository<'_, '_>, entry: &'p str) -> &'p str {
-    let is_folder = repository.below(entry).next().is_some();
+    let is_folder = repository.files_below(entry).next().is_some();
     if is_folder { entry } else { path::parent(entry) }
 }
 
@@ -169,7 +172,7 @@ fn belong_together(parts: &[Inventory], sources: &Sources) -> bool {
     }
 
     let mut hosts = parts.iter().flat_map(|part| &part.hosts);
-    are_numbered && hosts.all(|host| first.host(host.name.as_str()).is_some())
+    are_numbered && hosts.all(|host| first.host_index(host.name.as_str()).is_some())
 }
 
 /// Returns `true` if no two of the `parts` list hosts for the same group. Groups that have children are ignored.
@@ -185,7 +188,7 @@ fn list_files(repository: &AnsibleRepository<'_, '_>, source: &InventorySource) 
     let mut all_files = Vec::new();
     for entry in &source.paths {
         let config = repository.config(entry);
-        let mut files = Vec::from_iter(repository.below(entry).cloned());
+        let mut files = Vec::from_iter(repository.files_below(entry).cloned());
         if files.is_empty() {
             all_files.push(entry.clone());
             continue;
@@ -197,7 +200,7 @@ fn list_files(repository: &AnsibleRepository<'_, '_>, source: &InventorySource) 
             !relative_path.split('/').any(|name| is_skipped_by_ansible(name, &config.ignored_extensions))
         });
         files.retain(|file| !by_name::is_sample(file));
-        files.order_by(|a, b| path::by_folder(a, b));
+        files.order_by(|a, b| path::compare_by_folder(a, b));
         all_files.append(&mut files);
     }
     all_files
@@ -223,11 +226,11 @@ fn classify_supplement(reader: &mut Reader<'_>, name: &str) -> Option<Supplement
         });
     }
     // An encrypted file such as `vault.yml` only holds secrets, but any other may hold hosts.
-    if text.starts_with(b"#!") || (text.starts_with(b"$ANSIBLE_VAULT") && !data::is_vault(name)) {
+    if text.starts_with(b"#!") || (text.starts_with(b"$ANSIBLE_VAULT") && !data::is_secrets_file(name)) {
         return Some(Supplement::Dynamic);
     }
 
-    let is_yaml = has_any(text, &["vars:", "hosts:", "children:"]);
+    let is_yaml = contains_any_word(text, &["vars:", "hosts:", "children:"]);
     if !is_yaml && !looks_like_ini(text) {
         return None;
     }
@@ -237,14 +240,14 @@ fn classify_supplement(reader: &mut Reader<'_>, name: &str) -> Option<Supplement
         if !has_only_yaml_groups(reader, file) {
             return None;
         }
-        has_any(text, &[" hosts:"])
+        contains_any_word(text, &[" hosts:"])
     } else {
         let may_list_hosts = |line: &str| !line.ends_with(":vars]") && !line.ends_with(":children]");
         // The first line is a header, or else an ungrouped host.
         may_list_hosts(code_lines(text).next()?)
             || code_lines(text).any(|line| line.starts_with('[') && may_list_hosts(line))
     };
-    let file = InventoryFile { sign: Span::new(file, 0..0), is_yaml };
+    let file = InventoryFile { anchor: Span::new(file, 0..0), is_yaml };
     Some(if lists_hosts { Supplement::Hosts(file) } else { Supplement::Variables(file) })
 }
 
@@ -262,9 +265,9 @@ fn looks_like_ini(text: &[u8]) -> bool {
 
 /// Returns `true` if the second level of the YAML `file` has keys, and all of them are keys of a group.
 fn has_only_yaml_groups(reader: &mut Reader<'_>, file: FileId) -> bool {
-    let groups = data::read(reader, file);
+    let groups = data::read_yaml(reader, file);
     let entries = Vec::from_iter(groups.entries().flat_map(|(_, group)| group.entries()));
-    !entries.is_empty() && entries.iter().all(|(key, _)| followed::has(GROUP_KEYS, key.source()))
+    !entries.is_empty() && entries.iter().all(|(key, _)| followed::contains_word(GROUP_KEYS, key.raw_text()))
 }
 
 /// Parses `files` into one inventory, which `place` represents. Returns `None` if a file is invalid or a limit is reached.
@@ -274,17 +277,17 @@ fn parse_files(
     place: Span,
     budget: &Budget,
 ) -> Option<Inventory> {
-    let mut inventory = Inventory::new(files.iter().map(|file| file.sign.file).collect(), place);
+    let mut inventory = Inventory::new(files.iter().map(|file| file.anchor.file).collect(), place);
     inventory.folders.push(path::parent(reader.sources.name(place.file)).to_owned());
 
     for file in files {
         if file.is_yaml {
-            let groups = data::read(reader, file.sign.file);
+            let groups = data::read_yaml(reader, file.anchor.file);
             for (name, contents) in groups.entries() {
                 inventory.add_yaml_group(name, contents, budget)?;
             }
         } else {
-            ini::read_into(reader, file.sign.file, &mut inventory, budget)?;
+            ini::read_into(reader, file.anchor.file, &mut inventory, budget)?;
         }
     }
     inventory.finish(budget)

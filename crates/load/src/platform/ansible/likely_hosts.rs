@@ -2,19 +2,18 @@
 //!
 //! The play is tried on all hosts. Those for which a node id is set individually are taken to be its hosts.
 
-use super::inventory::{ALL, Inventory, LikelyHosts};
+use super::inventory::{ALL_GROUP, Inventory, LikelyHosts};
 use super::repository::{AnsibleRepository, PlaybookGoal};
 use super::run::{PlaybookRun, TaskContext};
 use super::setup::HostSetup;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, says_kafka};
+use crate::shared::search::kafka_signs::{self, mentions_kafka_or_kraft};
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::TracedText;
 
 /// The keys, and the suffixes of the environment variables, that set the id of a node.
-// RENAME NODE_ID_KEYS
-pub(super) const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
+pub(super) const NODE_ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
 
 /// A host to which a playbook gives a node id.
 struct HostWithId {
@@ -26,8 +25,7 @@ struct HostWithId {
 /// Returns a copy of `inventory` with the likely hosts of the play for Kafka, or `None` if no guess is needed or possible.
 ///
 /// `playbooks` are those that are evaluated. `nearby_playbooks` also has the ones that they import.
-// RENAME guess_hosts
-pub(super) fn choose(
+pub(super) fn guess_hosts(
     repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
@@ -43,12 +41,12 @@ pub(super) fn choose(
         return None;
     }
 
-    let trial = with_likely_hosts(inventory, &play, &inventory.groups.get(ALL)?.hosts, budget)?;
+    let trial = with_likely_hosts(inventory, &play, &inventory.groups.get(ALL_GROUP)?.hosts, budget)?;
     let candidates = find_hosts_with_id(repository, &trial, playbooks, budget);
     let mut hosts = hosts_with_individual_id(&repository.reader.sources, &trial, &candidates);
     if hosts.is_empty() && !inventory.is_missing {
         let is_in_kafka_group =
-            |host: &usize| trial.group_names(*host).iter().any(|name| says_kafka(name.as_str()));
+            |host: &usize| trial.group_names(*host).iter().any(|name| mentions_kafka_or_kraft(name.as_str()));
         hosts = candidates.iter().map(|candidate| candidate.host).filter(is_in_kafka_group).collect();
     }
 
@@ -61,9 +59,8 @@ pub(super) fn choose(
 }
 
 /// Records that the hosts of `inventory` were guessed, if they were: as an assumption for the nodes in `folder`, and as an unread play.
-// RENAME report_guess
-pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &str) {
-    let Some(likely) = &inventory.likely else { return };
+pub(super) fn report_guess(reader: &mut Reader<'_>, inventory: &Inventory, folder: &str) {
+    let Some(likely) = &inventory.likely_hosts else { return };
     let (reason, assumption) = if inventory.unlisted.is_some() {
         (
             "no inventory lists them",
@@ -82,13 +79,12 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     };
 
     reader.assumed.inventories.insert(folder.to_owned(), assumption);
-    let form = UnreadKind::NotRendered { what: "play", reason: reason.to_owned(), inputs: Vec::new() };
+    let form = UnreadKind::NotRendered { input_kind: "play", reason: reason.to_owned(), inputs: Vec::new() };
     reader.log.unread.push(UnreadDeployment { span: likely.place, kind: form });
 }
 
 /// Returns each folder that contains a `host_vars`, with the host names in it. The location of a name is the start of its file.
-// RENAME hosts_in_host_vars
-pub(super) fn in_host_vars<'c>(
+pub(super) fn hosts_in_host_vars<'c>(
     files: impl Iterator<Item = &'c (Candidate, FileId)>,
 ) -> Vec<(&'c str, Vec<TracedText>)> {
     let mut hosts_by_folder = Groups::default();
@@ -107,8 +103,7 @@ pub(super) fn in_host_vars<'c>(
 }
 
 /// Returns a substitute for the missing inventory in `folder`, which has all `host_names` in `group`.
-// RENAME substitute_inventory
-pub(super) fn stand_in(
+pub(super) fn substitute_inventory(
     folder: &str,
     group: &str,
     host_names: &[TracedText],
@@ -132,8 +127,9 @@ fn only_play_for_kafka(
     playbooks: &[&str],
 ) -> Option<LikelyHosts> {
     let mut playbooks = playbooks.to_vec();
-    playbooks
-        .retain(|playbook| repository.leads_to(PlaybookGoal::Server, playbook, path::parent(playbook), 0));
+    playbooks.retain(|playbook| {
+        repository.file_may_set_up(PlaybookGoal::Server, playbook, path::parent(playbook), 0)
+    });
 
     let [play] = <[LikelyHosts; 1]>::try_from(plays_for_kafka(repository, &playbooks)?).ok()?;
     // The pattern is empty if `hosts` is not a string.
@@ -149,14 +145,14 @@ pub(super) fn plays_for_kafka(
 ) -> Option<Vec<LikelyHosts>> {
     let mut kafka_plays: Vec<LikelyHosts> = Vec::new();
     for playbook in playbooks {
-        let plays = repository.value(playbook);
-        for play in plays.listed() {
+        let plays = repository.read_yaml(playbook);
+        for play in plays.as_list() {
             let Some(pattern) = play.get("hosts") else { continue };
-            let is_for_kafka =
-                plays.listed().len() == 1 || repository.play_leads_to(PlaybookGoal::Server, play, playbook);
-            if is_for_kafka && kafka_plays.iter().all(|earlier| earlier.pattern != pattern.source()) {
+            let is_for_kafka = plays.as_list().len() == 1
+                || repository.play_may_set_up(PlaybookGoal::Server, play, playbook);
+            if is_for_kafka && kafka_plays.iter().all(|earlier| earlier.pattern != pattern.raw_text()) {
                 kafka_plays.push(LikelyHosts {
-                    pattern: pattern.source().to_owned(),
+                    pattern: pattern.raw_text().to_owned(),
                     place: pattern.place()?,
                     hosts: Vec::new(),
                 });
@@ -177,11 +173,14 @@ fn with_likely_hosts(
         // The hosts are put into the group that the play names, so that its `group_vars` apply and templates can loop over it.
         let names =
             Vec::from_iter(hosts.iter().filter_map(|host| Some(inventory.hosts.get(*host)?.name.clone())));
-        (stand_in(inventory.folders.first()?, &play.pattern, &names, budget)?, Vec::from_iter(0..names.len()))
+        (
+            substitute_inventory(inventory.folders.first()?, &play.pattern, &names, budget)?,
+            Vec::from_iter(0..names.len()),
+        )
     } else {
         (inventory.clone(), hosts.to_vec())
     };
-    copy.likely = Some(LikelyHosts { hosts, ..play.clone() });
+    copy.likely_hosts = Some(LikelyHosts { hosts, ..play.clone() });
     Some(copy)
 }
 
@@ -196,7 +195,7 @@ fn find_hosts_with_id(
         let Some(mut run) = PlaybookRun::new(repository, inventory, path::parent(playbook), budget) else {
             break;
         };
-        run.playbook(playbook, &TaskContext::default());
+        run.run_playbook(playbook, &TaskContext::default());
 
         let mut hosts = Vec::new();
         for (host, setup) in run.setups.iter().enumerate() {
@@ -217,8 +216,8 @@ fn id_sources(setup: &HostSetup) -> Vec<Span> {
     let mut places = Vec::new();
     for rendered in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
         for line in kafka_signs::lines(rendered.text.as_str().as_bytes()) {
-            if contains_any(line.text, &ID_KEYS) {
-                places.extend(rendered.text.slice(line.place(line.text)).sources());
+            if contains_any(line.text, &NODE_ID_KEYS) {
+                places.extend(rendered.text.slice(line.range_of(line.text)).source_places());
             }
         }
     }

@@ -6,7 +6,7 @@ use super::run::{PlaybookRun, TaskContext};
 use super::variables::is_set_by_ansible;
 use crate::shared::files::ansible_delivery::{DeliveredItem, SecretDigest};
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::ENCRYPTED;
+use kraftlint_model::diff::node_inputs::ENCRYPTED_VARIABLES_PART;
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::jinja::{JinjaScope as _, JinjaValue};
 use kraftlint_reading::text::HOLE;
@@ -52,7 +52,7 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
 
     /// Evaluates `written`, and marks each of its scalars together with its path below `key`.
     pub(super) fn mark_value(&mut self, key: &str, written: &JinjaValue) {
-        for (key, scalar) in leaves(key, written) {
+        for (key, scalar) in scalars_with_paths(key, written) {
             for (key, text) in self.evaluate_scalar(&key, scalar) {
                 self.marks.push(SecretDigest::new((key, text.as_str()), text.span()));
                 self.mark_holes_in_text(&text);
@@ -62,7 +62,7 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
 
     /// Evaluates `written`, and only marks its secrets and unknown parts. This is for values whose known parts are compared elsewhere.
     pub(super) fn mark_holes_in_value(&mut self, written: &JinjaValue) {
-        for (key, scalar) in leaves("", written) {
+        for (key, scalar) in scalars_with_paths("", written) {
             for (_, text) in self.evaluate_scalar(&key, scalar) {
                 self.mark_holes_in_text(&text);
             }
@@ -130,20 +130,20 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
                 self.mark_file(file, expression.span());
             }
         }
-        self.items.push(DeliveredItem::Marks { subject, marks: std::mem::take(&mut self.marks) });
+        self.items.push(DeliveredItem::Digests { subject, marks: std::mem::take(&mut self.marks) });
     }
 
     /// Returns the completed items, followed by one for all encrypted values.
     pub(super) fn finish(mut self) -> Vec<DeliveredItem> {
         if self.includes_vaults {
-            for file in self.run.variables(self.host, self.context).vaults() {
+            for file in self.run.visible_variables(self.host, self.context).vaults() {
                 let bytes = self.sources().file(file).bytes();
                 self.run.spend(bytes.len() / VAULT_BYTES_PER_STEP);
                 self.encrypted_marks.push(SecretDigest::new(bytes, Span::new(file, 0..0)));
             }
         }
-        self.items.push(DeliveredItem::Marks {
-            subject: InputSubject::Other(ENCRYPTED),
+        self.items.push(DeliveredItem::Digests {
+            subject: InputSubject::Other(ENCRYPTED_VARIABLES_PART),
             marks: self.encrypted_marks,
         });
         self.items
@@ -156,9 +156,12 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
     /// Evaluates `scalar`, and returns the scalars of the result with their paths. `"{{ ports }}"` may evaluate to a list, for example.
     fn evaluate_scalar(&self, key: &str, scalar: &JinjaValue) -> Vec<(String, Text)> {
         let Some(place) = scalar.place() else { return Vec::new() };
-        let value = self.run.evaluate(self.host, self.context, |evaluator| evaluator.value(scalar));
+        let value = self.run.evaluate(self.host, self.context, |evaluator| evaluator.render_value(scalar));
         self.run.spend(value.size());
-        leaves(key, &value).into_iter().map(|(key, scalar)| (key, scalar.text(place).to_text())).collect()
+        scalars_with_paths(key, &value)
+            .into_iter()
+            .map(|(key, scalar)| (key, scalar.to_traced_text(place).to_text()))
+            .collect()
     }
 
     /// Marks the value of the variable `name`, or all values that it may have if it is unknown.
@@ -169,11 +172,11 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
             return;
         }
 
-        let variables = self.run.variables(self.host, self.context);
+        let variables = self.run.visible_variables(self.host, self.context);
         match variables.variable(None, name) {
             JinjaValue::Unknown => {
                 self.include_vaults();
-                self.mark_value(name, &JinjaValue::list(variables.candidates(name)));
+                self.mark_value(name, &JinjaValue::list(variables.possible_values(name)));
             }
             written => self.mark_value(name, &written),
         }
@@ -181,8 +184,8 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
 
     /// Marks the contents of the files that the expression at `place` may read or include as `written_path`.
     fn mark_file(&mut self, written_path: &str, place: Span) {
-        let files =
-            ["templates", "files"].map(|subfolder| self.run.find(self.context, subfolder, written_path));
+        let files = ["templates", "files"]
+            .map(|subfolder| self.run.find_files(self.context, subfolder, written_path));
         for name in files.concat() {
             if self.marked_names.insert(name.clone())
                 && let Ok(content) = self.run.repository.reader.content(&name)
@@ -199,22 +202,23 @@ impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
 
 fn is_comment(line: &str) -> bool {
     starts_with_any(line.trim_start(), &["#", "//", "/*"])
-        || kraftlint_reading::comment_signs::split(line.trim()).is_some()
+        || kraftlint_reading::comment_signs::split_directive(line.trim()).is_some()
 }
 
 /// Returns the scalars in `value`, each with its dotted path below `key`. The items of a list share one path.
 ///
 /// The entries of a dictionary are sorted, so that reordering them is not a change.
-// RENAME scalars_with_paths
-pub(super) fn leaves<'v>(key: &str, value: &'v JinjaValue) -> Vec<(String, &'v JinjaValue)> {
+pub(super) fn scalars_with_paths<'v>(key: &str, value: &'v JinjaValue) -> Vec<(String, &'v JinjaValue)> {
     match value {
-        JinjaValue::List(_) => value.listed().iter().flat_map(|item| leaves(key, item)).collect(),
+        JinjaValue::List(_) => {
+            value.as_list().iter().flat_map(|item| scalars_with_paths(key, item)).collect()
+        }
         JinjaValue::Map(_) => {
             let mut entries = Vec::from_iter(value.entries());
-            entries.order_by_key(|(name, _)| name.source());
+            entries.order_by_key(|(name, _)| name.raw_text());
             entries
                 .iter()
-                .flat_map(|(name, child)| leaves(&format!("{key}.{}", name.source()), child))
+                .flat_map(|(name, child)| scalars_with_paths(&format!("{key}.{}", name.raw_text()), child))
                 .collect()
         }
         _ => vec![(key.to_owned(), value)],

@@ -94,7 +94,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     }
 
     // Made-up hosts are of no use if the lack of nodes is already explained by a mistake or a limit.
-    let are_inventories_explained = !results.variants.is_empty() && results.unused.is_empty();
+    let are_inventories_explained = !results.variants.is_empty() && results.unused_inventories.is_empty();
     let has_reached_limit = !reader.log.left_out.is_empty();
     if !are_inventories_explained && !has_reached_limit {
         without_inventory::read(reader, candidates, &mut results);

@@ -3,7 +3,7 @@
 use super::run::{PlaybookRun, TaskContext, TaskHosts, TaskRound};
 use super::setup::HostSetup;
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
-use super::variables::BYTES_OF_VARIABLE;
+use super::variables::BYTES_PER_VARIABLE;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_reading::jinja::JinjaValue;
@@ -23,32 +23,32 @@ impl PlaybookRun<'_, '_, '_> {
     ) {
         let acting_hosts = if context.runs_once { hosts.get(..1).unwrap_or_default() } else { hosts };
         if let Some(task) = task {
-            if !self.may_begin(task_yaml, acting_hosts, context) {
+            if !self.prepay_loop(task_yaml, acting_hosts, context) {
                 return;
             }
             if task.module == AnsibleModule::Regroup {
                 self.regroup(task_yaml, task, acting_hosts, context);
             }
             for &(host, certainty) in acting_hosts {
-                self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
-                    let round = TaskRound { task, written: task_yaml, host, context, chance: certainty };
+                self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+                    let round = TaskRound { task, task_yaml, host, context, certainty };
                     run.failures.take();
                     run.run_module(round, hosts);
                     run.record_template_failures(round);
                 });
             }
         }
-        self.answer_signals(task_yaml, hosts, context);
+        self.record_triggered_restarts(task_yaml, hosts, context);
 
         let followed_hosts = &Vec::from_iter(
             acting_hosts.iter().copied().filter(|(_, certainty)| *certainty > TaskCertainty::Unfollowed),
         );
         let mut results = HashMap::default();
-        if self.world.rehearsal.is_some() {
+        if self.state.rehearsal.is_some() {
             results = self.rehearse_task(task_yaml, followed_hosts, context);
         } else if self.repository.reader.options.is_compared {
             self.record_removals(task_yaml, followed_hosts, context);
-            self.record(task_yaml, task, followed_hosts, context);
+            self.record_delivery(task_yaml, task, followed_hosts, context);
         }
 
         if let Some(variable) = task_yaml.get("register").and_then(JinjaValue::as_str) {
@@ -59,19 +59,19 @@ impl PlaybookRun<'_, '_, '_> {
     /// Simulates one round of a task. `hosts` are all that reached the task, even if it only runs once.
     fn run_module(&mut self, round: TaskRound<'_>, hosts: &TaskHosts) {
         match round.task.module {
-            AnsibleModule::SetFact => self.set_facts(round, hosts),
-            AnsibleModule::IncludeVars => self.include_variables(round, hosts),
-            AnsibleModule::Guard => self.guard(round),
+            AnsibleModule::SetFact => self.run_set_fact(round, hosts),
+            AnsibleModule::IncludeVars => self.run_include_vars(round, hosts),
+            AnsibleModule::AssertOrFail => self.run_assert_or_fail(round),
             // The module may set any variable, and a hole matches every name.
             AnsibleModule::Opaque => {
-                let (affected_hosts, _) = self.owners(round, hosts);
+                let (affected_hosts, _) = self.variable_recipients(round, hosts);
                 for host in affected_hosts {
-                    self.forget(host, &HOLE.to_string());
+                    self.forget_matching_variables(host, &HOLE.to_string());
                 }
             }
             // The groups were changed for all hosts at once.
             AnsibleModule::Regroup => {}
-            _ if round.context.is_dry => {}
+            _ if round.context.is_check_mode => {}
             _ => self.run_host_module(round),
         }
     }
@@ -84,14 +84,14 @@ impl PlaybookRun<'_, '_, '_> {
             AnsibleModule::Firewall if is_handler => self.run_firewall_module(round),
             AnsibleModule::Command if is_handler => self.run_handler_command(round),
             AnsibleModule::Command | AnsibleModule::Firewall | AnsibleModule::Download
-                if round.chance == TaskCertainty::Unfollowed => {}
+                if round.certainty == TaskCertainty::Unfollowed => {}
             AnsibleModule::Command => self.run_command(round),
             AnsibleModule::Firewall => self.run_firewall_module(round),
             // The remaining modules only matter on the host itself.
             _ if round.context.delegate.is_some() => {}
             AnsibleModule::Template | AnsibleModule::Copy => self.run_template_or_copy(round),
             AnsibleModule::Link => {
-                if let Some(path) = self.option(round, &["path", "dest", "name"]) {
+                if let Some(path) = self.render_option(round, &["path", "dest", "name"]) {
                     self.record_unknown_file(round, path.as_str());
                 }
             }
@@ -105,17 +105,17 @@ impl PlaybookRun<'_, '_, '_> {
         let failures = self.failures.take();
         // With an option such as `variable_start_string`, the template has another syntax than the one that was parsed.
         let has_custom_delimiters =
-            round.task.options.entries().any(|(key, _)| key.source().ends_with("_string"));
-        if has_custom_delimiters || round.written.get("ignore_errors").is_some() {
+            round.task.options.entries().any(|(key, _)| key.raw_text().ends_with("_string"));
+        if has_custom_delimiters || round.task_yaml.get("ignore_errors").is_some() {
             return;
         }
 
         let Some(setup) = self.setups.get_mut(round.host) else { return };
-        setup.syntax_errors.extend(failures.syntax);
-        if round.chance == TaskCertainty::Always
-            && self.budget.keep(failures.missing.len() * BYTES_OF_VARIABLE)
+        setup.syntax_errors.extend(failures.syntax_error);
+        if round.certainty == TaskCertainty::Always
+            && self.budget.spend_bytes(failures.undefined_variables.len() * BYTES_PER_VARIABLE)
         {
-            setup.missing.extend(failures.missing);
+            setup.undefined_variables.extend(failures.undefined_variables);
         }
     }
 
@@ -136,7 +136,7 @@ impl PlaybookRun<'_, '_, '_> {
             } else {
                 None
             };
-            self.set(*host, variable, result.cloned().unwrap_or(JinjaValue::Unknown));
+            self.set_host_fact(*host, variable, result.cloned().unwrap_or(JinjaValue::Unknown));
         }
     }
 
@@ -147,7 +147,7 @@ impl PlaybookRun<'_, '_, '_> {
         bytes: usize,
     ) -> Option<&mut HostSetup> {
         let file_count = self.setups.get(round.host)?.files.len();
-        if !self.spend(file_count) || !self.budget.keep(BYTES_PER_ENTRY + bytes) {
+        if !self.spend(file_count) || !self.budget.spend_bytes(BYTES_PER_ENTRY + bytes) {
             return None;
         }
         self.setups.get_mut(round.host)
@@ -155,9 +155,9 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Records the archive that `get_url` or `unarchive` fetches, if its name has a Kafka release.
     fn record_download(&mut self, round: TaskRound<'_>) {
-        if let Some(archive) = self.option(round, &["url", "src"])
+        if let Some(archive) = self.render_option(round, &["url", "src"])
             && !mention::find_releases(archive.as_str()).is_empty()
-            && let Some(setup) = self.setup_for_new_entry(round, archive.bytes())
+            && let Some(setup) = self.setup_for_new_entry(round, archive.estimated_bytes())
         {
             // An archive is better evidence than the variable `kafka_version`.
             setup.release_hints.insert(0, archive);
@@ -167,14 +167,14 @@ impl PlaybookRun<'_, '_, '_> {
     /// Records a task that edits a file, or one that starts a container and probably runs.
     fn record_container_or_edit(&mut self, round: TaskRound<'_>) {
         let options =
-            self.evaluate(round.host, round.context, |evaluator| evaluator.value(&round.task.options));
-        let path = options.get("path").or(options.get("dest")).map_or("", JinjaValue::source);
+            self.evaluate(round.host, round.context, |evaluator| evaluator.render_value(&round.task.options));
+        let path = options.get("path").or(options.get("dest")).map_or("", JinjaValue::raw_text);
         self.record_firewall_file_change(round, path);
 
         let is_relevant =
-            round.task.module == AnsibleModule::Edit || round.chance > TaskCertainty::OnSomeHosts;
-        if is_relevant && let Some(setup) = self.setup_for_new_entry(round, options.bytes()) {
-            setup.tasks.push((round.task.name.clone(), options));
+            round.task.module == AnsibleModule::Edit || round.certainty > TaskCertainty::OnSomeHosts;
+        if is_relevant && let Some(setup) = self.setup_for_new_entry(round, options.estimated_bytes()) {
+            setup.container_and_edit_tasks.push((round.task.module_key.clone(), options));
         }
     }
 }

@@ -70,22 +70,24 @@ struct NodeReader<'h, 'a> {
 impl NodeReader<'_, '_> {
     /// Returns the node for a property file, with what the host's tasks, scripts and units add to it.
     fn read_node(&self, server: &RenderedServerFile<'_>) -> (Node, Arc<Properties>) {
-        let (mut node, properties) = node(self.reader, self.host, self.name_on_host(server), &server.text);
+        let (mut node, properties) =
+            node_from_properties(self.reader, self.host, self.name_on_host(server), &server.text);
         node.mark_edited_unknown(&PossibleEdits::for_path(&server.file.path, self.edits));
 
         let node_starts =
             Vec::from_iter(self.starts.iter().filter(|start| server.has_path(start.config.as_ref())));
-        server_starts::change(&mut node, &node_starts);
+        server_starts::apply_to_node(&mut node, &node_starts);
         if let [only_start] = self.starts
             && self.has_single_node()
         {
-            node.other_file = units::mismatched_start_path(self.setup, server.file, only_start).map(Box::new);
+            node.config_path_mismatch =
+                units::mismatched_start_path(self.setup, server.file, only_start).map(Box::new);
         }
 
         node.jaas = self.jaas_file(server).map(Box::new);
         self.add_format_commands(&mut node, server);
         if let Some(evidence) = self.setup.release_hints.iter().find_map(release_evidence)
-            && self.reader.options_of(&node).kafka_version.is_none()
+            && self.reader.options_of_node(&node).kafka_version.is_none()
         {
             node.add_release_evidence(evidence);
         }
@@ -112,18 +114,18 @@ impl NodeReader<'_, '_> {
         let start_script =
             self.rendered.all_scripts().find(|script| server.is_started_by(&script.server_starts()));
         let jaas_files = self.rendered.jaas_files.as_slice();
-        let file = match (start_script.and_then(command_kinds::jaas), jaas_files) {
+        let file = match (start_script.and_then(command_kinds::server_jaas_path), jaas_files) {
             (Some(path), _) => jaas_files.iter().find(|jaas| jaas.file.path == path)?,
             // A comparison of two revisions assumes that an env file, or the unit of a package, names the only JAAS file.
             (None, [only])
                 if self.reader.options.is_compared
-                    && start_script.is_none_or(server_starts::reads_variables) =>
+                    && start_script.is_none_or(server_starts::sources_another_file) =>
             {
                 only
             }
             (None, _) => return None,
         };
-        JaasFile::rendered(file.text.clone())
+        JaasFile::parse_rendered(file.text.clone())
     }
 
     /// Adds the `kafka-storage format` command of the node. Of several, it is unknown which runs, so only a cluster id is taken.
@@ -135,7 +137,7 @@ impl NodeReader<'_, '_> {
                     continue;
                 }
                 // `creates` or `when` is assumed to keep the task from formatting a node twice.
-                format.looks_for_meta |=
+                format.mentions_meta_properties |=
                     script.certainty < TaskCertainty::Always || format.ignore_formatted.is_none();
                 formats.push(format);
             }
@@ -146,8 +148,7 @@ impl NodeReader<'_, '_> {
 }
 
 /// Returns the node that the `text` of a rendered property file describes. `name_on_host` tells it from other nodes on the host.
-// RENAME node_from_properties
-pub(super) fn node(
+pub(super) fn node_from_properties(
     reader: &Reader<'_>,
     host: &Arc<Host>,
     name_on_host: Option<&str>,
@@ -155,14 +156,20 @@ pub(super) fn node(
 ) -> (Node, Arc<Properties>) {
     let mut parsed = properties::parse_text(text.slice());
     let first_unknown_key =
-        parsed.properties.iter().find(|line| line.key.known().is_none()).map(|line| line.key.span());
-    parsed.properties.retain(|line| line.key.known().is_some());
+        parsed.properties.iter().find(|line| line.key.known_str().is_none()).map(|line| line.key.span());
+    parsed.properties.retain(|line| line.key.known_str().is_some());
 
     // `on_host` replaces the empty name and folder.
-    let mut node =
-        standalone::node(text.file(), "", "", &parsed, reader.options_in(text.file()).versions(), false);
+    let mut node = standalone::build_node(
+        text.file(),
+        "",
+        "",
+        &parsed,
+        reader.options_of_file(text.file()).default_versions(),
+        false,
+    );
     node.settings_gap = first_unknown_key.map(unknown_lines_gap).or(node.settings_gap);
-    (standalone::on_host(reader, node, host, name_on_host), Arc::new(parsed))
+    (standalone::place_on_host(reader, node, host, name_on_host), Arc::new(parsed))
 }
 
 /// Returns the release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`.
@@ -177,7 +184,7 @@ fn release_evidence(text: &TracedText) -> Option<ReleaseEvidence> {
 
     // For `kafka_2.13-{{ kafka_version }}.tgz`, point at the value of the variable.
     let words = text.slice(range);
-    let span = words.sources().filter(|source| *source != text.place()).last().unwrap_or(text.place());
+    let span = words.source_places().filter(|source| *source != text.place()).last().unwrap_or(text.place());
     Some(ReleaseEvidence {
         kind: ReleaseEvidenceKind::Path,
         text: words.as_str().to_owned(),

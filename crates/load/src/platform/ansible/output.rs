@@ -20,11 +20,9 @@ const PROCESS_ROLES: [&str; 2] = ["broker", "controller"];
 pub(crate) struct AnsibleResults {
     pub(crate) machines: TemplatedMachines,
     /// The files that contributed to a node or a client, each with a description for the user.
-    // RENAME used_files
-    pub(crate) used: HashMap<FileId, &'static str>,
+    pub(crate) used_files: HashMap<FileId, &'static str>,
     /// A place in each inventory that gave no node.
-    // RENAME unused_inventories
-    pub(crate) unused: Vec<Span>,
+    pub(crate) unused_inventories: Vec<Span>,
     /// The inventories that were simulated, by the folder that represents each.
     pub(crate) variants: BTreeMap<String, Variant>,
 }
@@ -48,12 +46,13 @@ impl AnsibleResults {
     ) -> InventoryNodes {
         let mut nodes =
             InventoryNodes { machines: TemplatedMachines::default(), input_files: inventory.files.clone() };
-        playbook_results
-            .order_by_key(|result| Reverse(result.each.iter().flat_map(TemplatedMachines::servers).count()));
+        playbook_results.order_by_key(|result| {
+            Reverse(result.machines_by_host.iter().flat_map(TemplatedMachines::server_roles).count())
+        });
 
         let mut taken_roles: HashSet<(usize, &str)> = HashSet::default();
         for result in playbook_results {
-            for (host, machines) in result.each.iter_mut().enumerate() {
+            for (host, machines) in result.machines_by_host.iter_mut().enumerate() {
                 let roles = PROCESS_ROLES.into_iter().filter(|role| may_have_role(machines, role));
                 let host_roles = Vec::from_iter(roles.map(|role| (host, role)));
                 if host_roles.is_empty() || host_roles.iter().any(|role| taken_roles.contains(role)) {
@@ -62,13 +61,13 @@ impl AnsibleResults {
                 taken_roles.extend(host_roles);
                 nodes.input_files.extend(machines.templates(sources));
                 nodes.machines.append(std::mem::take(machines));
-                result.gives_nodes = true;
+                result.has_chosen_nodes = true;
             }
 
-            if result.gives_nodes {
+            if result.has_chosen_nodes {
                 nodes.input_files.extend(result.files.iter());
-                self.used.extend(result.files.iter().map(|file| (*file, PLAYBOOK_DESCRIPTION)));
-                self.used.extend(inventory.files.iter().map(|file| (*file, INVENTORY_DESCRIPTION)));
+                self.used_files.extend(result.files.iter().map(|file| (*file, PLAYBOOK_DESCRIPTION)));
+                self.used_files.extend(inventory.files.iter().map(|file| (*file, INVENTORY_DESCRIPTION)));
             }
         }
         nodes
@@ -77,10 +76,10 @@ impl AnsibleResults {
 
 /// Returns `true` if there is a node, or a container that looks like one.
 pub(super) fn has_nodes(machines: &TemplatedMachines) -> bool {
-    machines.servers().next().is_some()
+    machines.server_roles().next().is_some()
 }
 
 /// Returns `true` if a node has `role` in its `process.roles`, or has no known role.
 fn may_have_role(machines: &TemplatedMachines, role: &str) -> bool {
-    machines.servers().any(|roles| roles.contains(role) || !contains_any(roles, &PROCESS_ROLES))
+    machines.server_roles().any(|roles| roles.contains(role) || !contains_any(roles, &PROCESS_ROLES))
 }

@@ -47,7 +47,7 @@ fn terms(pattern: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the hosts for one term: a `~regex`, a name with a subscript, a name with wildcards, or a plain name.
 fn match_term(inventory: &Inventory, term: &str, budget: &Budget) -> Option<Vec<usize>> {
-    if !budget.spend(inventory.hosts.len()) {
+    if !budget.spend_steps(inventory.hosts.len()) {
         return None;
     }
 
@@ -61,7 +61,7 @@ fn match_term(inventory: &Inventory, term: &str, budget: &Budget) -> Option<Vec<
         let expression = regex::escape(term).replace("\\*", ".*").replace("\\?", ".");
         return match_regex(inventory, &format!("^{expression}$"), budget);
     }
-    if let Some(host) = inventory.host(term) {
+    if let Some(host) = inventory.host_index(term) {
         return Some(vec![host]);
     }
     Some(inventory.group(term).map(|group| group.hosts.clone()).unwrap_or_default())
@@ -81,7 +81,7 @@ fn apply_subscript(hosts: &[usize], subscript: &str) -> Option<Vec<usize>> {
 
 /// Returns the hosts of the groups whose names match `expression`, followed by the hosts whose own names match.
 fn match_regex(inventory: &Inventory, expression: &str, budget: &Budget) -> Option<Vec<usize>> {
-    if !budget.spend(STEPS_PER_REGEX + inventory.size()) {
+    if !budget.spend_steps(STEPS_PER_REGEX + inventory.size()) {
         return None;
     }
 

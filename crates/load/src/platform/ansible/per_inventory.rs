@@ -87,8 +87,8 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
     /// Returns `None` if the inventory was made up from `host_vars` and allows no guess.
     fn with_likely_hosts(&mut self, inventory: Inventory, project: &AnsibleProject<'_>) -> Option<Inventory> {
         let budget = self.guess_budget;
-        let guess = budget.part(|| {
-            likely_hosts::choose(
+        let guess = budget.run_part(|| {
+            likely_hosts::guess_hosts(
                 self.repository,
                 &inventory,
                 &project.node_playbooks,
@@ -108,7 +108,7 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         let Some((kind, mut playbook_results)) = self.run_node_playbooks(target) else { return };
         if matches!(kind, VariantKind::Inventory) {
             let budget = self.rehearsal_budget;
-            _ = budget.part(|| {
+            _ = budget.run_part(|| {
                 self.runner(target, budget).rehearse(&project.node_playbooks, &mut playbook_results)
             });
         }
@@ -116,7 +116,7 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         let sources = &self.repository.reader.sources;
         let mut nodes = self.results.take_nodes(sources, &mut playbook_results, inventory);
         if has_nodes(&nodes.machines) {
-            likely_hosts::report(self.repository.reader, inventory, folder);
+            likely_hosts::report_guess(self.repository.reader, inventory, folder);
             self.add_surroundings(target, playbook_results, &mut nodes);
         } else if let Some(unread) = unknown_filter::find(sources, &playbook_results) {
             self.repository.reader.log.unread.push(unread);
@@ -136,10 +136,11 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
     fn run_node_playbooks(&mut self, target: Target<'_>) -> Option<(VariantKind, Vec<PlaybookResult>)> {
         let Target { inventory, folder, project } = target;
         let (budget, mut mistakes) = (self.node_budget, Vec::new());
-        let outcome = budget.part(|| {
+        let outcome = budget.run_part(|| {
             let mut runner = self.runner(target, budget);
             let mut results = runner.run_playbooks(&project.node_playbooks, Some(&mut mistakes));
-            if !confluent::is_for(inventory) || results.iter().flat_map(|result| &result.each).any(has_nodes)
+            if !confluent::is_kraft_inventory(inventory)
+                || results.iter().flat_map(|result| &result.machines_by_host).any(has_nodes)
             {
                 return (VariantKind::Inventory, results);
             }
@@ -150,7 +151,7 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         if log_mistakes(self.repository.reader, Some(folder.to_owned()), mistakes) {
             self.failed_files.extend(inventory.files.iter().copied());
         }
-        self.repository.reader.log.left_out.extend(inventories::left_out(&outcome, inventory.place));
+        self.repository.reader.log.left_out.extend(inventories::gap_for_limit(&outcome, inventory.place));
         let (result, _) = outcome.ok()?;
         Some(result)
     }
@@ -165,7 +166,7 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         let Target { inventory, folder, project } = target;
         let mut unknown_firewall_change = project.firewall_scripts.first().copied();
         let budget = self.surroundings_budget;
-        match budget.part(|| self.runner(target, budget).run_playbooks(&project.other_playbooks, None)) {
+        match budget.run_part(|| self.runner(target, budget).run_playbooks(&project.other_playbooks, None)) {
             Ok((other_results, _)) => playbook_results.extend(other_results),
             Err(limit) => {
                 let reason = format!("some playbooks for this Ansible inventory were not checked: {limit}");
@@ -180,15 +181,15 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         beside::add_firewalls(&mut nodes.machines, &playbook_results, unknown_firewall_change);
 
         let reader = &mut *self.repository.reader;
-        let programs = beside::programs(reader, playbook_results, &nodes.machines, folder);
-        nodes.machines.append(programs.found);
-        for file in &programs.sources {
+        let programs = beside::read_programs(reader, playbook_results, &nodes.machines, folder);
+        nodes.machines.append(programs.machines);
+        for file in &programs.source_files {
             // A file that also has server settings is not marked as used, because those settings have not been read.
-            if kafka_signs::server_settings(reader.sources.file(*file).bytes()).is_none() {
-                self.results.used.entry(*file).or_insert(PLAYBOOK_DESCRIPTION);
+            if kafka_signs::first_server_setting(reader.sources.file(*file).bytes()).is_none() {
+                self.results.used_files.entry(*file).or_insert(PLAYBOOK_DESCRIPTION);
             }
         }
-        nodes.input_files.extend(programs.sources);
+        nodes.input_files.extend(programs.source_files);
     }
 
     fn runner<'i>(&'i mut self, target: Target<'i>, budget: &'i Budget) -> PlaybookRunner<'i, 'r, 'a> {
@@ -211,8 +212,8 @@ pub(super) fn log_mistakes(
     mistakes.retain(|mistake| places.insert(mistake.span));
     slips::files::hide_secrets(&mut reader.sources, &mistakes);
 
-    let stops_ansible = mistakes.iter().any(TemplateMistake::is_refused);
-    reader.log.slips.push(TemplateMistakes { program: "Ansible", inventory, all: mistakes });
+    let stops_ansible = mistakes.iter().any(TemplateMistake::is_fatal);
+    reader.log.template_mistakes.push(TemplateMistakes { program: "Ansible", inventory, mistakes });
     stops_ansible
 }
 

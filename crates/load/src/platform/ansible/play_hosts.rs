@@ -29,17 +29,17 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the hosts of a play. If its pattern is unknown, each host of the inventory is a possible one.
     pub(super) fn select_hosts(&self, play_yaml: &JinjaValue) -> PlayHosts {
         let Some(written) = play_yaml.get("hosts") else { return PlayHosts::default() };
-        let inventory = &self.world.inventory;
+        let inventory = &self.state.inventory;
         let any_host =
             || PlayHosts { possible: (0..inventory.hosts.len()).collect(), ..PlayHosts::default() };
 
         // A made-up inventory has a group for each play for Kafka, which is named after the play's whole pattern.
-        if inventory.unlisted.is_some() && !address::is_loopback(written.source()) {
-            let group = inventory.group(written.source());
+        if inventory.unlisted.is_some() && !address::is_loopback(written.raw_text()) {
+            let group = inventory.group(written.raw_text());
             return group.map_or_else(any_host, |group| PlayHosts::at_least(group.hosts.clone()));
         }
-        if let Some(likely) = &inventory.likely
-            && likely.pattern == written.source()
+        if let Some(likely) = &inventory.likely_hosts
+            && likely.pattern == written.raw_text()
         {
             return PlayHosts::exactly(likely.hosts.clone());
         }
@@ -50,9 +50,9 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Evaluates the value of `hosts`, and joins a list into one pattern. Returns `None` if a part is unknown.
     fn render_host_pattern(&self, written: &JinjaValue) -> Option<String> {
-        let value = JinjaEvaluator::new(&self.play, self.budget).value(written);
+        let value = JinjaEvaluator::new(&self.play, self.budget).render_value(written);
         let mut parts = Vec::new();
-        for part in value.listed() {
+        for part in value.as_list() {
             parts.push(part.as_str()?);
         }
         let separator = if parts.iter().any(|part| part.contains(',')) { "," } else { ":" };
@@ -61,18 +61,18 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns the hosts that match `pattern`, or `None` if they are unknown.
     fn hosts_matching(&self, pattern: &str) -> Option<PlayHosts> {
-        if let Some(host) = self.host(pattern) {
+        if let Some(host) = self.host_number(pattern) {
             return Some(PlayHosts::exactly(vec![host]));
         }
 
-        let inventory = &self.world.inventory;
+        let inventory = &self.state.inventory;
         let certain = patterns::matching_hosts(inventory, pattern, self.budget)?;
         let is_in_pattern = |group: &String| {
             let mut names = pattern.split([',', ':', '&', '!', '[', ' ']).filter(|name| !name.is_empty());
-            names.any(|name| inventory.may_mean(group, name))
+            names.any(|name| inventory.may_mean_group(group, name))
         };
-        if !self.world.uncertain_groups.iter().any(is_in_pattern) {
-            return Some(PlayHosts { certain, possible: Vec::new(), is_complete: !inventory.is_open });
+        if !self.state.uncertain_groups.iter().any(is_in_pattern) {
+            return Some(PlayHosts { certain, possible: Vec::new(), is_complete: !inventory.is_dynamic });
         }
         // With `kafka:!old`, a host that may have joined `old` is no longer certain.
         if pattern.contains('!') {
@@ -81,7 +81,7 @@ impl PlaybookRun<'_, '_, '_> {
 
         let certain_set: HashSet<usize> = certain.iter().copied().collect();
         let mut possible = Vec::new();
-        for (number, host) in self.world.hosts.iter().enumerate() {
+        for (number, host) in self.state.hosts.iter().enumerate() {
             if !certain_set.contains(&number) && host.possible_groups.iter().any(is_in_pattern) {
                 possible.push(number);
             }

@@ -1,6 +1,6 @@
 //! The signs in a file that it sets up a Kafka node, or the clients, topics and firewalls around one.
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 
@@ -36,9 +36,9 @@ impl PlaybookGoal {
         match self {
             PlaybookGoal::Server => may_configure_server(file, text),
             PlaybookGoal::Surroundings => {
-                has_any(text, &CLIENT_SIGNS)
-                    || has_any(text, &TOOL_SIGNS)
-                    || has_any(text, &["ufw", "firewall"])
+                contains_any_word(text, &CLIENT_SIGNS)
+                    || contains_any_word(text, &TOOL_SIGNS)
+                    || contains_any_word(text, &["ufw", "firewall"])
             }
         }
     }
@@ -51,12 +51,12 @@ pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
     let name = path::file_name(file);
     let has_server_name = name.contains(".properties")
         && contains_any(name, &["server", "broker", "controller", "kafka", "kraft"]);
-    has_server_name || kafka_signs::server_settings(text).is_some() || starts_kafka_container(text)
+    has_server_name || kafka_signs::first_server_setting(text).is_some() || starts_kafka_container(text)
 }
 
 /// Returns `true` for a Compose file, or for tasks such as `docker_container`, that name a Kafka image.
 fn starts_kafka_container(text: &[u8]) -> bool {
     let lines = || kafka_signs::lines(text).map(|line| line.text);
     lines().any(|line| line == "services:" || line.ends_with("_container:"))
-        && lines().any(|line| line.contains("image") && kafka_signs::says_kafka(line))
+        && lines().any(|line| line.contains("image") && kafka_signs::mentions_kafka_or_kraft(line))
 }

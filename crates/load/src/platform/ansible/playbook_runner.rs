@@ -45,27 +45,27 @@ impl PlaybookRunner<'_, '_, '_> {
         self.repository.opened_files.clear();
         let mut run = PlaybookRun::new(self.repository, self.inventory, path::parent(playbook), self.budget)?;
         let hosts = model_hosts(&run, self.folder);
-        run.playbook(playbook, &TaskContext::default());
+        run.run_playbook(playbook, &TaskContext::default());
         if let Some(mistakes) = mistakes {
-            mistakes.extend(slips::played::find(&mut run));
+            mistakes.extend(slips::played::find_mistakes(&mut run));
         }
 
         let mut setups = std::mem::take(&mut run.setups);
         let machines =
             hosts.iter().zip(&mut setups).map_while(|(host, setup)| self.read_host(host, setup)).collect();
         let files = std::mem::take(&mut self.repository.opened_files);
-        Some(PlaybookResult { hosts, each: machines, setups, files, gives_nodes: false })
+        Some(PlaybookResult { hosts, machines_by_host: machines, setups, files, has_chosen_nodes: false })
     }
 
     /// Returns the nodes and containers on a host, or `None` if the budget runs out.
     fn read_host(&mut self, host: &Arc<Host>, setup: &mut HostSetup) -> Option<TemplatedMachines> {
-        if !self.budget.spend(setup.steps()) {
+        if !self.budget.spend_steps(setup.steps_to_read()) {
             return None;
         }
         let mut machines = nodes::read(self.repository.reader, host, setup);
         machines.deliveries.push((host.folder.clone(), std::mem::take(&mut setup.deliveries)));
         machines.outcomes.push((host.folder.clone(), std::mem::take(&mut setup.outcomes)));
-        self.budget.keep(machines.bytes()).then_some(machines)
+        self.budget.spend_bytes(machines.estimated_bytes()).then_some(machines)
     }
 
     /// Returns the nodes that cp-ansible, Confluent's collection, makes of the inventory, or `None` if the budget has run out.
@@ -86,14 +86,14 @@ impl PlaybookRunner<'_, '_, '_> {
         self.repository.opened_files.clear();
         let mut run = PlaybookRun::new(self.repository, self.inventory, &inventory_folder, self.budget)?;
         let hosts = model_hosts(&run, self.folder);
-        mistakes.extend(slips::played::find(&mut run));
-        for host in &mut run.world.hosts {
-            host.written.extend_from_slice(&caller_variables);
+        mistakes.extend(slips::played::find_mistakes(&mut run));
+        for host in &mut run.state.hosts {
+            host.inventory_vars.extend_from_slice(&caller_variables);
         }
 
         let machines = confluent::read(&mut run, &hosts);
         let files = std::mem::take(&mut self.repository.opened_files);
-        Some(PlaybookResult { each: vec![machines], files, ..PlaybookResult::default() })
+        Some(PlaybookResult { machines_by_host: vec![machines], files, ..PlaybookResult::default() })
     }
 
     /// Simulates each playbook that leaves a cluster id unknown once more, as its first run on empty machines.
@@ -101,11 +101,11 @@ impl PlaybookRunner<'_, '_, '_> {
     /// `results` has the result of each playbook, in the same order, and receives the ids.
     pub(super) fn rehearse(&mut self, playbooks: &[&str], results: &mut [PlaybookResult]) {
         for (playbook, result) in playbooks.iter().zip(results) {
-            if result.each.iter().any(first_ids::are_needed)
+            if result.machines_by_host.iter().any(first_ids::has_unknown_cluster_id)
                 && let Some(run) =
                     PlaybookRun::new(self.repository, self.inventory, path::parent(playbook), self.budget)
             {
-                first_ids::add(run, playbook, &mut result.each);
+                first_ids::add_first_ids(run, playbook, &mut result.machines_by_host);
             }
         }
     }
@@ -113,13 +113,14 @@ impl PlaybookRunner<'_, '_, '_> {
 
 /// Converts the hosts of the inventory to those of the model. Hosts with the same IP address and SSH port are one machine.
 fn model_hosts(run: &PlaybookRun<'_, '_, '_>, folder: &str) -> Vec<Arc<Host>> {
-    let inventory = &run.world.inventory;
+    let inventory = &run.state.inventory;
     let mut machine_by_endpoint: HashMap<[String; 2], String> = HashMap::default();
     let mut hosts = Vec::with_capacity(inventory.hosts.len());
     for (number, InventoryHost { name, .. }) in inventory.hosts.iter().enumerate() {
         let [address, port] = run.evaluate(number, &TaskContext::default(), |evaluator| {
-            ["ansible_host", "ansible_port"]
-                .map(|variable| evaluator.variable(variable).text(name.place()).as_str().to_owned())
+            ["ansible_host", "ansible_port"].map(|variable| {
+                evaluator.evaluate_variable(variable).to_traced_text(name.place()).as_str().to_owned()
+            })
         });
 
         let mut host = Host::new(name.as_str(), folder);

@@ -19,7 +19,7 @@ const MAX_HOSTS_COLUMN: usize = 4;
 /// Returns `true` if a YAML file is a list of plays, even if it has a syntax error.
 pub(super) fn is_playbook(reader: &Reader<'_>, file: FileId) -> bool {
     // Searching the text rules out most files without parsing them.
-    if !inventories::has_key_for_hosts(reader, file) && !reader.mentions(file, &["import_playbook"]) {
+    if !inventories::mentions_hosts_key(reader, file) && !reader.mentions(file, &["import_playbook"]) {
         return false;
     }
     let tree = reader.yaml(file);
@@ -55,8 +55,8 @@ pub(super) fn entry_points<'p>(
 
     let mut imported = HashSet::default();
     for playbook in &entry_points {
-        let entries = repository.value(playbook);
-        let imports = entries.listed().iter().filter_map(|entry| plays::imported_playbook(entry, playbook));
+        let entries = repository.read_yaml(playbook);
+        let imports = entries.as_list().iter().filter_map(|entry| plays::imported_playbook(entry, playbook));
         imported.extend(imports.filter(|import| import != playbook));
     }
     entry_points.retain(|playbook| !imported.contains(*playbook));
@@ -64,7 +64,7 @@ pub(super) fn entry_points<'p>(
     entry_points.order_by_key(|playbook| {
         let is_maintenance = name_has_word(playbook, &MAINTENANCE_WORDS);
         let is_setup = name_has_word(playbook, &SETUP_WORDS);
-        (is_maintenance, !is_setup, !kafka_signs::says_kafka(playbook), playbook.len())
+        (is_maintenance, !is_setup, !kafka_signs::mentions_kafka_or_kraft(playbook), playbook.len())
     });
     entry_points
 }

@@ -24,21 +24,20 @@ struct PreparedPlay<'p> {
 
 impl PlaybookRun<'_, '_, '_> {
     /// Simulates the plays in `file`, and in the playbooks that it imports.
-    // RENAME run_playbook
-    pub(super) fn playbook(&mut self, file: &str, context: &TaskContext) {
-        let entries = self.repository.value(file);
-        for entry in entries.listed() {
-            if !self.spend_on_start(self.world.hosts.len(), context) {
+    pub(super) fn run_playbook(&mut self, file: &str, context: &TaskContext) {
+        let entries = self.repository.read_yaml(file);
+        for entry in entries.as_list() {
+            if !self.spend_on_start(self.state.hosts.len(), context) {
                 return;
             }
             if let Some(imported) = imported_playbook(entry, file) {
-                self.playbook(&imported, &context.within(entry));
+                self.run_playbook(&imported, &context.within(entry));
                 continue;
             }
 
             // A playbook in another folder has other `group_vars` and `host_vars` next to it.
-            if self.home != path::parent(file) {
-                path::parent(file).clone_into(&mut self.home);
+            if self.playbook_folder != path::parent(file) {
+                path::parent(file).clone_into(&mut self.playbook_folder);
                 self.load_inventory_variables();
             }
             self.run_play(entry, context);
@@ -51,13 +50,16 @@ impl PlaybookRun<'_, '_, '_> {
         let hosts = [selection.certain.as_slice(), &selection.possible].concat();
         let Some(&first_host) = hosts.first() else { return };
 
-        let has_known_order =
-            selection.is_complete && play_yaml.get("order").is_none_or(|order| order.source() == "inventory");
-        let strategy = play_yaml.get("strategy").map(JinjaValue::source).or(self.config.strategy.as_deref());
+        let has_known_order = selection.is_complete
+            && play_yaml.get("order").is_none_or(|order| order.raw_text() == "inventory");
+        let strategy =
+            play_yaml.get("strategy").map(JinjaValue::raw_text).or(self.config.strategy.as_deref());
         let is_linear = strategy.is_none_or(|name| name.ends_with("linear"));
         self.play.is_in_order = has_known_order && is_linear;
         let names = if has_known_order { self.host_names(&hosts) } else { JinjaValue::Unknown };
-        self.play.special.extend([("ansible_play_hosts_all", names.clone()), ("ansible_play_hosts", names)]);
+        self.play
+            .host_lists
+            .extend([("ansible_play_hosts_all", names.clone()), ("ansible_play_hosts", names)]);
 
         let roles = self.read_play_roles(play_yaml);
         self.expose_imported_roles(play_yaml);
@@ -66,18 +68,18 @@ impl PlaybookRun<'_, '_, '_> {
         let serial = match play_yaml.get("serial") {
             None => JinjaValue::Null,
             Some(serial) if has_known_order => {
-                self.evaluate(first_host, &context, |evaluator| evaluator.value(serial))
+                self.evaluate(first_host, &context, |evaluator| evaluator.render_value(serial))
             }
             Some(_) => JinjaValue::Unknown,
         };
         let possible_hosts = selection.possible;
         let play = PreparedPlay { play_yaml, context, roles, possible_hosts, has_known_order, is_linear };
-        for batch in batches::of(&hosts, &serial) {
+        for batch in batches::split_into_batches(&hosts, &serial) {
             self.run_batch(&play, &batch);
         }
 
-        let exits = std::mem::take(&mut self.progress.left_play);
-        self.close(exits);
+        let exits = std::mem::take(&mut self.progress.play_exits);
+        self.forget_variables_since_exits(exits);
     }
 
     /// Replaces the variables and the progress of the previous play, and returns the context for the tasks of the new one.
@@ -85,7 +87,7 @@ impl PlaybookRun<'_, '_, '_> {
         let mut context = import_context.within(play_yaml);
         // The `vars` of `import_playbook` become play variables, and those of the outermost import win.
         let mut vars = Vec::from_iter(context.variables.vars.drain(..).rev());
-        let prompts = play_yaml.get("vars_prompt").into_iter().flat_map(JinjaValue::listed);
+        let prompts = play_yaml.get("vars_prompt").into_iter().flat_map(JinjaValue::as_list);
         let prompt_names = prompts.filter_map(|prompt| prompt.get("name"));
         vars.push(VariableLayer::Known(JinjaValue::map(
             prompt_names.map(|name| (name.clone(), self.prompt_answer(name))),
@@ -94,7 +96,7 @@ impl PlaybookRun<'_, '_, '_> {
         self.play = PlayVariables { vars, ..PlayVariables::default() };
         self.progress =
             PlayProgress { handlers: play_yaml.get("handlers").cloned(), ..PlayProgress::default() };
-        for host in &mut self.world.hosts {
+        for host in &mut self.state.hosts {
             host.vars_files.clear();
         }
         context
@@ -103,18 +105,18 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns what the user types at a prompt. In a rehearsal it is a hole, which later counts as the same value on all hosts.
     fn prompt_answer(&self, name: &JinjaValue) -> JinjaValue {
         match name.place() {
-            Some(place) if self.world.rehearsal.is_some() => TracedText::hole(place).into(),
+            Some(place) if self.state.rehearsal.is_some() => TracedText::hole(place).into(),
             _ => JinjaValue::Unknown,
         }
     }
 
     /// Reads the play's `roles`, and makes their handlers and variables available to the whole play.
     fn read_play_roles(&mut self, play_yaml: &JinjaValue) -> Vec<AnsibleRole> {
-        let roles =
-            RoleReader::new(self.repository, &self.home, self.budget).read_list(play_yaml.get("roles"), 0);
+        let roles = RoleReader::new(self.repository, &self.playbook_folder, self.budget)
+            .read_list(play_yaml.get("roles"), 0);
         for role in &roles {
             self.progress.add_handlers(role);
-            if !self.config.has_private_roles {
+            if !self.config.has_private_role_vars {
                 self.play.expose_role(&role.defaults, &role.variables);
             }
         }
@@ -127,7 +129,7 @@ impl PlaybookRun<'_, '_, '_> {
             |key: &str, _: &JinjaValue| key.ends_with("import_role").then_some(AnsibleModule::ImportRole);
         let task_lists = ["pre_tasks", "tasks", "post_tasks", "block", "rescue", "always"];
         for task_yaml in
-            task_lists.into_iter().filter_map(|key| play_or_block.get(key)).flat_map(JinjaValue::listed)
+            task_lists.into_iter().filter_map(|key| play_or_block.get(key)).flat_map(JinjaValue::as_list)
         {
             if !self.spend(1) {
                 return;
@@ -144,13 +146,13 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     fn read_vars_files(&mut self, play_yaml: &JinjaValue, hosts: &[usize], context: &TaskContext) {
-        for file in play_yaml.get("vars_files").into_iter().flat_map(JinjaValue::listed) {
+        for file in play_yaml.get("vars_files").into_iter().flat_map(JinjaValue::as_list) {
             for &host in hosts {
                 if !self.spend(STEPS_PER_ROUND) {
                     return;
                 }
-                let layers = self.variables_in(host, context, file, TaskCertainty::Always);
-                if let Some(variables) = self.world.hosts.get_mut(host) {
+                let layers = self.read_variable_file(host, context, file, TaskCertainty::Always);
+                if let Some(variables) = self.state.hosts.get_mut(host) {
                     variables.vars_files.extend(layers);
                 }
             }
@@ -163,7 +165,7 @@ impl PlaybookRun<'_, '_, '_> {
         } else {
             JinjaValue::Unknown
         };
-        self.play.special.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
+        self.play.host_lists.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
         // With other strategies, `run_once` runs on every host.
         self.play.is_exact_batch = batch.is_exact && play.is_linear;
         self.play.batch = batch.hosts.to_vec();
@@ -178,20 +180,20 @@ impl PlaybookRun<'_, '_, '_> {
                     self.run_role(role, "main", &hosts, &play.context);
                 }
             }
-            self.tasks(play.play_yaml.get(section), &hosts, &play.context);
+            self.run_tasks(play.play_yaml.get(section), &hosts, &play.context);
             self.flush_handlers(&hosts, &play.context);
         }
     }
 
     fn host_names(&self, hosts: &[usize]) -> JinjaValue {
         JinjaValue::list(
-            hosts.iter().filter_map(|host| Some(self.world.hosts.get(*host)?.name.clone().into())),
+            hosts.iter().filter_map(|host| Some(self.state.hosts.get(*host)?.name.clone().into())),
         )
     }
 }
 
 /// Returns the path of the playbook that an `entry` of the playbook `file` imports, or `None` if the entry is a play.
 pub(super) fn imported_playbook(entry: &JinjaValue, file: &str) -> Option<String> {
-    let (_, name) = entry.entries().find(|(key, _)| key.source().ends_with("import_playbook"))?;
-    Some(path::join(path::parent(file), name.source()))
+    let (_, name) = entry.entries().find(|(key, _)| key.raw_text().ends_with("import_playbook"))?;
+    Some(path::join(path::parent(file), name.raw_text()))
 }

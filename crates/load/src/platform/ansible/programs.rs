@@ -1,12 +1,12 @@
 //! Collects the clients, scripts and tool calls that the playbooks of one inventory have left on its hosts.
 
 use super::playbook_goal::{CLIENT_SIGNS, TOOL_SIGNS};
-use super::rendered::as_file;
+use super::rendered::add_rendered_file;
 use super::rendered_clients::{client_text, has_unambiguous_servers, without_per_instance_lines};
 use super::setup::{HostSetup, ToolTask, WrittenFile, WrittenFileKind};
 use super::units;
 use crate::platform::machines::TemplatedMachines;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::files::rendered::{ClientFile, HostScript};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
@@ -20,11 +20,9 @@ use kraftlint_reading::text::HOLE;
 #[derive(Default)]
 pub(super) struct HostPrograms {
     /// The clients, scripts and containers that have been found.
-    // RENAME machines
-    pub(super) found: TemplatedMachines,
+    pub(super) machines: TemplatedMachines,
     /// The files in the repository from which the programs come.
-    // RENAME source_files
-    pub(super) sources: HashSet<FileId>,
+    pub(super) source_files: HashSet<FileId>,
     /// The folders of the hosts that have a node.
     node_hosts: HashSet<String>,
     /// The templates that were already read for nodes.
@@ -44,26 +42,24 @@ pub(super) struct PlayedHost<'t> {
 
 impl HostPrograms {
     /// Returns an empty collection for the inventory that has these `nodes`.
-    // RENAME new
-    pub(super) fn beside(nodes: &TemplatedMachines, sources: &Sources) -> HostPrograms {
+    pub(super) fn new(nodes: &TemplatedMachines, sources: &Sources) -> HostPrograms {
         let mut node_hosts = HashSet::from_iter(nodes.nodes.iter().map(|(node, _)| node.folder.clone()));
         node_hosts.extend(nodes.deployments.iter().map(|deployment| deployment.folder.clone()));
         HostPrograms { node_hosts, node_templates: nodes.templates(sources), ..HostPrograms::default() }
     }
 
     /// Adds the clients, scripts and tool calls of a host, and reports the clients whose settings are unknown.
-    // RENAME read_host
-    pub(super) fn read(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>) {
+    pub(super) fn read_host(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>) {
         // A file that is only copied is read where it is in the repository.
         for file in target.setup.files.iter().filter(|file| file.kind != WrittenFileKind::Copy) {
-            let is_script = by_name::is_sh(&file.path) || file.path.ends_with(".service");
+            let is_script = by_name::has_sh_extension(&file.path) || file.path.ends_with(".service");
             match &file.contents {
                 Some(contents) if is_script => self.add_script(reader, target, file, &contents.text),
                 Some(contents) => self.add_client(reader, target, file, contents),
                 None => self.report_unknown_client(reader, file),
             }
         }
-        for (module_key, options) in &target.setup.tasks {
+        for (module_key, options) in &target.setup.container_and_edit_tasks {
             self.report_request_size_edit(reader, module_key, options);
         }
         for task in &target.setup.tool_calls {
@@ -74,9 +70,10 @@ impl HostPrograms {
     /// Adds the containers of a host without nodes, if one of them has a variable with bootstrap servers.
     pub(super) fn add_containers(&mut self, sources: &Sources, host: &Host, deployment: Deployment) {
         let Some(file) = deployment.files.first().copied() else { return };
-        let connects = deployment.processes.iter().any(|process| process.variable_names().any(may_hold_servers));
+        let connects =
+            deployment.processes.iter().any(|process| process.variable_names().any(may_hold_servers));
         if connects && self.record_if_new(host, sources.template_of(file), sources.file(file).as_str()) {
-            self.found.deployments.push(deployment);
+            self.machines.deployments.push(deployment);
         }
     }
 
@@ -90,12 +87,12 @@ impl HostPrograms {
         let PlayedHost { host, setup } = target;
         let edits = setup.edits_of(&file.path);
         let Some(text) = client_text(&file.path, contents, &edits) else { return };
-        if !self.record_if_new(host, file.template, &without_per_instance_lines(text.as_str())) {
+        if !self.record_if_new(host, file.source_file, &without_per_instance_lines(text.as_str())) {
             return;
         }
 
         let client = ClientFile {
-            text: as_file(reader, &text),
+            text: add_rendered_file(reader, &text),
             path: file.path.clone(),
             name: self.unique_client_name(reader, host, file),
             // A client with such addresses may use a cluster outside its inventory.
@@ -108,9 +105,9 @@ impl HostPrograms {
                 .first()
                 .map(|edit| InputGap::new(edit.place(), GapCause::StartScript, "a task edits its file")),
         };
-        self.found.rendered.clients.push(client);
+        self.machines.rendered.clients.push(client);
         if file.is_template() {
-            self.found.used_up.push(file.template);
+            self.machines.consumed_templates.push(file.source_file);
         }
     }
 
@@ -122,16 +119,17 @@ impl HostPrograms {
         file: &WrittenFile,
         text: &TracedText,
     ) {
-        let was_read_for_node = file.is_template() && self.node_templates.contains(&file.template);
+        let was_read_for_node = file.is_template() && self.node_templates.contains(&file.source_file);
         // A source file with the name of a script is read where it is, unless it has something to render.
-        let source = reader.sources.file(file.template);
-        let is_read_in_place = by_name::is_script(source) && !has_any(source.bytes(), &["{{", "{%"]);
-        let runs_kafka =
-            has_any(text.as_str().as_bytes(), &TOOL_SIGNS) || text.as_str().contains("kafka-server-start");
+        let source = reader.sources.file(file.source_file);
+        let is_read_in_place =
+            by_name::is_read_as_script(source) && !contains_any_word(source.bytes(), &["{{", "{%"]);
+        let runs_kafka = contains_any_word(text.as_str().as_bytes(), &TOOL_SIGNS)
+            || text.as_str().contains("kafka-server-start");
         if was_read_for_node
             || is_read_in_place
             || !runs_kafka
-            || !self.record_if_new(target.host, file.template, text.as_str())
+            || !self.record_if_new(target.host, file.source_file, text.as_str())
         {
             return;
         }
@@ -139,7 +137,7 @@ impl HostPrograms {
         let rendered = if file.path.ends_with(".service") {
             units::add_unit(reader, target.setup, file, text)
         } else {
-            text.to_file(&mut reader.sources)
+            text.add_as_rendered_file(&mut reader.sources)
         };
         let script = HostScript {
             file: rendered,
@@ -149,11 +147,11 @@ impl HostPrograms {
             may_fail: true,
             files: HashMap::default(),
         };
-        self.found.rendered.scripts.push(script);
+        self.machines.rendered.scripts.push(script);
 
-        let has_server_settings = kafka_signs::server_settings(text.as_str().as_bytes()).is_some();
+        let has_server_settings = kafka_signs::first_server_setting(text.as_str().as_bytes()).is_some();
         if file.is_template() && !has_server_settings {
-            self.found.used_up.push(file.template);
+            self.machines.consumed_templates.push(file.source_file);
         }
     }
 
@@ -170,30 +168,31 @@ impl HostPrograms {
                 && !task.is_delegated
                 && setup.edits_of(&file.path).is_empty()
             {
-                files.insert(file.path.clone(), as_file(reader, &contents.text));
-                self.sources.insert(file.template);
+                files.insert(file.path.clone(), add_rendered_file(reader, &contents.text));
+                self.source_files.insert(file.source_file);
             }
         }
         let script = HostScript {
-            file: task.line.to_file(&mut reader.sources),
+            file: task.line.add_as_rendered_file(&mut reader.sources),
             folder: if task.is_delegated { host.inventory.clone() } else { self.cluster_folder(host) },
             task: Some(task.place),
             may_fail: task.may_fail,
             files,
         };
-        self.found.rendered.scripts.push(script);
+        self.machines.rendered.scripts.push(script);
     }
 
     /// Reports the template of a client, once, if the contents of its rendered `file` are unknown.
     fn report_unknown_client(&mut self, reader: &mut Reader<'_>, file: &WrittenFile) {
-        let text = reader.sources.file(file.template).bytes();
-        let client_line = kafka_signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
+        let text = reader.sources.file(file.source_file).bytes();
+        let client_line =
+            kafka_signs::lines(text).find(|line| contains_any_word(line.text.as_bytes(), &CLIENT_SIGNS));
         if let Some(line) = client_line
-            && kafka_signs::server_settings(text).is_none()
-            && self.recorded.insert((file.template, String::new()))
+            && kafka_signs::first_server_setting(text).is_none()
+            && self.recorded.insert((file.source_file, String::new()))
         {
-            let key = line.pair().map_or(line.text, |(key, _)| key);
-            let place = Span::new(file.template, line.place(key));
+            let key = line.key_and_value().map_or(line.text, |(key, _)| key);
+            let place = Span::new(file.source_file, line.range_of(key));
             log_unread_client(reader, place, "the settings of this client are only known when Ansible runs");
         }
     }
@@ -208,7 +207,7 @@ impl HostPrograms {
         let mut new_texts =
             ["line", "block", "replace", "option"].into_iter().filter_map(|key| options.get(key));
         if let Some(place) = module_key.place()
-            && new_texts.any(|text| text.source().contains("max.request.size"))
+            && new_texts.any(|text| text.raw_text().contains("max.request.size"))
             && self.recorded.insert((place.file, place.start.to_string()))
         {
             log_unread_client(reader, place, "this task sets max.request.size by editing a file");
@@ -219,9 +218,9 @@ impl HostPrograms {
     ///
     /// Among hosts in the same groups, texts that differ only in the host's own name or address count as the same.
     fn record_if_new(&mut self, host: &Host, source: FileId, text: &str) -> bool {
-        self.sources.insert(source);
+        self.source_files.insert(source);
         // With `localhost`, hosts in different groups may mean different clusters by the same text.
-        let is_local = has_any(text.as_bytes(), &["localhost:", "127.0.0.1:"]);
+        let is_local = contains_any_word(text.as_bytes(), &["localhost:", "127.0.0.1:"]);
         if !is_local && !self.recorded.insert((source, text.to_owned())) {
             return false;
         }
@@ -241,9 +240,9 @@ impl HostPrograms {
 
     /// Returns a name such as `web1/producer` for `producer.properties.j2`, with a number if that name is taken.
     fn unique_client_name(&mut self, reader: &Reader<'_>, host: &Host, file: &WrittenFile) -> String {
-        let source_path = if file.is_template() { reader.sources.name(file.template) } else { &file.path };
+        let source_path = if file.is_template() { reader.sources.name(file.source_file) } else { &file.path };
         let file_name = path::file_name(source_path).trim_end_matches(".j2").replace(HOLE, "_");
-        let name = reader.names.of_file(&path::child(&host.folder, &file_name));
+        let name = reader.names.name_for_file(&path::child(&host.folder, &file_name));
 
         let count = self.name_counts.entry(name.clone()).or_default();
         *count += 1;
@@ -252,10 +251,10 @@ impl HostPrograms {
 }
 
 fn log_unread_client(reader: &mut Reader<'_>, place: Span, reason: &'static str) {
-    reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
+    reader.log.problems.push(ComposeProblem::UnreadInput(InputGap::new(
         place,
         GapCause::ClientOfPlaybook,
         reason,
     )));
-    reader.log.unseen_clients.insert(place);
+    reader.log.client_problem_spans.insert(place);
 }

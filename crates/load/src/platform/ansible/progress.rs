@@ -9,22 +9,17 @@ use kraftlint_reading::jinja::JinjaValue;
 #[derive(Default)]
 pub(super) struct PlayProgress {
     /// The hosts that may have left the play, for example through `meta: end_host`.
-    // RENAME play_exits
-    pub(super) left_play: HashMap<usize, EarlyExit>,
+    pub(super) play_exits: HashMap<usize, EarlyExit>,
     /// The hosts that may have left the current role through `meta: end_role`.
-    // RENAME role_exits
-    pub(super) left_role: HashMap<usize, EarlyExit>,
+    pub(super) role_exits: HashMap<usize, EarlyExit>,
     /// A number for each [`AnsibleRole::identity`].
-    // RENAME role_numbers
-    pub(super) roles: HashMap<String, usize>,
+    pub(super) role_numbers: HashMap<String, usize>,
     /// Whether a task of a role has run on a host, by the numbers of the role and the host.
-    // RENAME role_has_run
-    pub(super) has_run: HashMap<(usize, usize), TaskCertainty>,
+    pub(super) role_has_run: HashMap<(usize, usize), TaskCertainty>,
     /// The play's own list of `handlers`.
     pub(super) handlers: Option<JinjaValue>,
     /// The roles whose handlers the play can notify.
-    // RENAME handler_roles
-    pub(super) with_handlers: Vec<AnsibleRole>,
+    pub(super) handler_roles: Vec<AnsibleRole>,
     /// The unevaluated names in `notify` since the handlers last ran.
     pub(super) notified: HashSet<String>,
     /// The signals on each host. They are only recorded for `kraftlint plan`.
@@ -41,10 +36,8 @@ pub(super) struct ChangeSignal {
 
 /// The point at which a host may have left a play, a role or a block.
 pub(super) struct EarlyExit {
-    // RENAME certainty
-    pub(super) chance: TaskCertainty,
-    // RENAME checkpoint
-    pub(super) moment: VariableCheckpoint,
+    pub(super) certainty: TaskCertainty,
+    pub(super) checkpoint: VariableCheckpoint,
 }
 
 impl PlayProgress {
@@ -56,8 +49,8 @@ impl PlayProgress {
 
     /// Returns how certain it is that a host still takes part.
     fn presence(&self, host: usize) -> TaskCertainty {
-        let exits = [&self.left_play, &self.left_role].into_iter().filter_map(|exits| exits.get(&host));
-        match exits.map(|exit| exit.chance).max() {
+        let exits = [&self.play_exits, &self.role_exits].into_iter().filter_map(|exits| exits.get(&host));
+        match exits.map(|exit| exit.certainty).max() {
             // After an uncertain exit, either all remaining tasks run or none. Their variables only become unknown afterwards.
             None | Some(TaskCertainty::Perhaps) => TaskCertainty::Always,
             Some(has_left) => has_left.opposite(),
@@ -66,20 +59,19 @@ impl PlayProgress {
 
     /// Makes the handlers of a role and of its dependencies available to the play.
     pub(super) fn add_handlers(&mut self, role: &AnsibleRole) {
-        if self.with_handlers.iter().any(|added| added.folder == role.folder) {
+        if self.handler_roles.iter().any(|added| added.folder == role.folder) {
             return;
         }
         for dependency in &role.dependencies {
             self.add_handlers(dependency);
         }
-        self.with_handlers.push(role.clone());
+        self.handler_roles.push(role.clone());
     }
 
     /// Returns `true` if a task may have notified `handler`, or if `handler` contains further handlers.
-    // RENAME may_be_notified
-    pub(super) fn may_notify(&self, handler: &JinjaValue) -> bool {
+    pub(super) fn may_be_notified(&self, handler: &JinjaValue) -> bool {
         let contains_handlers = |key: &str| key == "block" || key.ends_with("import_tasks");
-        if handler.entries().any(|(key, _)| contains_handlers(key.source())) {
+        if handler.entries().any(|(key, _)| contains_handlers(key.raw_text())) {
             return true;
         }
 
@@ -88,7 +80,7 @@ impl PlayProgress {
             self.notified.iter().any(|notified| notified.ends_with(name) || notified.contains("{{"))
         };
         let mut names =
-            ["name", "listen"].into_iter().filter_map(|key| handler.get(key)).flat_map(JinjaValue::listed);
+            ["name", "listen"].into_iter().filter_map(|key| handler.get(key)).flat_map(JinjaValue::as_list);
         names.any(|name| name.as_str().is_none_or(is_notified))
     }
 }

@@ -12,20 +12,18 @@ use kraftlint_reading::text::HOLE;
 impl AnsibleRepository<'_, '_> {
     /// Returns `true` if a playbook may set up `goal`, itself or through the roles and files that it names.
     pub(super) fn playbook_may_set_up(&mut self, goal: PlaybookGoal, playbook: &str) -> bool {
-        self.leads_to(goal, playbook, path::parent(playbook), 0)
+        self.file_may_set_up(goal, playbook, path::parent(playbook), 0)
     }
 
     /// Returns `true` if the roles and files that one `play` of a playbook names may set up `goal`.
-    // RENAME play_may_set_up
-    pub(super) fn play_leads_to(&mut self, goal: PlaybookGoal, play: &JinjaValue, playbook: &str) -> bool {
+    pub(super) fn play_may_set_up(&mut self, goal: PlaybookGoal, play: &JinjaValue, playbook: &str) -> bool {
         self.references_may_set_up(goal, &References::in_value(play), playbook, path::parent(playbook), 0)
     }
 
     /// Returns `true` if `file` may set up `goal`, itself or through the roles and files that it names.
     ///
     /// `depth` is the number of references that were followed to reach the file.
-    // RENAME file_may_set_up
-    pub(super) fn leads_to(
+    pub(super) fn file_may_set_up(
         &mut self,
         goal: PlaybookGoal,
         file: &str,
@@ -34,7 +32,7 @@ impl AnsibleRepository<'_, '_> {
     ) -> bool {
         self.search_once(goal, file, depth, |repository| {
             // Roles may also contain archives and other binary files.
-            if !ends_with_any(file, &by_name::ANSIBLE_TEXTS) && !file.contains("templates/") {
+            if !ends_with_any(file, &by_name::ANSIBLE_TEXT_EXTENSIONS) && !file.contains("templates/") {
                 return false;
             }
             let Ok(content) = repository.reader.content(file) else { return false };
@@ -47,8 +45,7 @@ impl AnsibleRepository<'_, '_> {
     }
 
     /// Returns `true` if a template, file, task, variable or dependency of the role in `role_folder` may set up `goal`.
-    // RENAME role_may_set_up
-    pub(super) fn role_leads_to(
+    pub(super) fn role_may_set_up(
         &mut self,
         goal: PlaybookGoal,
         role_folder: &str,
@@ -61,7 +58,7 @@ impl AnsibleRepository<'_, '_> {
             let files = Vec::from_iter(
                 folders.iter().flat_map(|folder| path::all_below(&repository.paths, folder)).cloned(),
             );
-            files.iter().any(|file| repository.leads_to(goal, file, playbook_folder, depth))
+            files.iter().any(|file| repository.file_may_set_up(goal, file, playbook_folder, depth))
         })
     }
 
@@ -69,7 +66,7 @@ impl AnsibleRepository<'_, '_> {
         if !by_name::is_yaml(file) {
             return References::default();
         }
-        match self.value(file) {
+        match self.read_yaml(file) {
             // The file has a syntax error, since it is neither a template nor encrypted.
             JinjaValue::Unknown if !file.contains("templates/") && !text.starts_with(b"$ANSIBLE_VAULT") => {
                 References::in_unparsed_text(text)
@@ -90,12 +87,12 @@ impl AnsibleRepository<'_, '_> {
         let folders = [path::parent(file), playbook_folder]
             .map(|folder| [folder.to_owned(), path::child(folder, "templates"), path::child(folder, "files")])
             .concat();
-        let files = Vec::from_iter(references.files.iter().flat_map(|name| self.find(&folders, name)));
+        let files = Vec::from_iter(references.files.iter().flat_map(|name| self.find_files(&folders, name)));
         let roles =
             Vec::from_iter(references.roles.iter().filter_map(|name| self.find_role(name, playbook_folder)));
 
-        files.iter().any(|file| self.leads_to(goal, file, playbook_folder, depth + 1))
-            || roles.iter().any(|role| self.role_leads_to(goal, role, playbook_folder, depth + 1))
+        files.iter().any(|file| self.file_may_set_up(goal, file, playbook_folder, depth + 1))
+            || roles.iter().any(|role| self.role_may_set_up(goal, role, playbook_folder, depth + 1))
     }
 
     /// Returns the cached answer for the file or role at `path`, and calls `search` if there is none.
@@ -144,22 +141,22 @@ impl References {
     /// Adds the references in `value`. `names_role` says that it is under a key such as `roles` or `include_role`.
     fn collect(&mut self, value: &JinjaValue, names_role: bool) {
         for (key, inner) in value.entries() {
-            let inner_names_role = match key.source() {
+            let inner_names_role = match key.raw_text() {
                 "name" => names_role,
                 key => matches!(key, "roles" | "role" | "dependencies") || key.ends_with("_role"),
             };
             self.collect(inner, inner_names_role);
         }
         if let JinjaValue::List(_) = value {
-            for item in value.listed() {
+            for item in value.as_list() {
                 self.collect(item, names_role);
             }
         }
 
-        for word in value.source().split([' ', '=', '"', '\'']) {
+        for word in value.raw_text().split([' ', '=', '"', '\'']) {
             if names_role {
                 self.roles.push(word.to_owned());
-            } else if ends_with_any(word, &by_name::ANSIBLE_TEXTS) {
+            } else if ends_with_any(word, &by_name::ANSIBLE_TEXT_EXTENSIONS) {
                 self.files.push(
                     word.rsplit_once("}}")
                         .map_or_else(|| word.to_owned(), |(_, rest)| format!("{HOLE}{rest}")),

@@ -28,15 +28,15 @@ impl PlaybookRun<'_, '_, '_> {
         let acting_count = if is_add_host(task) { 1 } else { hosts.len() };
         let mut changes = Vec::new();
         for &(host, certainty) in hosts.iter().take(acting_count) {
-            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+            self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
                 changes.push(run.evaluate_group_change(task, host, context, certainty));
             });
         }
-        if changes.is_empty() || !self.spend(self.world.inventory.size()) {
+        if changes.is_empty() || !self.spend(self.state.inventory.size()) {
             return;
         }
 
-        let mut inventory = self.world.inventory.reopened();
+        let mut inventory = self.state.inventory.reopened();
         for change in &changes {
             if !change.apply(&mut inventory, self.budget) {
                 self.mark_groups_uncertain(change);
@@ -45,8 +45,8 @@ impl PlaybookRun<'_, '_, '_> {
 
         let Some(inventory) = inventory.finish(self.budget) else { return };
         let unknown_groups = self.uncertain_groups_as_unknown(&inventory);
-        self.world.groups = variables::groups_variable(&inventory).combine(&unknown_groups, false);
-        self.world.inventory = Cow::Owned(inventory);
+        self.state.groups = variables::groups_variable(&inventory).combine(&unknown_groups, false);
+        self.state.inventory = Cow::Owned(inventory);
         self.load_inventory_variables();
     }
 
@@ -57,11 +57,11 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
         certainty: TaskCertainty,
     ) -> GroupChange {
-        let options = self.evaluate(host, context, |evaluator| evaluator.value(&task.options));
-        self.budget.keep(options.bytes());
+        let options = self.evaluate(host, context, |evaluator| evaluator.render_value(&task.options));
+        self.budget.spend_bytes(options.estimated_bytes());
         let option =
             |names: &[&str]| names.iter().find_map(|name| options.get(name)).unwrap_or(&JinjaValue::Null);
-        let inventory = &self.world.inventory;
+        let inventory = &self.state.inventory;
 
         if !is_add_host(task) {
             return GroupChange {
@@ -77,12 +77,12 @@ impl PlaybookRun<'_, '_, '_> {
         let is_certain = certainty == TaskCertainty::Always && self.play.is_exact_batch;
         let mut variables = Vec::new();
         for (key, value) in options.entries() {
-            if !HOST_OPTIONS.contains(&key.source()) && !GROUP_OPTIONS.contains(&key.source()) {
+            if !HOST_OPTIONS.contains(&key.raw_text()) && !GROUP_OPTIONS.contains(&key.raw_text()) {
                 variables.push((key.clone(), if is_certain { value.clone() } else { JinjaValue::Unknown }));
             }
         }
         GroupChange {
-            host: inventory.host(option(&HOST_OPTIONS).source()),
+            host: inventory.host_index(option(&HOST_OPTIONS).raw_text()),
             is_certain,
             groups: group_names(option(&GROUP_OPTIONS), inventory.place),
             parents: Vec::new(),
@@ -92,7 +92,7 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Records that the groups of a change that could not be applied, and the groups above them, may have gained a host.
     fn mark_groups_uncertain(&mut self, change: &GroupChange) {
-        let inventory = &self.world.inventory;
+        let inventory = &self.state.inventory;
         let mut names = Vec::new();
         if change.host.is_none() {
             names.push("all".to_owned());
@@ -100,28 +100,28 @@ impl PlaybookRun<'_, '_, '_> {
         for name in change.groups.iter().chain(&change.parents) {
             if self.spend(inventory.groups.len()) {
                 names.push(name.as_str().to_owned());
-                names.extend(inventory.groups_above(name.as_str()));
+                names.extend(inventory.ancestor_group_names(name.as_str()));
             }
         }
 
         if let Some(host) = change.host
-            && let Some(variables) = self.world.hosts.get_mut(host)
+            && let Some(variables) = self.state.hosts.get_mut(host)
         {
             let current_groups = inventory.group_names(host);
             names.retain(|name| current_groups.iter().all(|group| group.as_str() != name));
             variables.possible_groups.extend(names.iter().cloned());
         }
-        self.world.uncertain_groups.extend(names);
+        self.state.uncertain_groups.extend(names);
     }
 
     /// Returns a dictionary with an unknown value for each group that may have gained a host.
     fn uncertain_groups_as_unknown(&self, inventory: &Inventory) -> JinjaValue {
-        let patterns = &self.world.uncertain_groups;
+        let patterns = &self.state.uncertain_groups;
         self.spend(patterns.len() * inventory.groups.len());
 
         let existing = inventory.groups.iter().map(|group| group.name.as_str());
         let matching =
-            existing.filter(|name| patterns.iter().any(|pattern| inventory.may_mean(pattern, name)));
+            existing.filter(|name| patterns.iter().any(|pattern| inventory.may_mean_group(pattern, name)));
         let literal = patterns.iter().map(String::as_str).filter(|name| !name.contains(HOLE));
         JinjaValue::map(
             matching
@@ -167,15 +167,15 @@ impl GroupChange {
 }
 
 fn is_add_host(task: &AnsibleTask<'_>) -> bool {
-    task.name.source().ends_with("add_host")
+    task.module_key.raw_text().ends_with("add_host")
 }
 
 /// Returns the names in a list or in a comma-separated string, with `-` for each inner space. The names may have holes.
 fn group_names(groups: &JinjaValue, fallback_place: Span) -> Vec<TracedText> {
     let mut names = Vec::new();
-    for item in groups.listed() {
+    for item in groups.as_list() {
         let place = item.place().unwrap_or(fallback_place);
-        let text = rehearsal::with_plain_holes(item.text(place).as_str());
+        let text = rehearsal::without_stand_ins(item.to_traced_text(place).as_str());
         let parts = text.split(',').map(str::trim).filter(|name| !name.is_empty());
         names.extend(parts.map(|name| TracedText::new(name.replace(' ', "-"), place)));
     }

@@ -20,8 +20,7 @@ pub(super) struct Rehearsal {
 }
 
 impl Rehearsal {
-    // RENAME new
-    pub(super) fn of(playbook: &str) -> Rehearsal {
+    pub(super) fn new(playbook: &str) -> Rehearsal {
         Rehearsal { playbook: playbook.to_owned(), ..Rehearsal::default() }
     }
 
@@ -40,9 +39,9 @@ impl Rehearsal {
 
 /// Returns the stand-in for a variable that Ansible sets, if a cluster id or the path of its file may be made from it.
 pub(super) fn stand_in_for_builtin(name: &str, host: usize, place: Span) -> Option<JinjaValue> {
-    let fact = StandIn::new(StandInKind::Fact, (name, host)).at(place);
+    let fact = StandIn::new(StandInKind::Fact, (name, host)).to_value(place);
     match name {
-        "playbook_dir" | "inventory_dir" => Some(StandIn::new(StandInKind::Given, name).at(place)),
+        "playbook_dir" | "inventory_dir" => Some(StandIn::new(StandInKind::Given, name).to_value(place)),
         "ansible_hostname" | "ansible_fqdn" | "ansible_nodename" | "ansible_machine_id" => Some(fact),
         "ansible_default_ipv4" => Some(JinjaValue::map([(JinjaValue::string("address", place), fact)])),
         _ => None,
@@ -50,18 +49,17 @@ pub(super) fn stand_in_for_builtin(name: &str, host: usize, place: Span) -> Opti
 }
 
 /// Returns a path or a name as it is outside a rehearsal. Each stand-in follows a hole, and only that hole remains.
-// RENAME without_stand_ins
-pub(super) fn with_plain_holes(text: &str) -> String {
-    StandIn::all_in(text).fold(text.to_owned(), |text, (stand_in, _)| text.replace(&stand_in.to_string(), ""))
+pub(super) fn without_stand_ins(text: &str) -> String {
+    StandIn::find_all(text)
+        .fold(text.to_owned(), |text, (stand_in, _)| text.replace(&stand_in.to_string(), ""))
 }
 
 /// Returns `true` if a `set_fact` with an unknown condition is assumed to replace the `old` value with the `new` one.
 ///
 /// Such a task usually supplies a missing value, or generates an id unless one was found on the machine.
-// RENAME supplies_missing_value
-pub(super) fn fills_gap(old: &JinjaValue, new: &JinjaValue) -> bool {
+pub(super) fn supplies_missing_value(old: &JinjaValue, new: &JinjaValue) -> bool {
     match old {
-        JinjaValue::Unknown => StandIn::of(new.source()).is_some(),
+        JinjaValue::Unknown => StandIn::for_whole_text(new.raw_text()).is_some(),
         JinjaValue::Undefined | JinjaValue::Null => matches!(new, JinjaValue::Text(_)),
         _ => old.as_str() == Some(""),
     }

@@ -30,11 +30,11 @@ impl PlaybookRun<'_, '_, '_> {
     ) -> HashMap<usize, JinjaValue> {
         let mut results = HashMap::default();
         let Some(task) = &AnsibleTask::parse_with(task_yaml, rehearsed_module) else { return results };
-        let Some(place) = task.name.place() else { return results };
+        let Some(place) = task.module_key.place() else { return results };
 
         for &(host, certainty) in hosts {
             let mut result = Some(skipped_result(place));
-            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+            self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
                 result = run.executing_host(host, context).and_then(|machine| {
                     run.rehearse_round(Round { task_yaml, task, context, host, machine, certainty, place })
                 });
@@ -52,11 +52,11 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the host on which a task for `host` runs, or `None` if it is delegated to an unknown one.
     fn executing_host(&self, host: usize, context: &TaskContext) -> Option<usize> {
         let Some(delegate) = &context.delegate else { return Some(host) };
-        self.host(self.text(host, context, delegate)?.as_str())
+        self.host_number(self.render_text(host, context, delegate)?.as_str())
     }
 
     fn rehearsal_option(&self, round: Round<'_>, names: &[&str]) -> Option<TracedText> {
-        self.text(round.host, round.context, round.task.option(names)?)
+        self.render_text(round.host, round.context, round.task.option(names)?)
     }
 
     /// Simulates one round, and returns its result if that is known.
@@ -75,11 +75,11 @@ impl PlaybookRun<'_, '_, '_> {
     fn rehearse_file_module(&mut self, round: Round<'_>) -> Option<JinjaValue> {
         let place = round.place;
         let path = self.rehearsal_option(round, &["dest", "path", "src"])?;
-        let rehearsal = self.world.rehearsal.as_ref()?;
+        let rehearsal = self.state.rehearsal.as_ref()?;
         let contents = rehearsal.file(round.machine, path.as_str()).cloned();
         let exists = contents.is_some();
 
-        match round.task.name.source().rsplit('.').next()? {
+        match round.task.module_key.raw_text().rsplit('.').next()? {
             // The contents are not encoded, because `b64decode` leaves a stand-in as it is.
             "slurp" => Some(finished_result([("content", contents?)], place)),
             "stat" => {
@@ -94,7 +94,7 @@ impl PlaybookRun<'_, '_, '_> {
             }
             _ => {
                 let keeps_file =
-                    exists && round.task.option(&["force"]).and_then(JinjaValue::truth) == Some(false);
+                    exists && round.task.option(&["force"]).and_then(JinjaValue::truthiness) == Some(false);
                 if !keeps_file {
                     let contents = self
                         .rehearsal_option(round, &["content"])
@@ -107,14 +107,14 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     fn store_file(&mut self, round: Round<'_>, path: &str, contents: JinjaValue) {
-        let Some(rehearsal) = &mut self.world.rehearsal else { return };
+        let Some(rehearsal) = &mut self.state.rehearsal else { return };
         let is_written = match round.certainty {
             TaskCertainty::Always => true,
             // An unknown condition is assumed to hold if the file does not exist yet.
             TaskCertainty::Perhaps => rehearsal.file(round.machine, path).is_none(),
             TaskCertainty::OnSomeHosts | TaskCertainty::Unfollowed | TaskCertainty::Never => false,
         };
-        if self.budget.keep(path.len() + contents.bytes()) {
+        if self.budget.spend_bytes(path.len() + contents.estimated_bytes()) {
             let contents = if is_written { contents } else { JinjaValue::Unknown };
             rehearsal.files.entry(path.to_owned()).or_default().insert(round.machine, contents);
         }
@@ -130,7 +130,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
 
         let creates = self.rehearsal_option(round, &["creates"]);
-        let rehearsal = self.world.rehearsal.as_mut()?;
+        let rehearsal = self.state.rehearsal.as_mut()?;
         let words =
             Vec::from_iter(line.as_str().split_whitespace().map(|word| word.trim_matches(['"', '\''])));
         if let ["cat", path] = *words {
@@ -151,7 +151,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
 
         let is_guarded = creates.is_some() || round.certainty < TaskCertainty::Always;
-        let id = self.generate_id(round, is_guarded)?.at(line.place());
+        let id = self.generate_id(round, is_guarded)?.to_value(line.place());
         let mut redirections = script.commands.iter().flat_map(|command| &command.writes);
         let Some(file) = redirections.find(|file| file.as_str() != "/dev/null") else { return Some(id) };
         self.store_file(round, file.as_str(), id);
@@ -160,7 +160,7 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns the stand-in for a random id. `is_guarded` says that `creates` or an unknown condition may skip the task.
     fn generate_id(&self, round: Round<'_>, is_guarded: bool) -> Option<StandIn> {
-        let id = self.world.rehearsal.as_ref()?.draw();
+        let id = self.state.rehearsal.as_ref()?.draw();
         // The guard of a task for several hosts may be that no id exists yet, so the id may equal an earlier one.
         let is_for_several_hosts = round.context.runs_once || round.machine != round.host;
         Some(if is_for_several_hosts && is_guarded { StandIn::new(StandInKind::Given, id) } else { id })
@@ -170,14 +170,15 @@ impl PlaybookRun<'_, '_, '_> {
     fn record_command_with_id(&mut self, round: Round<'_>, line: &TracedText) {
         let mut script = TracedText::new("", line.place());
         let written = round.task_yaml.get("environment").unwrap_or(&JinjaValue::Null);
-        let environment = self.evaluate(round.host, round.context, |evaluator| evaluator.value(written));
+        let environment =
+            self.evaluate(round.host, round.context, |evaluator| evaluator.render_value(written));
         for (name, value) in environment.entries() {
-            script.push_str(&format!("export {}='", name.source()));
-            script.push(&value.text(round.place), None);
+            script.push_str(&format!("export {}='", name.raw_text()));
+            script.push(&value.to_traced_text(round.place), None);
             script.push_str("'\n");
         }
 
-        let Some(rehearsal) = &mut self.world.rehearsal else { return };
+        let Some(rehearsal) = &mut self.state.rehearsal else { return };
         let text = line.as_str();
         if let Some((before, rest)) = text.split_once("$(cat ")
             && let Some((path, after)) = rest.split_once(')')
@@ -191,7 +192,7 @@ impl PlaybookRun<'_, '_, '_> {
             script.push(line, None);
         }
 
-        if round.certainty > TaskCertainty::OnSomeHosts && self.budget.keep(script.bytes()) {
+        if round.certainty > TaskCertainty::OnSomeHosts && self.budget.spend_bytes(script.estimated_bytes()) {
             rehearsal.commands.entry(round.machine).or_default().push(script);
         }
     }
@@ -207,7 +208,9 @@ fn rehearsed_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
 }
 
 fn prints_random_value(command: &Command) -> bool {
-    jinja::draws(&Vec::from_iter(command.words.iter().map(|word| word.text.as_str())).join(" "))
+    jinja::prints_random_string(
+        &Vec::from_iter(command.words.iter().map(|word| word.text.as_str())).join(" "),
+    )
 }
 
 fn dictionary<'k>(fields: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {

@@ -1,6 +1,6 @@
 //! Records the folders that a task deletes each time that it runs, so that a comparison can warn of lost data.
 
-use super::marks::leaves;
+use super::marks::scalars_with_paths;
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
 use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
@@ -18,13 +18,14 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
     ) {
         let Some(task) = AnsibleTask::parse_with(task_yaml, removing_module) else { return };
-        let Some(place) = task.name.place() else { return };
-        if context.is_dry || context.delegate.is_some() || !self.may_begin(task_yaml, hosts, context) {
+        let Some(place) = task.module_key.place() else { return };
+        if context.is_check_mode || context.delegate.is_some() || !self.prepay_loop(task_yaml, hosts, context)
+        {
             return;
         }
 
         for &(host, certainty) in hosts {
-            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+            self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
                 let paths = if task.module == AnsibleModule::Command {
                     run.paths_removed_by_command(&task, host, context)
                 } else {
@@ -46,8 +47,8 @@ impl PlaybookRun<'_, '_, '_> {
         host: usize,
         context: &TaskContext,
     ) -> Option<String> {
-        let state = self.text(host, context, task.option(&["state"])?)?;
-        let path = self.text(host, context, task.option(&["path", "dest", "name"])?)?;
+        let state = self.render_text(host, context, task.option(&["state"])?)?;
+        let path = self.render_text(host, context, task.option(&["path", "dest", "name"])?)?;
         // This module expands no wildcards, so `/data/*` deletes nothing.
         if state.as_str() != "absent" || path.as_str().contains('*') {
             return None;
@@ -76,14 +77,14 @@ impl PlaybookRun<'_, '_, '_> {
     fn add_removals(&mut self, paths: &[String], place: Span, host: usize, context: &TaskContext) {
         let items =
             Vec::from_iter(paths.iter().map(|path| DeliveredItem::Removal(Text::decoded(path, place))));
-        if self.budget.keep(items.iter().map(DeliveredItem::bytes).sum())
+        if self.budget.spend_bytes(items.iter().map(DeliveredItem::estimated_bytes).sum())
             && let Some(setup) = self.setups.get_mut(host)
         {
             setup.deliveries.push(AnsibleDelivery {
-                role: context.roles.last().cloned().unwrap_or_default(),
+                role: context.role_folders.last().cloned().unwrap_or_default(),
                 source: place.file,
                 is_for_kafka: false,
-                takes: TakesEffect::NoRestart,
+                takes_effect: TakesEffect::NoRestart,
                 items,
             });
         }
@@ -92,7 +93,8 @@ impl PlaybookRun<'_, '_, '_> {
 
 /// Recognises a task whose unevaluated options suggest that it deletes something. The module `file` is returned as `Link`.
 fn removing_module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
-    let mentions = |word: &str| leaves("", options).iter().any(|(_, leaf)| leaf.source().contains(word));
+    let mentions =
+        |word: &str| scalars_with_paths("", options).iter().any(|(_, leaf)| leaf.raw_text().contains(word));
     match key.rsplit('.').next()? {
         // `state: "{{ data_state }}"` may evaluate to `absent`.
         "file" if mentions("absent") || mentions("state }}") => Some(AnsibleModule::Link),

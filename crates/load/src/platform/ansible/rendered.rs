@@ -11,16 +11,15 @@ use kraftlint_reading::text::{HOLE, ValueEncoding};
 ///
 /// A comparison of two revisions must know whether old and new nodes accept each other's credentials, so there the returned text
 /// has the passwords of login modules. The file itself, which snippets show, keeps holes in their place.
-// RENAME add_rendered_file
-pub(super) fn as_file(reader: &mut Reader<'_>, text: &TracedText) -> Text {
-    let place = Span::new(text.to_file(&mut reader.sources), 0..text.as_str().len());
+pub(super) fn add_rendered_file(reader: &mut Reader<'_>, text: &TracedText) -> Text {
+    let place = Span::new(text.add_as_rendered_file(&mut reader.sources), 0..text.as_str().len());
     let text = Text::literal(text.as_str(), place, ValueEncoding::default());
     if reader.options.is_compared { with_passwords(&reader.sources, &text, place) } else { text }
 }
 
 /// Returns the `text` of the whole file at `place`, with the passwords of login modules in place of their holes.
 fn with_passwords(sources: &Sources, text: &Text, place: Span) -> Text {
-    let (mut result, mut copied_end) = (Text::at(place), 0);
+    let (mut result, mut copied_end) = (Text::empty_at(place), 0);
     for (start, hole) in text.as_str().match_indices(HOLE) {
         let (before, end) = (text.slice().range(copied_end..start), start + hole.len());
         let hole = Span::new(place.file, start..end);
@@ -74,12 +73,12 @@ pub(super) fn mask_uncertain_values(
 ) -> TracedText {
     let template = contents.text.place().file;
     let uncertain_lines =
-        contents.uncertain.iter().flat_map(|text| parse_properties(text, template).properties);
+        contents.conditional_texts.iter().flat_map(|text| parse_properties(text, template).properties);
     let uncertain_keys: HashSet<String> = uncertain_lines.map(|line| line.key.as_str().to_owned()).collect();
 
     let mut ranges = Vec::new();
     for line in &parsed.properties {
-        let Some(key) = line.key.known() else { continue };
+        let Some(key) = line.key.known_str() else { continue };
         if uncertain_keys.contains(key) || is_edited(key) || line.value.as_str().contains(ANY_LINES) {
             ranges.push(line.value.span().range());
         }

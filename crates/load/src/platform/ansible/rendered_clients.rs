@@ -1,7 +1,7 @@
 //! Recognises the configuration of a Kafka client among the files that a playbook has rendered.
 
 use super::rendered::{mask_uncertain_values, parse_properties};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::search::kafka_signs;
@@ -28,8 +28,11 @@ pub(super) fn client_text(
     let text = contents.text.as_str();
     let parsed = parse_properties(text, contents.text.place().file);
     if by_name::is_env_file(path)
-        || !matches!(owner::of(path, &parsed)?, PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_))
-        || !ends_with_any(path, &by_name::PLAIN_SETTINGS)
+        || !matches!(
+            owner::detect_owner(path, &parsed)?,
+            PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_)
+        )
+        || !ends_with_any(path, &by_name::KEY_VALUE_EXTENSIONS)
     {
         return None;
     }
@@ -47,7 +50,8 @@ pub(super) fn client_text(
 pub(super) fn without_per_instance_lines(text: &str) -> String {
     let mut shared = String::new();
     for line in kafka_signs::lines(text.as_bytes()) {
-        if !line.pair().is_some_and(|(key, _)| has_any(key.as_bytes(), &PER_INSTANCE_KEYS)) {
+        if !line.key_and_value().is_some_and(|(key, _)| contains_any_word(key.as_bytes(), &PER_INSTANCE_KEYS))
+        {
             shared.extend([line.text, "\n"]);
         }
     }
@@ -56,7 +60,7 @@ pub(super) fn without_per_instance_lines(text: &str) -> String {
 
 /// Returns `true` if the bootstrap servers mean the same in every inventory, as `kafka.example.com:9092` and `localhost:9092` do.
 pub(super) fn has_unambiguous_servers(text: &str) -> bool {
-    let mut pairs = kafka_signs::lines(text.as_bytes()).filter_map(|line| line.pair());
+    let mut pairs = kafka_signs::lines(text.as_bytes()).filter_map(|line| line.key_and_value());
     pairs.any(|(key, value)| {
         may_hold_servers(key) && !value.has_hole() && (value.contains('.') || value.starts_with("localhost"))
     })

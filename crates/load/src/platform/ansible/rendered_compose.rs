@@ -22,12 +22,12 @@ pub(super) fn read_project(
     let unknown_lines = unknown_lines(text.as_str());
     let gap = unknown_lines
         .first()
-        .and_then(|line| text.slice(line.clone()).sources().next())
+        .and_then(|line| text.slice(line.clone()).source_places().next())
         .map(unknown_lines_gap);
 
-    let compose_file = text.replace(&unknown_lines, "").to_file(&mut reader.sources);
+    let compose_file = text.replace(&unknown_lines, "").add_as_rendered_file(&mut reader.sources);
     let folder = path::parent(&path_in_model(host, &file.path)).to_owned();
-    let (mut project, profiles) = compose::project_with_profiles(
+    let (mut project, profiles) = compose::read_host_project_with_profiles(
         reader.files,
         &mut reader.sources,
         reader.options.compose,
@@ -53,14 +53,14 @@ pub(super) fn read_project(
         _ => true,
     });
     for service in &mut project.services {
-        service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
+        service.environment_gap = service.environment_gap.take().or(gap.clone());
         service.ports_incomplete |= gap.is_some() && !written_ports::are_complete(reader, service, contents);
         // The build context is on the host, not in the repository.
         if let Some(build) = &mut service.build {
             build.folder = None;
         }
     }
-    project.problems.extend(gap.map(ComposeProblem::NotSeen));
+    project.problems.extend(gap.map(ComposeProblem::UnreadInput));
     Some((project, profiles))
 }
 
@@ -85,7 +85,7 @@ fn explain_missing_env_files(project: &mut ComposeProject) {
         }
     }
     for service in &mut project.services {
-        if let Some(gap) = &mut service.environment_incomplete
+        if let Some(gap) = &mut service.environment_gap
             && missing_files.contains(&gap.span)
         {
             *gap = InputGap::new(

@@ -16,14 +16,18 @@ use kraftlint_reading::jinja::{JinjaValue, TracedText};
 /// Adds the host's evaluated container and edit tasks to the sources as one YAML file, which can be read like a task file on disk.
 pub(super) fn add_task_file(reader: &mut Reader<'_>, setup: &HostSetup) -> Option<FileId> {
     // The file is attributed to the first task that names an image, or else to the first task.
-    let (main_task, _) = setup.tasks.iter().min_by_key(|(_, options)| options.get("image").is_none())?;
+    let (main_task, _) =
+        setup.container_and_edit_tasks.iter().min_by_key(|(_, options)| options.get("image").is_none())?;
     let mut text = TracedText::new("", main_task.place()?);
-    for (module_key, options) in &setup.tasks {
+    for (module_key, options) in &setup.container_and_edit_tasks {
         text.push_str("- ");
-        text.push(&JinjaValue::map([(module_key.clone(), options.clone())]).json(module_key.place()?), None);
+        text.push(
+            &JinjaValue::map([(module_key.clone(), options.clone())]).to_json(module_key.place()?),
+            None,
+        );
         text.push_str("\n");
     }
-    Some(text.to_file(&mut reader.sources))
+    Some(text.add_as_rendered_file(&mut reader.sources))
 }
 
 /// Returns one project with the containers that modules such as `docker_container` and `docker run` commands start.
@@ -33,11 +37,11 @@ pub(super) fn docker_run_project(
     task_file: Option<FileId>,
     rendered: &RenderedHost<'_>,
 ) -> Option<ComposeProject> {
-    let mut runs = task_file.map(|file| containers::runs(&reader.yaml(file))).unwrap_or_default();
+    let mut runs = task_file.map(|file| containers::docker_runs(&reader.yaml(file))).unwrap_or_default();
     runs.extend(rendered.likely_scripts().flat_map(|rendered| rendered.script.docker_runs()));
     // The project belongs to the file of the first container with environment variables, or else of the first container.
     let main_file = runs.iter().min_by_key(|run| run.env.is_empty())?.span.file;
-    docker_run::project(reader, main_file, &host.folder, runs)
+    docker_run::project_from_runs(reader, main_file, &host.folder, runs)
 }
 
 /// Returns the edits that the host's tasks and scripts make to property files.
@@ -46,7 +50,7 @@ pub(super) fn property_edits(
     task_file: Option<FileId>,
     rendered: &RenderedHost<'_>,
 ) -> Vec<ScriptEdit> {
-    let mut edits = task_file.map(|file| containers::edits(reader, file)).unwrap_or_default();
+    let mut edits = task_file.map(|file| containers::property_file_edits(reader, file)).unwrap_or_default();
     edits.extend(rendered.all_scripts().flat_map(Script::edits));
     edits
 }
@@ -67,10 +71,10 @@ pub(super) fn deployments(
     for (platform, mut project) in
         compose_projects.chain(docker_project.map(|project| (Platform::Ansible, project)))
     {
-        project.home = Some(host.folder.clone());
+        project.start_folder = Some(host.folder.clone());
         for service in &mut project.services {
             // Other tasks may create the folders that the service mounts.
-            service.is_prepared = true;
+            service.has_pre_start_steps = true;
             mount_rendered_files(service, host, rendered, edits);
         }
         let deployment = docker::deployment(platform, project);

@@ -1,6 +1,6 @@
 //! Sorts the files that a playbook has written on a host into property files, JAAS files, scripts, units and Compose projects.
 
-use super::rendered::{as_file, path_in_model, server_text};
+use super::rendered::{add_rendered_file, path_in_model, server_text};
 use super::setup::{HostSetup, WrittenFile};
 use super::task::TaskCertainty;
 use super::{rendered_compose, units};
@@ -62,7 +62,7 @@ impl<'s> RenderedHost<'s> {
 
         // Env files come first, because Compose files refer to them by name.
         for (file, contents) in files.clone().filter(|(file, _)| by_name::is_env_file(&file.path)) {
-            let env_file = contents.text.to_file(&mut reader.sources);
+            let env_file = contents.text.add_as_rendered_file(&mut reader.sources);
             reader.sources.add_name(&path_in_model(host, &file.path), env_file);
         }
 
@@ -81,7 +81,8 @@ impl<'s> RenderedHost<'s> {
         }
 
         for command in &setup.commands {
-            let script = script::parse_words(as_file(reader, &command.line).slice()).without_messages();
+            let script =
+                script::parse_words(add_rendered_file(reader, &command.line).slice()).without_messages();
             rendered.scripts.push(RenderedScript { script, certainty: command.certainty });
         }
         rendered
@@ -101,12 +102,12 @@ impl<'s> RenderedHost<'s> {
             self.scripts.push(RenderedScript { script: Script::clone(&reader.script(unit)), certainty });
             self.units.push(unit);
         } else if ends_with_any(&file.path, &[".container", ".sh"]) {
-            let script_file = contents.text.to_file(&mut reader.sources);
+            let script_file = contents.text.add_as_rendered_file(&mut reader.sources);
             let script =
                 script::parse_file(script_file, &file.path, contents.text.as_str()).without_messages();
             self.scripts.push(RenderedScript { script, certainty });
         } else if let Some(text) = server_text(contents) {
-            self.property_files.push(RenderedServerFile { file, text: as_file(reader, &text) });
+            self.property_files.push(RenderedServerFile { file, text: add_rendered_file(reader, &text) });
         } else if let Some(text) = units::add_jaas_file(reader, setup, file) {
             self.jaas_files.push(RenderedServerFile { file, text });
         }

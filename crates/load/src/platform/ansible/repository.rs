@@ -7,7 +7,7 @@ use super::config::AnsibleConfig;
 use super::data;
 pub(super) use super::playbook_goal::PlaybookGoal;
 use super::variables::VariableLayer;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_model::deployments::template_mistakes::TemplateMistake;
@@ -44,8 +44,7 @@ pub(super) struct AnsibleRepository<'r, 'a> {
     /// The playbooks that were made up for roles without one, by a made-up path.
     pub(super) generated_playbooks: HashMap<String, JinjaValue>,
     /// The mistakes in each file that has been searched for them.
-    // RENAME mistake_cache
-    pub(super) slips: HashMap<FileId, Vec<TemplateMistake>>,
+    pub(super) mistake_cache: HashMap<FileId, Vec<TemplateMistake>>,
     /// Whether the file or the role at a path may set up a goal.
     pub(super) goal_cache: HashMap<(PlaybookGoal, String), bool>,
     /// For a folder such as `group_vars`, the patterns in `.gitignore` files that may keep files out of it.
@@ -70,7 +69,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             unpaid_steps: Cell::new(0),
             extra_variables: HashSet::default(),
             generated_playbooks: HashMap::default(),
-            slips: HashMap::default(),
+            mistake_cache: HashMap::default(),
             goal_cache: HashMap::default(),
             ignore_pattern_cache: HashMap::default(),
             yaml_cache: HashMap::default(),
@@ -95,22 +94,20 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
     }
 
     /// Returns the contents of a YAML file, which are unknown if it is missing, encrypted or invalid.
-    // RENAME read_yaml
-    pub(super) fn value(&mut self, name: &str) -> JinjaValue {
+    pub(super) fn read_yaml(&mut self, name: &str) -> JinjaValue {
         if let Some(playbook) = self.generated_playbooks.get(name) {
             return playbook.clone();
         }
         let Ok(file) = self.reader.open(name) else { return JinjaValue::Unknown };
         self.add_steps(STEPS_PER_LOOKUP);
         self.opened_files.push(file);
-        self.yaml_cache.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
+        self.yaml_cache.entry(file).or_insert_with(|| data::read_yaml(self.reader, file)).clone()
     }
 
     /// Returns the variables in a file.
-    // RENAME read_variables
-    pub(super) fn layer(&mut self, name: &str) -> VariableLayer {
-        match self.value(name) {
-            JinjaValue::Unknown if data::is_vault(name) => {
+    pub(super) fn read_variables(&mut self, name: &str) -> VariableLayer {
+        match self.read_yaml(name) {
+            JinjaValue::Unknown if data::is_secrets_file(name) => {
                 VariableLayer::Vault(self.reader.sources.find(name))
             }
             JinjaValue::Unknown => VariableLayer::Unreadable,
@@ -124,7 +121,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             return Vec::new();
         };
         if self.path_kind(&name) != Kind::Directory {
-            return vec![self.layer(&name)];
+            return vec![self.read_variables(&name)];
         }
 
         let mut files = Vec::from_iter(path::all_below(&self.paths, &name).cloned());
@@ -133,25 +130,22 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             return vec![VariableLayer::Unreadable];
         }
         files.retain(|file| is_data_file(file));
-        files.order_by(|a, b| path::by_folder(a, b));
-        files.iter().map(|file| self.layer(file)).collect()
+        files.order_by(|a, b| path::compare_by_folder(a, b));
+        files.iter().map(|file| self.read_variables(file)).collect()
     }
 
     /// Returns the files in a folder and in its subfolders.
-    // RENAME files_below
-    pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
+    pub(super) fn files_below(&self, folder: &str) -> impl Iterator<Item = &String> {
         path::all_below(&self.paths, folder).filter(move |file| *file != folder)
     }
 
     /// Returns the file at a path that may lack its extension, such as `tasks/main`.
-    // RENAME find_by_stem
-    pub(super) fn with_ending(&self, stem: &str) -> Option<String> {
+    pub(super) fn find_by_stem(&self, stem: &str) -> Option<String> {
         with_each_extension(stem).find(|name| self.paths.binary_search(name).is_ok())
     }
 
     /// Returns the files that match `name` in the first of the `folders` that has any. There can be several if `name` has holes.
-    // RENAME find_files
-    pub(super) fn find(&self, folders: &[String], name: &str) -> Vec<String> {
+    pub(super) fn find_files(&self, folders: &[String], name: &str) -> Vec<String> {
         // A hole at the start is usually `{{ role_path }}/` or `{{ playbook_dir }}/`.
         let name = name.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(name);
         let mut matches = folders.iter().map(|folder| self.files_matching(path::join(folder, name)));
@@ -193,8 +187,9 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
         }
 
         // `roles_path` may also come from the environment, so the nearest role with that name is the last resort.
-        let distance =
-            |role: &&String| (std::cmp::Reverse(path::common(role, playbook_folder).len()), role.len());
+        let distance = |role: &&String| {
+            (std::cmp::Reverse(path::common_folder(role, playbook_folder).len()), role.len())
+        };
         candidates.iter().min_by_key(distance).cloned()
     }
 
@@ -223,7 +218,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             self.paths.iter().filter(may_use_variables).filter_map(|file| self.reader.content(file).ok())
         {
             // A variable is used in a Jinja tag, or in the condition of a task.
-            if !has_any(text.bytes(), &["{{", "{%", "when:", "that:", "until:"]) {
+            if !contains_any_word(text.bytes(), &["{{", "{%", "when:", "that:", "until:"]) {
                 continue;
             }
 
@@ -260,7 +255,9 @@ fn find_fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
             path::file_name(path::parent(file)),
             "library" | "action_plugins" | "modules" | "action"
         );
-        if is_module && reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["ansible_facts"])) {
+        if is_module
+            && reader.content(file).is_ok_and(|text| contains_any_word(text.bytes(), &["ansible_facts"]))
+        {
             names.extend(path::file_name(file).split('.').next().map(str::to_owned));
         }
     }

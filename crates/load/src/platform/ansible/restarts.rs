@@ -3,7 +3,7 @@
 //! A unit or container that an earlier task has set up to start a node counts as Kafka. For any other service, the name decides.
 
 use super::config;
-use super::followed::has;
+use super::followed::contains_word;
 use super::run::{PlaybookRun, TaskContext};
 use super::setup::HostSetup;
 use super::task::{AnsibleModule, AnsibleTask};
@@ -13,8 +13,7 @@ use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
 /// Words in the names of roles and services for the programs that run beside Kafka, as in `kafka-connect`.
-// RENAME NEIGHBOUR_WORDS
-pub(super) const NEIGHBOURS: [&str; 10] = [
+pub(super) const NEIGHBOUR_WORDS: [&str; 10] = [
     "client",
     "connect",
     "exporter",
@@ -54,19 +53,18 @@ pub(super) enum EffectOnKafka {
 
 impl PlaybookRun<'_, '_, '_> {
     /// Returns the effect of a task on Kafka and the place of the task, or `None` if the task leaves Kafka running.
-    // RENAME effect_on_kafka
-    pub(super) fn effect(
+    pub(super) fn effect_on_kafka(
         &self,
         task_yaml: &JinjaValue,
         host: usize,
         context: &TaskContext,
     ) -> Option<(EffectOnKafka, Span)> {
         let task = AnsibleTask::parse_with(task_yaml, restarting_module)?;
-        let (setup, place) = (self.setups.get(host)?, task.name.place()?);
+        let (setup, place) = (self.setups.get(host)?, task.module_key.place()?);
         let effect = if task.module == AnsibleModule::Command {
             let line = self.command_line(&task, host, context)?;
             script_effect(setup, &script::parse_words(Text::decoded(line.as_str(), place).slice()))?
-        } else if task.name.source().ends_with("reboot") {
+        } else if task.module_key.raw_text().ends_with("reboot") {
             EffectOnKafka::RestartsKafka
         } else {
             self.service_module_effect(&task, setup, host, context)?
@@ -83,10 +81,10 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
     ) -> Option<EffectOnKafka> {
         let option =
-            |names: &[&str]| Some(self.text(host, context, task.option(names)?)?.as_str().to_owned());
+            |names: &[&str]| Some(self.render_text(host, context, task.option(names)?)?.as_str().to_owned());
         let state = option(&["state"]).unwrap_or_default();
         let is_forced = option(&["restart", "restarted", "force_restart", "recreate"])
-            .is_some_and(|word| word == "always" || config::is_yes(&word));
+            .is_some_and(|word| word == "always" || config::is_truthy(&word));
 
         let effect_if_kafka = if is_forced || matches!(state.as_str(), "restarted" | "stopped" | "absent") {
             EffectOnKafka::RestartsKafka
@@ -104,7 +102,7 @@ impl PlaybookRun<'_, '_, '_> {
 fn restarting_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
     match key.rsplit('.').next()? {
         "command" | "raw" | "script" | "shell" => Some(AnsibleModule::Command),
-        name => has(RESTARTING_MODULES, name).then_some(AnsibleModule::Opaque),
+        name => contains_word(RESTARTING_MODULES, name).then_some(AnsibleModule::Opaque),
     }
 }
 
@@ -120,18 +118,19 @@ fn command_effect(setup: &HostSetup, program: &str, words: &[&str]) -> Option<Ef
     if program == "reboot" || program.starts_with("kafka-server-stop") {
         return Some(EffectOnKafka::RestartsKafka);
     }
-    if !has(SERVICE_MANAGERS, program) {
+    if !contains_word(SERVICE_MANAGERS, program) {
         let mentions = |part: &str| program.contains(part) || words.iter().any(|word| word.contains(part));
         let suggests_restart =
             mentions("kafka") && ["restart", "roll", "stop", "kill"].into_iter().any(mentions);
         return Some(if suggests_restart { EffectOnKafka::MayRestartKafka } else { EffectOnKafka::Unknown });
     }
-    if !words.iter().any(|word| has(RESTART_VERBS, word)) {
+    if !words.iter().any(|word| contains_word(RESTART_VERBS, word)) {
         return None;
     }
 
-    let is_service =
-        |word: &&str| !has(RESTART_VERBS, word) && path::file_name(word) != program && !word.starts_with('-');
+    let is_service = |word: &&str| {
+        !contains_word(RESTART_VERBS, word) && path::file_name(word) != program && !word.starts_with('-')
+    };
     let services = Vec::from_iter(words.iter().copied().filter(is_service));
     // `docker-compose restart` restarts all services of some project.
     if services.is_empty() {
@@ -149,11 +148,12 @@ fn restart_effect(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
 
     let name = name.to_lowercase();
     let words = Vec::from_iter(name.split(|c: char| !c.is_alphabetic()));
-    if words.iter().any(|word| NEIGHBOURS.contains(word) || has(UNRELATED_SERVICE_WORDS, word)) {
+    if words.iter().any(|word| NEIGHBOUR_WORDS.contains(word) || contains_word(UNRELATED_SERVICE_WORDS, word))
+    {
         return None;
     }
     let is_kafka =
-        name == "confluent-server" || words.iter().any(|word| has("kafka kraft kcontroller", word));
+        name == "confluent-server" || words.iter().any(|word| contains_word("kafka kraft kcontroller", word));
     Some(if is_kafka { EffectOnKafka::RestartsKafka } else { EffectOnKafka::Unknown })
 }
 
@@ -167,8 +167,8 @@ fn service_starts_node(setup: &HostSetup, name: &str) -> bool {
             return true;
         }
     }
-    setup.tasks.iter().any(|(module_key, options)| {
-        options.get("name").is_some_and(|container| container.source() == name)
-            && module_key.place().is_some_and(|place| starts_node(options.json(place).as_str()))
+    setup.container_and_edit_tasks.iter().any(|(module_key, options)| {
+        options.get("name").is_some_and(|container| container.raw_text() == name)
+            && module_key.place().is_some_and(|place| starts_node(options.to_json(place).as_str()))
     })
 }

@@ -4,7 +4,7 @@ use super::followed;
 use super::repository::{AnsibleRepository, MAX_DEPTH, TOO_DEEP};
 use super::variables::VariableLayer;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::says_kafka;
+use crate::shared::search::kafka_signs::mentions_kafka_or_kraft;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::JinjaValue;
 
@@ -33,16 +33,17 @@ impl AnsibleRole {
     pub(super) fn identity(&self) -> String {
         let is_part_of_identity =
             |key: &str| matches!(key, "when" | "tags" | "vars") || !followed::is_keyword_of_task(key);
-        let entries = self.entry.entries().filter(|(key, _)| is_part_of_identity(key.source()));
+        let entries = self.entry.entries().filter(|(key, _)| is_part_of_identity(key.raw_text()));
         let mut parts =
-            Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.source(), flatten(value))));
+            Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.raw_text(), flatten(value))));
         parts.order();
         format!("{:?} {:?} {parts:?}", self.folder, self.include_vars.as_ref().map(flatten))
     }
 
     /// Returns the role's parameters, which are the keys of its entry that are not keywords.
     pub(super) fn parameters(&self) -> VariableLayer {
-        let parameters = self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.source()));
+        let parameters =
+            self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.raw_text()));
         VariableLayer::Known(JinjaValue::map(parameters.cloned()))
     }
 }
@@ -50,9 +51,9 @@ impl AnsibleRole {
 /// Converts an unevaluated value to a string. A list of one item gives the same string as that item.
 fn flatten(value: &JinjaValue) -> String {
     match (value, value.place()) {
-        (JinjaValue::Template(_), _) => value.source().to_owned(),
-        (_, Some(place)) => value.text(place).as_str().to_owned(),
-        (JinjaValue::List(_), _) => Vec::from_iter(value.listed().iter().map(flatten)).join(","),
+        (JinjaValue::Template(_), _) => value.raw_text().to_owned(),
+        (_, Some(place)) => value.to_traced_text(place).as_str().to_owned(),
+        (JinjaValue::List(_), _) => Vec::from_iter(value.as_list().iter().map(flatten)).join(","),
         _ => Vec::from_iter(value.entries().flat_map(|(key, value)| [key, value].map(flatten))).join(":"),
     }
 }
@@ -80,7 +81,7 @@ impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
 
     /// Reads the roles in a list such as `roles` or `dependencies`. `depth` counts the roles that depend on them.
     pub(super) fn read_list(&mut self, list: Option<&JinjaValue>, depth: usize) -> Vec<AnsibleRole> {
-        let entries = list.into_iter().flat_map(JinjaValue::listed);
+        let entries = list.into_iter().flat_map(JinjaValue::as_list);
         entries.map(|entry| self.read_role(name_in_entry(entry), entry, depth)).collect()
     }
 
@@ -89,7 +90,7 @@ impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
         if depth >= MAX_DEPTH {
             self.budget.stop(TOO_DEEP);
         }
-        let is_within_budget = self.budget.spend(STEPS_PER_ROLE + self.repository.unpaid_steps.take());
+        let is_within_budget = self.budget.spend_steps(STEPS_PER_ROLE + self.repository.unpaid_steps.take());
         let name = if is_within_budget { name.as_str() } else { None };
         let mut role = AnsibleRole {
             folder: name.and_then(|name| self.repository.find_role(name, self.playbook_folder)),
@@ -102,15 +103,15 @@ impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
         };
         let Some(folder) = &role.folder else {
             // A missing role for Kafka may define any variable, but one such as `geerlingguy.java` only has its own.
-            if name.is_none_or(says_kafka) {
-                role.defaults.push(VariableLayer::Unseen);
+            if name.is_none_or(mentions_kafka_or_kraft) {
+                role.defaults.push(VariableLayer::Missing);
             }
             return role;
         };
 
-        if let Some(meta_file) = self.repository.with_ending(&path::child(folder, "meta/main")) {
-            let meta = self.repository.value(&meta_file);
-            role.may_repeat = meta.get("allow_duplicates").and_then(JinjaValue::truth) == Some(true);
+        if let Some(meta_file) = self.repository.find_by_stem(&path::child(folder, "meta/main")) {
+            let meta = self.repository.read_yaml(&meta_file);
+            role.may_repeat = meta.get("allow_duplicates").and_then(JinjaValue::truthiness) == Some(true);
             role.dependencies = self.read_list(meta.get("dependencies"), depth + 1);
         }
         for dependency in &role.dependencies {
@@ -120,7 +121,7 @@ impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
         role.defaults.extend(self.read_variables(folder, "defaults", entry));
         role.variables.extend(self.read_variables(folder, "vars", entry));
 
-        self.budget.spend(role.defaults.len() + role.variables.len());
+        self.budget.spend_steps(role.defaults.len() + role.variables.len());
         role
     }
 

@@ -34,8 +34,7 @@ pub(super) const STEPS_PER_MEMBER: usize = 10;
 pub(super) struct PlaybookRun<'u, 'r, 'a> {
     pub(super) repository: &'u mut AnsibleRepository<'r, 'a>,
     /// The inventory and the variables of the hosts, which outlast a play.
-    // RENAME state
-    pub(super) world: PlaybookState<'u>,
+    pub(super) state: PlaybookState<'u>,
     /// What the tasks have done to each host, by host number.
     pub(super) setups: Vec<HostSetup>,
     pub(super) config: Rc<AnsibleConfig>,
@@ -43,13 +42,11 @@ pub(super) struct PlaybookRun<'u, 'r, 'a> {
     pub(super) play: PlayVariables,
     pub(super) budget: &'u Budget,
     /// The folder of the playbook that has the current play.
-    // RENAME playbook_folder
-    pub(super) home: String,
+    pub(super) playbook_folder: String,
     /// The syntax errors and undefined variables that templates have met. The field is emptied before each round of a task.
     pub(super) failures: RefCell<JinjaFailures>,
     /// The digest of each file that a task copies, by path, so that each is read once.
-    // RENAME copied_file_digests
-    pub(super) digests: RefCell<HashMap<String, u64>>,
+    pub(super) copied_file_digests: RefCell<HashMap<String, u64>>,
     /// The positions in `repository.opened_files` of the files that Ansible may never open.
     pub(super) guessed_files: HashSet<usize>,
 }
@@ -62,12 +59,10 @@ pub(super) type TaskHosts = [(usize, TaskCertainty)];
 pub(super) struct TaskRound<'s> {
     pub(super) task: &'s AnsibleTask<'s>,
     /// The task as it is written, with all of its keywords.
-    // RENAME task_yaml
-    pub(super) written: &'s JinjaValue,
+    pub(super) task_yaml: &'s JinjaValue,
     pub(super) host: usize,
     pub(super) context: &'s TaskContext,
-    // RENAME certainty
-    pub(super) chance: TaskCertainty,
+    pub(super) certainty: TaskCertainty,
 }
 
 impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
@@ -80,7 +75,7 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
     ) -> Option<Self> {
         // Earlier lookups do not count towards this run.
         repository.unpaid_steps.take();
-        if !budget.spend(inventory.size() * STEPS_PER_MEMBER) {
+        if !budget.spend_steps(inventory.size() * STEPS_PER_MEMBER) {
             return None;
         }
 
@@ -89,14 +84,14 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
         let mut run = PlaybookRun {
             repository,
             setups: state.hosts.iter().map(|_| HostSetup::default()).collect(),
-            world: state,
+            state,
             config,
             progress: PlayProgress::default(),
             play: PlayVariables::default(),
             budget,
-            home: playbook_folder.to_owned(),
+            playbook_folder: playbook_folder.to_owned(),
             failures: RefCell::default(),
-            digests: RefCell::default(),
+            copied_file_digests: RefCell::default(),
             guessed_files: HashSet::default(),
         };
         run.load_inventory_variables();
@@ -105,7 +100,7 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
 
     /// Charges the budget for `steps` and for the file lookups since the last charge. Returns `false` if the run must stop.
     pub(super) fn spend(&self, steps: usize) -> bool {
-        self.budget.spend(steps + self.repository.unpaid_steps.take())
+        self.budget.spend_steps(steps + self.repository.unpaid_steps.take())
     }
 
     /// Charges the budget for starting a play or a task. Returns `false` if the run must stop, as it must at too deep a nesting.
@@ -123,7 +118,7 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
         context: &TaskContext,
         work: impl FnOnce(&mut JinjaEvaluator<'_>) -> T,
     ) -> T {
-        let variables = self.variables(host, context);
+        let variables = self.visible_variables(host, context);
         let mut evaluator = JinjaEvaluator::new(&variables, self.budget);
         let result = work(&mut evaluator);
         self.failures.borrow_mut().append(std::mem::take(&mut evaluator.failures));
@@ -131,10 +126,13 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
     }
 
     /// Returns the variables that a task sees on a host. The templates in their values are not evaluated.
-    // RENAME visible_variables
-    pub(super) fn variables<'v>(&'v self, host: usize, context: &'v TaskContext) -> VisibleVariables<'v> {
+    pub(super) fn visible_variables<'v>(
+        &'v self,
+        host: usize,
+        context: &'v TaskContext,
+    ) -> VisibleVariables<'v> {
         VisibleVariables {
-            state: &self.world,
+            state: &self.state,
             play: &self.play,
             task: &context.variables,
             host,
@@ -143,22 +141,20 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
     }
 
     /// Evaluates a scalar such as `{{ kafka_home }}/config`. Its unknown parts become holes.
-    // RENAME render_text
-    pub(super) fn text(
+    pub(super) fn render_text(
         &self,
         host: usize,
         context: &TaskContext,
         written: &JinjaValue,
     ) -> Option<TracedText> {
-        let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
-        self.budget.spend(value.size());
-        Some(value.text(written.place()?).into_owned())
+        let value = self.evaluate(host, context, |evaluator| evaluator.render_value(written));
+        self.budget.spend_steps(value.size());
+        Some(value.to_traced_text(written.place()?).into_owned())
     }
 
     /// Evaluates the first of the options `names` that the task has.
-    // RENAME render_option
-    pub(super) fn option(&self, round: TaskRound<'_>, names: &[&str]) -> Option<TracedText> {
-        self.text(round.host, round.context, round.task.option(names)?)
+    pub(super) fn render_option(&self, round: TaskRound<'_>, names: &[&str]) -> Option<TracedText> {
+        self.render_text(round.host, round.context, round.task.option(names)?)
     }
 
     /// Evaluates the command of a `command` or `shell` task. A list in `argv` is joined, with each word in quotes.
@@ -169,27 +165,26 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
         context: &TaskContext,
     ) -> Option<TracedText> {
         let written = task.command()?;
-        let place = written.place().or(task.name.place())?;
-        let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
+        let place = written.place().or(task.module_key.place())?;
+        let value = self.evaluate(host, context, |evaluator| evaluator.render_value(written));
         if !self.spend(value.size()) {
             return None;
         }
 
         let quote = if matches!(value, JinjaValue::List(_)) { "'" } else { "" };
         let mut line = TracedText::new("", place);
-        for word in value.listed() {
+        for word in value.as_list() {
             line.push_str(quote);
-            line.push(&word.text(place), None);
+            line.push(&word.to_traced_text(place), None);
             line.push_str(&format!("{quote} "));
         }
         Some(line)
     }
 
     /// Returns the number of the host with this name. `localhost` has one even if the inventory does not list it.
-    // RENAME host_number
-    pub(super) fn host(&self, name: &str) -> Option<usize> {
-        let inventory = &self.world.inventory;
-        match inventory.host(name) {
+    pub(super) fn host_number(&self, name: &str) -> Option<usize> {
+        let inventory = &self.state.inventory;
+        match inventory.host_index(name) {
             None if matches!(name, "localhost" | "127.0.0.1") => Some(inventory.hosts.len()),
             number => number,
         }
@@ -197,7 +192,6 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
 }
 
 /// Returns the same hosts, none with a higher certainty than `limit`.
-// RENAME limit_certainty
-pub(super) fn at_most(limit: TaskCertainty, hosts: &TaskHosts) -> Vec<(usize, TaskCertainty)> {
+pub(super) fn limit_certainty(limit: TaskCertainty, hosts: &TaskHosts) -> Vec<(usize, TaskCertainty)> {
     hosts.iter().map(|(host, certainty)| (*host, limit.min(*certainty))).collect()
 }

@@ -8,22 +8,21 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the files that a task may mean by `name`. There can be several if the name has holes.
     ///
     /// `role_subfolder` is where a role keeps such files, such as `templates` or `tasks`.
-    // RENAME find_files
-    pub(super) fn find(&self, context: &TaskContext, role_subfolder: &str, name: &str) -> Vec<String> {
-        self.repository.find(&self.folders(context, role_subfolder), &rehearsal::with_plain_holes(name))
+    pub(super) fn find_files(&self, context: &TaskContext, role_subfolder: &str, name: &str) -> Vec<String> {
+        self.repository
+            .find_files(&self.search_folders(context, role_subfolder), &rehearsal::without_stand_ins(name))
     }
 
     /// Returns the folders in which Ansible looks for the files that a role keeps in `role_subfolder`, in order.
-    // RENAME search_folders
-    pub(super) fn folders(&self, context: &TaskContext, role_subfolder: &str) -> Vec<String> {
-        let task_file_folders = || context.files.iter().rev().map(|file| path::parent(file));
+    pub(super) fn search_folders(&self, context: &TaskContext, role_subfolder: &str) -> Vec<String> {
+        let task_file_folders = || context.task_files.iter().rev().map(|file| path::parent(file));
         let mut folders = Vec::new();
         if role_subfolder == "tasks" {
             folders.extend(task_file_folders().map(str::to_owned));
         }
 
-        let role_folders = context.roles.iter().rev().map(String::as_str);
-        for folder in role_folders.chain(task_file_folders().take(1)).chain([self.home.as_str()]) {
+        let role_folders = context.role_folders.iter().rev().map(String::as_str);
+        for folder in role_folders.chain(task_file_folders().take(1)).chain([self.playbook_folder.as_str()]) {
             folders.extend([path::child(folder, role_subfolder), folder.to_owned()]);
         }
         folders
@@ -32,8 +31,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Calls `read`. If `is_guess`, the files that it opens are recorded as ones that Ansible may never open.
     ///
     /// For example, `{{ ansible_os_family }}.yml` matches both `Debian.yml` and `RedHat.yml`.
-    // RENAME read_as_guess_if
-    pub(super) fn guess_if<T>(&mut self, is_guess: bool, read: impl FnOnce(&mut Self) -> T) -> T {
+    pub(super) fn read_as_guess_if<T>(&mut self, is_guess: bool, read: impl FnOnce(&mut Self) -> T) -> T {
         let first = self.repository.opened_files.len();
         let result = read(self);
         if is_guess {

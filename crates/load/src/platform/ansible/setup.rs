@@ -17,8 +17,7 @@ pub(super) struct HostSetup {
     /// The files in the order in which they were last written. A path without holes appears once.
     pub(super) files: Vec<WrittenFile>,
     /// The tasks that start a container or edit a file, each as the key that names its module and its evaluated options.
-    // RENAME container_and_edit_tasks
-    pub(super) tasks: Vec<(JinjaValue, JinjaValue)>,
+    pub(super) container_and_edit_tasks: Vec<(JinjaValue, JinjaValue)>,
     pub(super) commands: Vec<ShellTask>,
     pub(super) tool_calls: Vec<ToolTask>,
     pub(super) firewall: Vec<FirewallStep>,
@@ -29,8 +28,7 @@ pub(super) struct HostSetup {
     /// The places at which Ansible cannot parse a template, each with the reason.
     pub(super) syntax_errors: Vec<(Span, &'static str)>,
     /// The variables that tasks need, but that are not defined.
-    // RENAME undefined_variables
-    pub(super) missing: Vec<UndefinedVariable>,
+    pub(super) undefined_variables: Vec<UndefinedVariable>,
     /// What each task puts on the host or removes from it, for comparing two revisions.
     pub(super) deliveries: Vec<AnsibleDelivery>,
     /// What each task writes, and whether a change to that restarts Kafka, for `kraftlint plan`.
@@ -44,8 +42,7 @@ pub(super) struct WrittenFile {
     /// The final contents, or `None` if they are unknown.
     pub(super) contents: Option<RenderedTemplate>,
     /// The file in the repository from which the text comes.
-    // RENAME source_file
-    pub(super) template: FileId,
+    pub(super) source_file: FileId,
     /// The place of the task's `dest`.
     pub(super) place: Span,
     pub(super) kind: WrittenFileKind,
@@ -80,23 +77,25 @@ pub(super) struct ToolTask {
 
 impl HostSetup {
     /// Returns the cost of making nodes from the setup, in budget steps. Each entry is compared with each file.
-    // RENAME steps_to_read
-    pub(super) fn steps(&self) -> usize {
-        let entries = self.files.len() + self.tasks.len() + self.commands.len();
+    pub(super) fn steps_to_read(&self) -> usize {
+        let entries = self.files.len() + self.container_and_edit_tasks.len() + self.commands.len();
         entries * (STEPS_PER_ENTRY + self.files.len())
     }
 
     /// Returns `true` if a task such as `lineinfile` edits a file whose path contains `part`.
     pub(super) fn edits_path_containing(&self, part: &str) -> bool {
-        self.tasks.iter().filter_map(|(_, options)| edited_path(options)).any(|path| path.contains(part))
+        self.container_and_edit_tasks
+            .iter()
+            .filter_map(|(_, options)| edited_path(options))
+            .any(|path| path.contains(part))
     }
 
     /// Returns the options, as JSON, or the command line of each task that may edit the file at `path`.
     pub(super) fn edits_of(&self, path: &str) -> Vec<TracedText> {
         let mut edits = Vec::new();
-        for (module_key, options) in &self.tasks {
+        for (module_key, options) in &self.container_and_edit_tasks {
             if edited_path(options) == Some(path) {
-                edits.extend(module_key.place().map(|place| options.json(place)));
+                edits.extend(module_key.place().map(|place| options.to_json(place)));
             }
         }
         for ShellTask { line, .. } in &self.commands {
@@ -130,7 +129,7 @@ impl HostSetup {
     pub(super) fn write(&mut self, mut new: WrittenFile) {
         // Two equal paths with holes may still be different files, unless their source is the same too.
         let is_same_file = |old: &WrittenFile| {
-            old.path == new.path && (old.template == new.template || !new.path.contains(HOLE))
+            old.path == new.path && (old.source_file == new.source_file || !new.path.contains(HOLE))
         };
         if let Some(index) = self.files.iter().position(is_same_file) {
             let old = self.files.remove(index);
@@ -155,5 +154,5 @@ impl WrittenFile {
 }
 
 fn edited_path(options: &JinjaValue) -> Option<&str> {
-    options.get("path").or(options.get("dest")).map(JinjaValue::source)
+    options.get("path").or(options.get("dest")).map(JinjaValue::raw_text)
 }

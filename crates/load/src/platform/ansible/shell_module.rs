@@ -5,7 +5,7 @@ use super::run::{PlaybookRun, TaskRound};
 use super::setup::{ShellTask, ToolTask};
 use super::task::TaskCertainty;
 use crate::platform::copies;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaValue, TracedText};
@@ -13,13 +13,13 @@ use kraftlint_reading::jinja::{JinjaValue, TracedText};
 impl PlaybookRun<'_, '_, '_> {
     pub(super) fn run_command(&mut self, round: TaskRound<'_>) {
         let Some(line) = self.command_line(round.task, round.host, round.context) else { return };
-        let mentions = |words: &[&str]| has_any(line.as_str().as_bytes(), words);
+        let mentions = |words: &[&str]| contains_any_word(line.as_str().as_bytes(), words);
         if mentions(&TOOL_SIGNS)
             && let Some(written) = round.task.command()
         {
             self.record_tool_call(round, written, &line);
         }
-        if mentions(&firewall::SIGNS) || mentions(&["cp ", "ln ", "mv ", "rsync "]) {
+        if mentions(&firewall::FIREWALL_WORDS) || mentions(&["cp ", "ln ", "mv ", "rsync "]) {
             self.record_firewall_changes_and_copies(round, &line);
         }
 
@@ -28,14 +28,14 @@ impl PlaybookRun<'_, '_, '_> {
             && round.context.delegate.is_none()
             && let Some(setup) = self.setup_for_new_entry(round, copies::bytes_of_script(line.as_str()))
         {
-            setup.commands.push(ShellTask { line, certainty: round.chance });
+            setup.commands.push(ShellTask { line, certainty: round.certainty });
         }
     }
 
     /// Simulates the command of a handler if it concerns the firewall, as `firewall-cmd --reload` does.
     pub(super) fn run_handler_command(&mut self, round: TaskRound<'_>) {
         if let Some(line) = self.command_line(round.task, round.host, round.context)
-            && has_any(line.as_str().as_bytes(), &firewall::SIGNS)
+            && contains_any_word(line.as_str().as_bytes(), &firewall::FIREWALL_WORDS)
         {
             self.record_firewall_changes_and_copies(round, &line);
         }
@@ -44,7 +44,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Records what a command line does to the firewall, and the targets of its copies, links and moves.
     fn record_firewall_changes_and_copies(&mut self, round: TaskRound<'_>, line: &TracedText) {
         let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
-        self.record_firewall_steps(round, firewall::of_script(&script, line.place()));
+        self.record_firewall_steps(round, firewall::script_steps(&script, line.place()));
 
         for command in &script.commands {
             if matches!(command.program(), "cp" | "ln" | "mv" | "rsync") {
@@ -57,7 +57,7 @@ impl PlaybookRun<'_, '_, '_> {
     fn record_tool_call(&mut self, round: TaskRound<'_>, written: &JinjaValue, line: &TracedText) {
         let mut line = line.clone();
         // The module `command` uses no shell, so a line break does not end the command.
-        if round.task.name.source().ends_with("command") {
+        if round.task.module_key.raw_text().ends_with("command") {
             for line_break in ["\\\n", "\n"] {
                 let ranges =
                     line.as_str().match_indices(line_break).map(|(start, _)| start..start + line_break.len());
@@ -66,15 +66,15 @@ impl PlaybookRun<'_, '_, '_> {
         }
 
         let expects_failure =
-            ["failed_when", "ignore_errors"].iter().any(|key| round.written.get(key).is_some());
+            ["failed_when", "ignore_errors"].iter().any(|key| round.task_yaml.get(key).is_some());
         let task = ToolTask {
-            place: written.listed().iter().filter_map(JinjaValue::place).fold(line.place(), Span::cover),
-            may_fail: expects_failure || round.chance < TaskCertainty::Always,
+            place: written.as_list().iter().filter_map(JinjaValue::place).fold(line.place(), Span::cover),
+            may_fail: expects_failure || round.certainty < TaskCertainty::Always,
             is_delegated: round.context.delegate.is_some(),
             line,
         };
         if let Some(setup) = self.setups.get_mut(round.host)
-            && self.budget.keep(task.line.bytes())
+            && self.budget.spend_bytes(task.line.estimated_bytes())
         {
             setup.tool_calls.push(task);
         }

@@ -38,17 +38,15 @@ impl TaskCertainty {
 pub(super) struct AnsibleTask<'t> {
     pub(super) module: AnsibleModule,
     /// The key that names the module, such as `ansible.builtin.template`.
-    // RENAME module_key
-    pub(super) name: &'t JinjaValue,
+    pub(super) module_key: &'t JinjaValue,
     /// The options as a dictionary. A free-form argument, such as the file in `include_tasks: kafka.yml`, has the key `""`.
     pub(super) options: JinjaValue,
 }
 
 impl<'t> AnsibleTask<'t> {
     /// Parses a task, or returns `None` if its module is not simulated.
-    // RENAME parse
-    pub(super) fn of(task_yaml: &'t JinjaValue) -> Option<AnsibleTask<'t>> {
-        AnsibleTask::parse_with(task_yaml, followed::module)
+    pub(super) fn parse(task_yaml: &'t JinjaValue) -> Option<AnsibleTask<'t>> {
+        AnsibleTask::parse_with(task_yaml, followed::parse_module)
     }
 
     /// Parses a task, or returns `None` if `recognise_module` accepts none of its keys with their values.
@@ -64,15 +62,17 @@ impl<'t> AnsibleTask<'t> {
         if let Some(args) = task_yaml.get("args") {
             options = args.combine(&options, false);
         }
-        Some(AnsibleTask { module, name: key, options })
+        Some(AnsibleTask { module, module_key: key, options })
     }
 
     /// Returns `true` if every option and keyword of the task is either simulated or harmless.
     pub(super) fn is_fully_supported(&self, task_yaml: &JinjaValue) -> bool {
-        let mut keywords = task_yaml.entries().filter(|(key, _)| key.source() != self.name.source());
-        self.module.follows(&self.options)
-            && keywords
-                .all(|(key, value)| followed::keyword(key.source(), value, Some(self.module)) == Some(true))
+        let mut keywords =
+            task_yaml.entries().filter(|(key, _)| key.raw_text() != self.module_key.raw_text());
+        self.module.supports_options(&self.options)
+            && keywords.all(|(key, value)| {
+                followed::keyword_support(key.raw_text(), value, Some(self.module)) == Some(true)
+            })
     }
 
     /// Returns the unevaluated value of the first of the options `names` that is set and not null.
@@ -105,7 +105,8 @@ fn parse_options(module: AnsibleModule, module_key: &JinjaValue, arguments: &Jin
 
 /// Returns the name and the value of a word such as `dest=/etc/kafka`. Any other word is a free-form argument.
 fn parse_short_option(module_key: &JinjaValue, word: Slice<'_>) -> Option<(JinjaValue, JinjaValue)> {
-    let value = |text: Slice<'_>| JinjaValue::written(words::unquoted(text).unwrap_or(text).to_text());
+    let value =
+        |text: Slice<'_>| JinjaValue::string_or_template(words::unquoted(text).unwrap_or(text).to_text());
     match word.split_once(b'=') {
         // The `=` in `{{ a == b }}` does not end a name.
         Some((name, text)) if !name.as_str().contains('{') => {
@@ -128,21 +129,23 @@ fn as_text(value: &JinjaValue) -> Option<Text> {
 }
 
 /// Returns how certain it is that all of the `when` conditions hold.
-// RENAME evaluate_conditions
-pub(super) fn chance(conditions: &[JinjaValue], evaluator: &mut JinjaEvaluator<'_>) -> TaskCertainty {
+pub(super) fn evaluate_conditions(
+    conditions: &[JinjaValue],
+    evaluator: &mut JinjaEvaluator<'_>,
+) -> TaskCertainty {
     let mut certainty = TaskCertainty::Always;
     for condition in conditions {
         let result = match (condition, as_text(condition)) {
-            (JinjaValue::Text(_), Some(text)) => evaluator.expression(&text),
-            _ => evaluator.value(condition),
+            (JinjaValue::Text(_), Some(text)) => evaluator.evaluate_expression(&text),
+            _ => evaluator.render_value(condition),
         };
 
         // Whether a string such as "false" is true depends on the release of Ansible.
-        let truth = if result.source().is_empty() { result.truth() } else { None };
+        let truth = if result.raw_text().is_empty() { result.truthiness() } else { None };
         match truth {
             Some(true) => {}
             Some(false) => return TaskCertainty::Never,
-            None if HOST_IDENTITY_FACTS.iter().any(|fact| condition.source().contains(fact)) => {
+            None if HOST_IDENTITY_FACTS.iter().any(|fact| condition.raw_text().contains(fact)) => {
                 certainty = certainty.min(TaskCertainty::OnSomeHosts);
             }
             None => certainty = certainty.min(TaskCertainty::Perhaps),
@@ -153,5 +156,5 @@ pub(super) fn chance(conditions: &[JinjaValue], evaluator: &mut JinjaEvaluator<'
 
 /// Returns the keyword of a task's loop, such as `loop` or `with_items`, and its value.
 pub(super) fn loop_of(task_yaml: &JinjaValue) -> Option<&(JinjaValue, JinjaValue)> {
-    task_yaml.entries().find(|(key, _)| key.source() == "loop" || key.source().starts_with("with_"))
+    task_yaml.entries().find(|(key, _)| key.raw_text() == "loop" || key.raw_text().starts_with("with_"))
 }

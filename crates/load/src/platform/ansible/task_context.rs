@@ -14,11 +14,9 @@ pub(super) struct TaskContext {
     /// The `when` conditions, all of which must hold.
     pub(super) conditions: Vec<JinjaValue>,
     /// The folders of the enclosing roles, the innermost last.
-    // RENAME role_folders
-    pub(super) roles: Vec<String>,
+    pub(super) role_folders: Vec<String>,
     /// The paths of the enclosing task files, the innermost last.
-    // RENAME task_files
-    pub(super) files: Vec<String>,
+    pub(super) task_files: Vec<String>,
     /// Whether `run_once` is on, or may be.
     pub(super) runs_once: bool,
     /// The value of `delegate_to`.
@@ -26,8 +24,7 @@ pub(super) struct TaskContext {
     /// Whether `delegate_facts` is on, or may be.
     pub(super) delegates_facts: bool,
     /// Whether `check_mode` is on, so that the task changes nothing on the host.
-    // RENAME is_check_mode
-    pub(super) is_dry: bool,
+    pub(super) is_check_mode: bool,
     pub(super) is_handler: bool,
     /// The names in `notify`.
     pub(super) notifies: Vec<JinjaValue>,
@@ -48,26 +45,27 @@ impl TaskContext {
     /// Returns the cost of cloning the context, in budget steps.
     pub(super) fn steps_to_clone(&self) -> usize {
         let keywords = self.conditions.len() + self.tags.len() + self.notifies.len();
-        self.variables.layer_count() + keywords + self.roles.len() + self.files.len()
+        self.variables.layer_count() + keywords + self.role_folders.len() + self.task_files.len()
     }
 
     /// Returns the context inside `entry`, which is a task, a block, a play or the entry of a role.
     pub(super) fn within(&self, entry: &JinjaValue) -> TaskContext {
         let mut inner = TaskContext { depth: self.depth + 1, ..self.clone() };
         for (key, value) in entry.entries() {
-            match key.source() {
+            match key.raw_text() {
                 "vars" => inner.variables.vars.push(VariableLayer::from_value(value)),
-                "when" => inner.conditions.extend_from_slice(value.listed()),
-                "tags" => inner.tags.extend_from_slice(value.listed()),
-                "notify" => inner.notifies = value.listed().to_vec(),
-                "run_once" => inner.runs_once = value.truth() != Some(false),
+                "when" => inner.conditions.extend_from_slice(value.as_list()),
+                "tags" => inner.tags.extend_from_slice(value.as_list()),
+                "notify" => inner.notifies = value.as_list().to_vec(),
+                "run_once" => inner.runs_once = value.truthiness() != Some(false),
                 "delegate_to" => inner.delegate = Some(value.clone()),
-                "delegate_facts" => inner.delegates_facts = value.truth() != Some(false),
+                "delegate_facts" => inner.delegates_facts = value.truthiness() != Some(false),
                 "throttle" => inner.is_throttled = true,
-                "check_mode" => inner.is_dry = matches!(value, JinjaValue::Bool(true, _)),
+                "check_mode" => inner.is_check_mode = matches!(value, JinjaValue::Bool(true, _)),
                 _ => {}
             }
-            inner.has_unsupported_keyword |= followed::keyword(key.source(), value, None) == Some(false);
+            inner.has_unsupported_keyword |=
+                followed::keyword_support(key.raw_text(), value, None) == Some(false);
         }
         inner
     }
@@ -83,19 +81,19 @@ impl TaskContext {
         variables.role_defaults.extend_from_slice(&role.defaults);
         variables.role_vars.extend(role.variables.iter().cloned().chain(entry_vars));
         variables.parameters.push(role.parameters());
-        inner.roles.push(folder.to_owned());
+        inner.role_folders.push(folder.to_owned());
         inner
     }
 
     /// Returns whether the task runs, judging only by its tags and its unsupported keywords.
     pub(super) fn certainty_without_conditions(&self, config: &AnsibleConfig) -> TaskCertainty {
-        let tags = self.tags.iter().flat_map(JinjaValue::listed).flat_map(|tags| tags.source().split(','));
+        let tags = self.tags.iter().flat_map(JinjaValue::as_list).flat_map(|tags| tags.raw_text().split(','));
         let tags = Vec::from_iter(tags.map(str::trim));
         if tags.iter().any(|tag| tag.contains("{{")) {
             return TaskCertainty::Perhaps;
         }
         // Handlers ignore tags.
-        if !self.is_handler && !config.runs(&tags) {
+        if !self.is_handler && !config.runs_task_with_tags(&tags) {
             return TaskCertainty::Never;
         }
         if self.has_unsupported_keyword { TaskCertainty::Perhaps } else { TaskCertainty::Always }

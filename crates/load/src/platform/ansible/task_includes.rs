@@ -2,7 +2,7 @@
 
 use super::repository::prefer_yaml;
 use super::roles::{AnsibleRole, RoleReader};
-use super::run::{PlaybookRun, STEPS_PER_ROUND, STEPS_PER_TASK, TaskContext, TaskHosts, at_most};
+use super::run::{PlaybookRun, STEPS_PER_ROUND, STEPS_PER_TASK, TaskContext, TaskHosts, limit_certainty};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
 use super::variables::VariableLayer;
 use crate::shared::prelude::*;
@@ -38,8 +38,8 @@ impl PlaybookRun<'_, '_, '_> {
         for IncludeRound { mut context, hosts } in self.include_rounds(task_yaml, include, hosts, outer) {
             context.variables.parameters.extend(task_yaml.get("vars").map(VariableLayer::from_value));
             // Old releases of Ansible take variables among the options: `include: tasks.yml id=1`.
-            if !include.module.follows(&include.options) {
-                context.variables.parameters.push(VariableLayer::from_value(&include.options).doubted());
+            if !include.module.supports_options(&include.options) {
+                context.variables.parameters.push(VariableLayer::from_value(&include.options).to_uncertain());
             }
             let applied = context.within(include.option(&["apply"]).unwrap_or(&JinjaValue::Null));
             self.run_include(task_yaml, include, &hosts, &applied);
@@ -57,7 +57,7 @@ impl PlaybookRun<'_, '_, '_> {
         let context = &outer.within(task_yaml);
         let sets_run_once = context.runs_once && !outer.runs_once;
         let hosts = if sets_run_once { hosts.get(..1).unwrap_or_default() } else { hosts };
-        if !self.may_begin(task_yaml, hosts, context) {
+        if !self.prepay_loop(task_yaml, hosts, context) {
             return Vec::new();
         }
 
@@ -65,10 +65,10 @@ impl PlaybookRun<'_, '_, '_> {
         let mut index_by_item: HashMap<(usize, String), usize> = HashMap::default();
         for &(host, certainty) in hosts {
             let mut round_number = 0;
-            self.each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
+            self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
                 let item = loop_item_as_json(include, context);
                 round_number += 1;
-                run.budget.spend(item.len() / 16);
+                run.budget.spend_steps(item.len() / 16);
 
                 let index = *index_by_item.entry((round_number, item)).or_insert(rounds.len());
                 if index == rounds.len() {
@@ -115,8 +115,9 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     fn include_target(&self, include: &AnsibleTask<'_>, host: usize, context: &TaskContext) -> IncludeTarget {
-        let option =
-            |names: &[&str]| Some(self.text(host, context, include.option(names)?)?.as_str().to_owned());
+        let option = |names: &[&str]| {
+            Some(self.render_text(host, context, include.option(names)?)?.as_str().to_owned())
+        };
         IncludeTarget {
             name: option(&["", "file", "name", "role"]).unwrap_or_default(),
             tasks_from: option(&["tasks_from"]).unwrap_or_else(|| "main".to_owned()),
@@ -134,7 +135,7 @@ impl PlaybookRun<'_, '_, '_> {
         let Some(role) = self.read_included_role(task_yaml, include, &target.name) else { return };
         // If the play itself imports the role by a literal name, its variables were exposed when the play began.
         let is_already_exposed = include.module == AnsibleModule::ImportRole
-            && context.files.is_empty()
+            && context.task_files.is_empty()
             && include.option(&["name"]).and_then(JinjaValue::as_str).is_some();
         if self.exposes_role_variables(include) && !is_already_exposed {
             self.play.expose_role(&role.defaults, &role.variables);
@@ -150,7 +151,7 @@ impl PlaybookRun<'_, '_, '_> {
         mut hosts: Vec<(usize, TaskCertainty)>,
         context: &TaskContext,
     ) {
-        let mut files = self.find(context, "tasks", name);
+        let mut files = self.find_files(context, "tasks", name);
         let has_unknown_name = path::file_name(name).contains(HOLE);
         if has_unknown_name {
             // `{{ ansible_os_family }}.yml` also matches the role's `main.yml`, which is not meant.
@@ -160,15 +161,15 @@ impl PlaybookRun<'_, '_, '_> {
 
         let is_guess = has_unknown_name || files.len() > 1;
         if is_guess {
-            hosts = at_most(TaskCertainty::Perhaps, &hosts);
+            hosts = limit_certainty(TaskCertainty::Perhaps, &hosts);
         } else if files.is_empty() {
             // The missing file may set variables.
-            let missing = [self.missing(context, "tasks", name)];
+            let missing = [self.layer_for_missing_file(context, "tasks", name)];
             for (host, _) in &hosts {
-                self.add_layers(*host, &missing);
+                self.add_included_layers(*host, &missing);
             }
         }
-        self.guess_if(is_guess, |run| {
+        self.read_as_guess_if(is_guess, |run| {
             for file in &files {
                 run.run_task_file(file, &hosts, context.clone());
             }
@@ -183,17 +184,18 @@ impl PlaybookRun<'_, '_, '_> {
         name: &str,
     ) -> Option<AnsibleRole> {
         // These are options such as `tasks_from`, `vars_from` and `defaults_from`.
-        let file_options = include.options.entries().filter(|(key, _)| key.source().ends_with("s_from"));
+        let file_options = include.options.entries().filter(|(key, _)| key.raw_text().ends_with("s_from"));
         let entry = JinjaValue::map(file_options.cloned());
-        let name = JinjaValue::string(name, include.name.place()?);
-        let role = RoleReader::new(self.repository, &self.home, self.budget).read_role(&name, &entry, 0);
+        let name = JinjaValue::string(name, include.module_key.place()?);
+        let role =
+            RoleReader::new(self.repository, &self.playbook_folder, self.budget).read_role(&name, &entry, 0);
         // A role that is not in the repository may set variables for the rest of the play.
         if role.folder.is_none() {
             self.play.expose_role(&role.defaults, &role.variables);
         }
 
         Some(AnsibleRole {
-            may_repeat: include.option(&["allow_duplicates"]).and_then(JinjaValue::truth) != Some(false),
+            may_repeat: include.option(&["allow_duplicates"]).and_then(JinjaValue::truthiness) != Some(false),
             include_vars: Some(task_yaml.get("vars").cloned().unwrap_or(JinjaValue::Null)),
             ..role
         })
@@ -201,15 +203,15 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns `true` if the other tasks of the play see the variables of the role that `include` names.
     pub(super) fn exposes_role_variables(&self, include: &AnsibleTask<'_>) -> bool {
-        let default = include.module == AnsibleModule::ImportRole && !self.config.has_private_roles;
-        include.option(&["public"]).and_then(JinjaValue::truth).unwrap_or(default)
+        let default = include.module == AnsibleModule::ImportRole && !self.config.has_private_role_vars;
+        include.option(&["public"]).and_then(JinjaValue::truthiness).unwrap_or(default)
     }
 }
 
 /// Returns the innermost parameters as JSON, for comparing them between hosts. In a loop, they hold its item.
 fn loop_item_as_json(include: &AnsibleTask<'_>, context: &TaskContext) -> String {
-    match (context.variables.parameters.last(), include.name.place()) {
-        (Some(VariableLayer::Known(item)), Some(place)) => item.json(place).as_str().to_owned(),
+    match (context.variables.parameters.last(), include.module_key.place()) {
+        (Some(VariableLayer::Known(item)), Some(place)) => item.to_json(place).as_str().to_owned(),
         _ => String::new(),
     }
 }

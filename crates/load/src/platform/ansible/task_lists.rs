@@ -1,7 +1,7 @@
 //! Walks through roles, task files and lists of tasks, and dispatches each task.
 
 use super::roles::AnsibleRole;
-use super::run::{PlaybookRun, STEPS_PER_INCLUDE, TaskContext, TaskHosts, at_most};
+use super::run::{PlaybookRun, STEPS_PER_INCLUDE, TaskContext, TaskHosts, limit_certainty};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
@@ -25,42 +25,41 @@ impl PlaybookRun<'_, '_, '_> {
             self.run_role(dependency, "main", hosts, &context);
         }
 
-        let hosts = self.yet_to_run(role, hosts, &mut context);
+        let hosts = self.hosts_yet_to_run_role(role, hosts, &mut context);
         // `meta: end_role` only ends the innermost role.
-        let outer_exits = std::mem::take(&mut self.progress.left_role);
+        let outer_exits = std::mem::take(&mut self.progress.role_exits);
         let tasks_folder = path::child(folder, "tasks");
         if tasks_from.contains(HOLE) {
-            for file in self.repository.find(&[tasks_folder], &format!("{tasks_from}{HOLE}")) {
-                let hosts = at_most(TaskCertainty::Unfollowed, &hosts);
-                self.guess_if(true, |run| run.run_task_file(&file, &hosts, context.clone()));
+            for file in self.repository.find_files(&[tasks_folder], &format!("{tasks_from}{HOLE}")) {
+                let hosts = limit_certainty(TaskCertainty::Unfollowed, &hosts);
+                self.read_as_guess_if(true, |run| run.run_task_file(&file, &hosts, context.clone()));
             }
-        } else if let Some(file) = self.repository.with_ending(&path::join(&tasks_folder, tasks_from)) {
+        } else if let Some(file) = self.repository.find_by_stem(&path::join(&tasks_folder, tasks_from)) {
             self.run_task_file(&file, &hosts, context);
         }
-        let exits = std::mem::replace(&mut self.progress.left_role, outer_exits);
-        self.close(exits);
+        let exits = std::mem::replace(&mut self.progress.role_exits, outer_exits);
+        self.forget_variables_since_exits(exits);
     }
 
     pub(super) fn run_task_file(&mut self, file: &str, hosts: &TaskHosts, mut context: TaskContext) {
         if !self.spend(STEPS_PER_INCLUDE) {
             return;
         }
-        let recursion_depth = context.files.iter().filter(|outer| *outer == file).count();
-        context.files.push(file.to_owned());
-        let tasks = self.repository.value(file);
+        let recursion_depth = context.task_files.iter().filter(|outer| *outer == file).count();
+        context.task_files.push(file.to_owned());
+        let tasks = self.repository.read_yaml(file);
 
         match recursion_depth {
-            0 => self.tasks(Some(&tasks), hosts, &context),
+            0 => self.run_tasks(Some(&tasks), hosts, &context),
             // A file that includes itself is a loop. One more, uncertain pass makes everything that it sets unknown.
-            1 => self.tasks(Some(&tasks), &at_most(TaskCertainty::Perhaps, hosts), &context),
+            1 => self.run_tasks(Some(&tasks), &limit_certainty(TaskCertainty::Perhaps, hosts), &context),
             _ => {}
         }
     }
 
     /// Simulates a list of tasks, each for those `hosts` that have not left the play or the role.
-    // RENAME run_tasks
-    pub(super) fn tasks(&mut self, tasks: Option<&JinjaValue>, hosts: &TaskHosts, context: &TaskContext) {
-        for task in tasks.into_iter().flat_map(JinjaValue::listed) {
+    pub(super) fn run_tasks(&mut self, tasks: Option<&JinjaValue>, hosts: &TaskHosts, context: &TaskContext) {
+        for task in tasks.into_iter().flat_map(JinjaValue::as_list) {
             if !self.spend_on_start(hosts.len() + task.size() / 4, context) {
                 return;
             }
@@ -75,7 +74,7 @@ impl PlaybookRun<'_, '_, '_> {
     fn run_task(&mut self, task_yaml: &JinjaValue, hosts: &TaskHosts, outer: &TaskContext) {
         let mut context = outer.within(task_yaml);
         if task_yaml.get("block").is_some() {
-            return self.block(task_yaml, hosts, &context);
+            return self.run_block(task_yaml, hosts, &context);
         }
 
         let task = self.parse_task(task_yaml);
@@ -92,14 +91,14 @@ impl PlaybookRun<'_, '_, '_> {
         if certainty == TaskCertainty::Never {
             return;
         }
-        let hosts = &at_most(certainty, hosts);
+        let hosts = &limit_certainty(certainty, hosts);
         if let Some(meta) = &task
             && meta.module == AnsibleModule::Meta
         {
-            return self.meta(task_yaml, meta, hosts, &context);
+            return self.run_meta_task(task_yaml, meta, hosts, &context);
         }
 
-        self.note_task(hosts, &context);
+        self.record_task_progress(hosts, &context);
         if let Some(include) = &task
             && matches!(include.module, AnsibleModule::IncludeTasks | AnsibleModule::IncludeRole)
         {
@@ -113,6 +112,6 @@ impl PlaybookRun<'_, '_, '_> {
         let custom_module = |key: &str, _: &JinjaValue| {
             self.repository.fact_modules.contains(key.rsplit('.').next()?).then_some(AnsibleModule::Opaque)
         };
-        AnsibleTask::of(task_yaml).or_else(|| AnsibleTask::parse_with(task_yaml, custom_module))
+        AnsibleTask::parse(task_yaml).or_else(|| AnsibleTask::parse_with(task_yaml, custom_module))
     }
 }

@@ -13,11 +13,16 @@ impl PlaybookRun<'_, '_, '_> {
     /// Charges the budget for the items of a task's loop in advance, so that a loop that is far too long does not begin.
     ///
     /// Returns `false` if the budget runs out.
-    // RENAME prepay_loop
-    pub(super) fn may_begin(&self, task_yaml: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) -> bool {
+    pub(super) fn prepay_loop(
+        &self,
+        task_yaml: &JinjaValue,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) -> bool {
         let Some((_, items)) = task::loop_of(task_yaml) else { return true };
         hosts.iter().all(|(host, _)| {
-            let item_count = self.evaluate(*host, context, |evaluator| evaluator.value(items)).listed().len();
+            let item_count =
+                self.evaluate(*host, context, |evaluator| evaluator.render_value(items)).as_list().len();
             self.spend(item_count * STEPS_PER_ITEM)
         })
     }
@@ -25,8 +30,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Calls `work` for each round of a task on a host, unless the task's conditions skip that round.
     ///
     /// The conditions are evaluated round by round, so they see the facts that earlier rounds have set.
-    // RENAME for_each_round
-    pub(super) fn each_round(
+    pub(super) fn for_each_round(
         &mut self,
         task_yaml: &JinjaValue,
         (host, certainty): (usize, TaskCertainty),
@@ -63,7 +67,7 @@ impl PlaybookRun<'_, '_, '_> {
         if !self.spend(STEPS_PER_ROUND + context.conditions.len()) {
             return TaskCertainty::Never;
         }
-        self.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator))
+        self.evaluate(host, context, |evaluator| task::evaluate_conditions(&context.conditions, evaluator))
     }
 }
 
@@ -80,7 +84,7 @@ impl TaskLoop {
     fn evaluate(task_yaml: &JinjaValue, evaluator: &mut JinjaEvaluator<'_>) -> Option<TaskLoop> {
         let (keyword, written) = task::loop_of(task_yaml)?;
         let place = keyword.place()?;
-        let items = loop_items(keyword.source(), &evaluator.value(written), place);
+        let items = loop_items(keyword.raw_text(), &evaluator.render_value(written), place);
 
         let loop_control = |name: &str| task_yaml.get("loop_control")?.get(name).cloned();
         let item_name = loop_control("loop_var").unwrap_or_else(|| JinjaValue::string("item", place));
@@ -97,7 +101,7 @@ impl TaskLoop {
         let rounds = items
             .into_iter()
             .enumerate()
-            .map(|(index, item)| variables(item, JinjaValue::count(index, place)));
+            .map(|(index, item)| variables(item, JinjaValue::from_count(index, place)));
         Some(TaskLoop { round_variables: rounds.collect(), has_known_items: true })
     }
 }
@@ -105,12 +109,12 @@ impl TaskLoop {
 /// Returns the items that a loop `keyword` makes of its `value`, or `None` if they are unknown.
 fn loop_items(keyword: &str, value: &JinjaValue, place: Span) -> Option<Vec<JinjaValue>> {
     match (keyword, value) {
-        ("loop" | "with_list", JinjaValue::List(_)) => Some(value.listed().to_vec()),
+        ("loop" | "with_list", JinjaValue::List(_)) => Some(value.as_list().to_vec()),
         // `with_items` flattens one level, so an unknown item may be a list of any length.
         ("with_items", JinjaValue::List(_))
-            if value.listed().iter().all(|item| item.is_defined() == Some(true)) =>
+            if value.as_list().iter().all(|item| item.is_defined() == Some(true)) =>
         {
-            Some(value.listed().iter().flat_map(JinjaValue::listed).cloned().collect())
+            Some(value.as_list().iter().flat_map(JinjaValue::as_list).cloned().collect())
         }
         ("with_dict", JinjaValue::Map(_)) => {
             let field = |name: &str, part: &JinjaValue| (JinjaValue::string(name, place), part.clone());

@@ -5,7 +5,7 @@ use super::playbook_goal::{CLIENT_SIGNS, TOOL_SIGNS, may_configure_server};
 use super::run::{PlaybookRun, TaskRound};
 use super::setup::{WrittenFile, WrittenFileKind};
 use super::task::{AnsibleModule, TaskCertainty};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
 use kraftlint_reading::source::TemplateOptions;
@@ -20,20 +20,20 @@ struct Payload {
 
 impl PlaybookRun<'_, '_, '_> {
     pub(super) fn run_template_or_copy(&mut self, mut round: TaskRound<'_>) {
-        let Some(destination) = self.option(round, &["dest"]) else { return };
+        let Some(destination) = self.render_option(round, &["dest"]) else { return };
         let mut path = destination.as_str().to_owned();
         // A rehearsal only looks for cluster ids. Property files have none, and cost the most to render.
-        if self.world.rehearsal.is_some() && path.ends_with(".properties") {
+        if self.state.rehearsal.is_some() && path.ends_with(".properties") {
             return;
         }
         let Some(place) = round.task.option(&["dest"]).and_then(JinjaValue::place) else { return };
         self.record_firewall_file_change(round, &path);
 
-        round.chance = round.chance.min(self.certainty_of_writing(round, &path));
-        if round.chance == TaskCertainty::Never {
+        round.certainty = round.certainty.min(self.certainty_of_writing(round, &path));
+        if round.certainty == TaskCertainty::Never {
             return;
         }
-        if round.chance == TaskCertainty::Unfollowed
+        if round.certainty == TaskCertainty::Unfollowed
             || self.bool_option(round, "remote_src", false) != Some(false)
         {
             return self.record_unknown_file(round, &path);
@@ -61,29 +61,29 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns the value of a boolean option, or `None` if it is unknown.
     fn bool_option(&self, round: TaskRound<'_>, name: &str, default: bool) -> Option<bool> {
-        self.option(round, &[name]).map_or(Some(default), |word| word.known().map(config::is_yes))
+        self.render_option(round, &[name]).map_or(Some(default), |word| word.known().map(config::is_truthy))
     }
 
     /// Evaluates the option `content`, unless the text has nothing to do with Kafka.
     fn render_content(&self, round: TaskRound<'_>, content: &JinjaValue, path: &str) -> Option<Payload> {
-        let source_text = content.source().as_bytes();
+        let source_text = content.raw_text().as_bytes();
         if !may_be_for_node(path, path, source_text) && !is_for_client_or_tool(source_text) {
             return None;
         }
 
-        let value = self.evaluate(round.host, round.context, |evaluator| evaluator.value(content));
+        let value = self.evaluate(round.host, round.context, |evaluator| evaluator.render_value(content));
         let place = content.place()?;
         let mut text = TracedText::new("", place);
-        text.push(&value.text(place), None);
-        Some(Payload { source: text.place().file, contents: Some(RenderedTemplate::certain(text)) })
+        text.push(&value.to_traced_text(place), None);
+        Some(Payload { source: text.place().file, contents: Some(RenderedTemplate::unconditional(text)) })
     }
 
     /// Reads the file in the option `src`, unless it has nothing to do with Kafka. If `path` ends with `/`, appends the file's name.
     fn render_src(&mut self, round: TaskRound<'_>, path: &mut String) -> Option<Payload> {
         let is_template = round.task.module == AnsibleModule::Template;
-        let src = self.option(round, &["src"])?;
+        let src = self.render_option(round, &["src"])?;
         let candidates =
-            self.find(round.context, if is_template { "templates" } else { "files" }, src.as_str());
+            self.find_files(round.context, if is_template { "templates" } else { "files" }, src.as_str());
         let [name] = candidates.as_slice() else {
             self.record_unknown_file(round, path);
             return None;
@@ -119,11 +119,12 @@ impl PlaybookRun<'_, '_, '_> {
     fn render_source_text(&self, round: TaskRound<'_>, text: &Text) -> Option<RenderedTemplate> {
         let depends_on_lstrip_blocks = self.bool_option(round, "lstrip_blocks", false) != Some(false)
             && has_indented_statement(text.as_str());
-        let is_supported = !depends_on_lstrip_blocks && round.task.module.follows(&round.task.options);
+        let is_supported =
+            !depends_on_lstrip_blocks && round.task.module.supports_options(&round.task.options);
 
         // Even an unsupported template is evaluated, which finds its syntax errors and undefined variables.
         let contents = if round.task.module == AnsibleModule::Template {
-            self.evaluate(round.host, round.context, |evaluator| evaluator.file(text.slice()))
+            self.evaluate(round.host, round.context, |evaluator| evaluator.render_file(text.slice()))
         } else {
             Some(RenderedTemplate::verbatim(text.slice()))
         };
@@ -134,7 +135,10 @@ impl PlaybookRun<'_, '_, '_> {
         let options = TemplateOptions {
             keeps_line_ends: self.bool_option(round, "trim_blocks", true) != Some(true),
             strips_indents: self.bool_option(round, "lstrip_blocks", false) != Some(false),
-            has_other_signs: round.task.option(&["comment_start_string", "comment_end_string"]).is_some(),
+            has_custom_comment_delimiters: round
+                .task
+                .option(&["comment_start_string", "comment_end_string"])
+                .is_some(),
         };
         self.repository.reader.sources.mark_template(file, options);
     }
@@ -142,11 +146,13 @@ impl PlaybookRun<'_, '_, '_> {
     /// Records the file, and the value of `kafka_version` that its task sees. `place` is that of the option `dest`.
     fn record_written_file(&mut self, round: TaskRound<'_>, path: String, place: Span, payload: Payload) {
         let Payload { source, contents } = payload;
-        let release =
-            self.evaluate(round.host, round.context, |evaluator| evaluator.variable("kafka_version"));
-        let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, RenderedTemplate::bytes);
+        let release = self
+            .evaluate(round.host, round.context, |evaluator| evaluator.evaluate_variable("kafka_version"));
+        let bytes = path.len()
+            + release.estimated_bytes()
+            + contents.as_ref().map_or(0, RenderedTemplate::estimated_bytes);
         let Some(setup) = self.setup_for_new_entry(round, bytes) else { return };
-        setup.release_hints.extend(release.place().map(|place| release.text(place).into_owned()));
+        setup.release_hints.extend(release.place().map(|place| release.to_traced_text(place).into_owned()));
 
         let kind = if round.task.module == AnsibleModule::Template {
             WrittenFileKind::Template
@@ -155,7 +161,14 @@ impl PlaybookRun<'_, '_, '_> {
         } else {
             WrittenFileKind::Copy
         };
-        setup.write(WrittenFile { path, contents, template: source, place, kind, certainty: round.chance });
+        setup.write(WrittenFile {
+            path,
+            contents,
+            source_file: source,
+            place,
+            kind,
+            certainty: round.certainty,
+        });
     }
 
     /// Records that a task puts something with unknown contents at `path`, such as a link.
@@ -163,7 +176,7 @@ impl PlaybookRun<'_, '_, '_> {
         let Some(setup) = self.setup_for_new_entry(round, path.len()) else { return };
         setup.unknown_paths.push(path.to_owned());
         // A task with an unknown condition usually restores a backup, so the contents that were written still apply.
-        if round.chance != TaskCertainty::Perhaps {
+        if round.certainty != TaskCertainty::Perhaps {
             setup.forget_contents(path);
         }
     }
@@ -174,12 +187,15 @@ fn may_be_for_node(source: &str, path: &str, text: &[u8]) -> bool {
     may_configure_server(source, text)
         || by_name::is_env_file(path)
         || path.ends_with(".properties")
-        || has_any(text, &["kafka-server-start", "docker run", "podman run", "[Container]", "KafkaServer"])
+        || contains_any_word(
+            text,
+            &["kafka-server-start", "docker run", "podman run", "[Container]", "KafkaServer"],
+        )
         || script::unit_of_drop_in(path).is_some()
 }
 
 fn is_for_client_or_tool(text: &[u8]) -> bool {
-    has_any(text, &CLIENT_SIGNS) || has_any(text, &TOOL_SIGNS)
+    contains_any_word(text, &CLIENT_SIGNS) || contains_any_word(text, &TOOL_SIGNS)
 }
 
 /// Returns `true` if a line has whitespace before `{% `, which `lstrip_blocks` would remove.

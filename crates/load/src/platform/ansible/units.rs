@@ -1,11 +1,11 @@
 //! Reads what a playbook has set up on a host to start a server: its systemd unit, the path that it starts, and its JAAS file.
 
-use super::rendered::as_file;
+use super::rendered::add_rendered_file;
 use super::setup::{HostSetup, WrittenFile};
 use super::task::TaskCertainty;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
-use kraftlint_model::OtherFile;
+use kraftlint_model::ConfigPathMismatch;
 use kraftlint_reading::jinja::{ANY_LINES, TracedText};
 use kraftlint_reading::text::HOLE;
 
@@ -29,7 +29,7 @@ pub(super) fn add_unit(
             Some(contents)
                 if drop_in.certainty == TaskCertainty::Always && !has_unknown_lines(&contents.text) =>
             {
-                drop_ins.push(contents.text.to_file(&mut reader.sources));
+                drop_ins.push(contents.text.add_as_rendered_file(&mut reader.sources));
             }
             _ => is_fully_known = false,
         }
@@ -37,10 +37,10 @@ pub(super) fn add_unit(
     if !is_fully_known {
         // Like an unknown env file, the unknown part may set any variable.
         let unknown_part = TracedText::new(format!("EnvironmentFile={HOLE}"), text.place());
-        drop_ins.push(unknown_part.to_file(&mut reader.sources));
+        drop_ins.push(unknown_part.add_as_rendered_file(&mut reader.sources));
     }
 
-    let file = text.to_file(&mut reader.sources);
+    let file = text.add_as_rendered_file(&mut reader.sources);
     reader.drop_ins.insert(file, drop_ins);
     file
 }
@@ -59,7 +59,7 @@ pub(super) fn mismatched_start_path(
     setup: &HostSetup,
     server: &WrittenFile,
     start: &ServerStart,
-) -> Option<OtherFile> {
+) -> Option<ConfigPathMismatch> {
     let config = start.config.as_ref()?;
     let [started, written] = [config.as_str(), &server.path].map(path::normalise);
     let is_known_absolute_path =
@@ -78,7 +78,7 @@ pub(super) fn mismatched_start_path(
     {
         return None;
     }
-    Some(OtherFile { written: Text::decoded(written, server.place), started: config.clone() })
+    Some(ConfigPathMismatch { written: Text::decoded(written, server.place), started: config.clone() })
 }
 
 /// Returns `true` if a link or a copy at `link` may make two paths the same file: it covers exactly one of them, or its place is unknown.
@@ -98,5 +98,5 @@ pub(super) fn add_jaas_file(reader: &mut Reader<'_>, setup: &HostSetup, file: &W
     {
         return None;
     }
-    Some(as_file(reader, text))
+    Some(add_rendered_file(reader, text))
 }

@@ -13,7 +13,7 @@ pub(super) fn find(sources: &Sources, results: &[PlaybookResult]) -> Option<Unre
     let (place, filter) = server_files.find_map(|file| file.contents.as_ref()?.unknown_filter.as_ref())?;
 
     let reason = format!("kraftlint cannot evaluate its filter {filter}");
-    let form = UnreadKind::NotRendered { what: "Jinja template", reason, inputs: Vec::new() };
+    let form = UnreadKind::NotRendered { input_kind: "Jinja template", reason, inputs: Vec::new() };
     Some(UnreadDeployment { span: sources.origin(*place), kind: form })
 }
 
@@ -21,6 +21,6 @@ pub(super) fn find(sources: &Sources, results: &[PlaybookResult]) -> Option<Unre
 fn has_server_file_name(file: &WrittenFile) -> bool {
     let stem = path::file_name(&file.path).strip_suffix(".properties");
     stem.is_some_and(|stem| {
-        matches!(stem, "server" | "broker" | "controller") || kafka_signs::says_kafka(stem)
+        matches!(stem, "server" | "broker" | "controller") || kafka_signs::mentions_kafka_or_kraft(stem)
     })
 }

@@ -5,7 +5,7 @@
 
 use super::beside::PlaybookResult;
 use super::inventory::{Inventory, LikelyHosts, MissingInventory};
-use super::likely_hosts::{self, ID_KEYS};
+use super::likely_hosts::{self, NODE_ID_KEYS};
 use super::repository::{AnsibleRepository, PlaybookGoal};
 use super::setup::HostSetup;
 use crate::platform::machines::TemplatedMachines;
@@ -33,12 +33,12 @@ pub(super) fn add_role_playbook(
     task_file: &str,
 ) -> Option<String> {
     let role = role_folder(task_file)?;
-    if !repository.role_leads_to(PlaybookGoal::Server, role, path::parent(role), 0) {
+    if !repository.role_may_set_up(PlaybookGoal::Server, role, path::parent(role), 0) {
         return None;
     }
     // The playbook is attributed to the first key of the role's first task.
-    let tasks = repository.value(task_file);
-    let (first_key, _) = tasks.listed().first()?.entries().next()?;
+    let tasks = repository.read_yaml(task_file);
+    let (first_key, _) = tasks.as_list().first()?.entries().next()?;
     let place = first_key.place()?;
 
     let string = |text: &str| JinjaValue::string(text, place);
@@ -52,7 +52,7 @@ pub(super) fn add_role_playbook(
 /// Returns the groups and node id variables that templates and tasks expect of an inventory, or `None` if no node id is templated.
 pub(super) fn expected_inventory(reader: &Reader<'_>) -> Option<MissingInventory> {
     let mut expected = MissingInventory::default();
-    for name in reader.files.listed(&|name| ends_with_any(name, &by_name::ANSIBLE_TEXTS)) {
+    for name in reader.files.listed(&|name| ends_with_any(name, &by_name::ANSIBLE_TEXT_EXTENSIONS)) {
         let Ok(content) = reader.content(&name) else { continue };
         if memchr::memmem::find(content.bytes(), b"{{").is_none() {
             continue;
@@ -67,7 +67,7 @@ pub(super) fn expected_inventory(reader: &Reader<'_>) -> Option<MissingInventory
 
 /// Returns `kafka_id` for `node.id={{ kafka_id }}`.
 fn node_id_variable(line: &str) -> Option<String> {
-    let (_, expression) = text_after_key(line, &ID_KEYS)?.split_once("{{")?;
+    let (_, expression) = text_after_key(line, &NODE_ID_KEYS)?.split_once("{{")?;
     first_word(expression)
 }
 
@@ -107,7 +107,7 @@ pub(super) fn make_inventory(
     let variables_folder = if path::file_name(folder) == "playbooks" { path::parent(folder) } else { folder };
     inventory.folders.push(variables_folder.to_owned());
     inventory.is_missing = true;
-    inventory.likely = Some(first_play.clone());
+    inventory.likely_hosts = Some(first_play.clone());
     inventory.unlisted = Some(expected.clone());
 
     for LikelyHosts { pattern, place, .. } in &plays {
@@ -127,14 +127,18 @@ pub(super) fn make_inventory(
 pub(super) fn retain_nodes_behind_barriers(results: &mut [PlaybookResult]) {
     let has_firewall =
         results.iter().flat_map(|result| &result.setups).any(|setup| !setup.firewall.is_empty());
-    for (machines, setup) in results.iter_mut().flat_map(|result| result.each.iter_mut().zip(&result.setups))
+    for (machines, setup) in
+        results.iter_mut().flat_map(|result| result.machines_by_host.iter_mut().zip(&result.setups))
     {
         let has_only_containers = machines.nodes.is_empty();
         let has_barrier = has_firewall
             || (has_only_containers
-                && !setup.tasks.iter().any(|(_, options)| publishes_all_listeners(options)));
+                && !setup
+                    .container_and_edit_tasks
+                    .iter()
+                    .any(|(_, options)| publishes_all_listeners(options)));
         // With several possible controllers on one host, the whole quorum is probably there.
-        let has_whole_quorum = machines.servers().filter(|roles| *roles != "broker").count() > 1;
+        let has_whole_quorum = machines.server_roles().filter(|roles| *roles != "broker").count() > 1;
         if !has_barrier || has_whole_quorum || !is_for_several_hosts(setup) {
             *machines = TemplatedMachines::default();
         }
@@ -145,21 +149,21 @@ pub(super) fn retain_nodes_behind_barriers(results: &mut [PlaybookResult]) {
 fn publishes_all_listeners(options: &JinjaValue) -> bool {
     let mut variables = options.get("env").into_iter().flat_map(JinjaValue::entries);
     let listeners =
-        variables.find(|(name, _)| matches!(name.source(), "KAFKA_LISTENERS" | "KAFKA_CFG_LISTENERS"));
+        variables.find(|(name, _)| matches!(name.raw_text(), "KAFKA_LISTENERS" | "KAFKA_CFG_LISTENERS"));
     let Some((_, listeners)) = listeners else { return false };
     let Some(published) = options.get("ports").or(options.get("published_ports")) else { return false };
 
-    let mut ports = listeners.source().split(',').filter_map(|listener| listener.rsplit(':').next());
-    ports.all(|port| published.listed().iter().any(|entry| entry.source() == format!("{port}:{port}")))
+    let mut ports = listeners.raw_text().split(',').filter_map(|listener| listener.rsplit(':').next());
+    ports.all(|port| published.as_list().iter().any(|entry| entry.raw_text() == format!("{port}:{port}")))
 }
 
 /// Returns `true` if a file, a task or a command of `setup` is written for several hosts, each with a node id of its own.
 fn is_for_several_hosts(setup: &HostSetup) -> bool {
     setup.files.iter().filter_map(|file| file.text()).any(has_unknown_id_and_peers)
         || setup
-            .tasks
+            .container_and_edit_tasks
             .iter()
-            .filter_map(|(module_key, options)| Some(options.json(module_key.place()?)))
+            .filter_map(|(module_key, options)| Some(options.to_json(module_key.place()?)))
             .any(|json| has_unknown_id_and_peers(json.as_str()))
         || setup.commands.iter().any(|command| has_unknown_id_and_peers(command.line.as_str()))
 }
@@ -171,7 +175,7 @@ fn has_unknown_id_and_peers(text: &str) -> bool {
     // An unknown list without a port may have any number of entries, whereas `1@{{ host }}:9093` has one.
     let may_have_several_entries =
         |list: &str| list.contains(',') || (list.contains(HOLE) && !list.contains(':'));
-    value(&ID_KEYS).is_some_and(|id| id.contains(HOLE))
+    value(&NODE_ID_KEYS).is_some_and(|id| id.contains(HOLE))
         && value(&QUORUM_KEYS).is_some_and(may_have_several_entries)
 }
 

@@ -48,7 +48,7 @@ impl AnsibleRepository<'_, '_> {
         for ancestor in path::upwards(folder) {
             let Ok(text) = self.reader.content(&path::child(ancestor, ".gitignore")) else { continue };
             let may_apply = |line: &&str| {
-                ancestor == folder || line.contains(path::file_name(folder)) || data::is_vault(line)
+                ancestor == folder || line.contains(path::file_name(folder)) || data::is_secrets_file(line)
             };
             patterns.extend(
                 kafka_signs::lines(text.bytes()).map(|line| line.text).filter(may_apply).map(str::to_owned),
@@ -64,14 +64,15 @@ impl AnsibleRepository<'_, '_> {
 
     /// Returns `true` if `folder` has an ignored file, or exists although none of its files is listed.
     fn has_ignored_files(&self, folder: &str) -> bool {
-        let is_unlisted = self.path_kind(folder) == Kind::Directory && self.below(folder).next().is_none();
-        is_unlisted || self.below(folder).any(|file| self.is_ignored(file))
+        let is_unlisted =
+            self.path_kind(folder) == Kind::Directory && self.files_below(folder).next().is_none();
+        is_unlisted || self.files_below(folder).any(|file| self.is_ignored(file))
     }
 }
 
 /// Returns the layer for a missing file. The `name` comes from a pattern, so it may have a `*`.
 fn layer_for_untracked_file(name: &str) -> VariableLayer {
-    if data::is_vault(&name.replace('*', "")) {
+    if data::is_secrets_file(&name.replace('*', "")) {
         VariableLayer::Vault(None)
     } else {
         VariableLayer::Unreadable

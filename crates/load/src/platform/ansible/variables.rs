@@ -14,8 +14,7 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaScope, JinjaValue, TracedText};
 
 /// The approximate memory for a variable, without its value.
-// RENAME BYTES_PER_VARIABLE
-pub(super) const BYTES_OF_VARIABLE: usize = 128;
+pub(super) const BYTES_PER_VARIABLE: usize = 128;
 
 /// The variables from one source, such as a file in `group_vars` or the `vars` of a task.
 #[derive(Clone)]
@@ -23,18 +22,15 @@ pub(super) enum VariableLayer {
     /// A dictionary of variables.
     Known(JinjaValue),
     /// A dictionary that may or may not apply, so that its variables are unknown.
-    // RENAME Uncertain
-    Doubted(JinjaValue),
+    Uncertain(JinjaValue),
     /// An encrypted file, if it is in the repository. It may define any secret that is otherwise undefined, and replace a placeholder.
     Vault(Option<FileId>),
     /// A file or role that is not in the repository. It may define any variable that is otherwise undefined, and replace a placeholder.
-    // RENAME Missing
-    Unseen,
+    Missing,
     /// A source that may override any variable.
     Unreadable,
     /// A source that may override any variable whose name matches this pattern, in which a hole matches any text.
-    // RENAME Matching
-    Fitting(Rc<str>),
+    Matching(Rc<str>),
 }
 
 impl VariableLayer {
@@ -44,8 +40,8 @@ impl VariableLayer {
         match variables {
             JinjaValue::Map(_) | JinjaValue::Null => VariableLayer::Known(variables.clone()),
             // Before 2.18, Ansible also takes a list of dictionaries.
-            JinjaValue::List(_) if variables.listed().iter().all(is_dictionary) => VariableLayer::Known(
-                JinjaValue::map(variables.listed().iter().flat_map(JinjaValue::entries).cloned()),
+            JinjaValue::List(_) if variables.as_list().iter().all(is_dictionary) => VariableLayer::Known(
+                JinjaValue::map(variables.as_list().iter().flat_map(JinjaValue::entries).cloned()),
             ),
             _ => VariableLayer::Unreadable,
         }
@@ -55,18 +51,19 @@ impl VariableLayer {
     pub(super) fn get(&self, name: &str) -> Option<JinjaValue> {
         match self {
             VariableLayer::Known(variables) => variables.get(name).cloned(),
-            VariableLayer::Doubted(variables) => variables.get(name).map(|_| JinjaValue::Unknown),
-            VariableLayer::Vault(_) | VariableLayer::Unseen => None,
+            VariableLayer::Uncertain(variables) => variables.get(name).map(|_| JinjaValue::Unknown),
+            VariableLayer::Vault(_) | VariableLayer::Missing => None,
             VariableLayer::Unreadable => Some(JinjaValue::Unknown),
-            VariableLayer::Fitting(pattern) => script::may_expand_to(pattern, name).then_some(JinjaValue::Unknown),
+            VariableLayer::Matching(pattern) => {
+                script::may_expand_to(pattern, name).then_some(JinjaValue::Unknown)
+            }
         }
     }
 
     /// Returns the same layer as one that may or may not apply.
-    // RENAME to_uncertain
-    pub(super) fn doubted(&self) -> VariableLayer {
+    pub(super) fn to_uncertain(&self) -> VariableLayer {
         match self {
-            VariableLayer::Known(variables) => VariableLayer::Doubted(variables.clone()),
+            VariableLayer::Known(variables) => VariableLayer::Uncertain(variables.clone()),
             other => other.clone(),
         }
     }
@@ -74,8 +71,8 @@ impl VariableLayer {
     /// Returns `true` if the layer may define a variable that no other layer has.
     pub(super) fn may_define(&self, name: &str) -> bool {
         match self {
-            VariableLayer::Unseen => true,
-            VariableLayer::Vault(_) => data::is_secret(name),
+            VariableLayer::Missing => true,
+            VariableLayer::Vault(_) => data::is_secret_name(name),
             _ => false,
         }
     }
@@ -94,11 +91,9 @@ pub(super) struct PlaybookState<'i> {
     /// The groups that may have gained hosts during the run. Their names may have holes.
     pub(super) uncertain_groups: BTreeSet<String>,
     /// The names of the variables that the command line sets.
-    // RENAME extra_variables
-    pub(super) from_outside: HashSet<String>,
+    pub(super) extra_variables: HashSet<String>,
     /// Whether `hash_behaviour = merge` is set.
-    // RENAME merges_dictionaries
-    pub(super) merges: bool,
+    pub(super) merges_dictionaries: bool,
     pub(super) rehearsal: Option<Rehearsal>,
 }
 
@@ -119,8 +114,8 @@ impl<'i> PlaybookState<'i> {
                 names().enumerate().map(|(number, name)| (name.into(), JinjaValue::Host(number))),
             ),
             uncertain_groups: BTreeSet::new(),
-            from_outside: extra_variables,
-            merges: config.merges,
+            extra_variables,
+            merges_dictionaries: config.merges_dictionaries,
             rehearsal: None,
         }
     }
@@ -130,18 +125,15 @@ impl<'i> PlaybookState<'i> {
 pub(super) struct HostVariables {
     pub(super) name: TracedText,
     /// The variables from the inventory, `group_vars` and `host_vars`.
-    // RENAME inventory_vars
-    pub(super) written: Vec<VariableLayer>,
+    pub(super) inventory_vars: Vec<VariableLayer>,
     /// The variables from the `vars_files` of the current play.
     pub(super) vars_files: Vec<VariableLayer>,
     /// The variables from `include_vars`, and from tasks that may set unknown ones.
-    // RENAME included_vars
-    pub(super) included: Vec<VariableLayer>,
+    pub(super) included_vars: Vec<VariableLayer>,
     /// The variables from `set_fact` and `register`.
     pub(super) facts: HashMap<String, JinjaValue>,
     /// The name and the unevaluated value of a fact, for each time that `set_fact` may have set one.
-    // RENAME fact_assignments
-    pub(super) assigned: Vec<(String, JinjaValue)>,
+    pub(super) fact_assignments: Vec<(String, JinjaValue)>,
     /// The uncertain groups that the host may have joined.
     pub(super) possible_groups: BTreeSet<String>,
 }
@@ -157,27 +149,28 @@ impl HostVariables {
     fn new(name: TracedText) -> HostVariables {
         HostVariables {
             name,
-            written: Vec::new(),
+            inventory_vars: Vec::new(),
             vars_files: Vec::new(),
-            included: Vec::new(),
+            included_vars: Vec::new(),
             facts: HashMap::default(),
-            assigned: Vec::new(),
+            fact_assignments: Vec::new(),
             possible_groups: BTreeSet::new(),
         }
     }
 
-    // RENAME checkpoint
-    pub(super) fn now(&self) -> VariableCheckpoint {
-        VariableCheckpoint { layer_count: self.included.len(), assignment_count: self.assigned.len() }
+    pub(super) fn checkpoint(&self) -> VariableCheckpoint {
+        VariableCheckpoint {
+            layer_count: self.included_vars.len(),
+            assignment_count: self.fact_assignments.len(),
+        }
     }
 
     /// Makes unknown what `include_vars` and `set_fact` have set since `checkpoint`, because those tasks may not have run.
-    // RENAME make_unknown_since
-    pub(super) fn doubt_since(&mut self, checkpoint: VariableCheckpoint) {
-        for layer in self.included.iter_mut().skip(checkpoint.layer_count) {
-            *layer = layer.doubted();
+    pub(super) fn make_unknown_since(&mut self, checkpoint: VariableCheckpoint) {
+        for layer in self.included_vars.iter_mut().skip(checkpoint.layer_count) {
+            *layer = layer.to_uncertain();
         }
-        for (name, _) in self.assigned.iter().skip(checkpoint.assignment_count) {
+        for (name, _) in self.fact_assignments.iter().skip(checkpoint.assignment_count) {
             self.facts.insert(name.clone(), JinjaValue::Unknown);
         }
     }
@@ -191,8 +184,7 @@ pub(super) struct PlayVariables {
     pub(super) vars: Vec<VariableLayer>,
     pub(super) role_vars: Vec<VariableLayer>,
     /// The lists of hosts that Ansible provides, such as `ansible_play_hosts`.
-    // RENAME host_lists
-    pub(super) special: HashMap<&'static str, JinjaValue>,
+    pub(super) host_lists: HashMap<&'static str, JinjaValue>,
     /// The hosts that are being simulated together.
     pub(super) batch: Vec<usize>,
     /// Whether Ansible takes exactly those hosts through each task together, so that `run_once` runs once for all of them.
@@ -239,7 +231,7 @@ impl TaskVariables {
 
 /// Returns the value of the variable `groups`, which maps the name of each group to the names of its hosts.
 pub(super) fn groups_variable(inventory: &Inventory) -> JinjaValue {
-    if inventory.is_open {
+    if inventory.is_dynamic {
         return JinjaValue::Unknown;
     }
     if let Some(unlisted) = &inventory.unlisted {

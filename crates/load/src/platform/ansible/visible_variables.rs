@@ -27,19 +27,19 @@ impl JinjaScope for VisibleVariables<'_> {
         if let Some(value) = self.magic_variable(number, &host.name, name) {
             return value;
         }
-        if self.state.from_outside.contains(name) {
+        if self.state.extra_variables.contains(name) {
             let stand_in = self.given(Some(number), name);
-            return stand_in.map_or(JinjaValue::Unknown, |stand_in| stand_in.at(host.name.place()));
+            return stand_in.map_or(JinjaValue::Unknown, |stand_in| stand_in.to_value(host.name.place()));
         }
 
         let layers = match hostvars_host {
             // `hostvars` has no variables of plays, roles or tasks.
-            Some(_) => Layers { above_facts: &[], below_facts: &[&host.written, &host.included] },
+            Some(_) => Layers { above_facts: &[], below_facts: &[&host.inventory_vars, &host.included_vars] },
             None => {
                 Layers { above_facts: &self.task.parameters, below_facts: &self.layers_below_facts(host) }
             }
         };
-        if !self.budget.spend(1 + layers.count() / 4) {
+        if !self.budget.spend_steps(1 + layers.count() / 4) {
             return JinjaValue::Unknown;
         }
         if let Some(value) = self.defined_value(host, &layers, name) {
@@ -82,12 +82,12 @@ impl VisibleVariables<'_> {
         let value = values.next()?;
         let is_fact = || host.facts.contains_key(name);
         Some(match &value {
-            JinjaValue::Map(_) if self.state.merges => self.merge_dictionaries(value, values),
+            JinjaValue::Map(_) if self.state.merges_dictionaries => self.merge_dictionaries(value, values),
             // A secret in a variables file is read as one hole. A rehearsal tells such secrets apart by their places.
             JinjaValue::Text(text)
                 if self.state.rehearsal.is_some() && !is_fact() && text.as_str().chars().eq([HOLE]) =>
             {
-                StandIn::new(StandInKind::Given, text.place()).at(text.place())
+                StandIn::new(StandInKind::Given, text.place()).to_value(text.place())
             }
             _ if is_placeholder(&value) && !is_fact() && layers.may_replace_placeholder(name) => {
                 JinjaValue::Unknown
@@ -105,7 +105,7 @@ impl VisibleVariables<'_> {
         for earlier in
             overridden.take_while(|value| matches!(value, JinjaValue::Map(_) | JinjaValue::Unknown))
         {
-            let is_within_budget = self.budget.spend(earlier.size() + merged.size());
+            let is_within_budget = self.budget.spend_steps(earlier.size() + merged.size());
             merged = if is_within_budget { earlier.combine(&merged, true) } else { JinjaValue::Unknown };
         }
         merged
@@ -117,26 +117,25 @@ impl VisibleVariables<'_> {
         [
             &play.role_defaults,
             &task.role_defaults,
-            &host.written,
+            &host.inventory_vars,
             &play.vars,
             &host.vars_files,
             &play.role_vars,
             &task.role_vars,
             &task.vars,
-            &host.included,
+            &host.included_vars,
         ]
     }
 
     /// Returns the unevaluated values that an unknown variable may have. `kraftlint plan` must notice if one of them changes.
-    // RENAME possible_values
-    pub(super) fn candidates(&self, name: &str) -> Vec<JinjaValue> {
+    pub(super) fn possible_values(&self, name: &str) -> Vec<JinjaValue> {
         let Some(host) = self.state.hosts.get(self.host) else { return Vec::new() };
-        self.budget.spend(host.assigned.len() / 4);
-        let assignments = host.assigned.iter().filter(|(fact, _)| fact == name);
+        self.budget.spend_steps(host.fact_assignments.len() / 4);
+        let assignments = host.fact_assignments.iter().filter(|(fact, _)| fact == name);
         let mut values = Vec::from_iter(assignments.map(|(_, value)| value.clone()));
 
         for layer in self.layers_below_facts(host).into_iter().flatten().chain(&self.task.parameters).rev() {
-            if let VariableLayer::Known(variables) | VariableLayer::Doubted(variables) = layer
+            if let VariableLayer::Known(variables) | VariableLayer::Uncertain(variables) = layer
                 && let Some(value) = variables.get(name)
             {
                 values.push(value.clone());
@@ -151,8 +150,13 @@ impl VisibleVariables<'_> {
     /// Returns the encrypted files among the variables of the host and of the task's roles.
     pub(super) fn vaults(&self) -> Vec<FileId> {
         let Some(host) = self.state.hosts.get(self.host) else { return Vec::new() };
-        let layers =
-            [&host.written, &host.vars_files, &host.included, &self.task.role_defaults, &self.task.role_vars];
+        let layers = [
+            &host.inventory_vars,
+            &host.vars_files,
+            &host.included_vars,
+            &self.task.role_defaults,
+            &self.task.role_vars,
+        ];
         let vault_file =
             |layer: &VariableLayer| if let VariableLayer::Vault(file) = layer { *file } else { None };
         layers.into_iter().flatten().filter_map(vault_file).collect()
@@ -161,8 +165,8 @@ impl VisibleVariables<'_> {
     /// Returns the stand-in for a gathered fact or for a secret in an encrypted file. Returns `None` outside a rehearsal.
     fn rehearsal_stand_in(&self, host: usize, name: &str, place: Span) -> Option<JinjaValue> {
         let secret = self.given(Some(host), name)?;
-        if data::is_secret(name) {
-            Some(secret.at(place))
+        if data::is_secret_name(name) {
+            Some(secret.to_value(place))
         } else {
             rehearsal::stand_in_for_builtin(name, host, place)
         }
@@ -181,7 +185,7 @@ impl VisibleVariables<'_> {
             "inventory_hostname_short" if address::is_ip(host_name.as_str()) => JinjaValue::Unknown,
             "inventory_hostname_short" => JinjaValue::string(host_name.as_str().split('.').next()?, place),
             "group_names"
-                if inventory.is_open || !self.state.hosts.get(number)?.possible_groups.is_empty() =>
+                if inventory.is_dynamic || !self.state.hosts.get(number)?.possible_groups.is_empty() =>
             {
                 JinjaValue::Unknown
             }
@@ -191,7 +195,7 @@ impl VisibleVariables<'_> {
             "groups" => self.state.groups.clone(),
             "hostvars" => self.state.hostvars.clone(),
             "ansible_check_mode" => JinjaValue::Bool(false, place),
-            _ => self.play.special.get(name)?.clone(),
+            _ => self.play.host_lists.get(name)?.clone(),
         })
     }
 
@@ -206,7 +210,7 @@ impl VisibleVariables<'_> {
             | "ansible_host"
             | "group_names"
             | "hostvars" => Some(JinjaValue::Unknown),
-            _ if self.play.special.contains_key(name) => Some(unknown_hosts(place)),
+            _ if self.play.host_lists.contains_key(name) => Some(unknown_hosts(place)),
             _ if unlisted.id_variables.contains(name) => Some(JinjaValue::Unknown),
             _ => None,
         }
@@ -233,6 +237,6 @@ impl Layers<'_> {
         let by_precedence = self.above_facts.iter().rev().chain(self.below().rev());
         let mut higher = by_precedence.take_while(|layer| layer.get(name).is_none());
         higher.any(|layer| matches!(layer, VariableLayer::Vault(_)))
-            || self.below().any(|layer| matches!(layer, VariableLayer::Unseen))
+            || self.below().any(|layer| matches!(layer, VariableLayer::Missing))
     }
 }

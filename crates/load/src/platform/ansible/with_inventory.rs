@@ -14,12 +14,12 @@ use kraftlint_reading::jinja::{self, TracedText};
 
 /// Returns the nodes of all inventories. If there is no inventory, the file names in `host_vars` are taken as the hosts.
 pub(super) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> AnsibleResults {
-    let mut inventory_files = inventories::find(reader, candidates);
-    let unused = inventory_files.iter().map(|file| file.sign).collect();
-    let mut results = AnsibleResults { unused, ..AnsibleResults::default() };
+    let mut inventory_files = inventories::find_inventory_files(reader, candidates);
+    let unused = inventory_files.iter().map(|file| file.anchor).collect();
+    let mut results = AnsibleResults { unused_inventories: unused, ..AnsibleResults::default() };
     inventory_files.retain(|file| {
-        let name = reader.sources.name(file.sign.file);
-        !is_test_file(reader, name) && !jinja::is_template(name)
+        let name = reader.sources.name(file.anchor.file);
+        !is_test_file(reader, name) && !jinja::has_jinja_extension(name)
     });
 
     let host_vars =
@@ -33,31 +33,32 @@ pub(super) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     let mut node_playbooks = entry_points(repository, PlaybookGoal::Server, &all_playbooks);
     if node_playbooks.is_empty() {
         // Only an inventory for cp-ansible gives nodes without a playbook.
-        inventory_files.retain(|file| repository.reader.mentions(file.sign.file, &[confluent::CONTROLLERS]));
+        inventory_files
+            .retain(|file| repository.reader.mentions(file.anchor.file, &[confluent::CONTROLLER_GROUP]));
     }
-    node_playbooks.retain(|playbook| !confluent::owns(repository, playbook));
+    node_playbooks.retain(|playbook| !confluent::is_collection_playbook(repository, playbook));
     if inventory_files.is_empty() && (host_vars.is_empty() || node_playbooks.is_empty()) {
         return results;
     }
 
     add_extra_variables(repository, candidates);
     let other_playbooks = playbooks_without_nodes(repository, &all_playbooks);
-    let firewall_scripts = beside::firewall_scripts(repository.reader, candidates);
+    let firewall_scripts = beside::find_firewall_scripts(repository.reader, candidates);
     let project = AnsibleProject { all_playbooks, node_playbooks, other_playbooks, firewall_scripts };
 
-    let mut inventories = inventory_folders::read(repository, &inventory_files);
+    let mut inventories = inventory_folders::read_inventories(repository, &inventory_files);
     // If this budget runs out, the templates are checked without hosts, and KL903 says so.
     let guess_budget = Budget::for_guesses();
     for (folder, hosts) in &host_vars {
-        inventories.extend(likely_hosts::stand_in(folder, "all", hosts, &guess_budget));
+        inventories.extend(likely_hosts::substitute_inventory(folder, "all", hosts, &guess_budget));
     }
     let mut failed_files =
         per_inventory::read_all(repository, inventories, &project, &guess_budget, &mut results);
 
     failed_files.extend(check_inventory_files(reader, &inventory_files, &results));
     results
-        .unused
-        .retain(|place| !results.used.contains_key(&place.file) && !failed_files.contains(&place.file));
+        .unused_inventories
+        .retain(|place| !results.used_files.contains_key(&place.file) && !failed_files.contains(&place.file));
     results
 }
 
@@ -71,7 +72,9 @@ fn hosts_in_host_vars<'c>(
     candidates: &'c [(Candidate, FileId)],
 ) -> Vec<(&'c str, Vec<TracedText>)> {
     let is_in_host_vars = |file: &str| file.contains("host_vars/") && !is_test_file(reader, file);
-    likely_hosts::in_host_vars(candidates.iter().filter(|(candidate, _)| is_in_host_vars(&candidate.path)))
+    likely_hosts::hosts_in_host_vars(
+        candidates.iter().filter(|(candidate, _)| is_in_host_vars(&candidate.path)),
+    )
 }
 
 fn find_playbooks<'c>(reader: &Reader<'_>, candidates: &'c [(Candidate, FileId)]) -> Vec<&'c str> {
@@ -88,7 +91,7 @@ fn add_extra_variables(repository: &mut AnsibleRepository<'_, '_>, candidates: &
             && repository.reader.mentions(*file, &["ansible-playbook"])
         {
             let code = repository.reader.code(*file);
-            repository.extra_variables.extend(config::extra_variables(code.as_str().as_bytes()));
+            repository.extra_variables.extend(config::extra_variable_names(code.as_str().as_bytes()));
         }
     }
 }
@@ -101,7 +104,7 @@ fn playbooks_without_nodes<'p>(
     let mut playbooks = entry_points(repository, PlaybookGoal::Surroundings, all_playbooks);
     playbooks.retain(|playbook| {
         !repository.playbook_may_set_up(PlaybookGoal::Server, playbook)
-            && !confluent::owns(repository, playbook)
+            && !confluent::is_collection_playbook(repository, playbook)
     });
     playbooks
 }
@@ -115,13 +118,13 @@ fn check_inventory_files(
     let is_only_inventory = files.len() == 1;
     let mut rejected = Vec::new();
     for inventory in files {
-        let file = inventory.sign.file;
-        if !results.used.contains_key(&file)
-            && !slips::files::is_for_kafka(reader, inventory, is_only_inventory)
+        let file = inventory.anchor.file;
+        if !results.used_files.contains_key(&file)
+            && !slips::files::is_meant_as_kafka_inventory(reader, inventory, is_only_inventory)
         {
             continue;
         }
-        let mistakes = slips::files::of_inventory(reader, inventory);
+        let mistakes = slips::files::mistakes_in_inventory(reader, inventory);
         if log_mistakes(reader, None, mistakes) {
             rejected.push(file);
         }

@@ -23,7 +23,7 @@ pub(super) fn read(
         return;
     }
     let Some(expected) = unlisted_hosts::expected_inventory(reader) else { return };
-    let firewall_script = beside::firewall_scripts(reader, candidates).first().copied();
+    let firewall_script = beside::find_firewall_scripts(reader, candidates).first().copied();
 
     let repository = &mut AnsibleRepository::new(reader);
     let (mut node_playbooks, other_playbooks): (Vec<_>, Vec<_>) = playbooks
@@ -33,7 +33,7 @@ pub(super) fn read(
 
     // A role is only simulated on its own if no playbook sets up Kafka.
     let role_task_files = if node_playbooks.is_empty() { role_task_files } else { Vec::new() };
-    node_playbooks.retain(|playbook| !confluent::owns(repository, playbook));
+    node_playbooks.retain(|playbook| !confluent::is_collection_playbook(repository, playbook));
     let role_playbooks = Vec::from_iter(
         role_task_files.iter().filter_map(|file| unlisted_hosts::add_role_playbook(repository, file)),
     );
@@ -50,7 +50,7 @@ pub(super) fn read(
     for (folder, folder_playbooks) in playbooks_by_folder {
         let below =
             Vec::from_iter(node_playbooks.iter().copied().filter(|file| path::is_below(file, folder)));
-        let outcome = budget.part(|| {
+        let outcome = budget.run_part(|| {
             let inventory = unlisted_hosts::make_inventory(repository, folder, &below, &expected, budget)?;
             let playbooks = [folder_playbooks.as_slice(), &other_playbooks].concat();
             let mut runner = PlaybookRunner { repository, inventory: &inventory, folder, budget };
@@ -103,10 +103,10 @@ fn add_nodes(
         return;
     }
 
-    likely_hosts::report(reader, inventory, folder);
+    likely_hosts::report_guess(reader, inventory, folder);
     beside::add_firewalls(&mut machines, &playbook_results, firewall_script);
     let hosts = playbook_results.iter().flat_map(|result| &result.hosts);
-    machines.unlisted.extend(hosts.map(|host| host.folder.clone()));
+    machines.unlisted_host_folders.extend(hosts.map(|host| host.folder.clone()));
     results.machines.append(machines);
 
     let variant = Variant::new(VariantKind::Inventory, folder, inventory.place.file, distinct(input_files));

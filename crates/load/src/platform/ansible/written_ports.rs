@@ -20,7 +20,7 @@ pub(super) fn are_complete(
         return false;
     }
     // With `network_mode: host`, no port needs to be published.
-    if contents.uncertain.iter().any(|text| text.contains("network_mode")) {
+    if contents.conditional_texts.iter().any(|text| text.contains("network_mode")) {
         return false;
     }
 

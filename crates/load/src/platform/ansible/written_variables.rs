@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::inventory::ALL;
+use super::inventory::ALL_GROUP;
 use super::repository::AnsibleRepository;
 use super::run::{PlaybookRun, STEPS_PER_MEMBER};
 use super::variables::VariableLayer;
@@ -12,14 +12,15 @@ use kraftlint_reading::jinja::JinjaValue;
 impl PlaybookRun<'_, '_, '_> {
     /// Loads or reloads the variables of each host. Files next to the playbook override those next to the inventory.
     pub(super) fn load_inventory_variables(&mut self) {
-        let mut folders = self.world.inventory.folders.clone();
-        folders.push(self.home.clone());
+        let mut folders = self.state.inventory.folders.clone();
+        folders.push(self.playbook_folder.clone());
         folders.dedup();
         let uncertain_group_variables = self.uncertain_group_variables(&folders);
 
-        let inventory = &self.world.inventory;
-        let has_plugins = self.repository.below(&path::child(&self.home, "vars_plugins")).next().is_some();
-        let has_unknown_source = inventory.is_open || self.config.is_open || has_plugins;
+        let inventory = &self.state.inventory;
+        let has_plugins =
+            self.repository.files_below(&path::child(&self.playbook_folder, "vars_plugins")).next().is_some();
+        let has_unknown_source = inventory.is_dynamic || self.config.has_unsupported_setting || has_plugins;
         let group_variables = Vec::from_iter(inventory.groups.iter().map(|group| {
             WrittenVariables::read(
                 self.repository,
@@ -30,17 +31,17 @@ impl PlaybookRun<'_, '_, '_> {
             )
         }));
 
-        for (number, host) in self.world.hosts.iter_mut().enumerate() {
+        for (number, host) in self.state.hosts.iter_mut().enumerate() {
             // `localhost` is not in the inventory.
             let (groups, inline_variables) = inventory
                 .hosts
                 .get(number)
                 .map_or((&[][..], &[][..]), |listed| (&listed.groups, &listed.variables));
 
-            let layers = &mut host.written;
+            let layers = &mut host.inventory_vars;
             layers.clear();
             if inventory.is_missing {
-                layers.push(VariableLayer::Unseen);
+                layers.push(VariableLayer::Missing);
             }
             add_group_layers(layers, &group_variables, groups, folders.len());
             let possible_groups =
@@ -58,7 +59,7 @@ impl PlaybookRun<'_, '_, '_> {
                 layers.push(VariableLayer::Unreadable);
             }
 
-            if !self.budget.spend(STEPS_PER_MEMBER + layers.len() + inline_variables.len()) {
+            if !self.budget.spend_steps(STEPS_PER_MEMBER + layers.len() + inline_variables.len()) {
                 return;
             }
         }
@@ -66,28 +67,28 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns, for each group that hosts may have joined, the variables of all groups that match its name, as uncertain layers.
     fn uncertain_group_variables(&mut self, folders: &[String]) -> HashMap<String, Vec<VariableLayer>> {
-        let (inventory, mut layers_by_pattern) = (&self.world.inventory, HashMap::default());
-        if self.world.uncertain_groups.is_empty() {
+        let (inventory, mut layers_by_pattern) = (&self.state.inventory, HashMap::default());
+        if self.state.uncertain_groups.is_empty() {
             return layers_by_pattern;
         }
 
         let mut names =
             BTreeSet::from_iter(inventory.groups.iter().map(|group| group.name.as_str().to_owned()));
         for folder in folders.iter().map(|folder| path::child(folder, "group_vars")) {
-            let files = self.repository.below(&folder).filter_map(|file| file.get(folder.len() + 1..));
+            let files = self.repository.files_below(&folder).filter_map(|file| file.get(folder.len() + 1..));
             names.extend(files.filter_map(|file| file.split(['/', '.']).next()).map(str::to_owned));
         }
-        if !self.budget.spend(names.len() * self.world.uncertain_groups.len()) {
+        if !self.budget.spend_steps(names.len() * self.state.uncertain_groups.len()) {
             return layers_by_pattern;
         }
 
-        for pattern in &self.world.uncertain_groups {
+        for pattern in &self.state.uncertain_groups {
             let mut layers = Vec::new();
-            for name in names.iter().filter(|name| inventory.may_mean(pattern, name)) {
+            for name in names.iter().filter(|name| inventory.may_mean_group(pattern, name)) {
                 let inline_variables = inventory.group(name).map_or(&[][..], |group| &group.variables);
                 let variables =
                     WrittenVariables::read(self.repository, folders, "group_vars", name, inline_variables);
-                layers.extend(variables.into_layers().map(|layer| layer.doubted()));
+                layers.extend(variables.into_layers().map(|layer| layer.to_uncertain()));
             }
             layers_by_pattern.insert(pattern.clone(), layers);
         }
@@ -137,10 +138,10 @@ fn add_group_layers(
     groups: &[usize],
     folder_count: usize,
 ) {
-    for group in [ALL].iter().chain(groups) {
+    for group in [ALL_GROUP].iter().chain(groups) {
         layers.extend(variables.get(*group).map(|group| group.inline.clone()));
     }
-    for groups in [&[ALL], groups] {
+    for groups in [&[ALL_GROUP], groups] {
         for folder in 0..folder_count {
             let in_folder = groups.iter().filter_map(|group| variables.get(*group)?.by_folder.get(folder));
             layers.extend(in_folder.flatten().cloned());

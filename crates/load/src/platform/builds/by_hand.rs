@@ -23,7 +23,7 @@ impl UnusedDockerfile {
     fn copies_file(&self, files: &dyn Files, path_in_image: &str) -> bool {
         let target = path::join(&self.working_directory, path_in_image);
         let copies = self.copies.iter().filter(|copy| is_at_or_below(&target, copy.target.as_str()));
-        copies.filter_map(|copy| copy.on_host(&target)).any(|source| files.kind(&source) == Kind::File)
+        copies.filter_map(|copy| copy.host_path(&target)).any(|source| files.kind(&source) == Kind::File)
     }
 }
 
@@ -96,7 +96,7 @@ fn users_by_image<'m>(
 /// Returns the paths of the property files with which `process` starts Kafka, apart from mounted ones.
 fn property_files_in_image(process: &Process) -> impl Iterator<Item = String> {
     let files = process.actions().server_starts().into_iter().filter_map(|start| start.config);
-    let paths = files.filter_map(|file| file.known().map(str::to_owned));
+    let paths = files.filter_map(|file| file.known_str().map(str::to_owned));
     paths.filter(|file| process.mount_at(file).is_none())
 }
 
@@ -120,7 +120,7 @@ fn unique_nearest<'b>(
     folder: &str,
 ) -> Option<&'b ServiceBuild> {
     let nearness =
-        |build: &ServiceBuild| path::common(build.folder.as_deref().unwrap_or_default(), folder).len();
+        |build: &ServiceBuild| path::common_folder(build.folder.as_deref().unwrap_or_default(), folder).len();
     let mut builds = Vec::from_iter(builds);
     builds.order_by_key(|build| nearness(build));
     let nearest = builds.pop()?;

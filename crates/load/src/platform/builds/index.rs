@@ -2,7 +2,7 @@
 
 use super::recipes::{self, ImageRecipe};
 use crate::options::FolderOptions;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image;
@@ -19,8 +19,7 @@ const TAG_SEPARATORS: [char; 3] = ['-', '_', '.'];
 
 /// Whether a Dockerfile that nothing builds is assumed to be for the image with the name of its folder.
 #[derive(Clone, Copy, PartialEq, Eq)]
-// RENAME InferFromFolderName
-pub(crate) enum ByFolder {
+pub(crate) enum InferFromFolderName {
     Yes,
     No,
 }
@@ -45,7 +44,7 @@ impl ImageBuilds {
         model: &Model,
         candidates: &[(Candidate, FileId)],
         image_names: &HashSet<String>,
-        by_folder: ByFolder,
+        by_folder: InferFromFolderName,
     ) -> ImageBuilds {
         if image_names.is_empty() {
             return ImageBuilds::default();
@@ -55,7 +54,7 @@ impl ImageBuilds {
         let recipes = all_recipes(reader, model, candidates, by_folder);
         let service_builds = model.processes().filter_map(|(_, process)| process.build.as_deref());
         let all_builds = recipes.iter().map(|recipe| &recipe.build).chain(service_builds);
-        let used_dockerfiles = all_builds.filter_map(ServiceBuild::file).collect();
+        let used_dockerfiles = all_builds.filter_map(ServiceBuild::dockerfile_path).collect();
 
         let mut builds = ImageBuilds { declared, used_dockerfiles, ..ImageBuilds::default() };
         for recipe in recipes {
@@ -84,8 +83,7 @@ impl ImageBuilds {
     }
 
     /// Returns the build of an image that Docker runs in `folder`. The repository and the tag must match.
-    // RENAME for_container
-    pub(crate) fn of_container(
+    pub(crate) fn for_container(
         &self,
         image: &str,
         folder: &str,
@@ -107,8 +105,7 @@ impl ImageBuilds {
     }
 
     /// Returns the nearest build of an image that a pod in `folder` runs, unless different Dockerfiles match equally well.
-    // RENAME for_pod
-    pub(crate) fn of_pod(
+    pub(crate) fn for_pod(
         &self,
         image: &str,
         folder: &str,
@@ -127,8 +124,7 @@ impl ImageBuilds {
     }
 
     /// Returns the likeliest build of the base image of a Dockerfile in `folder`. That image need not contain Kafka.
-    // RENAME for_base_image
-    pub(crate) fn of_base(
+    pub(crate) fn for_base_image(
         &self,
         image: &str,
         folder: &str,
@@ -171,10 +167,12 @@ impl ImageBuilds {
             return true;
         }
 
-        let has_kafka_in_tag =
-            |recipe: &ImageRecipe| ImageReference::parse(&recipe.image).tag.is_some_and(mention::contains_kafka);
-        let may_be_kafka =
-            mention::contains_kafka(wanted.name) || mention::contains_kafka(tag) || tag.contains([HOLE, '$', '{']);
+        let has_kafka_in_tag = |recipe: &ImageRecipe| {
+            ImageReference::parse(&recipe.image).tag.is_some_and(mention::contains_kafka)
+        };
+        let may_be_kafka = mention::contains_kafka(wanted.name)
+            || mention::contains_kafka(tag)
+            || tag.contains([HOLE, '$', '{']);
         !may_be_kafka && kafka_recipes.iter().all(has_kafka_in_tag)
     }
 }
@@ -182,7 +180,7 @@ impl ImageBuilds {
 /// Returns the builds that `[images]` declares for `image_names`, by the path of their Dockerfile.
 fn declared_builds(reader: &mut Reader<'_>, image_names: &HashSet<String>) -> HashMap<String, ServiceBuild> {
     let options = reader.options;
-    let folder_options = options.nested.values().iter().chain([&options.top]);
+    let folder_options = options.nested.values().iter().chain([&options.top_level]);
     let mut builds = HashMap::default();
     for (image, dockerfile) in folder_options.flat_map(|options| options.dockerfiles) {
         if image_names.contains(path::file_name(image))
@@ -199,7 +197,7 @@ fn all_recipes(
     reader: &Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
-    by_folder: ByFolder,
+    by_folder: InferFromFolderName,
 ) -> Vec<ImageRecipe> {
     let mut recipes =
         Vec::from_iter(model.processes().filter_map(|(_, process)| recipes::from_service(process)));
@@ -209,8 +207,9 @@ fn all_recipes(
             recipes.extend(recipes::in_file(reader, candidate.role, *file));
         }
     }
-    if by_folder == ByFolder::Yes {
-        let used: HashSet<String> = recipes.iter().filter_map(|recipe| recipe.build.file()).collect();
+    if by_folder == InferFromFolderName::Yes {
+        let used: HashSet<String> =
+            recipes.iter().filter_map(|recipe| recipe.build.dockerfile_path()).collect();
         let unused = dockerfiles.iter().filter(|file| !used.contains(*file));
         recipes.extend(unused.filter_map(|file| recipes::from_folder_name(reader, file)));
     }
@@ -221,7 +220,7 @@ fn dockerfiles_mentioning_kafka(reader: &Reader<'_>) -> Vec<String> {
     let mut files = reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some());
     files.retain(|name| {
         let Ok(content) = reader.content(name) else { return false };
-        has_any(content.bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)
+        contains_any_word(content.bytes(), &["kafka", "cp-server"]) && !reader.files.is_ignored(name)
     });
     files
 }
@@ -229,7 +228,7 @@ fn dockerfiles_mentioning_kafka(reader: &Reader<'_>) -> Vec<String> {
 /// Returns `true` if `build` starts from a Kafka image, names a Kafka release, or installs Kafka.
 fn has_kafka(reader: &mut Reader<'_>, build: &ServiceBuild) -> bool {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
-    image::identify(&built.base, reader.options.at(build.folder.as_deref()).images).is_kafka()
+    image::identify(&built.base, reader.options.for_homes(build.folder.as_deref()).images).is_kafka()
         || built.release_mentions.iter().any(|text| !mention::find_releases(text.as_str()).is_empty())
         || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
 }
@@ -246,8 +245,9 @@ fn rank_for_container(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder:
     let built = ImageReference::parse(&recipe.image);
     let [built_tag, wanted_tag] = [built.tag, wanted.tag].map(|tag| tag.unwrap_or(DEFAULT_TAG));
     let has_exact_tag = built_tag == wanted_tag;
-    let may_have_tag =
-        has_exact_tag || script::may_expand_to(built_tag, wanted_tag) || script::may_expand_to(wanted_tag, built_tag);
+    let may_have_tag = has_exact_tag
+        || script::may_expand_to(built_tag, wanted_tag)
+        || script::may_expand_to(wanted_tag, built_tag);
     if !may_have_tag || local_name(&built) != local_name(wanted) {
         return None;
     }
@@ -273,12 +273,12 @@ fn unique_best_build<'r>(
     let best = recipes.iter().filter_map(rank).max()?;
     let mut builds = recipes.iter().filter(|recipe| rank(recipe) == Some(best)).map(|recipe| &recipe.build);
     let first = builds.next()?;
-    builds.all(|other| other.file() == first.file()).then_some(first)
+    builds.all(|other| other.dockerfile_path() == first.dockerfile_path()).then_some(first)
 }
 
 /// Returns the length of the path that `folder` shares with the build context of `recipe`.
 fn nearness(recipe: &ImageRecipe, folder: &str) -> Option<usize> {
-    Some(path::common(recipe.build.folder.as_deref()?, folder).len())
+    Some(path::common_folder(recipe.build.folder.as_deref()?, folder).len())
 }
 
 /// How similar two tags are. Greater is more similar, and the fields are compared in this order.

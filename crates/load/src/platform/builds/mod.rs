@@ -7,7 +7,7 @@ mod by_hand;
 mod index;
 mod recipes;
 
-pub(super) use index::{ByFolder, ImageBuilds};
+pub(super) use index::{ImageBuilds, InferFromFolderName};
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::reference::ImageReference;
@@ -15,17 +15,20 @@ use kraftlint_model::BuildSource;
 use kraftlint_reading::compose::ServiceBuild;
 
 /// Gives each Docker container that only names its image the build of that image. Pods already have their builds.
-// RENAME link_containers_to_builds
-pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+pub(super) fn link_containers_to_builds(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+) {
     let containers = containers_without_build(model);
-    let image_names = own_images(containers.iter().map(|container| container.image));
-    let builds = ImageBuilds::find(reader, model, candidates, &image_names, ByFolder::No);
+    let image_names = custom_image_names(containers.iter().map(|container| container.image));
+    let builds = ImageBuilds::find(reader, model, candidates, &image_names, InferFromFolderName::No);
 
     let mut explicit_builds = Vec::new();
     let mut without_recipe = Vec::new();
     for UnbuiltContainer { process_ref, process, image } in containers {
         let folder = path::parent(reader.sources.name(process.file));
-        match builds.of_container(image, folder, reader.options_of_process(process)) {
+        match builds.for_container(image, folder, reader.options_of_process(process)) {
             Some(build) => explicit_builds.push((process_ref, build.clone())),
             None if !builds.has_recipe_for(image) => without_recipe.push(process_ref),
             None => {}
@@ -39,8 +42,7 @@ pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
 }
 
 /// Returns the short names of the `images` that are not a vendor's Kafka image, such as `broker` for `acme/broker:1.0`.
-// RENAME custom_image_names
-pub(super) fn own_images<'i>(images: impl Iterator<Item = &'i str>) -> HashSet<String> {
+pub(super) fn custom_image_names<'i>(images: impl Iterator<Item = &'i str>) -> HashSet<String> {
     images
         .map(ImageReference::parse)
         .filter(|image| !image.is_official())

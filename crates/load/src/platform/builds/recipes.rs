@@ -61,7 +61,7 @@ pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Imag
     let name = reader.sources.name(file);
     if is_makefile(name) && reader.mentions(file, &["include "]) {
         let script = parse_makefile_with_includes(reader, file);
-        let targets = routines::targets(&reader.sources, file, &script, &reader.code(file));
+        let targets = routines::from_make_targets(&reader.sources, file, &script, &reader.code(file));
         return in_routines(reader, role, &targets);
     }
     if !reader.mentions(file, &["build"]) {
@@ -105,7 +105,7 @@ fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<Ima
             if role == Role::Yaml && !visit_build_steps(&shell.steps, &mut visited_steps) {
                 continue;
             }
-            for command in resolved::commands_of(shell) {
+            for command in resolved::resolve_commands(shell) {
                 for recipe in from_build_command(&command).unwrap_or_default() {
                     recipes.extend(resolve_from_shell(reader, file, &command.folder, &recipe));
                 }
@@ -134,11 +134,11 @@ fn resolve_from_shell(
     directory: &ShellDirectory,
     recipe: &ImageRecipe,
 ) -> Option<ImageRecipe> {
-    let without_cd = (directory.is_conditional || is_on_host(&directory.way)).then_some("");
-    let cd_paths = [directory.way.as_str()].into_iter().chain(without_cd);
+    let without_cd = (directory.is_conditional || is_on_host(&directory.path_from_base)).then_some("");
+    let cd_paths = [directory.path_from_base.as_str()].into_iter().chain(without_cd);
     let mut possible = cd_paths.filter_map(|cd_path| resolve_paths(reader, file, cd_path, recipe.clone()));
     let first = possible.next()?;
-    possible.all(|other| other.build.file() == first.build.file()).then_some(first)
+    possible.all(|other| other.build.dockerfile_path() == first.build.dockerfile_path()).then_some(first)
 }
 
 /// Removes an unknown first component from a path, so that `$(dirname "$0")/image` and `$ROOT/image` become `image`.
@@ -153,21 +153,21 @@ fn recipe_per_name<'n>(names: impl Iterator<Item = &'n str>, build: &ServiceBuil
 /// Returns a recipe for each tag of `docker build -t IMAGE CONTEXT`, or `None` for any other command.
 fn from_build_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>> {
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
-    let bare = resolved.bare;
+    let bare = resolved.unwrapped;
     let is_build = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
     if !PROGRAMS.contains(&bare.name()) || !is_build || resolved.command.only_starts_commands {
         return None;
     }
 
-    let call = DeployToolCall::of_arguments(bare.arguments, |option| !FLAGS.contains(&option))?;
+    let call = DeployToolCall::parse_arguments(bare.arguments, |option| !FLAGS.contains(&option))?;
     let build = ServiceBuild {
         folder: call.arguments.last().map(|folder| strip_unknown_root(folder.as_str()).to_owned()),
-        dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),
-        target: call.all(&["--target"]).last().map(Slice::to_text),
-        args: call.all(&["--build-arg"]).map(build_argument).collect(),
+        dockerfile: call.option_values(&["-f", "--file"]).last().map(Slice::to_text),
+        target: call.option_values(&["--target"]).last().map(Slice::to_text),
+        args: call.option_values(&["--build-arg"]).map(build_argument).collect(),
         ..ServiceBuild::default()
     };
-    Some(recipe_per_name(call.all(&["-t", "--tag"]).map(|name| name.as_str()), &build))
+    Some(recipe_per_name(call.option_values(&["-t", "--tag"]).map(|name| name.as_str()), &build))
 }
 
 /// Parses the build argument `NAME=value`. A bare `NAME` takes its value from the caller's shell, so that value is unknown.
@@ -203,7 +203,7 @@ fn from_workflow_step(step: &YamlValue) -> Option<Vec<ImageRecipe>> {
         return None;
     }
 
-    let arguments = step.at("with.build-args").scalar().into_iter();
+    let arguments = step.lookup("with.build-args").scalar().into_iter();
     let build = ServiceBuild {
         folder: Some(step.str("with.context").to_owned()),
         dockerfile: step.text("with.file"),
@@ -242,7 +242,7 @@ fn resolve_paths(
 
 /// Returns the relative path from `folder` to `file`.
 fn relative_path(folder: &str, file: &str) -> Option<String> {
-    let shared = path::common(folder, path::parent(file)).len();
+    let shared = path::common_folder(folder, path::parent(file)).len();
     let steps_up = folder.get(shared..)?.split('/').filter(|name| !matches!(*name, "" | ".")).count();
     Some("../".repeat(steps_up) + file.get(shared..)?.trim_start_matches('/'))
 }

@@ -3,7 +3,7 @@
 
 use super::example_values::is_left_to_fill_in;
 use super::host_identities::{ExampleVariable, HostProject, may_be_one_host, shared_identity_variables};
-use crate::shared::files::examples::{example_of, lacks_env_file};
+use crate::shared::files::examples::{find_example_file, lacks_env_file};
 use crate::shared::prelude::*;
 use kraftlint_model::{DeploymentRef, LoadedModel};
 use kraftlint_reading::compose::DotenvExample;
@@ -141,7 +141,7 @@ struct Example {
 impl Example {
     /// Reads the example for the `.env` in `folder`, if there is one.
     fn read(files: &dyn Files, folder: &str) -> Option<Example> {
-        let path = example_of(files, &path::child(folder, ".env"))?;
+        let path = find_example_file(files, &path::child(folder, ".env"))?;
         let mut sources = Sources::default();
         let file = sources.add(&path, files.read(&path).ok()?);
         let mut parsed = dotenv::parse(file, sources.file(file).content());

@@ -5,12 +5,12 @@
 use super::example_values::without_placeholders;
 use super::nodes;
 use crate::shared::files::assumed::ProvisionalSettings;
-use crate::shared::files::examples::example_of;
+use crate::shared::files::examples::find_example_file;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_model::DeploymentRef;
 use kraftlint_reading::compose::{ComposeProblem, ComposeProject, ComposeService};
-use kraftlint_reading::container::VARIABLES_FROM;
+use kraftlint_reading::container::ENV_FILE_OPTION_NAME;
 use kraftlint_reading::dotenv::{self, Dotenv};
 use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue};
 
@@ -72,7 +72,7 @@ impl EnvExamples {
         if let Some(example) = self.by_real_file.get(real_path) {
             return Some(example.file);
         }
-        let name = example_of(reader.files, real_path)?;
+        let name = find_example_file(reader.files, real_path)?;
         let file = reader.open(&name).ok()?;
         let parsed = dotenv::parse(file, reader.sources.file(file).content());
         if !parsed.entries.iter().any(|entry| is_for_image(entry.key.as_str())) {
@@ -143,7 +143,7 @@ impl Example {
         for (name, value) in resolved.variables.into_iter().rev() {
             if is_for_image(name.as_str()) && defined_names.insert(name.to_string()) {
                 let value = self.usable_value(&name, value);
-                added.push(Variable { from_file: true, ..Variable::new(name, Some(value)) });
+                added.push(Variable { is_from_env_file: true, ..Variable::new(name, Some(value)) });
             }
         }
         service.environment.extend(added.into_iter().rev());
@@ -182,13 +182,13 @@ fn missing_env_files_of_nodes(project: &ComposeProject) -> Vec<String> {
 
 fn missing_env_file(problem: &ComposeProblem) -> Option<&str> {
     match problem {
-        ComposeProblem::MissingReference { path, what: "env_file", .. } => Some(path),
+        ComposeProblem::MissingReference { path, referring_key: "env_file", .. } => Some(path),
         _ => None,
     }
 }
 
 fn env_files(service: &ComposeService) -> Vec<EnvFileEntry> {
-    let options = service.other_options.iter().filter(|option| option.name == VARIABLES_FROM);
+    let options = service.other_options.iter().filter(|option| option.name == ENV_FILE_OPTION_NAME);
     options
         .filter_map(|option| Some(EnvFileEntry { path: option.file.clone()?, place: option.value.span() }))
         .collect()

@@ -14,7 +14,7 @@ pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
     }
 
     let value = placeholder::replace_with_holes(value);
-    let mut result = Text::at(value.place());
+    let mut result = Text::empty_at(value.place());
     let mut copied_until = 0;
     for host in made_up_hosts(value.as_str()) {
         result.push(value.slice().range(copied_until..host.start));

@@ -3,7 +3,7 @@
 //! An extended service is usually only a template. But `node5.yml` may also extend the running broker of `node4.yml`.
 
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{IdentityKey, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
 use kraftlint_reading::compose::{ComposeProject, ComposeService};
 
 /// The cluster and the machine of a node.
@@ -17,24 +17,24 @@ struct NodeLocation<'s> {
 /// Clears the `template` flag of each service that has the same voters as a running service, and a machine of its own.
 pub(super) fn unmark_running_nodes(projects: &mut [ComposeProject]) {
     let services = || projects.iter().flat_map(|project| &project.services);
-    if !services().any(|service| service.template) {
+    if !services().any(|service| service.is_template) {
         return;
     }
 
     let mut machines_by_voters: HashMap<String, HashSet<String>> = HashMap::default();
-    for location in services().filter(|service| !service.template).filter_map(node_location) {
+    for location in services().filter(|service| !service.is_template).filter_map(node_location) {
         machines_by_voters.entry(location.voters.to_owned()).or_default().insert(location.machine.to_owned());
     }
 
     for service in projects.iter_mut().flat_map(|project| &mut project.services) {
-        if service.template
+        if service.is_template
             && could_run_as_node(service)
             && let Some(location) = node_location(service)
             && machines_by_voters
                 .get(location.voters)
                 .is_some_and(|machines| !machines.contains(location.machine))
         {
-            service.template = false;
+            service.is_template = false;
         }
     }
 }
@@ -43,7 +43,7 @@ pub(super) fn unmark_running_nodes(projects: &mut [ComposeProject]) {
 fn could_run_as_node(service: &ComposeService) -> bool {
     let has_image = service.image.is_some() || service.build.is_some();
     let is_disabled =
-        !service.profiles.is_empty() || service.replicas.as_ref().and_then(Text::known) == Some("0");
+        !service.profiles.is_empty() || service.replicas.as_ref().and_then(Text::known_str) == Some("0");
     has_image && !is_disabled && IdentityKey::Id.value_in(&service.environment).is_some()
 }
 
@@ -58,9 +58,9 @@ fn node_location(service: &ComposeService) -> Option<NodeLocation<'_>> {
             host.contains('.') && !address::is_loopback(host)
         } else {
             // If a controller's host is not among its voters, the host is only an example.
-            addresses(voters).any(|(voter, _)| voter == host)
+            hosts_and_ports(voters).any(|(voter, _)| voter == host)
         }
     };
-    let (machine, _) = addresses(advertised).find(|(host, _)| identifies_machine(host))?;
+    let (machine, _) = hosts_and_ports(advertised).find(|(host, _)| identifies_machine(host))?;
     Some(NodeLocation { voters, machine })
 }

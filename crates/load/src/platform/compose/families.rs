@@ -16,7 +16,7 @@ pub(super) fn find(projects: &[StartedProject]) -> Vec<Vec<usize>> {
             continue;
         }
         for node in nodes::in_project(project).filter(|node| project.files.contains(&node.file)) {
-            users_by_node.add(node.name.span(), (index, project.home.as_ref()));
+            users_by_node.add(node.name.span(), (index, project.start_folder.as_ref()));
         }
     }
 
@@ -33,7 +33,8 @@ pub(super) fn find(projects: &[StartedProject]) -> Vec<Vec<usize>> {
         }
     }
 
-    let has_stage_name = |index: &usize| projects.get(*index).is_some_and(|started| started.name.is_some());
+    let has_stage_name =
+        |index: &usize| projects.get(*index).is_some_and(|started| started.env_stage_name.is_some());
     members.extend((0..projects.len()).filter(has_stage_name));
 
     let mut families = Groups::default();
@@ -51,7 +52,7 @@ impl SharedProjectFiles {
         sources: &Sources,
         family: impl Iterator<Item = &'s StartedProject>,
     ) -> SharedProjectFiles {
-        let mut file_lists = family.map(|started| input_files(sources, &started.whole()));
+        let mut file_lists = family.map(|started| input_files(sources, &started.start_with_all_files()));
         let mut shared = file_lists.next().unwrap_or_default();
         for files in file_lists {
             shared.retain(|file| files.contains(file));

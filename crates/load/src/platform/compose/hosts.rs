@@ -8,7 +8,7 @@ use super::started_project::StartedProject;
 use super::{nodes, stages};
 use crate::shared::prelude::*;
 use kraftlint_model::Host;
-use kraftlint_reading::compose::{ComposeProject, ComposeStart, StartEvidence, stage_in};
+use kraftlint_reading::compose::{ComposeProject, ComposeStart, StartEvidence, stage_in_name};
 
 /// A project that may be one host of a cluster.
 struct HostCandidate {
@@ -32,7 +32,8 @@ pub(super) fn assign_hosts(sources: &Sources, projects: &mut [StartedProject], f
         if let Some(started) = projects.get(index)
             && let Some(candidate) = host_candidate(sources, &shared_files, index, started)
         {
-            let stage = stage_in(&format!("{}-{}", candidate.variant, candidate.name)).unwrap_or_default();
+            let stage =
+                stage_in_name(&format!("{}-{}", candidate.variant, candidate.name)).unwrap_or_default();
             candidates_by_stage.add(stage, candidate);
         }
     }
@@ -54,11 +55,11 @@ fn host_candidate(
 ) -> Option<HostCandidate> {
     let share = QuorumShare::new(&started.project);
     let start = started.main_start();
-    if start.basis == StartEvidence::User || started.name.is_some() || share.voters.is_empty() {
+    if start.evidence == StartEvidence::User || started.env_stage_name.is_some() || share.voters.is_empty() {
         return None;
     }
 
-    let word_for_file = |file: FileId| stages::word_for(sources.name(file), &start.folder);
+    let word_for_file = |file: FileId| stages::distinguishing_word(sources.name(file), &start.folder);
     let mut own_files = shared_files.distinguishing_files(sources, &start);
     let name = match take_identity_file(&started.project, &mut own_files).map(word_for_file) {
         Some(word) if !word.is_empty() => word,
@@ -87,7 +88,7 @@ fn stage_of_command(start: &ComposeStart) -> Option<String> {
         return None;
     }
     let (file, routine) = start.routine.as_ref()?;
-    stage_in(&format!("{} {routine}", path::file_name(file)))
+    stage_in_name(&format!("{} {routine}", path::file_name(file)))
 }
 
 /// Removes the *base*, the one candidate with the simplest start, unless it has a voter's id and all other candidates are its peers.
@@ -96,7 +97,7 @@ fn stage_of_command(start: &ComposeStart) -> Option<String> {
 fn remove_base_with_placeholders(projects: &[StartedProject], candidates: &mut Vec<HostCandidate>) {
     let complexity = |candidate: &HostCandidate| {
         let start = projects.get(candidate.index)?.main_start();
-        Some((start.has_values(), start.files.len()))
+        Some((start.has_env_files_or_variables(), start.files.len()))
     };
     let Some((position, base)) =
         candidates.iter().enumerate().min_by_key(|(_, candidate)| complexity(candidate))

@@ -18,8 +18,8 @@ mod selections;
 mod stages;
 mod started_project;
 
-pub(super) use stages::word_for;
-pub(super) use started_project::{StartedProject, keep_context, read};
+pub(super) use stages::distinguishing_word;
+pub(super) use started_project::{StartedProject, read_project, restore_repository_context};
 
 use std::sync::Arc;
 
@@ -42,9 +42,12 @@ pub(super) fn find_projects(
 ) -> Vec<StartedProject> {
     let yaml_files = files.iter().filter(|(candidate, _)| candidate.role == Role::Yaml);
     let candidates = Vec::from_iter(yaml_files.map(|(candidate, file)| (*file, candidate.named)));
-    let knowledge =
-        StartKnowledge { commands, is_node: nodes::looks_like_node, purpose: nodes::variable_purpose };
-    let (mut results, starts) = compose::projects_with_starts(
+    let knowledge = StartKnowledge {
+        commands,
+        is_node: nodes::looks_like_node,
+        variable_purpose: nodes::variable_purpose,
+    };
+    let (mut results, starts) = compose::read_projects_with_starts(
         reader.files,
         &mut reader.sources,
         &candidates,
@@ -111,7 +114,7 @@ fn add_deployment(
     let stages = &mut model.compose.stages;
     if reader.options.is_compared {
         let recorded = earlier::record_starts(&reader.sources, &started);
-        stages.recorded.extend(recorded.into_iter().map(|start| (deployment, start)));
+        stages.recorded_starts.extend(recorded.into_iter().map(|start| (deployment, start)));
     }
 
     let StartedProject { mut project, starts, stage, family, host, earlier, .. } = started;
@@ -120,10 +123,10 @@ fn add_deployment(
 
     if let Some(stage) = stage {
         let first = *first_by_family.entry(family).or_insert(deployment);
-        stages.all.insert(deployment, Stage { first_project: first, ..stage });
+        stages.by_project.insert(deployment, Stage { first_project: first, ..stage });
     }
     if let Some(earlier) = earlier {
-        stages.earlier.insert(deployment, earlier);
+        stages.earlier_projects.insert(deployment, earlier);
     }
     let selections = selections::profile_selections(&project, &starts);
     if !selections.is_empty() {
@@ -134,7 +137,7 @@ fn add_deployment(
     }
 
     if let Some(host) = &host {
-        project.home = Some(host.folder.clone());
+        project.start_folder = Some(host.folder.clone());
     }
     model
         .deployments
@@ -143,16 +146,16 @@ fn add_deployment(
 
 /// If each start has an `--env-file` that is missing, reports that file in place of the unset variables, which it may well set.
 fn blame_missing_env_file(project: &mut ComposeProject, starts: &ComposeStarts) {
-    let Some(start) = starts.without_an_env_file() else { return };
+    let Some(start) = starts.start_with_missing_env_file() else { return };
     let Some((missing_file, _)) = start.missing_env_file() else { return };
     project
         .problems
         .retain(|problem| !matches!(problem, ComposeProblem::Unset { .. } | ComposeProblem::Required { .. }));
 
-    let Some(place) = start.place else { return };
+    let Some(place) = start.verb_span else { return };
     let path = missing_file.replace(HOLE, "*");
     let reason = format!("env file {path} could not be read: {}", ReadError::Missing);
-    project.problems.push(ComposeProblem::NotSeen(InputGap::new(
+    project.problems.push(ComposeProblem::UnreadInput(InputGap::new(
         place,
         GapCause::MissingEnvFile(path),
         reason,

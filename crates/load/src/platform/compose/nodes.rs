@@ -23,11 +23,12 @@ pub(super) fn in_project(project: &ComposeProject) -> impl Iterator<Item = &Comp
 
 /// Returns `true` if `service` seems to run a broker or a controller.
 pub(super) fn looks_like_node(service: &ComposeService) -> bool {
-    let is_server_variable =
-        |name: &str| image::variable::is_server_variable(name) || ends_with_any(name, &["PROCESS_ROLES", "VOTERS"]);
+    let is_server_variable = |name: &str| {
+        image::variable::is_server_variable(name) || ends_with_any(name, &["PROCESS_ROLES", "VOTERS"])
+    };
     if service.environment.iter().any(|variable| is_server_variable(variable.name.as_str()))
         || service.mounts.iter().any(|mount| mount.target.as_str().ends_with("server.properties"))
-        || service.words().any(|word| word.as_str().contains("kafka-server-start"))
+        || service.command_words().any(|word| word.as_str().contains("kafka-server-start"))
     {
         return true;
     }

@@ -29,15 +29,19 @@ pub(super) fn add_missing_stages(reader: &mut Reader<'_>, projects: &mut Vec<Sta
     let budget = Budget::default();
     for MissingStage { index, name, basis, kind } in find_missing_stages(projects, &budget) {
         let Some(original) = projects.get_mut(index) else { continue };
-        if !budget.keep(original.project.services.len() * BYTES_PER_SERVICE) {
+        if !budget.spend_bytes(original.project.services.len() * BYTES_PER_SERVICE) {
             continue;
         }
         if original.stage.is_none() {
-            original.stage = Some(stages::ordinary_stage(&reader.sources, String::new(), &original.whole()));
+            original.stage = Some(stages::ordinary_stage(
+                &reader.sources,
+                String::new(),
+                &original.start_with_all_files(),
+            ));
             original.family = index;
         }
 
-        let mut copy = original.again(reader, original.whole());
+        let mut copy = original.reread_for(reader, original.start_with_all_files());
         copy.starts.all.clear();
         copy.earlier =
             original.earlier.map(|project| earlier::sibling_stage(reader, project, &name).unwrap_or(project));
@@ -55,7 +59,7 @@ fn find_missing_stages(projects: &[StartedProject], budget: &Budget) -> Vec<Miss
 
     let mut candidates = Vec::new();
     for (index, started) in projects.iter().enumerate() {
-        if started.host.is_none() && started.starts.basis() != StartEvidence::User {
+        if started.host.is_none() && started.starts.strongest_evidence() != StartEvidence::User {
             candidates.push(PeerCandidate { index, started, share: QuorumShare::new(&started.project) });
         }
     }
@@ -64,7 +68,7 @@ fn find_missing_stages(projects: &[StartedProject], budget: &Budget) -> Vec<Miss
         candidates.iter().map(|candidate| (candidate.family(), candidate.stage_name())).collect();
     let mut missing = Vec::new();
     for candidate in &candidates {
-        if !candidate.share.is_partial || !budget.spend(candidates.len()) {
+        if !candidate.share.is_partial || !budget.spend_steps(candidates.len()) {
             continue;
         }
         for peer in candidates.iter().filter(|other| candidate.is_peer_of(other)) {
@@ -108,7 +112,7 @@ impl PeerCandidate<'_> {
         MissingStage {
             index: receiver.index,
             name: self.stage_name(),
-            basis: self.started.starts.basis(),
+            basis: self.started.starts.strongest_evidence(),
             kind: self.started.stage.as_ref().map(|stage| stage.kind).unwrap_or_default(),
         }
     }

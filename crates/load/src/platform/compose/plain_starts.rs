@@ -97,22 +97,23 @@ fn plain_start(
     }
 
     let env_files = &first.project.env_files;
-    let mut usages = plain_values::usages(reader, &first.project.files, env_files);
+    let mut usages = plain_values::variable_usages(reader, &first.project.files, env_files);
     usages
         .retain(|usage| usage.source != PlainValueSource::Nowhere && always_set.remove(usage.name.as_str()));
     if usages.is_empty() {
         return None;
     }
-    let mut doubts = usages.iter().filter_map(|usage| known_starts.doubt(reader, calls, usage, env_files));
-    let is_probably_used = doubts.any(|doubt| doubt.about == DoubtedClaim::Replaced);
+    let mut doubts =
+        usages.iter().filter_map(|usage| known_starts.doubt_about(reader, calls, usage, env_files));
+    let is_probably_used = doubts.any(|doubt| doubt.about == DoubtedClaim::ReplacedValueIsUsed);
     let replaced = if is_probably_used { ReplacedValues::ProbablyUsed } else { ReplacedValues::OnlyDefaults };
 
     let mut start = ComposeStart {
-        basis: StartEvidence::Plain,
+        evidence: StartEvidence::Plain,
         routine: None,
-        place: None,
-        series: None,
-        ..first.whole()
+        verb_span: None,
+        series_start: None,
+        ..first.start_with_all_files()
     };
     let overridden: HashSet<&str> = usages.iter().map(|usage| usage.name.as_str()).collect();
     start.variables.retain(|(name, _)| !overridden.contains(name.as_str()));
@@ -135,5 +136,5 @@ fn read_as_stage(
     let earlier = origin.earlier.and_then(|project| earlier::sibling_stage(reader, project, &name));
     let mut stage = stages::ordinary_stage(&reader.sources, name, &start);
     stage.title = format!("{} ({STAGE_NAME})", stage.title);
-    StartedProject { stage: Some(stage), earlier, family: origin.family, ..origin.again(reader, start) }
+    StartedProject { stage: Some(stage), earlier, family: origin.family, ..origin.reread_for(reader, start) }
 }

@@ -29,7 +29,8 @@ impl QuorumShare {
         let voters: BTreeSet<String> = list_entries(&VOTER_SUFFIXES).map(str::to_owned).collect();
         let voter_hosts: BTreeSet<String> = voters.iter().map(|voter| host_in_entry(voter)).collect();
 
-        let local_names: HashSet<&str> = nodes::in_project(project).flat_map(|node| node.names()).collect();
+        let local_names: HashSet<&str> =
+            nodes::in_project(project).flat_map(|node| node.host_names()).collect();
         let has_remote_voter = voter_hosts
             .iter()
             .any(|host| !address::stays_on_machine(host) && !local_names.contains(host.as_str()));

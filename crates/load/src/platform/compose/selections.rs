@@ -15,8 +15,8 @@ pub(super) fn profile_selections(project: &ComposeProject, starts: &ComposeStart
     let mut selections = vec![ProfileSelection::of_profiles(default_profiles.clone())];
     // A series is several `up` commands in one script whose containers run at the same time.
     let mut selections_by_series: HashMap<Span, ProfileSelection> = HashMap::default();
-    for start in starts.all.iter().filter(|start| start.basis != StartEvidence::Mentioned) {
-        if let Some(series) = start.series {
+    for start in starts.all.iter().filter(|start| start.evidence != StartEvidence::Mentioned) {
+        if let Some(series) = start.series_start {
             add_start(
                 selections_by_series.entry(series).or_default(),
                 start,

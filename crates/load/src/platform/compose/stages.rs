@@ -4,8 +4,8 @@ use super::families::{SharedProjectFiles, input_files};
 use super::started_project::StartedProject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::compose::stage::{BASE_ALONE, Stage, StageKind};
-use kraftlint_reading::compose::{ComposeStart, StartEvidence, is_default_file, stage_in};
+use kraftlint_model::compose::stage::{BASE_ONLY_STAGE, Stage, StageKind};
+use kraftlint_reading::compose::{ComposeStart, StartEvidence, is_default_file, stage_in_name};
 
 /// A title with more files than this only lists the first one and the last two.
 const MAX_FILES_IN_TITLE: usize = 4;
@@ -20,21 +20,22 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
     let members = || family.iter().filter_map(|index| projects.get(*index));
     let shared_files = SharedProjectFiles::new(sources, members());
     let is_base_and_one_overlay = family.len() == 2
-        && members().any(|member| member.starts.basis() == StartEvidence::BaseAlone)
-        && members().all(|member| !member.whole().has_values());
+        && members().any(|member| member.starts.strongest_evidence() == StartEvidence::BaseAlone)
+        && members().all(|member| !member.start_with_all_files().has_env_files_or_variables());
     let has_assumed_member = members().any(|member| member.starts.is_assumed());
 
-    let mut taken_names: HashSet<String> = members().filter_map(|member| member.name.clone()).collect();
+    let mut taken_names: HashSet<String> =
+        members().filter_map(|member| member.env_stage_name.clone()).collect();
     for index in family {
         let Some(member) = projects.get_mut(*index) else { continue };
         let start = member.main_start();
-        let basis = member.starts.basis();
+        let basis = member.starts.strongest_evidence();
         let own_files = shared_files.distinguishing_files(sources, &start);
 
-        let name = match (&member.name, basis) {
+        let name = match (&member.env_stage_name, basis) {
             (Some(name), _) => name.clone(),
             (_, StartEvidence::User) => String::new(),
-            (_, StartEvidence::BaseAlone) if is_base_and_one_overlay => BASE_ALONE.to_owned(),
+            (_, StartEvidence::BaseAlone) if is_base_and_one_overlay => BASE_ONLY_STAGE.to_owned(),
             _ if is_base_and_one_overlay => String::new(),
             _ => claim_free_name(candidate_names(sources, &start, &own_files), &mut taken_names),
         };
@@ -47,7 +48,12 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
         };
         let own_file = own_files.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
 
-        member.stage = Some(Stage { own_file, evidence: basis, kind, ..ordinary_stage(sources, name, &start) });
+        member.stage = Some(Stage {
+            distinguishing_file: own_file,
+            evidence: basis,
+            kind,
+            ..ordinary_stage(sources, name, &start)
+        });
         member.family = family.first().copied().unwrap_or_default();
     }
 }
@@ -57,9 +63,9 @@ pub(super) fn ordinary_stage(sources: &Sources, name: String, start: &ComposeSta
     Stage {
         name,
         title: title(sources, start),
-        own_file: None,
+        distinguishing_file: None,
         first_project: DeploymentRef::default(),
-        evidence: start.basis,
+        evidence: start.evidence,
         kind: StageKind::Ordinary,
     }
 }
@@ -67,15 +73,15 @@ pub(super) fn ordinary_stage(sources: &Sources, name: String, start: &ComposeSta
 /// Returns the possible names for the stage of `start`, the best first. `own_files` are the files that set it apart from its family.
 fn candidate_names(sources: &Sources, start: &ComposeStart, own_files: &[FileId]) -> Vec<String> {
     let words = distinguishing_words(sources, start, own_files);
-    let stage_word = stage_in(&words.join("-"));
+    let stage_word = stage_in_name(&words.join("-"));
 
     let is_found_by_compose = |file: &FileId| {
         let name = sources.name(*file);
         is_default_file(path::file_name(name)) && path::parent(name) == start.folder
     };
-    let is_plain_up = start.basis == StartEvidence::Dotenv
+    let is_plain_up = start.evidence == StartEvidence::Dotenv
         || (start.variables.is_empty() && own_files.iter().all(is_found_by_compose));
-    let is_assumed_base = start.is_assumed && start.basis != StartEvidence::Rival && stage_word.is_none();
+    let is_assumed_base = start.is_assumed && start.evidence != StartEvidence::Rival && stage_word.is_none();
 
     let mut names = Vec::new();
     if is_plain_up || is_assumed_base {
@@ -83,7 +89,7 @@ fn candidate_names(sources: &Sources, start: &ComposeStart, own_files: &[FileId]
     }
     names.extend(stage_word);
     names.push(match words.as_slice() {
-        [] => BASE_ALONE.to_owned(),
+        [] => BASE_ONLY_STAGE.to_owned(),
         [_, _, .., last] => last.clone(),
         one_or_two => one_or_two.join("-"),
     });
@@ -92,7 +98,8 @@ fn candidate_names(sources: &Sources, start: &ComposeStart, own_files: &[FileId]
 
 /// Returns the words in the names of `own_files`, and one for the command of `start` if that sets variables.
 fn distinguishing_words(sources: &Sources, start: &ComposeStart, own_files: &[FileId]) -> Vec<String> {
-    let mut words = Vec::from_iter(own_files.iter().map(|file| word_for(sources.name(*file), &start.folder)));
+    let mut words =
+        Vec::from_iter(own_files.iter().map(|file| distinguishing_word(sources.name(*file), &start.folder)));
     if !start.variables.is_empty()
         && let Some((file, routine)) = &start.routine
     {
@@ -100,7 +107,7 @@ fn distinguishing_words(sources: &Sources, start: &ComposeStart, own_files: &[Fi
         let stage_value =
             start.variables.iter().map(|(_, value)| value.as_str()).find(|value| by_name::is_stage(value));
         let command_name = if routine.is_empty() { file } else { routine };
-        words.push(word_for(stage_value.unwrap_or(command_name), &start.folder));
+        words.push(distinguishing_word(stage_value.unwrap_or(command_name), &start.folder));
     }
     words.retain(|word| !word.is_empty());
     words.dedup();
@@ -108,8 +115,7 @@ fn distinguishing_words(sources: &Sources, start: &ComposeStart, own_files: &[Fi
 }
 
 /// Returns the word that distinguishes `file` within a project: `prod` for `docker-compose.prod.yml`, `.env.prod` and `prod/compose.yml`.
-// RENAME distinguishing_word
-pub(crate) fn word_for(file: &str, project_folder: &str) -> String {
+pub(crate) fn distinguishing_word(file: &str, project_folder: &str) -> String {
     let file_word = without_generic_words(path::file_name(file));
     if path::is_below(project_folder, path::parent(file)) {
         return file_word;

@@ -13,8 +13,7 @@ pub(crate) struct StartedProject {
     pub(crate) project: ComposeProject,
     pub(crate) starts: ComposeStarts,
     /// The name of the project's stage, if it comes from an env file such as `.env.prod`.
-    // RENAME env_stage_name
-    pub(crate) name: Option<String>,
+    pub(crate) env_stage_name: Option<String>,
     pub(super) stage: Option<Stage>,
     /// An id that all stages of the same nodes share. Only meaningful if `stage` is set.
     pub(super) family: usize,
@@ -30,33 +29,34 @@ impl StartedProject {
     }
 
     /// Returns a start with all files of the project, and with the env files and variables that the project was read with.
-    // RENAME start_with_all_files
-    pub(crate) fn whole(&self) -> ComposeStart {
+    pub(crate) fn start_with_all_files(&self) -> ComposeStart {
         match self.starts.all.first() {
             Some(first) => ComposeStart {
                 files: self.project.files.clone(),
-                basis: self.starts.basis(),
+                evidence: self.starts.strongest_evidence(),
                 ..first.clone()
             },
-            None => ComposeStart::of(&self.project, StartEvidence::Stacked),
+            None => ComposeStart::from_project(&self.project, StartEvidence::Stacked),
         }
     }
 
     /// Returns the start that people most likely use: the one with the best evidence, then the fewest files, then no values of its own.
     pub(super) fn main_start(&self) -> ComposeStart {
-        let best =
-            self.starts.all.iter().min_by_key(|start| (start.basis, start.files.len(), start.has_values()));
-        best.cloned().unwrap_or_else(|| self.whole())
+        let best = self
+            .starts
+            .all
+            .iter()
+            .min_by_key(|start| (start.evidence, start.files.len(), start.has_env_files_or_variables()));
+        best.cloned().unwrap_or_else(|| self.start_with_all_files())
     }
 
     /// Reads the project for `start`, which is a variation of one of this project's starts. The result has no stage or host yet.
-    // RENAME reread_for
-    pub(crate) fn again(&self, reader: &mut Reader<'_>, start: ComposeStart) -> StartedProject {
-        let (mut project, selected_profiles) = read(reader, &start, None);
-        let templates = self.project.services.iter().filter(|service| service.template);
+    pub(crate) fn reread_for(&self, reader: &mut Reader<'_>, start: ComposeStart) -> StartedProject {
+        let (mut project, selected_profiles) = read_project(reader, &start, None);
+        let templates = self.project.services.iter().filter(|service| service.is_template);
         let template_names = templates.map(|service| service.name.as_str()).collect();
-        keep_context(&mut project, &self.project.problems, &template_names);
-        project.fragment = self.project.fragment;
+        restore_repository_context(&mut project, &self.project.problems, &template_names);
+        project.is_fragment = self.project.is_fragment;
 
         let starts = ComposeStarts { all: vec![start], selected_profiles, ..self.starts.clone() };
         StartedProject::new(project, starts)
@@ -64,15 +64,14 @@ impl StartedProject {
 }
 
 /// Reads the project of `start`, with `project_name` as the value of `-p`. Also returns the profiles that its variables select.
-// RENAME read_project
-pub(crate) fn read(
+pub(crate) fn read_project(
     reader: &mut Reader<'_>,
     start: &ComposeStart,
     project_name: Option<&str>,
 ) -> (ComposeProject, Vec<String>) {
     let last_opened = reader.sources.ids().last();
     let (mut results, profiles) =
-        start.read(project_name, reader.files, &mut reader.sources, reader.options.compose);
+        start.read_project(project_name, reader.files, &mut reader.sources, reader.options.compose);
 
     // Only the files that this call has opened are logged, so that none is logged twice.
     let is_new = |file: FileId| Some(file) > last_opened;
@@ -86,8 +85,7 @@ pub(crate) fn read(
 /// Gives a project that was read again on its own the conclusions that the first reading drew from the rest of the repository.
 ///
 /// These are which variables are set nowhere, which names are undeclared, and which services are only templates.
-// RENAME restore_repository_context
-pub(crate) fn keep_context(
+pub(crate) fn restore_repository_context(
     project: &mut ComposeProject,
     original_problems: &[ComposeProblem],
     template_names: &HashSet<&str>,
@@ -102,7 +100,7 @@ pub(crate) fn keep_context(
     project.problems.extend(undeclared.cloned());
 
     for service in &mut project.services {
-        service.template |= template_names.contains(service.name.as_str());
+        service.is_template |= template_names.contains(service.name.as_str());
     }
 }
 

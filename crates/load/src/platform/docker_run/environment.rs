@@ -4,7 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::shell::resolved::stays_in_folder;
 use kraftlint_knowledge::script::DockerRun;
 use kraftlint_reading::container::env_file_option;
-use kraftlint_reading::source::without_mark;
+use kraftlint_reading::source::without_byte_order_mark;
 
 /// Returns `true` if `script` stays in its folder, never writes `env_file`, and only names it in commands that have `--env-file`.
 pub(super) fn is_used_unchanged(script: &Script, env_file: &Text) -> bool {
@@ -26,7 +26,8 @@ pub(super) fn inline_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut 
     }
     let mut contents = Vec::new();
     for name in &run.env_files {
-        let Some(content) = name.known().and_then(|name| reader.text(&path::join(folder, name))) else {
+        let Some(content) = name.known_str().and_then(|name| reader.read_text(&path::join(folder, name)))
+        else {
             return;
         };
         contents.push(content);
@@ -54,7 +55,7 @@ pub(super) fn inline_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut 
 /// Removes a byte order mark, the indentation and the trailing `\r` from a line of an env file.
 fn trim_line(line: Slice<'_>) -> Slice<'_> {
     let text = line.as_str();
-    let start = text.len() - without_mark(text).trim_start_matches([' ', '\t']).len();
+    let start = text.len() - without_byte_order_mark(text).trim_start_matches([' ', '\t']).len();
     line.range(start..text.trim_end_matches('\r').len())
 }
 
@@ -71,7 +72,7 @@ pub(super) fn fill_in_exported_values(script: &Script, run: &mut DockerRun) {
     for entry in run.env.iter_mut().filter(|entry| !entry.as_str().contains('=')) {
         if let Some(value) = exported_value(script, entry.as_str()) {
             entry.push_decoded("=", entry.span());
-            entry.push_slice(value.slice(), |encoding| encoding);
+            entry.push_with_encoding(value.slice(), |encoding| encoding);
         }
     }
 }

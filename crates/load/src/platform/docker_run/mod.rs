@@ -12,7 +12,7 @@ pub(super) use services::apply_options;
 
 use std::sync::Arc;
 
-use super::builds::{ByFolder, ImageBuilds, own_images};
+use super::builds::{ImageBuilds, InferFromFolderName, custom_image_names};
 use super::docker;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
@@ -43,14 +43,14 @@ pub(crate) fn deployments(
     }
 
     let all_runs = all_scripts.iter().flat_map(|script| &script.runs);
-    let image_names = own_images(all_runs.filter_map(|run| run.image.as_ref()).map(Text::as_str));
-    let builds = ImageBuilds::find(reader, model, candidates, &image_names, ByFolder::No);
+    let image_names = custom_image_names(all_runs.filter_map(|run| run.image.as_ref()).map(Text::as_str));
+    let builds = ImageBuilds::find(reader, model, candidates, &image_names, InferFromFolderName::No);
 
     let mut deployments = Vec::new();
     for ScriptWithRuns { candidate, file, script, runs } in all_scripts {
         let folder = pipelines::start_folder(&candidate.path);
         let is_kafka_build =
-            |image: &str| builds.of_container(image, folder, reader.options_in(file)).is_some();
+            |image: &str| builds.for_container(image, folder, reader.options_of_file(file)).is_some();
         let Some(mut project) = projects::from_runs(reader, file, folder, runs, &is_kafka_build) else {
             continue;
         };
@@ -71,8 +71,7 @@ pub(crate) fn deployments(
 }
 
 /// Returns `runs` as a project, if one of them starts Kafka or a program that connects to it. Dockerfiles are not considered.
-// RENAME project_from_runs
-pub(crate) fn project(
+pub(crate) fn project_from_runs(
     reader: &Reader<'_>,
     file: FileId,
     folder: &str,
@@ -114,11 +113,11 @@ fn remove_repeated_runs(runs: &mut Vec<DockerRun>) {
 /// Marks what is unknown about the container of the Podman Quadlet unit at `unit_path`.
 fn mark_quadlet_unknowns(reader: &Reader<'_>, unit_path: &str, service: &mut ComposeService) {
     // The owner of a volume depends on how Podman maps users.
-    service.is_prepared = true;
+    service.has_pre_start_steps = true;
 
     // Drop-in files are not read, and may add anything.
     if reader.files.kind(&format!("{unit_path}.d")) == Kind::Directory {
-        service.environment_incomplete =
+        service.environment_gap =
             Some(InputGap::new(service.name.span(), GapCause::Elsewhere, "its drop-in files were not read"));
         service.ports_incomplete = true;
     }

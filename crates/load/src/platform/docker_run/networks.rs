@@ -15,9 +15,12 @@ pub(super) fn used_by(reader: &Reader<'_>, file: FileId, services: &[ComposeServ
                 continue;
             }
             // Docker's default network does not resolve container names, unless the containers are linked or connected.
-            let shared =
-                attachment.name != DEFAULT_NETWORK || reader.says(file, &["--link", "network connect"]);
-            networks.push(ComposeNetwork { shared, ..new_network(&attachment.name, service.name.span()) });
+            let shared = attachment.name != DEFAULT_NETWORK
+                || reader.code_contains(file, &["--link", "network connect"]);
+            networks.push(ComposeNetwork {
+                is_shared: shared,
+                ..new_network(&attachment.name, service.name.span())
+            });
         }
     }
     networks
@@ -69,7 +72,7 @@ fn new_network(name: &str, place: Span) -> ComposeNetwork {
     ComposeNetwork {
         name: text.clone(),
         // Other scripts and projects can attach their containers to the network.
-        shared: true,
+        is_shared: true,
         fixed_name: Some(text),
         maps_ports: (name == DEFAULT_NETWORK).then_some(true),
         is_overlay: false,

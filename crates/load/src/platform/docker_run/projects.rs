@@ -21,7 +21,7 @@ pub(super) fn from_runs(
     runs.retain(is_known_local_container);
 
     let is_relevant_image = |image: &Text| {
-        image::identify(image, reader.options_in(file).images).is_kafka()
+        image::identify(image, reader.options_of_file(file).images).is_kafka()
             || neighbour::of_image(image.as_str()).is_some()
             || is_kafka_build(image.as_str())
     };
@@ -37,7 +37,7 @@ pub(super) fn from_runs(
     Some(ComposeProject {
         folder: folder.to_owned(),
         files: vec![file],
-        fragment: true,
+        is_fragment: true,
         networks: networks::used_by(reader, file, &services),
         volumes: named_volumes(&services),
         services,
@@ -49,7 +49,9 @@ pub(super) fn from_runs(
 ///
 /// A command that is only completed at run time may stand for several containers.
 fn is_known_local_container(run: &DockerRun) -> bool {
-    run.host.is_none() && !run.has_unknown_argument && service_name(run).is_some_and(|name| name.known().is_some())
+    run.host.is_none()
+        && !run.has_unknown_argument
+        && service_name(run).is_some_and(|name| name.known_str().is_some())
 }
 
 /// Returns `true` if the container gets Kafka's address in a variable or as an option of its command.

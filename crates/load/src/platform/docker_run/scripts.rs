@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::services::service_name;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::Routine;
 use crate::shared::shell::{cloud_init, pipelines};
@@ -19,11 +19,13 @@ pub(super) fn in_file(reader: &Reader<'_>, candidate: &Candidate, file: FileId) 
         Role::Script if may_contain_docker_run(bytes) || reader.mentions(file, &["[Container]"]) => {
             vec![parse_script_file(reader, &candidate.path, file)]
         }
-        Role::Yaml if pipelines::top(&candidate.path).is_some() && may_contain_docker_run(bytes) => {
+        Role::Yaml
+            if pipelines::checkout_root(&candidate.path).is_some() && may_contain_docker_run(bytes) =>
+        {
             let step_groups = Vec::from_iter(reader.routines(Role::Yaml, file).iter().flat_map(group_steps));
             parse_step_groups(reader, file, &step_groups)
         }
-        Role::Yaml => match cloud_init::commands(reader, file, " run ") {
+        Role::Yaml => match cloud_init::runcmd_script(reader, file, " run ") {
             Some(commands) => parse_step_groups(reader, file, &[vec![commands]]),
             None => Vec::new(),
         },
@@ -70,7 +72,7 @@ fn unroll_loops(reader: &Reader<'_>, file: FileId, script: &Script, text: &Text)
     if !script.docker_runs().iter().any(has_unknown_name_image_or_options) {
         return None;
     }
-    if reader.says(file, &["DOCKER_HOST"]) || script.commands.iter().any(selects_docker_host) {
+    if reader.code_contains(file, &["DOCKER_HOST"]) || script.commands.iter().any(selects_docker_host) {
         return None;
     }
 
@@ -80,7 +82,7 @@ fn unroll_loops(reader: &Reader<'_>, file: FileId, script: &Script, text: &Text)
 }
 
 fn has_unknown_name_image_or_options(run: &DockerRun) -> bool {
-    let is_unknown = |text: &Text| text.known().is_none();
+    let is_unknown = |text: &Text| text.known_str().is_none();
     run.has_unknown_argument
         || service_name(run).as_ref().is_some_and(is_unknown)
         || run.image.as_ref().is_some_and(is_unknown)
@@ -121,7 +123,7 @@ fn group_steps(job: &Routine) -> Vec<Vec<Text>> {
         if shell.steps.iter().any(|step| step.mentions(&["docker rm", "docker stop", "docker kill"])) {
             groups.push(std::mem::take(&mut current));
         }
-        let steps = shell.steps.iter().filter_map(|step| step.lines());
+        let steps = shell.steps.iter().filter_map(|step| step.script_text());
         if shell.is_optional() {
             groups.push(steps.collect());
         } else {
@@ -137,7 +139,8 @@ fn may_contain_docker_run(text: &[u8]) -> bool {
     const RUN: &str = " run";
     let is_whole_word =
         |offset: usize| !matches!(text.get(offset + RUN.len()), Some(b':' | b'-' | b'a'..=b'z'));
-    memmem::find_iter(text, RUN).any(is_whole_word) && has_any(text, &["docker", "podman", "nerdctl"])
+    memmem::find_iter(text, RUN).any(is_whole_word)
+        && contains_any_word(text, &["docker", "podman", "nerdctl"])
 }
 
 #[cfg(test)]

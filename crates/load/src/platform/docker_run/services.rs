@@ -17,11 +17,11 @@ pub(super) fn from_run(
     folder: &str,
     run: &DockerRun,
 ) -> Option<ComposeService> {
-    let mut service = ComposeService::named(service_name(run)?, file);
+    let mut service = ComposeService::with_name(service_name(run)?, file);
     apply_options(&mut service, run);
     service.image.clone_from(&run.image);
     service.container_name.clone_from(&run.name);
-    service.environment_incomplete = environment_gap(run);
+    service.environment_gap = environment_gap(run);
 
     if !run.command.is_empty() {
         service.command = Some(CommandWords { words: run.command.clone(), span: run.span });
@@ -31,7 +31,7 @@ pub(super) fn from_run(
     }
 
     for entry in &run.publishes {
-        match compose::ports(entry) {
+        match compose::parse_short_ports(entry) {
             Some(ports) => service.ports.extend(ports),
             None => service.ports_incomplete = true,
         }
@@ -39,9 +39,9 @@ pub(super) fn from_run(
     service.ports_key = run.publishes.first().map(Text::span);
 
     let volumes = run.volumes.iter().map(|volume| replace_pwd_with_dot(reader, volume));
-    service.mounts = volumes.filter_map(|volume| compose::mount(&volume, folder)).collect();
+    service.mounts = volumes.filter_map(|volume| compose::parse_short_mount(&volume, folder)).collect();
     // `run.mounts` has the `--mount` options that are not interpreted, so the owners of those volumes are unknown.
-    service.is_prepared = !run.mounts.is_empty() || run.volumes.iter().any(has_chown_option);
+    service.has_pre_start_steps = !run.mounts.is_empty() || run.volumes.iter().any(has_chown_option);
 
     set_network(&mut service, run);
     Some(service)
@@ -62,7 +62,7 @@ pub(crate) fn apply_options(service: &mut ComposeService, run: &DockerRun) {
     service.hostname.clone_from(&run.hostname);
     service.user.clone_from(&run.user);
     service.switches = run.switches;
-    service.memory.clone_from(&run.memory);
+    service.memory_limit.clone_from(&run.memory);
     service.health_test = run.health_command.as_ref().map(|test| CommandWords {
         words: vec![Text::decoded("CMD-SHELL", test.span()), test.clone()],
         span: test.span(),
@@ -75,7 +75,7 @@ pub(crate) fn apply_options(service: &mut ComposeService, run: &DockerRun) {
 /// Returns the reason why `run` may lack variables, if there is one.
 fn environment_gap(run: &DockerRun) -> Option<InputGap> {
     // In `docker run IMAGE -e NAME=value`, the variable is misplaced and should not also be reported as missing.
-    if let Some(option) = script::late_option(&run.command) {
+    if let Some(option) = script::misplaced_run_option(&run.command) {
         let reason = "Docker does not read options after the image name";
         return Some(InputGap::new(option.span(), GapCause::Elsewhere, reason));
     }
@@ -92,7 +92,9 @@ fn has_chown_option(volume: &Text) -> bool {
 fn set_network(service: &mut ComposeService, run: &DockerRun) {
     let is_mode = |network: &str| matches!(network, "host" | "none") || network.contains(':');
     match &run.network {
-        Some(network) if network.known().is_none_or(is_mode) => service.network_mode = Some(network.clone()),
+        Some(network) if network.known_str().is_none_or(is_mode) => {
+            service.network_mode = Some(network.clone())
+        }
         network => {
             let name = network.as_ref().map_or(DEFAULT_NETWORK, Text::as_str).to_owned();
             service.networks = vec![NetworkAttachment { name, aliases: run.aliases.clone(), address: None }];
@@ -117,12 +119,12 @@ fn other_options(run: &DockerRun) -> Vec<OtherOption> {
     for mount in &run.mounts {
         add("--mount", mount);
     }
-    for port in run.publishes.iter().filter(|port| port.known().is_none()) {
+    for port in run.publishes.iter().filter(|port| port.known_str().is_none()) {
         add("--publish", port);
     }
     for volume in &run.volumes {
         let mode = volume.as_str().split(':').nth(2).unwrap_or("rw");
-        if volume.known().is_none() || !["ro", "rw"].contains(&mode) {
+        if volume.known_str().is_none() || !["ro", "rw"].contains(&mode) {
             add("--volume", volume);
         }
     }
@@ -140,7 +142,7 @@ fn replace_pwd_with_dot(reader: &Reader<'_>, volume: &Text) -> Text {
 
     let mut relative = Text::decoded(".", volume.span());
     let length = volume.as_str().len();
-    relative.push_slice(volume.slice().range(length - after_hole.len()..length), |encoding| encoding);
+    relative.push_with_encoding(volume.slice().range(length - after_hole.len()..length), |encoding| encoding);
     relative
 }
 
@@ -150,5 +152,5 @@ fn parse_variable(entry: &Text) -> Variable {
         Some((name, value)) => (name.to_text(), value.to_text()),
         None => (entry.clone(), Text::hole(entry.span())),
     };
-    Variable { name, value: Some(value), from_file: false, listed: true, overrides: Vec::new() }
+    Variable { name, value: Some(value), is_from_env_file: false, is_list_entry: true, overrides: Vec::new() }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::targets::{EnvTemplate, TargetEnvFile};
 use crate::shared::prelude::*;
-use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, over_limit_gap};
 
 /// The number of folders that are searched for the template of an env file, from the file's own folder upwards.
 const MAX_DEPTH: usize = 4;
@@ -91,7 +91,7 @@ fn report_distant_templates(reader: &mut Reader<'_>, folders: &TemplateFolders<'
     for IndexedTemplate { template, .. } in distant.into_iter().flatten() {
         if template.gets_node_id_from(file) {
             let message = "this file was not checked with some of its env files";
-            reader.log.left_out.push(beyond(TOO_DEEP, Span::new(template.file, 0..0), message));
+            reader.log.left_out.push(over_limit_gap(TOO_DEEP, Span::new(template.file, 0..0), message));
         }
     }
 }

@@ -49,7 +49,7 @@ fn project_variable_files(projects: &[StartedProject]) -> HashSet<FileId> {
 
 fn variable_names(env_file: &[u8]) -> Vec<String> {
     kafka_signs::lines(env_file)
-        .filter_map(|line| line.pair())
+        .filter_map(|line| line.key_and_value())
         .map(|(name, _)| name.trim_start_matches("export ").to_owned())
         .collect()
 }

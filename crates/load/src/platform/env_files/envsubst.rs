@@ -30,15 +30,15 @@ pub(super) fn render_node(
 
     // The name and the folder are left empty, because `on_host` places the node.
     let (name, folder, is_alone) = ("", "", false);
-    let node = standalone::node(
+    let node = standalone::build_node(
         template,
         name,
         folder,
         &properties,
-        reader.options_in(template).versions(),
+        reader.options_of_file(template).default_versions(),
         is_alone,
     );
-    let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
+    let mut node = standalone::place_on_host(reader, node, &Arc::new(target.host), None);
     node.files.extend(&environment.files);
     if let Some(key) = variable_key {
         let message = "this line may expand to any settings";
@@ -49,9 +49,9 @@ pub(super) fn render_node(
     for file in scripts {
         let script = reader.script(*file);
         mark_edited_settings(&mut node, &script, template_name);
-        server_starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
+        server_starts::apply_to_node(&mut node, &Vec::from_iter(&script.server_starts()));
         if let Some(value) = cluster_id_value(&reader.sources, &script, &environment) {
-            node.cluster_ids.extend(command_kinds::id_with_value(value));
+            node.cluster_ids.extend(command_kinds::cluster_id_from_value(value));
         }
     }
     Some((node, Arc::new(properties)))
@@ -70,7 +70,7 @@ impl Environment {
         let mut environment = Environment::default();
         for path in paths {
             let file = reader.open(path).ok()?;
-            let parse = if by_name::is_sh(path) { dotenv::parse_sourced } else { dotenv::parse };
+            let parse = if by_name::has_sh_extension(path) { dotenv::parse_sourced } else { dotenv::parse };
             let parsed = parse(file, reader.sources.file(file).content());
             let resolved = dotenv::resolve(
                 &parsed,
@@ -124,7 +124,7 @@ fn cluster_id_value<'e>(
     environment: &'e Environment,
 ) -> Option<&'e Text> {
     let id = script.format_calls().iter().find_map(command_kinds::cluster_id)?;
-    let variable = command_kinds::id_variable(sources, &id)?;
+    let variable = command_kinds::variable_of_unknown_id(sources, &id)?;
     if script.may_assign(&variable) {
         return None;
     }

@@ -41,12 +41,12 @@ pub(super) fn run_all(
     jobs: Vec<TargetJob<'_>>,
     budget: &Budget,
 ) -> TemplatedMachines {
-    let is_charged = jobs.len() > copies::FEW;
+    let is_charged = jobs.len() > copies::MAX_FREE_COPIES;
     let mut machines = TemplatedMachines::default();
     for job in jobs {
         let steps = job.cost_in_steps(&reader.sources);
         let result = job.run(reader);
-        if is_charged && !(budget.spend(steps) && budget.keep(result.bytes())) {
+        if is_charged && !(budget.spend_steps(steps) && budget.spend_bytes(result.estimated_bytes())) {
             break;
         }
         machines.append(result);
@@ -88,7 +88,7 @@ fn read_project_on_host(
     target_variables: &HashSet<&str>,
 ) -> TemplatedMachines {
     let options = reader.options.compose;
-    let (mut project, profiles) = compose::project_with_profiles(
+    let (mut project, profiles) = compose::read_host_project_with_profiles(
         reader.files,
         &mut reader.sources,
         options,
@@ -103,8 +103,8 @@ fn read_project_on_host(
         }
         _ => true,
     });
-    project.home = Some(target.host.folder.clone());
-    project.fragment = template.fragment;
+    project.start_folder = Some(target.host.folder.clone());
+    project.is_fragment = template.is_fragment;
 
     let mut machines = TemplatedMachines::default();
     machines.select_profiles(&project, profiles);

@@ -15,7 +15,7 @@ use super::compose::StartedProject;
 use super::machines::TemplatedMachines;
 use crate::shared::prelude::*;
 use jobs::{EnvTemplateSource, TargetJob};
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 use kraftlint_reading::compose::ComposeStarts;
 use kraftlint_reading::{dotenv, jinja};
 use targets::{EnvTarget, EnvTemplate, TargetEnvFile};
@@ -23,8 +23,7 @@ use targets::{EnvTarget, EnvTemplate, TargetEnvFile};
 /// Reads the `projects` and property files again for each of their hosts and stages, and returns what runs on the hosts.
 ///
 /// Stages are added to `projects`. A project that only works with the env file of a host or stage is removed.
-// RENAME read_per_target
-pub(super) fn read(
+pub(super) fn read_per_target(
     reader: &mut Reader<'_>,
     projects: &mut Vec<StartedProject>,
     candidates: &[(Candidate, FileId)],
@@ -69,8 +68,8 @@ pub(super) fn read(
 /// Returns `true` if the user has given env files to kraftlint, or has configured the projects of every folder.
 fn is_start_configured_by_user(reader: &Reader<'_>) -> bool {
     let options = reader.options;
-    let has_projects_everywhere =
-        options.top.has_projects && options.nested.values().iter().all(|folder| folder.has_projects);
+    let has_projects_everywhere = options.top_level.has_declared_projects
+        && options.nested.values().iter().all(|folder| folder.has_declared_projects);
     !options.compose.env_files.is_empty() || has_projects_everywhere
 }
 
@@ -78,7 +77,7 @@ fn is_start_configured_by_user(reader: &Reader<'_>) -> bool {
 fn is_in_user_project(reader: &Reader<'_>, template: &EnvTemplate) -> bool {
     let is_named =
         reader.options.compose.projects.iter().any(|project| project.files.contains(&template.path));
-    is_named || reader.options_in(template.file).has_projects
+    is_named || reader.options_of_file(template.file).has_declared_projects
 }
 
 /// Returns an entry for each of the `groups` of projects, followed by one for each property file that contains a `$`.
@@ -94,7 +93,7 @@ fn find_templates(
         Vec::from_iter(groups.iter().map(|group| projects::template(&reader.sources, projects, group)));
     for (candidate, file) in candidates {
         if matches!(candidate.role, Role::Properties | Role::Lookalike)
-            && !jinja::is_template(&candidate.path)
+            && !jinja::has_jinja_extension(&candidate.path)
             && reader.mentions(*file, &["$"])
         {
             templates.push(EnvTemplate::for_property_file(&reader.sources, *file));
@@ -187,7 +186,7 @@ fn open_targets(
 fn record_env_file(reader: &mut Reader<'_>, path: &str) {
     let is_new = match reader.sources.find(path) {
         // A shell file is loaded as a script before it is recognised as an env file.
-        Some(file) => by_name::is_sh(path) && reader.sourced.insert(file),
+        Some(file) => by_name::has_sh_extension(path) && reader.sourced_env_files.insert(file),
         None => true,
     };
     if is_new && let Ok(file) = reader.open(path) {
@@ -204,11 +203,11 @@ fn run_jobs(
     budget: &Budget,
     machines: &mut TemplatedMachines,
 ) {
-    match budget.part(|| jobs::run_all(reader, jobs, budget)) {
+    match budget.run_part(|| jobs::run_all(reader, jobs, budget)) {
         Ok((results, _)) => machines.append(results),
         Err(limit) => {
             let message = "this file was not checked with the env file of each host";
-            reader.log.left_out.push(beyond(limit, Span::new(template.file, 0..0), message));
+            reader.log.left_out.push(over_limit_gap(limit, Span::new(template.file, 0..0), message));
         }
     }
 }

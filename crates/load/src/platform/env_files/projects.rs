@@ -3,18 +3,20 @@
 //! Such projects form a *group*, for example `compose.yml` alone and with each of its overlays. A group is a list of indices.
 
 use super::targets::{EnvTarget, EnvTemplate};
-use crate::platform::compose::{StartedProject, word_for};
+use crate::platform::compose::{StartedProject, distinguishing_word};
 use crate::shared::files::examples::as_dotenv_example;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
-use kraftlint_reading::compose::{ComposeProblem, ComposeProject, ComposeStart, StartEvidence, stage_in};
+use kraftlint_reading::compose::{
+    ComposeProblem, ComposeProject, ComposeStart, StartEvidence, stage_in_name,
+};
 
 /// Groups the indices of the projects that have the same first file, and are started in the same folder.
 pub(super) fn group_by_base(projects: &[StartedProject]) -> Vec<Vec<usize>> {
     let mut groups = Groups::default();
     for (index, StartedProject { project, .. }) in projects.iter().enumerate() {
-        groups.add((project.files.first(), project.home.as_ref().unwrap_or(&project.folder)), index);
+        groups.add((project.files.first(), project.start_folder.as_ref().unwrap_or(&project.folder)), index);
     }
     groups.into_values().collect()
 }
@@ -30,7 +32,7 @@ pub(super) fn template(
     let mut lacks_env_file = false;
     for StartedProject { project, .. } in group.iter().filter_map(|index| projects.get(*index)) {
         files.extend(project.files.iter().copied().filter(|file| visited.insert(*file)));
-        lacks_env_file |= project.services.iter().any(|service| service.environment_incomplete.is_some());
+        lacks_env_file |= project.services.iter().any(|service| service.environment_gap.is_some());
     }
     EnvTemplate::new(sources, &files, lacks_env_file)
 }
@@ -81,7 +83,7 @@ pub(super) fn apply_targets(
 fn with_own_inventory(reader: &Reader<'_>, target: &EnvTarget, project: &ComposeProject) -> EnvTarget {
     let mut target = target.clone();
     if let Some(overlay) = project.files.last() {
-        let overlay_name = word_for(reader.sources.name(*overlay), &project.folder);
+        let overlay_name = distinguishing_word(reader.sources.name(*overlay), &project.folder);
         target.host = Host::new(&target.host.name, &path::child(&target.host.inventory, &overlay_name));
     }
     target
@@ -101,7 +103,7 @@ fn replace_projects_of_hosts(
         hosts.iter().filter_map(|(index, _)| Some(projects.get(*index)?.project.files.as_slice())).collect();
     for &index in group {
         let Some(StartedProject { project, starts, .. }) = projects.get(index) else { continue };
-        let is_bare_base = starts.basis() == StartEvidence::BaseAlone || starts.is_assumed();
+        let is_bare_base = starts.strongest_evidence() == StartEvidence::BaseAlone || starts.is_assumed();
         if is_bare_base || files_on_hosts.contains(project.files.as_slice()) {
             replaced.insert(index);
         }
@@ -121,7 +123,8 @@ fn matching_projects(
     // If it is only assumed that the base runs by itself, the hosts may just as well run it with an overlay.
     let may_use_any_overlay = !target.is_stage
         && group.iter().filter_map(|index| projects.get(*index)).any(|started| started.starts.is_assumed());
-    let is_base_alone = |started: &StartedProject| started.starts.basis() == StartEvidence::BaseAlone;
+    let is_base_alone =
+        |started: &StartedProject| started.starts.strongest_evidence() == StartEvidence::BaseAlone;
     let has_no_stage = |started: &StartedProject| overlay_stages(sources, &started.project).next().is_none();
 
     // The strongest evidence comes first, and the first criterion that any project meets decides.
@@ -164,13 +167,17 @@ fn has_file_names(sources: &Sources, project: &ComposeProject, list: &str) -> bo
 fn is_started_with(sources: &Sources, started: &StartedProject, env_file: &str) -> bool {
     started.starts.all.iter().any(|start| {
         let mut overridden = start.env_files.iter().rev().skip(1);
-        start.reads(env_file, sources) && overridden.all(|file| file != env_file)
+        start.gets_values_from(env_file, sources) && overridden.all(|file| file != env_file)
     })
 }
 
 /// Returns the stages that the overlays of `project` are named after, such as `prod` for `compose.prod.yml`.
 fn overlay_stages(sources: &Sources, project: &ComposeProject) -> impl Iterator<Item = String> {
-    project.files.iter().skip(1).filter_map(|file| stage_in(&word_for(sources.name(*file), &project.folder)))
+    project
+        .files
+        .iter()
+        .skip(1)
+        .filter_map(|file| stage_in_name(&distinguishing_word(sources.name(*file), &project.folder)))
 }
 
 /// Returns the inventory of `target`, relative to the folder of `project`.
@@ -181,7 +188,7 @@ fn stage_name<'t>(target: &'t EnvTarget, project: &ComposeProject) -> &'t str {
 
 /// Returns `true` if an overlay of `project` is named after the stage of `target`.
 fn has_overlay_for(sources: &Sources, project: &ComposeProject, target: &EnvTarget) -> bool {
-    let Some(stage) = stage_in(stage_name(target, project)) else { return false };
+    let Some(stage) = stage_in_name(stage_name(target, project)) else { return false };
     overlay_stages(sources, project).any(|overlay_stage| overlay_stage == stage)
 }
 
@@ -195,23 +202,23 @@ fn read_stage(
     name: Option<String>,
 ) -> Option<StartedProject> {
     let env_file = target.env_files.last()?;
-    if original.whole().reads(env_file, &reader.sources) {
-        original.name = name;
+    if original.start_with_all_files().gets_values_from(env_file, &reader.sources) {
+        original.env_stage_name = name;
         return None;
     }
 
     let mut start = ComposeStart {
         env_files: target.env_files.clone(),
-        is_copied: true,
-        ..ComposeStart::of(&original.project, StartEvidence::StageName)
+        has_host_env_file: true,
+        ..ComposeStart::from_project(&original.project, StartEvidence::StageName)
     };
     // A command that gets variables from an unread source probably loads this file, so its options apply to the stage.
-    if let Some(command) = original.starts.all.iter().find(|start| start.has_open_variables) {
+    if let Some(command) = original.starts.all.iter().find(|start| start.may_have_unread_variables) {
         start.routine = command.routine.clone();
-        start.place = command.place;
+        start.verb_span = command.verb_span;
     }
-    let mut stage = original.again(reader, start);
-    stage.name = name;
+    let mut stage = original.reread_for(reader, start);
+    stage.env_stage_name = name;
     // A variable that the file lacks may come from the shell.
     let problems = &mut stage.project.problems;
     problems
@@ -220,16 +227,16 @@ fn read_stage(
     if original.starts.all.is_empty() {
         let has_dotenv = !original.project.env_files.is_empty();
         let evidence = if has_dotenv { StartEvidence::Stacked } else { StartEvidence::BaseAlone };
-        original.starts.all.push(ComposeStart::of(&original.project, evidence));
+        original.starts.all.push(ComposeStart::from_project(&original.project, evidence));
     }
     Some(stage)
 }
 
 /// Returns `true` if `original` is also started without the env file of the stage `target`.
 fn also_runs_without_stage(reader: &Reader<'_>, original: &StartedProject, target: &EnvTarget) -> bool {
-    let is_same_stage =
-        original.starts.basis().is_guess() && has_overlay_for(&reader.sources, &original.project, target);
-    let start = original.whole();
+    let is_same_stage = original.starts.strongest_evidence().is_guess()
+        && has_overlay_for(&reader.sources, &original.project, target);
+    let start = original.start_with_all_files();
     let sources_env_file =
         start.variables.iter().any(|(name, _)| by_name::is_env_file(reader.sources.name(name.file())));
     if !start.env_files.is_empty() || sources_env_file {
@@ -249,5 +256,5 @@ fn has_default_values(reader: &Reader<'_>, project: &ComposeProject) -> bool {
         .iter()
         .flat_map(|service| &service.environment)
         .filter(|variable| has_prefix(variable.name.as_str()))
-        .all(|variable| variable.value.iter().all(|value| value.known().is_some()))
+        .all(|variable| variable.value.iter().all(|value| value.known_str().is_some()))
 }

@@ -24,8 +24,8 @@ pub(super) fn env_files(
 
     let mut env_files = Vec::new();
     for (Candidate { path, .. }, file) in candidates {
-        let is_near =
-            by_name::is_sh(path) && path::folders_above(path).any(|folder| script_folders.contains(folder));
+        let is_near = by_name::has_sh_extension(path)
+            && path::folders_above(path).any(|folder| script_folders.contains(folder));
         if !is_near || by_name::is_sample(path) {
             continue;
         }
@@ -50,7 +50,7 @@ fn assigned_variables(shell_file: &[u8]) -> Option<Vec<String>> {
 }
 
 /// Returns the variable that a line of shell sets, if the line would mean the same in an env file.
-fn assigned_variable(line: kafka_signs::BareLine<'_>) -> Option<String> {
+fn assigned_variable(line: kafka_signs::StrippedLine<'_>) -> Option<String> {
     let (name, value) = line.text.trim_start_matches("export ").split_once('=')?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let is_one_word = !value.contains(' ') || value.starts_with(['"', '\'']);
@@ -81,7 +81,7 @@ pub(super) fn compose_templates(
     for name in reader.files.listed(&has_template_extension) {
         let mut nearby_scripts =
             path::folders_above(&name).filter_map(|folder| scripts_by_folder.get(folder)).flatten();
-        let is_named = nearby_scripts.any(|script| reader.says(*script, &[path::file_name(&name)]));
+        let is_named = nearby_scripts.any(|script| reader.code_contains(*script, &[path::file_name(&name)]));
         if !is_named || reader.files.is_ignored(&name) {
             continue;
         }
@@ -91,7 +91,7 @@ pub(super) fn compose_templates(
             kafka_signs::lines(reader.sources.file(file).bytes()).any(|line| line.text == "services:");
         if is_compose && !project_files.contains(&file) {
             let (options, folder) = (reader.options.compose, path::parent(&name));
-            templates.push(compose::project(
+            templates.push(compose::read_host_project(
                 reader.files,
                 &mut reader.sources,
                 options,

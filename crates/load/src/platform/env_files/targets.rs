@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, BareLine};
+use crate::shared::search::kafka_signs::{self, StrippedLine};
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
 
@@ -31,7 +31,7 @@ impl TargetEnvFile {
     }
 
     fn is_in_hosts_folder(&self) -> bool {
-        by_name::is_for_hosts(path::file_name(path::parent(&self.path)))
+        by_name::is_hosts_folder(path::file_name(path::parent(&self.path)))
     }
 }
 
@@ -73,14 +73,14 @@ impl EnvTemplate {
         EnvTemplate::new(sources, &[file], false)
     }
 
-    fn add_variables(&mut self, line: BareLine<'_>) {
+    fn add_variables(&mut self, line: StrippedLine<'_>) {
         // `- KAFKA_NODE_ID` without a value passes on the variable of that name.
         let bare_name = line.text.trim_matches(['-', ' ', ':']);
         if is_node_id_variable(bare_name) {
             self.id_variables.insert(bare_name.to_owned());
         }
-        for name in line.variables_for_server() {
-            if line.pair().is_some_and(|(key, _)| is_node_id_key(key)) {
+        for name in line.variables_in_server_setting() {
+            if line.key_and_value().is_some_and(|(key, _)| is_node_id_key(key)) {
                 self.id_variables.insert(name.to_owned());
             }
             self.server_variables.insert(name.to_owned());
@@ -163,11 +163,11 @@ struct NamedEnvFile<'f> {
 
 impl<'f> NamedEnvFile<'f> {
     fn new(template_folder: &str, file: &'f TargetEnvFile) -> Self {
-        let common_length = path::common(template_folder, &file.path).len();
+        let common_length = path::common_folder(template_folder, &file.path).len();
         let relative_folder = path::parent(&file.path).get(common_length..).unwrap_or_default();
         let mut folders = Vec::from_iter(relative_folder.split('/'));
         folders.retain(|name| {
-            !name.is_empty() && !by_name::is_for_variables(name) && !by_name::is_for_hosts(name)
+            !name.is_empty() && !by_name::is_variables_folder(name) && !by_name::is_hosts_folder(name)
         });
 
         // In `kafka1/.env` and `kafka1/node.env`, the folder names the host.
@@ -211,7 +211,7 @@ fn stage_target(stage: NamedEnvFile<'_>) -> EnvTarget {
 
 /// Returns `node1` for `.env.node1` and `node1.env`, and an empty string for `.env`.
 fn target_name(file_name: &str) -> String {
-    let name = by_name::without_sh(file_name.trim_start_matches('.'));
+    let name = by_name::without_sh_extension(file_name.trim_start_matches('.'));
     if name == "env" {
         return String::new();
     }

@@ -3,7 +3,7 @@
 use super::pipeline::Pipeline;
 use super::variables::{DeclaredVariables, is_for_broker};
 use crate::shared::prelude::*;
-use crate::shared::yaml::yaml_fields::at;
+use crate::shared::yaml::yaml_fields::node_at_path;
 use kraftlint_reading::yaml::NodeId;
 
 /// The top-level keys whose mappings are not jobs.
@@ -104,7 +104,7 @@ impl<'t> JobDefinition<'_, 't> {
         let pipeline = self.pipeline;
         let rule_lists = [self.field(&["rules"]), self.global(&["workflow", "rules"])];
         let rules = rule_lists.into_iter().flat_map(|list| pipeline.list_items(list));
-        let rule_mappings = rules.filter_map(|rule| at(pipeline.tree, rule, &["variables"]));
+        let rule_mappings = rules.filter_map(|rule| node_at_path(pipeline.tree, rule, &["variables"]));
         let matrix_mappings = pipeline.list_items(self.field(&["parallel", "matrix"]));
 
         let mut variables = DeclaredVariables::default();
@@ -122,9 +122,12 @@ impl<'t> JobDefinition<'_, 't> {
         let pipeline = self.pipeline;
         let mut variables = DeclaredVariables::default();
         for layer in &self.layers {
-            variables.append(DeclaredVariables::read(pipeline, at(pipeline.tree, *layer, &["variables"])));
+            variables.append(DeclaredVariables::read(
+                pipeline,
+                node_at_path(pipeline.tree, *layer, &["variables"]),
+            ));
             // A parent in another file may have any variables.
-            if let Some(extends) = at(pipeline.tree, *layer, &["extends"])
+            if let Some(extends) = node_at_path(pipeline.tree, *layer, &["extends"])
                 && pipeline.parents(*layer).contains(&None)
             {
                 variables.unread.get_or_insert(extends);
@@ -146,7 +149,7 @@ impl<'t> JobDefinition<'_, 't> {
             return ServiceUse::Template;
         }
 
-        let lists_services = at(self.pipeline.tree, *job, &["services"]).is_some();
+        let lists_services = node_at_path(self.pipeline.tree, *job, &["services"]).is_some();
         if lists_services || variables.expand().iter().any(is_for_broker) {
             ServiceUse::SetsUp
         } else {
@@ -158,7 +161,7 @@ impl<'t> JobDefinition<'_, 't> {
     fn inherits(&self, section: &str, name: &str) -> bool {
         let Some(setting) = self.field(&["inherit", section]) else { return true };
         let tree = self.pipeline.tree;
-        tree.listed(&setting)
+        tree.items_or_self(&setting)
             .iter()
             .filter_map(|item| tree.str(*item))
             .any(|item| item == name || item == "true")
@@ -166,11 +169,11 @@ impl<'t> JobDefinition<'_, 't> {
 
     /// Returns the value at a path of keys in the first layer that has one.
     fn field(&self, keys: &[&str]) -> Option<NodeId> {
-        self.layers.iter().find_map(|layer| at(self.pipeline.tree, *layer, keys))
+        self.layers.iter().find_map(|layer| node_at_path(self.pipeline.tree, *layer, keys))
     }
 
     /// Returns the value at a path of keys from the top of the pipeline.
     fn global(&self, keys: &[&str]) -> Option<NodeId> {
-        at(self.pipeline.tree, self.pipeline.root, keys)
+        node_at_path(self.pipeline.tree, self.pipeline.root, keys)
     }
 }

@@ -1,8 +1,8 @@
 //! Looks up values in the YAML of a GitLab pipeline, following `extends` and `!reference`.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::without_references;
-use crate::shared::yaml::yaml_fields::{at, items};
+use crate::shared::search::variable_references::replace_references_with_holes;
+use crate::shared::yaml::yaml_fields::{node_at_path, sequence_items};
 use kraftlint_reading::yaml::{NodeId, ScalarType};
 
 /// How many levels of `extends` and `!reference` are followed. GitLab itself allows fewer.
@@ -37,9 +37,9 @@ impl<'t> Pipeline<'t> {
 
     /// Returns the jobs that `job` directly `extends`, with `None` for each one that is not in this file.
     pub(super) fn parents(&self, job: NodeId) -> Vec<Option<NodeId>> {
-        let Some(extends) = at(self.tree, job, &["extends"]) else { return Vec::new() };
-        let names = self.tree.listed(&extends);
-        names.iter().map(|name| at(self.tree, self.root, &[self.tree.str(*name)?])).collect()
+        let Some(extends) = node_at_path(self.tree, job, &["extends"]) else { return Vec::new() };
+        let names = self.tree.items_or_self(&extends);
+        names.iter().map(|name| node_at_path(self.tree, self.root, &[self.tree.str(*name)?])).collect()
     }
 
     /// Follows aliases and `!reference` tags. Returns `None` if the target is in another file, or is merged from several jobs.
@@ -59,9 +59,9 @@ impl<'t> Pipeline<'t> {
         let path: Vec<&str> =
             self.tree.items(reference).iter().filter_map(|key| self.tree.str(*key)).collect();
         let (job_name, keys) = path.split_first()?;
-        let layers = self.layers(at(self.tree, self.root, &[job_name])?);
+        let layers = self.layers(node_at_path(self.tree, self.root, &[job_name])?);
 
-        let mut targets = layers.into_iter().filter_map(|layer| at(self.tree, layer, keys));
+        let mut targets = layers.into_iter().filter_map(|layer| node_at_path(self.tree, layer, keys));
         let target = targets.next()?;
         let is_merged = self.tree.is_mapping(target) && targets.next().is_some();
         if is_merged { None } else { Some(target) }
@@ -70,9 +70,9 @@ impl<'t> Pipeline<'t> {
     /// Returns the resolved items of a list. Lists directly inside it are flattened.
     pub(super) fn list_items(&self, list: Option<NodeId>) -> Vec<NodeId> {
         let mut flattened = Vec::new();
-        for item in items(self.tree, list.and_then(|list| self.resolve(list))) {
+        for item in sequence_items(self.tree, list.and_then(|list| self.resolve(list))) {
             let Some(item) = self.resolve(item) else { continue };
-            flattened.extend(self.tree.listed(&item).iter().filter_map(|inner| self.resolve(*inner)));
+            flattened.extend(self.tree.items_or_self(&item).iter().filter_map(|inner| self.resolve(*inner)));
         }
         flattened
     }
@@ -80,20 +80,20 @@ impl<'t> Pipeline<'t> {
     /// Returns the text of a scalar other than null. Each `$[[ inputs.NAME ]]` becomes a hole, since the including file chooses its value.
     pub(super) fn text(&self, node: NodeId) -> Option<Text> {
         let node = self.resolve(node)?;
-        if self.tree.plain(node) == Some(ScalarType::Null) {
+        if self.tree.scalar_type(node) == Some(ScalarType::Null) {
             return None;
         }
-        Some(without_references(&self.tree.text(node)?, "$[[", "]]"))
+        Some(replace_references_with_holes(&self.tree.text(node)?, "$[[", "]]"))
     }
 
     /// Returns the first `include` that may set variables for Kafka. GitLab's own templates set none.
     pub(super) fn first_custom_include(&self) -> Option<NodeId> {
-        let includes = at(self.tree, self.root, &["include"])?;
+        let includes = node_at_path(self.tree, self.root, &["include"])?;
         self.tree
-            .listed(&includes)
+            .items_or_self(&includes)
             .iter()
             .copied()
-            .find(|include| at(self.tree, *include, &["template"]).is_none())
+            .find(|include| node_at_path(self.tree, *include, &["template"]).is_none())
     }
 
     /// Returns the gap that reports `node` as a possible source of further variables.

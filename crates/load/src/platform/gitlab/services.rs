@@ -5,8 +5,8 @@ use super::pipeline::Pipeline;
 use super::variables::DeclaredVariables;
 use crate::platform::job::job_network;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::with_variables;
-use crate::shared::yaml::yaml_fields::{at, words};
+use crate::shared::search::variable_references::expand_dollar_references;
+use crate::shared::yaml::yaml_fields::{command_words_at, node_at_path};
 use kraftlint_reading::compose::ComposeService;
 use kraftlint_reading::yaml::NodeId;
 
@@ -26,28 +26,28 @@ fn read_service(
     let tree = pipeline.tree;
     let job_value =
         |name: &str| job.variables.iter().find(|variable| variable.name.as_str() == name)?.value.as_ref();
-    let expanded_text = |node: NodeId| Some(with_variables(&pipeline.text(node)?, job_value));
+    let expanded_text = |node: NodeId| Some(expand_dollar_references(&pipeline.text(node)?, job_value));
     // An entry is either `IMAGE` or `{ name: IMAGE, … }`.
-    let image = expanded_text(at(tree, entry, &["name"]).unwrap_or(entry))?;
+    let image = expanded_text(node_at_path(tree, entry, &["name"]).unwrap_or(entry))?;
 
-    let alias_list = at(tree, entry, &["alias"]).and_then(expanded_text);
+    let alias_list = node_at_path(tree, entry, &["alias"]).and_then(expanded_text);
     let aliases =
         alias_list.iter().flat_map(|list| list.slice().split(b',')).flat_map(|part| part.split(b' '));
     let names = aliases.map(|alias| alias.to_text()).chain(default_host_names(&image));
     let mut free_names =
         names.filter(|name| !name.as_str().is_empty() && taken_names.insert(name.as_str().to_owned()));
-    let mut service = ComposeService::named(free_names.next()?, tree.file());
+    let mut service = ComposeService::with_name(free_names.next()?, tree.file());
     service.networks = vec![job_network(free_names.collect())];
 
-    let service_variables = DeclaredVariables::read(pipeline, at(tree, entry, &["variables"]));
+    let service_variables = DeclaredVariables::read(pipeline, node_at_path(tree, entry, &["variables"]));
     service.environment = environment(&service_variables, job);
-    service.environment_incomplete = match service_variables.unread {
+    service.environment_gap = match service_variables.unread {
         Some(node) => Some(pipeline.unread_variables_gap(node)),
         None => job.variables_gap.clone(),
     };
 
-    service.command = words(tree, entry, &["command"]);
-    service.entrypoint = words(tree, entry, &["entrypoint"]);
+    service.command = command_words_at(tree, entry, &["command"]);
+    service.entrypoint = command_words_at(tree, entry, &["entrypoint"]);
     service.image = Some(image);
     Some(service)
 }

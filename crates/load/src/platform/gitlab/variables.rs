@@ -2,8 +2,8 @@
 
 use super::pipeline::Pipeline;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::with_variables;
-use crate::shared::yaml::yaml_fields::at;
+use crate::shared::search::variable_references::expand_dollar_references;
+use crate::shared::yaml::yaml_fields::node_at_path;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_reading::yaml::NodeId;
@@ -34,7 +34,7 @@ impl DeclaredVariables {
         for entry in tree.entries(mapping) {
             let Some(name) = tree.text(entry.key) else { continue };
             // A variable is either `NAME: text` or `NAME: { value: text, expand: false }`.
-            let field = |key: &str| pipeline.text(at(tree, entry.value, &[key])?);
+            let field = |key: &str| pipeline.text(node_at_path(tree, entry.value, &[key])?);
             let value = pipeline.text(entry.value).or_else(|| field("value"));
             entries.push(DeclaredVariable {
                 name,
@@ -82,7 +82,7 @@ pub(super) struct DeclaredVariable {
 impl DeclaredVariable {
     /// Returns the value with each `$NAME` replaced through `lookup`, unless the variable has `expand: false`.
     pub(super) fn expanded_value<'v>(&self, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
-        if self.is_raw { self.value.clone() } else { with_variables(&self.value, lookup) }
+        if self.is_raw { self.value.clone() } else { expand_dollar_references(&self.value, lookup) }
     }
 }
 

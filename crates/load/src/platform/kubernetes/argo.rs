@@ -7,7 +7,7 @@ use crate::shared::yaml::value::YamlValue;
 /// If an application has both, Argo CD ignores `source`. See "Multiple Sources for an Application" in its user guide.
 pub(super) fn sources(application: &YamlValue) -> &[YamlValue] {
     match application.items("spec.sources") {
-        [] => std::slice::from_ref(application.at("spec.source")),
+        [] => std::slice::from_ref(application.lookup("spec.source")),
         sources => sources,
     }
 }

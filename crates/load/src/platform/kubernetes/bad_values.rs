@@ -4,7 +4,7 @@
 
 use super::objects::KubernetesObject;
 use super::services::GroupServices;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use super::workload::WorkloadObject;
 use super::{ordinals, updates, validation};
 use crate::shared::prelude::*;
@@ -34,7 +34,7 @@ pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupService
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
         for object in updates::related_objects(workload, services) {
             let is_checkable =
-                object.is_whole() && ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
+                object.is_complete() && ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
             if !is_checkable
                 || !visited.insert(object.kind.span())
                 || validation::is_patch_or_patched(workload.group, object)
@@ -43,11 +43,11 @@ pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupService
             }
 
             let mut checker = ObjectChecker { object, bad_values: &mut bad_values };
-            let spec = object.root.at("spec");
+            let spec = object.root.lookup("spec");
             match object.kind.as_str() {
                 "Service" => checker.check_service(spec),
                 "PersistentVolumeClaim" => checker.check_claim(spec),
-                _ if object.is("Pod") || spec.has("selector") => checker.check_workload(workload),
+                _ if object.is_kind("Pod") || spec.has("selector") => checker.check_workload(workload),
                 _ => {}
             }
         }
@@ -65,14 +65,14 @@ impl ObjectChecker<'_> {
     fn check_workload(&mut self, workload: &WorkloadObject<'_>) {
         let claim_templates = workload.object.root.items("spec.volumeClaimTemplates");
         for template in claim_templates {
-            self.check_claim(template.at("spec"));
+            self.check_claim(template.lookup("spec"));
         }
 
         for container in workload.spec.items("initContainers").iter().chain(workload.spec.items("containers"))
         {
             self.check_port_names(container.items("ports"), PortOwner::Container);
             for variable in container.items("env") {
-                self.check_field_path(variable.at("valueFrom.fieldRef.fieldPath"));
+                self.check_field_path(variable.lookup("valueFrom.fieldRef.fieldPath"));
             }
         }
 
@@ -85,13 +85,13 @@ impl ObjectChecker<'_> {
             Vec::from_iter(workload.spec.items("volumes").iter().map(|volume| volume.str("name")));
         volume_names.extend(claim_templates.iter().map(|template| template.str("metadata.name")));
         // A volume named `${VOLUME}` may turn out to match any mount.
-        if !volume_names.iter().all(|name| is_plain(name)) {
+        if !volume_names.iter().all(|name| is_literal(name)) {
             return;
         }
 
         for mount in workload.main.items("volumeMounts") {
             if !volume_names.contains(&mount.str("name")) {
-                self.report(mount.at("name"), BadValueReason::MissingVolume);
+                self.report(mount.lookup("name"), BadValueReason::MissingVolume);
             }
         }
     }
@@ -102,18 +102,18 @@ impl ObjectChecker<'_> {
         if ports.len() > 1
             && let Some(unnamed) = ports.iter().find(|port| port.str("name").is_empty())
         {
-            self.report(unnamed.at("port"), BadValueReason::UnnamedPort);
+            self.report(unnamed.lookup("port"), BadValueReason::UnnamedPort);
         }
 
         if spec.str("clusterIP") == "None" && ["LoadBalancer", "NodePort"].contains(&spec.str("type")) {
-            self.report(spec.at("type"), BadValueReason::Headless);
+            self.report(spec.lookup("type"), BadValueReason::Headless);
         }
     }
 
     fn check_port_names(&mut self, ports: &[YamlValue], owner: PortOwner) {
         let mut used_names = HashSet::default();
         for port in ports {
-            let (value, name) = (port.at("name"), port.str("name"));
+            let (value, name) = (port.lookup("name"), port.str("name"));
             if value.kind() != Some(KubernetesType::Text) || name.is_empty() {
                 continue;
             }
@@ -129,11 +129,11 @@ impl ObjectChecker<'_> {
     }
 
     fn check_claim(&mut self, spec: &YamlValue) {
-        let size = spec.at("resources.requests.storage");
+        let size = spec.lookup("resources.requests.storage");
         // Text that does not start with a digit, such as `DISK_SIZE`, may be a placeholder that a script fills in.
         let is_quantity = size.kind() == Some(KubernetesType::Text)
             && size.as_str().starts_with(|c: char| c.is_ascii_digit());
-        if is_quantity && SizeNotation::Kubernetes.bytes(size.as_str()).is_none() {
+        if is_quantity && SizeNotation::Kubernetes.parse_bytes(size.as_str()).is_none() {
             self.report(size, BadValueReason::InvalidSize);
         }
     }
@@ -149,7 +149,7 @@ impl ObjectChecker<'_> {
 
     /// Records `value` as rejected, unless it is not a scalar or contains a placeholder.
     fn report(&mut self, value: &YamlValue, reason: BadValueReason) {
-        let Some(value) = value.scalar().filter(|value| is_plain(value.as_str())) else { return };
+        let Some(value) = value.scalar().filter(|value| is_literal(value.as_str())) else { return };
         self.bad_values.push(BadValue {
             title: format!("{} {}", self.object.kind, self.object.name()),
             object: self.object.root.place().unwrap_or(value.span()),

@@ -41,20 +41,17 @@ pub(crate) struct DeployToolCall<'c> {
 
 impl<'c> DeployToolCall<'c> {
     /// Parses `command` if it runs `kubectl` or OpenShift's `oc`.
-    // RENAME parse_kubectl
-    pub(crate) fn of_kubectl(command: &'c Command) -> Option<DeployToolCall<'c>> {
-        DeployToolCall::of(command, &["kubectl", "oc"])
+    pub(crate) fn parse_kubectl(command: &'c Command) -> Option<DeployToolCall<'c>> {
+        DeployToolCall::parse(command, &["kubectl", "oc"])
     }
 
     /// Parses `command` with the options of kubectl and Helm, if it runs one of `programs`.
-    // RENAME parse
-    pub(crate) fn of(command: &'c Command, programs: &[&str]) -> Option<DeployToolCall<'c>> {
-        DeployToolCall::with(command, programs, |option| OPTIONS_WITH_VALUE.contains(&option))
+    pub(crate) fn parse(command: &'c Command, programs: &[&str]) -> Option<DeployToolCall<'c>> {
+        DeployToolCall::parse_with_options(command, programs, |option| OPTIONS_WITH_VALUE.contains(&option))
     }
 
     /// Parses `command` if it runs one of `programs`. `takes_value` tells which options consume the next word.
-    // RENAME parse_with_options
-    pub(crate) fn with(
+    pub(crate) fn parse_with_options(
         command: &'c Command,
         programs: &[&str],
         takes_value: fn(&str) -> bool,
@@ -62,12 +59,11 @@ impl<'c> DeployToolCall<'c> {
         // The program may be the second word, as in `microk8s kubectl`.
         let program_index =
             command.texts().take(2).position(|word| programs.contains(&path::file_name(word)))?;
-        DeployToolCall::of_arguments(command.words.get(program_index + 1..)?, takes_value)
+        DeployToolCall::parse_arguments(command.words.get(program_index + 1..)?, takes_value)
     }
 
     /// Parses the words that follow the program. Returns `None` if there is no verb.
-    // RENAME parse_arguments
-    pub(crate) fn of_arguments(
+    pub(crate) fn parse_arguments(
         words: &'c [script::ShellWord],
         takes_value: fn(&str) -> bool,
     ) -> Option<DeployToolCall<'c>> {
@@ -91,15 +87,13 @@ impl<'c> DeployToolCall<'c> {
     }
 
     /// Returns the values of all options with one of these `names`, in the order of the command line.
-    // RENAME option_values
-    pub(crate) fn all(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
+    pub(crate) fn option_values(&self, names: &'static [&str]) -> impl Iterator<Item = Slice<'c>> {
         self.options.iter().filter(move |(option, _)| names.contains(option)).map(|(_, value)| *value)
     }
 
     /// Returns the kind and the name in `statefulset kafka` or `statefulset/kafka`, if both are known.
-    // RENAME kind_and_name
-    pub(crate) fn object(&self) -> Option<(&'c str, &'c str)> {
-        let argument = |index: usize| self.arguments.get(index).copied()?.known();
+    pub(crate) fn kind_and_name(&self) -> Option<(&'c str, &'c str)> {
+        let argument = |index: usize| self.arguments.get(index).copied()?.known_str();
         let kind = argument(0)?;
         if let Some(kind_and_name) = kind.split_once('/') {
             return Some(kind_and_name);

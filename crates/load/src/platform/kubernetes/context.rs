@@ -5,7 +5,7 @@ use super::labels::PodLabel;
 use super::objects::{KubernetesObject, KubernetesObjects};
 use super::operators::release::InstalledOperators;
 use super::script_actions::ScriptActions;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use crate::platform::builds::ImageBuilds;
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
@@ -16,8 +16,7 @@ pub(super) type ObjectsByName<'m> = HashMap<(&'m str, &'m str), Vec<&'m Kubernet
 /// The context that all groups of objects share.
 pub(super) struct ManifestContext<'m> {
     pub(super) reader: &'m Reader<'m>,
-    // RENAME scripts
-    pub(super) commands: &'m ScriptActions,
+    pub(super) scripts: &'m ScriptActions,
     pub(super) builds: &'m ImageBuilds,
     pub(super) overlays: &'m KustomizeOverlays,
     pub(super) strimzi: &'m InstalledOperators,
@@ -45,23 +44,23 @@ impl<'m> ManifestContext<'m> {
             let file_name = path::file_name(reader.sources.name(object.file()));
             contains_any(file_name, &["example.", "sample.", "template."])
         };
-        let written_objects = index_by_name(objects.plain().filter(|object| !is_sample(object)));
+        let written_objects = index_by_name(objects.applied_as_written().filter(|object| !is_sample(object)));
 
         let applied = objects.applied(&reader.sources).map(|(_, object)| object);
         let external_secrets = applied
             .clone()
-            .filter(|object| object.is("ExternalSecret"))
+            .filter(|object| object.is_kind("ExternalSecret"))
             .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
             .collect();
         let pod_labels = applied
-            .filter_map(KubernetesObject::pod)
-            .flat_map(|pod| pod.labels("metadata.labels"))
-            .map(|(key, value)| (key, is_plain(&value).then_some(value)))
+            .filter_map(KubernetesObject::pod_template)
+            .flat_map(|pod| pod.string_pairs("metadata.labels"))
+            .map(|(key, value)| (key, is_literal(&value).then_some(value)))
             .collect();
 
         ManifestContext {
             reader,
-            commands: scripts,
+            scripts,
             builds,
             overlays,
             strimzi,
@@ -85,27 +84,25 @@ impl<'m> ManifestContext<'m> {
     pub(super) fn unique_object(&self, kind: &'m str, name: &'m str) -> Option<&'m KubernetesObject> {
         let [object] = self.written_objects.get(&(kind, name))?.as_slice() else { return None };
         let is_external_secret = kind == "Secret" && self.external_secrets.contains(name);
-        if is_external_secret || self.commands.have(&["create", "patch"], object) {
+        if is_external_secret || self.scripts.has_kubectl_call(&["create", "patch"], object) {
             return None;
         }
         Some(object)
     }
 
     /// Returns `true` if an overlay or `kubectl patch` may change `object`.
-    // RENAME may_be_patched
-    pub(super) fn is_patched(&self, object: &KubernetesObject) -> bool {
+    pub(super) fn may_be_patched(&self, object: &KubernetesObject) -> bool {
         self.overlays.including_object(object).iter().any(|overlay| overlay.may_edit(object))
-            || self.commands.have(&["patch"], object)
+            || self.scripts.has_kubectl_call(&["patch"], object)
     }
 
     /// Returns `true` if an overlay or `kubectl patch` may set `key` anywhere in `object`.
     ///
     /// This is also true for an object with a syntax error, because the key may come after the error.
-    // RENAME may_set_key
-    pub(super) fn may_set(&self, object: &KubernetesObject, key: &str) -> bool {
-        object.is_broken
+    pub(super) fn may_set_key(&self, object: &KubernetesObject, key: &str) -> bool {
+        object.has_syntax_error
             || self.overlays.including_object(object).iter().any(|overlay| overlay.may_set_key(object, key))
-            || self.commands.have(&["patch"], object)
+            || self.scripts.has_kubectl_call(&["patch"], object)
     }
 
     /// Returns `true` if an overlay adds labels to the selectors or pod templates in `object`.
@@ -116,7 +113,7 @@ impl<'m> ManifestContext<'m> {
     /// Returns `true` if Flux or `envsubst` is known to replace each `${NAME}` in `object`.
     pub(super) fn is_substituted(&self, object: &KubernetesObject) -> bool {
         self.overlays.including_object(object).iter().any(|overlay| overlay.substitutes_variables)
-            || self.commands.runs_envsubst_on(self.reader.sources.name(object.file()))
+            || self.scripts.runs_envsubst_on(self.reader.sources.name(object.file()))
     }
 }
 

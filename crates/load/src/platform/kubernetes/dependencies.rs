@@ -5,27 +5,24 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
 /// Returns the entries of `dependencies` for the chart in `folder`. Charts for Helm 2 list them in `requirements.yaml`.
-// RENAME read
-pub(super) fn of(reader: &Reader<'_>, folder: &str) -> Vec<YamlValue> {
+pub(super) fn read(reader: &Reader<'_>, folder: &str) -> Vec<YamlValue> {
     let paths = ["Chart.yaml", "requirements.yaml"].map(|name| path::child(folder, name));
     let files = paths.iter().filter_map(|path| reader.sources.find(path));
-    let documents = files.filter_map(|file| tree::document(&reader.yaml(file)));
+    let documents = files.filter_map(|file| tree::read_values(&reader.yaml(file)));
     documents.flat_map(|chart| chart.items("dependencies").to_vec()).collect()
 }
 
 /// Returns the folder of a dependency with a repository such as `file://../kafka`, which is relative to `chart_folder`.
-// RENAME local_folder
-pub(super) fn local(dependency: &YamlValue, chart_folder: &str) -> Option<String> {
+pub(super) fn local_folder(dependency: &YamlValue, chart_folder: &str) -> Option<String> {
     Some(path::join(chart_folder, dependency.str("repository").strip_prefix("file://")?))
 }
 
 pub(super) fn is_bitnami_kafka(dependency: &YamlValue) -> bool {
-    InstalledChart::remote(dependency.str("repository"), dependency.str("name")).is_some()
+    InstalledChart::from_repository(dependency.str("repository"), dependency.str("name")).is_some()
 }
 
 /// Returns the key under which the parent chart has the values for a dependency: the alias, or else the name.
-// RENAME values_key
-pub(super) fn key(dependency: &YamlValue) -> &str {
+pub(super) fn values_key(dependency: &YamlValue) -> &str {
     match dependency.str("alias") {
         "" => dependency.str("name"),
         alias => alias,
@@ -38,7 +35,7 @@ pub(super) fn key(dependency: &YamlValue) -> &str {
 /// tags have a value and all of these are false.
 pub(super) fn is_enabled(dependency: &YamlValue, values: &YamlValue) -> bool {
     for path in dependency.str("condition").split(',') {
-        let condition = values.at(path.trim());
+        let condition = values.lookup(path.trim());
         if condition.scalar().is_some() {
             return !is_false(condition);
         }

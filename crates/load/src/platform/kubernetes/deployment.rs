@@ -29,7 +29,7 @@ pub(super) fn read<'m>(
     let mut resources = resources_without_pods(group, &services);
     let mut deployment = Deployment {
         folder: group.folder.to_owned(),
-        is_generated: group.made.is_some(),
+        is_generated: group.generated.is_some(),
         is_fragment: true,
         ..Deployment::default()
     };
@@ -53,7 +53,7 @@ pub(super) fn read<'m>(
     deployment.files.dedup();
 
     if !workloads.is_empty() {
-        deployment.other_endpoints = services.unresolved_endpoints(&deployment.processes);
+        deployment.unresolved_endpoints = services.unresolved_endpoints(&deployment.processes);
         deployment.namespace = common_namespace(group, &workloads);
     }
     deployment.platform = Platform::Kubernetes(Box::new(resources));
@@ -67,7 +67,7 @@ pub(super) fn read<'m>(
 /// Returns all workloads of a group whose folder mentions Kafka. In other groups, only Kafka and known neighbours are returned.
 fn relevant_workloads<'m>(group: &'m ObjectGroup<'m>) -> Vec<WorkloadObject<'m>> {
     let mut workloads =
-        Vec::from_iter(group.own.iter().filter_map(|object| WorkloadObject::new(group, object)));
+        Vec::from_iter(group.members.iter().filter_map(|object| WorkloadObject::new(group, object)));
     workloads.retain(|workload| {
         group.mentions_kafka
             || is_kafka(group, workload.main)
@@ -77,7 +77,7 @@ fn relevant_workloads<'m>(group: &'m ObjectGroup<'m>) -> Vec<WorkloadObject<'m>>
 }
 
 fn resources_without_pods<'m>(group: &ObjectGroup<'m>, services: &GroupServices<'m>) -> KubernetesResources {
-    let fields = group.own.iter().flat_map(|object| object.root.walk());
+    let fields = group.members.iter().flat_map(|object| object.root.walk());
     let machine_ports = fields.filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
     KubernetesResources {
         pods: Vec::new(),
@@ -85,10 +85,10 @@ fn resources_without_pods<'m>(group: &ObjectGroup<'m>, services: &GroupServices<
         network_policies: network_policies::read(group, PolicyDirection::Ingress),
         egress_policies: network_policies::read(group, PolicyDirection::Egress),
         invalid: validation::invalid_objects(group),
-        strimzi: operators::strimzi::read(group),
+        strimzi: operators::strimzi::read_resources(group),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
-        random_values: group.made.map(|generated| generated.redrawn.clone()).unwrap_or_default(),
-        is_local: group.all.commands.deploys_to_local_cluster(group.folder),
+        random_values: group.generated.map(|generated| generated.random_values.clone()).unwrap_or_default(),
+        is_local: group.context.scripts.deploys_to_local_cluster(group.folder),
     }
 }
 
@@ -117,14 +117,17 @@ fn common_namespace(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -
 fn overlay_doubts(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Vec<Doubt> {
     let mut doubts = Vec::new();
     for overlay in group.patching_overlays() {
-        doubts.extend(overlay.renames.map(|key| DoubtCause::Overlay.may_change(DoubtAspect::Names, key)));
-        let Some(patch) = overlay.patches else { continue };
+        doubts.extend(
+            overlay.renaming_entry.map(|key| DoubtCause::Overlay.may_change(DoubtAspect::Names, key)),
+        );
+        let Some(patch) = overlay.first_change else { continue };
 
         let operator_resources =
-            group.own.iter().copied().filter(|object| operators::kinds::is_resource(object));
+            group.members.iter().copied().filter(|object| operators::kinds::is_operator_resource(object));
         let objects = workloads.iter().map(|workload| workload.object).chain(operator_resources);
         for object in objects.filter(|object| overlay.may_edit(object)) {
-            let doubt = |aspect| DoubtCause::Overlay.may_change(aspect, patch).with_workload(Some(object.name()));
+            let doubt =
+                |aspect| DoubtCause::Overlay.may_change(aspect, patch).with_workload(Some(object.name()));
             doubts.push(doubt(DoubtAspect::Settings));
             if overlay.may_scale(object) {
                 doubts.push(doubt(DoubtAspect::Count));

@@ -3,7 +3,7 @@
 use super::groups::ObjectGroup;
 use super::node_dependencies::NodeDependencies;
 use super::objects::KubernetesObject;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::InvalidObject;
@@ -12,8 +12,8 @@ use kraftlint_model::InvalidObject;
 pub(super) fn find<'m>(group: &ObjectGroup<'m>, dependencies: &NodeDependencies<'m>) -> Vec<InvalidObject> {
     let mut duplicates = Vec::new();
     let mut by_identity = HashMap::default();
-    for object in group.own.iter().copied() {
-        if !object.is_whole() || object.name().is_empty() || !is_plain(object.name()) {
+    for object in group.members.iter().copied() {
+        if !object.is_complete() || object.name().is_empty() || !is_literal(object.name()) {
             continue;
         }
         let identity =
@@ -32,7 +32,7 @@ fn check_conflict<'m>(
     first: &'m KubernetesObject,
     second: &'m KubernetesObject,
 ) -> Option<InvalidObject> {
-    if !second.root.says_kafka() || is_patch(group, first) || is_patch(group, second) {
+    if !second.root.mentions_kafka() || is_patch(group, first) || is_patch(group, second) {
         return None;
     }
 
@@ -49,13 +49,13 @@ fn check_conflict<'m>(
 
     Some(InvalidObject {
         kind: second.kind.clone(),
-        name: second.title(),
+        name: second.name_text(),
         span: second.root.place()?,
         is_kustomized,
         is_for_nodes: dependencies.contains(group, second),
         fields: Vec::new(),
         misspelt: Vec::new(),
-        namesake: Some(first.title().span()),
+        duplicate_of: Some(first.name_text().span()),
     })
 }
 
@@ -70,7 +70,7 @@ fn is_patch(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
 
 /// Returns `true` if the kustomization in the group's own folder includes `object`.
 fn is_in_local_kustomization(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
-    group.all.overlays.including_object(object).iter().any(|overlay| overlay.is_in_folder(group.folder))
+    group.context.overlays.including_object(object).iter().any(|overlay| overlay.is_in_folder(group.folder))
 }
 
 /// Returns `true` if the objects belong to two different Strimzi clusters that run in the same namespace at the same time.
@@ -79,8 +79,8 @@ fn belong_to_coexisting_clusters<'m>(
     first: &'m KubernetesObject,
     second: &'m KubernetesObject,
 ) -> bool {
-    let has_namespace = !first.namespace().is_empty() && is_plain(first.namespace());
-    let share_namespace = group.made.is_some() || (has_namespace && group.overlays.is_empty());
+    let has_namespace = !first.namespace().is_empty() && is_literal(first.namespace());
+    let share_namespace = group.generated.is_some() || (has_namespace && group.overlays.is_empty());
     share_namespace
         && strimzi_cluster_name(first) != strimzi_cluster_name(second)
         && has_cluster_without_stage(group, first)
@@ -91,11 +91,11 @@ fn belong_to_coexisting_clusters<'m>(
 /// stage. Clusters such as `kafka-dev` and `kafka-prod` are assumed to be deployed separately.
 fn has_cluster_without_stage<'m>(group: &ObjectGroup<'m>, object: &'m KubernetesObject) -> bool {
     let cluster = strimzi_cluster_name(object);
-    let file_name = path::file_name(group.all.reader.sources.name(object.file()));
+    let file_name = path::file_name(group.context.reader.sources.name(object.file()));
     let mut words = file_name.split(['-', '_', '.']).chain(cluster.split('-'));
     group.get("Kafka", cluster).is_some() && !words.any(by_name::is_stage)
 }
 
 fn strimzi_cluster_name(object: &KubernetesObject) -> &str {
-    object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str()
+    object.root.lookup("metadata.labels").get(CLUSTER_LABEL).as_str()
 }

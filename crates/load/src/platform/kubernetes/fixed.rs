@@ -2,33 +2,35 @@
 
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use super::workload::WorkloadObject;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_model::{ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
+use kraftlint_model::{ClaimTemplate, ImmutableSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
 
 /// Returns the immutable fields of a StatefulSet.
 ///
 /// Returns `None` for other workloads, and if Kubernetes could not create the StatefulSet because its selector is missing,
 /// as in a patch, or does not match its pods.
-pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<FixedSpec> {
+pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<ImmutableSpec> {
     let WorkloadObject { group, object, .. } = *workload;
-    let spec = object.root.at("spec");
-    if !object.is("StatefulSet") || !spec.has("selector") {
+    let spec = object.root.lookup("spec");
+    if !object.is_kind("StatefulSet") || !spec.has("selector") {
         return None;
     }
 
-    let gets_labels = group.all.gets_labels(object);
-    let pod_labels = spec.labels("template.metadata.labels");
-    if !gets_labels && !spec.labels("selector.matchLabels").iter().all(|label| pod_labels.contains(label)) {
+    let gets_labels = group.context.gets_labels(object);
+    let pod_labels = spec.string_pairs("template.metadata.labels");
+    if !gets_labels
+        && !spec.string_pairs("selector.matchLabels").iter().all(|label| pod_labels.contains(label))
+    {
         return None;
     }
 
-    let identity = name_of(group, object);
+    let identity = object_identity(group, object);
     let field = |key: &'static str, default: &str| {
-        let value = or_default(uniform(spec.at(key), &identity.name), default);
-        let may_change = group.all.may_set(object, key) || (key == "selector" && gets_labels);
+        let value = or_default(canonical_text(spec.lookup(key), &identity.name), default);
+        let may_change = group.context.may_set_key(object, key) || (key == "selector" && gets_labels);
         (key, if may_change { Text::hole(value.span()) } else { value })
     };
     let mut fields =
@@ -37,16 +39,16 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<FixedSp
         fields.push(("whenScaled", Text::hole(identity.name.span())));
     }
 
-    let claims = spec.at("volumeClaimTemplates");
+    let claims = spec.lookup("volumeClaimTemplates");
     let are_claims_known = matches!(claims, YamlValue::List(..) | YamlValue::Missing)
-        && !group.all.may_set(object, "volumeClaimTemplates");
+        && !group.context.may_set_key(object, "volumeClaimTemplates");
     let templates = if are_claims_known {
         claims.list().iter().map(|template| claim_template(template, gets_labels)).collect()
     } else {
         None
     };
 
-    Some(FixedSpec {
+    Some(ImmutableSpec {
         first_pod: first_pod_name(&identity, object),
         object: identity,
         fields,
@@ -58,26 +60,26 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<FixedSp
 
 /// Returns `true` if the files determine what happens to the claims of a StatefulSet when it is scaled down.
 fn is_retention_when_scaled_known(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> bool {
-    let policy = object.root.at("spec").at("persistentVolumeClaimRetentionPolicy");
+    let policy = object.root.lookup("spec").lookup("persistentVolumeClaimRetentionPolicy");
     matches!(policy, YamlValue::Missing | YamlValue::Map(..))
         && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()))
-        && !group.all.may_set(object, "whenScaled")
+        && !group.context.may_set_key(object, "whenScaled")
 }
 
 /// Returns `true` if a StatefulSet is certain to delete its claims on `event`, which is `whenDeleted` or `whenScaled`.
 fn deletes_claims(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>, event: &str) -> bool {
-    let spec = object.root.at("spec");
-    spec.at("persistentVolumeClaimRetentionPolicy").str(event) == "Delete"
+    let spec = object.root.lookup("spec");
+    spec.lookup("persistentVolumeClaimRetentionPolicy").str(event) == "Delete"
         && !spec.items("volumeClaimTemplates").is_empty()
-        && !group.all.may_set(object, event)
+        && !group.context.may_set_key(object, event)
 }
 
 /// Reads an entry of `volumeClaimTemplates`. Returns `None` if its name is unknown.
 fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTemplate> {
-    let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
-    let value_at = |path: &str| uniform(template.at(path), &name);
+    let name = template.text("metadata.name").filter(|name| is_literal(name.as_str()))?;
+    let value_at = |path: &str| canonical_text(template.lookup(path), &name);
 
-    let mut fields = claim_fields(template.at("spec"), &name);
+    let mut fields = claim_fields(template.lookup("spec"), &name);
     fields.extend([
         ("labels", if gets_labels { Text::hole(name.span()) } else { value_at("metadata.labels") }),
         ("annotations", value_at("metadata.annotations")),
@@ -90,9 +92,9 @@ fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTempla
 
 /// Returns the immutable fields in the `spec` of the claim called `name`.
 pub(super) fn claim_fields(spec: &YamlValue, name: &Text) -> Vec<ObjectField> {
-    let value_at = |path: &str| uniform(spec.at(path), name);
+    let value_at = |path: &str| canonical_text(spec.lookup(path), name);
     // `storageClassName: ""` means no class, whereas a missing key means the default class, so the two must not compare equal.
-    let class = match spec.at("storageClassName") {
+    let class = match spec.lookup("storageClassName") {
         YamlValue::Scalar(class, Some(_)) if class.as_str().is_empty() => {
             Text::decoded("\"\"", class.place())
         }
@@ -111,9 +113,8 @@ pub(super) fn claim_fields(spec: &YamlValue, name: &Text) -> Vec<ObjectField> {
 }
 
 /// Reads the `storage` of a Strimzi node pool. Returns `None` if it has no volumes, or if its type or a volume's id is unknown.
-// RENAME pool_storage
-pub(super) fn of_pool(storage: &YamlValue) -> Option<PoolStorage> {
-    let kind = storage.text("type").filter(|kind| is_plain(kind.as_str()))?;
+pub(super) fn pool_storage(storage: &YamlValue) -> Option<PoolStorage> {
+    let kind = storage.text("type").filter(|kind| is_literal(kind.as_str()))?;
     if kind.as_str() != "jbod" {
         return Some(PoolStorage { volumes: vec![pool_volume(storage, None, kind.clone())], kind });
     }
@@ -132,8 +133,10 @@ pub(super) fn of_pool(storage: &YamlValue) -> Option<PoolStorage> {
 fn pool_volume(volume: &YamlValue, id: Option<u32>, anchor: Text) -> PoolVolume {
     PoolVolume {
         id,
-        size: uniform(volume.at("size"), &anchor),
-        fields: ["type", "class", "selector"].map(|key| (key, uniform(volume.at(key), &anchor))).into(),
+        size: canonical_text(volume.lookup("size"), &anchor),
+        fields: ["type", "class", "selector"]
+            .map(|key| (key, canonical_text(volume.lookup(key), &anchor)))
+            .into(),
         is_persistent: volume.str("type") == "persistent-claim",
         deletes_claim: volume.is_true("deleteClaim"),
         metadata: volume.text("kraftMetadata"),
@@ -142,11 +145,10 @@ fn pool_volume(volume: &YamlValue, id: Option<u32>, anchor: Text) -> PoolVolume 
 }
 
 /// Returns the name and namespace that `object` has in the cluster. If an overlay may rename it, the name ends in a hole.
-// RENAME object_identity
-pub(super) fn name_of(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
-    let overlays = group.all.overlays.including_object(object);
-    let mut name = uniform(object.root.at("metadata.name"), &object.kind);
-    if overlays.iter().any(|overlay| overlay.renames.is_some()) {
+pub(super) fn object_identity(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
+    let overlays = group.context.overlays.including_object(object);
+    let mut name = canonical_text(object.root.lookup("metadata.name"), &object.kind);
+    if overlays.iter().any(|overlay| overlay.renaming_entry.is_some()) {
         name.push_hole(name.span());
     }
 
@@ -162,21 +164,21 @@ pub(super) fn name_of(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Obj
         _ => None,
     };
     let namespace =
-        namespace.filter(|namespace| is_plain(namespace.as_str()) && !namespace.as_str().is_empty());
+        namespace.filter(|namespace| is_literal(namespace.as_str()) && !namespace.as_str().is_empty());
     ObjectName { name, namespace }
 }
 
 /// Returns the name of the first pod of a StatefulSet, such as `kafka-0`.
 pub(super) fn first_pod_name(identity: &ObjectName, stateful_set: &KubernetesObject) -> String {
-    let ordinal = or_default(uniform(stateful_set.root.at("spec.ordinals.start"), &identity.name), "0");
+    let ordinal =
+        or_default(canonical_text(stateful_set.root.lookup("spec.ordinals.start"), &identity.name), "0");
     format!("{}-{}", identity.name.as_str(), ordinal.as_str())
 }
 
 /// Returns `value` in canonical form, or a hole if any part of it is unknown.
 ///
 /// A missing value becomes an empty text at the location of `owner`.
-// RENAME canonical_text
-pub(super) fn uniform(value: &YamlValue, owner: &Text) -> Text {
+pub(super) fn canonical_text(value: &YamlValue, owner: &Text) -> Text {
     let span = value.scalar().map(Text::span).or(value.place()).unwrap_or(owner.span());
     match canonical_string(value) {
         Some(string) => Text::decoded(string, span),
@@ -192,7 +194,7 @@ fn canonical_string(value: &YamlValue) -> Option<String> {
     let (open, close) = match value {
         YamlValue::Missing | YamlValue::Scalar(_, None) => return Some(String::new()),
         YamlValue::Unknown(_) => return None,
-        YamlValue::Scalar(text, _) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
+        YamlValue::Scalar(text, _) => return is_literal(text.as_str()).then(|| text.as_str().to_owned()),
         YamlValue::List(items, _) => {
             for item in items {
                 parts.push(canonical_string(item)?);

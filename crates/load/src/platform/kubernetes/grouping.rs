@@ -29,7 +29,7 @@ pub(super) fn group_objects<'m>(
     objects: &'m KubernetesObjects,
 ) -> Vec<ObjectGroup<'m>> {
     let sources = &context.reader.sources;
-    let written = Vec::from_iter(objects.plain());
+    let written = Vec::from_iter(objects.applied_as_written());
     let nearby_services = NearbyServices::new(sources, &written);
 
     let mut groups = Vec::new();
@@ -41,7 +41,7 @@ pub(super) fn group_objects<'m>(
             &mut groups,
         );
     }
-    for set in &objects.made {
+    for set in &objects.generated {
         let contents = FolderObjects {
             folder: &set.folder,
             objects: Vec::from_iter(&set.objects),
@@ -59,9 +59,9 @@ fn add_groups<'m>(
     FolderObjects { folder, objects, generated }: FolderObjects<'m>,
     groups: &mut Vec<ObjectGroup<'m>>,
 ) {
-    let mentions_kafka = objects.iter().any(|object| object.root.says_kafka());
+    let mentions_kafka = objects.iter().any(|object| object.root.mentions_kafka());
     let local_service_names: HashSet<&str> =
-        objects.iter().filter(|object| object.is("Service")).map(|service| service.name()).collect();
+        objects.iter().filter(|object| object.is_kind("Service")).map(|service| service.name()).collect();
     let alternatives = match generated {
         Some(_) => vec![Partition { members: objects, shared: Vec::new() }],
         None => split_alternative_files(&objects),
@@ -74,7 +74,7 @@ fn add_groups<'m>(
         }
 
         let mut group = ObjectGroup::new(context, folder, members, shared);
-        group.made = generated;
+        group.generated = generated;
         group.mentions_kafka = mentions_kafka;
         groups.push(group);
     }
@@ -84,10 +84,13 @@ fn add_groups<'m>(
 ///
 /// Each such file becomes a partition. The remaining files form the last partition, and are shared with all the others.
 fn split_alternative_files<'m>(objects: &[&'m KubernetesObject]) -> Vec<Partition<'m>> {
-    let workloads: Vec<&KubernetesObject> =
-        objects.iter().copied().filter(|object| object.pod().is_some() || kinds::has_nodes(object)).collect();
+    let workloads: Vec<&KubernetesObject> = objects
+        .iter()
+        .copied()
+        .filter(|object| object.pod_template().is_some() || kinds::defines_nodes(object))
+        .collect();
     let by_identity =
-        group_by(&workloads, |object| (object.namespace(), object.name(), object.pod().is_some()));
+        group_by(&workloads, |object| (object.namespace(), object.name(), object.pod_template().is_some()));
     let duplicates = by_identity.into_values().filter(|definitions| definitions.len() > 1).flatten();
     let alternative_files: HashSet<FileId> = duplicates.map(KubernetesObject::file).collect();
 

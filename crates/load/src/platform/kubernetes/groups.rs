@@ -7,17 +7,14 @@ use crate::shared::prelude::*;
 
 /// Objects of one folder that are applied together.
 pub(super) struct ObjectGroup<'m> {
-    // RENAME context
-    pub(super) all: &'m ManifestContext<'m>,
+    pub(super) context: &'m ManifestContext<'m>,
     pub(super) folder: &'m str,
     /// The set that the objects belong to, if a chart or an overlay generated them.
-    // RENAME generated
-    pub(super) made: Option<&'m GeneratedObjects>,
+    pub(super) generated: Option<&'m GeneratedObjects>,
     /// Whether any object in the folder mentions Kafka, even one in another group.
     pub(super) mentions_kafka: bool,
     /// The objects that belong to this group and to no other.
-    // RENAME members
-    pub(super) own: Vec<&'m KubernetesObject>,
+    pub(super) members: Vec<&'m KubernetesObject>,
     /// The objects that the members can refer to: the members, objects that the groups of the folder share, and nearby Services.
     pub(super) visible: Vec<&'m KubernetesObject>,
     /// The overlays that include the file of a member.
@@ -39,37 +36,38 @@ impl<'m> ObjectGroup<'m> {
     ) -> ObjectGroup<'m> {
         let members_by_name = index_by_name(members.iter().copied());
         let shared = shared.into_iter().filter(|object| {
-            object.pod().is_none() && !members_by_name.contains_key(&(object.kind.as_str(), object.name()))
+            object.pod_template().is_none()
+                && !members_by_name.contains_key(&(object.kind.as_str(), object.name()))
         });
         let visible: Vec<&KubernetesObject> = members.iter().copied().chain(shared).collect();
         let namespaces =
-            members.iter().filter(|object| object.pod().is_some()).map(|object| object.namespace());
+            members.iter().filter(|object| object.pod_template().is_some()).map(|object| object.namespace());
 
         ObjectGroup {
-            all: context,
+            context,
             folder,
-            made: None,
+            generated: None,
             mentions_kafka: false,
-            overlays: context.overlays.of(members.iter().map(|object| object.file())),
+            overlays: context.overlays.including_files(members.iter().map(|object| object.file())),
             visible_by_name: index_by_name(visible.iter().copied()),
             workload_namespaces: namespaces.filter(|namespace| !namespace.is_empty()).collect(),
-            own: members,
+            members,
             visible,
         }
     }
 
     /// Returns the full name of the node `name` that `object` defines. It starts with the object's folder, as in `k8s/prod/kafka-0`.
     pub(super) fn node_name(&self, object: &KubernetesObject, name: &str) -> String {
-        let reader = self.all.reader;
+        let reader = self.context.reader;
         // Generated objects are treated as if they were in a file in the folder of their set.
-        let virtual_file = self.made.map(|_| path::child(self.folder, name));
+        let virtual_file = self.generated.map(|_| path::child(self.folder, name));
         let file = virtual_file.as_deref().unwrap_or(reader.sources.name(object.file()));
         path::join(path::parent(reader.names.below_root(file)), name)
     }
 
     /// Returns the visible objects of this kind.
     pub(super) fn objects_of_kind(&self, kind: &str) -> impl Iterator<Item = &'m KubernetesObject> {
-        self.visible.iter().copied().filter(move |object| object.is(kind))
+        self.visible.iter().copied().filter(move |object| object.is_kind(kind))
     }
 
     /// Returns the first visible object with this kind and name.
@@ -79,12 +77,12 @@ impl<'m> ObjectGroup<'m> {
 
     /// Like [`ObjectGroup::get`], but falls back on an object in another folder if it is the only one with this kind and name.
     pub(super) fn get_in_any_folder(&self, kind: &'m str, name: &'m str) -> Option<&'m KubernetesObject> {
-        self.get(kind, name).or_else(|| self.all.unique_object(kind, name))
+        self.get(kind, name).or_else(|| self.context.unique_object(kind, name))
     }
 
     /// Returns the overlays of the group that may change containers.
     pub(super) fn patching_overlays(&self) -> impl Iterator<Item = &'m KustomizeOverlay> {
-        self.overlays.iter().copied().filter(|overlay| overlay.patches.is_some())
+        self.overlays.iter().copied().filter(|overlay| overlay.first_change.is_some())
     }
 
     pub(super) fn has_patches(&self) -> bool {
@@ -100,7 +98,7 @@ impl<'m> ObjectGroup<'m> {
             return declared;
         }
 
-        let overlays = self.all.overlays.including_object(object);
+        let overlays = self.context.overlays.including_object(object);
         let kustomization = overlays.into_iter().find(|overlay| overlay.is_in_folder(self.folder));
         kustomization.and_then(|overlay| overlay.namespace.as_deref()).unwrap_or("")
     }
@@ -108,13 +106,12 @@ impl<'m> ObjectGroup<'m> {
     /// Returns the keys and values in `data` of a ConfigMap or `stringData` of a Secret, if they are known.
     ///
     /// The object may be in the group, be the only one with its name in another folder, or come from a `configMapGenerator`.
-    // RENAME plain_text_data
-    pub(super) fn data(&self, kind: &'m str, name: &'m str) -> Option<Vec<(Text, Text)>> {
+    pub(super) fn plain_text_data(&self, kind: &'m str, name: &'m str) -> Option<Vec<(Text, Text)>> {
         let in_other_folder =
-            || self.all.unique_object(kind, name).filter(|object| self.can_use_as_written(object));
+            || self.context.unique_object(kind, name).filter(|object| self.can_use_as_written(object));
         if let Some(object) = self.get(kind, name).or_else(in_other_folder) {
             let key = if kind == "Secret" { "stringData" } else { "data" };
-            if !object.root.has(key) || object.is_broken {
+            if !object.root.has(key) || object.has_syntax_error {
                 return None;
             }
             return Some(object.root.pairs(key));

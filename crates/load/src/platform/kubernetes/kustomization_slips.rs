@@ -35,7 +35,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjec
             yaml_mistakes::invalid_byte(&reader.sources, file).or_else(|| yaml_mistakes::syntax_error(&tree));
         let Some(parse_error) = parse_error else {
             mistakes.extend(yaml_mistakes::repeated_keys(&tree));
-            mistakes.extend(objects.of(file).iter().flat_map(misspelt));
+            mistakes.extend(objects.written_in(file).iter().flat_map(misspelt_fields));
             continue;
         };
 
@@ -46,7 +46,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjec
             mistakes.push(parse_error);
         }
     }
-    TemplateMistakes { program: "Kustomize", inventory: None, all: mistakes }
+    TemplateMistakes { program: "Kustomize", inventory: None, mistakes }
 }
 
 /// Returns `true` if `source` has a tag such as `{{ name }}`, or a line that starts with `$` or `%`.
@@ -63,7 +63,7 @@ fn kustomizations_including_nodes(
 ) -> BTreeSet<FileId> {
     // Every word is taken as a path, because the key before it, such as `resources`, may be the one that is broken.
     let mut includers_by_path: HashMap<String, Vec<FileId>> = HashMap::default();
-    let files = objects.all.iter().map(KubernetesObject::file);
+    let files = objects.written.iter().map(KubernetesObject::file);
     for file in files.filter(|file| is_kustomization(sources.name(*file))) {
         let folder = path::parent(sources.name(file));
         let lines = kafka_signs::lines(sources.file(file).bytes());
@@ -84,8 +84,7 @@ fn kustomizations_including_nodes(
 }
 
 /// Returns the keys of a kustomization that look like misspellings of valid fields, such as `resorces`.
-// RENAME misspelt_fields
-pub(super) fn misspelt(kustomization: &KubernetesObject) -> Vec<TemplateMistake> {
+pub(super) fn misspelt_fields(kustomization: &KubernetesObject) -> Vec<TemplateMistake> {
     let mut mappings = vec![(&kustomization.root, TOP_LEVEL_FIELDS)];
     for (list, valid_fields) in LIST_ITEM_FIELDS {
         mappings.extend(kustomization.root.items(list).iter().map(|item| (item, valid_fields)));

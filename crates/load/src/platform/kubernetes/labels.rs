@@ -21,8 +21,9 @@ pub(super) fn without_ordinal((key, value): &PodLabel) -> PodLabel {
 
 /// Returns the labels of a workload's pods. For a StatefulSet, these include the name and index labels, without an ordinal.
 pub(super) fn pod_labels(workload: &KubernetesObject) -> Vec<PodLabel> {
-    let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
-    if workload.is("StatefulSet") {
+    let mut labels =
+        workload.pod_template().map(|pod| pod.string_pairs("metadata.labels")).unwrap_or_default();
+    if workload.is_kind("StatefulSet") {
         labels.push((POD_NAME_LABEL.to_owned(), workload.name().to_owned()));
         labels.push((POD_INDEX_LABEL.to_owned(), String::new()));
     }

@@ -42,11 +42,11 @@ mod variables;
 mod volumes;
 mod workload;
 
-use super::builds::{ByFolder, ImageBuilds, own_images};
+use super::builds::{ImageBuilds, InferFromFolderName, custom_image_names};
 use crate::shared::prelude::*;
-use applied::releases::ReleasesInFiles;
+use applied::releases::ReleaseNameResolver;
 use applied::routes::ApplyRoutes;
-use applied::without_kustomize::OtherAppliers;
+use applied::without_kustomize::NonKustomizeAppliers;
 use charts::ChartFolders;
 use context::ManifestContext;
 use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
@@ -57,7 +57,7 @@ use objects::KubernetesObjects;
 use operators::release::{InstalledOperators, STRIMZI};
 use render::RenderResults;
 use script_actions::ScriptActions;
-pub(crate) use used_files::note_used;
+pub(crate) use used_files::log_used_files;
 
 /// The decoded manifests, overlays and charts, which later phases of loading look up.
 pub(crate) struct Manifests {
@@ -74,34 +74,35 @@ pub(crate) fn read(
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
     let mut objects = KubernetesObjects::decode(reader, candidates);
-    let mut routes = applied::routes::find(reader, candidates, &objects, &mut model.applied);
+    let mut routes = applied::routes::find_routes(reader, candidates, &objects, &mut model.applied);
 
     // A file that was applied in the earlier revision, but no longer is, is treated as deleted.
-    let dropped = applied::dropped::find(reader, &mut model.applied);
-    objects.leave_out(&dropped);
-    routes.leave_out(&reader.sources, &dropped);
+    let dropped = applied::dropped::find_dropped_files(reader, &mut model.applied);
+    objects.exclude_files(&dropped);
+    routes.remove_appliers_in(&reader.sources, &dropped);
     let written_files =
         Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
 
     let charts = ChartFolders::find(reader, &written_files);
-    installs::slips::of_files(reader, &charts.values_files(&reader.sources));
-    model.broken_beside_nodes = broken_manifests_without_nodes(&reader.sources, &objects);
+    installs::slips::record_for_files(reader, &charts.values_files(&reader.sources));
+    model.unparsable_manifests = broken_manifests_without_nodes(&reader.sources, &objects);
 
     // From here on, the output of Helm and Kustomize takes the place of their input.
-    let mut releases = ReleasesInFiles { ways: &routes, applied: &mut model.applied };
-    let mut rendered = render::all(reader, &mut objects, &charts, &written_files, &mut releases);
+    let mut releases = ReleaseNameResolver { routes: &routes, applied: &mut model.applied };
+    let mut rendered =
+        render::render_charts_and_overlays(reader, &mut objects, &charts, &written_files, &mut releases);
     rendered.inputs.extend(dropped);
     releases.applied.not_rendered = rendered.failed_files(&reader.sources);
-    let candidates = &rendered.instead_of_inputs(&reader.sources, &written_files);
+    let candidates = &rendered.replace_inputs_with_outputs(&reader.sources, &written_files);
 
     let overlays = KustomizeOverlays::find(reader, &objects);
     let scripts = ScriptActions::find(reader, candidates, &objects);
-    objects.leave_out(&overlays.patches_without_settings(&objects));
+    objects.exclude_files(&overlays.patches_without_settings(&objects));
     model.replaced_values = overlays.replaced_values(&objects);
 
     let budget = Budget::default();
-    let rendered_charts = &rendered.with_bitnami;
-    model.bitnami_releases = bitnami::read(
+    let rendered_charts = &rendered.charts_not_missing_bitnami;
+    model.bitnami_releases = bitnami::read_releases(
         reader,
         &written_files,
         rendered_charts,
@@ -114,7 +115,7 @@ pub(crate) fn read(
 
     let manifests = Manifests { objects, overlays, charts, rendered };
     add_variants(model, &manifests.objects);
-    applied::targets::add(&reader.sources, &manifests.objects, &routes, &mut model.applied);
+    applied::targets::record_placements(&reader.sources, &manifests.objects, &routes, &mut model.applied);
     if reader.options.is_compared {
         add_facts_for_comparison(reader, model, candidates, &manifests);
     }
@@ -125,14 +126,14 @@ pub(crate) fn read(
 
 /// Returns the manifests that have a syntax error and show no sign of a Kafka node.
 fn broken_manifests_without_nodes(sources: &Sources, objects: &KubernetesObjects) -> HashSet<FileId> {
-    let mut files: HashSet<FileId> = objects.errors.iter().map(|error| error.span.file).collect();
+    let mut files: HashSet<FileId> = objects.syntax_errors.iter().map(|error| error.span.file).collect();
     files.retain(|file| !node_dependencies::may_concern_nodes(sources.file(*file).bytes()));
     files
 }
 
 /// Records the overlay or values file behind each set of generated objects.
 fn add_variants(model: &mut Model, objects: &KubernetesObjects) {
-    for generated in &objects.made {
+    for generated in &objects.generated {
         let mut variant = generated.variant.clone();
         variant.name.clone_from(&generated.folder);
         model.variants.generated.insert(generated.folder.clone(), variant);
@@ -147,11 +148,11 @@ fn add_facts_for_comparison(
     manifests: &Manifests,
 ) {
     let Manifests { objects, overlays, charts, .. } = manifests;
-    applied::secrets::add(&reader.sources, objects, &mut model.applied);
+    applied::secrets::record_secrets(&reader.sources, objects, &mut model.applied);
 
-    if reader.options.renderer.is_none() && charts.for_kafka().next().is_some() {
+    if reader.options.renderer.is_none() && charts.kafka_charts().next().is_some() {
         let installs = installs::find(reader, candidates, overlays, objects);
-        applied::unread_charts::add(reader, charts, installs, model);
+        applied::unread_charts::record_releases(reader, charts, installs, model);
     }
 }
 
@@ -167,10 +168,10 @@ fn add_deployments(
 ) {
     let Manifests { objects, overlays, rendered, .. } = manifests;
     let strimzi = InstalledOperators::find(&STRIMZI, reader, candidates, objects);
-    let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod());
+    let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod_template());
     let containers = pods.flat_map(|pod| pod.items("spec.containers"));
-    let custom_images = own_images(containers.map(|container| container.str("image")));
-    let builds = ImageBuilds::find(reader, model, candidates, &custom_images, ByFolder::Yes);
+    let custom_images = custom_image_names(containers.map(|container| container.str("image")));
+    let builds = ImageBuilds::find(reader, model, candidates, &custom_images, InferFromFolderName::Yes);
     let context = ManifestContext::new(reader, objects, overlays, scripts, &builds, &strimzi, budget);
     let groups = grouping::group_objects(&context, objects);
 
@@ -179,7 +180,9 @@ fn add_deployments(
     for group in &groups {
         let (deployment, mut doubts) = deployment::read(group, &mut unread, &mut gaps);
         // A pod name in a chart's values may suggest that the release has another name than the one it was rendered with.
-        if let Some(pod_name) = deployment.generator_name().and_then(|folder| rendered.other_names.get(folder)) {
+        if let Some(pod_name) =
+            deployment.generator_name().and_then(|folder| rendered.mismatched_pod_names.get(folder))
+        {
             doubts.push(DoubtCause::Code.may_change(DoubtAspect::Names, *pod_name));
         }
 
@@ -189,8 +192,9 @@ fn add_deployments(
     }
     model.chart_notes.guessed_releases.clone_from(&rendered.guessed_names);
 
-    let other_appliers = OtherAppliers::new(reader, routes, !model.applied.open_deployers.is_empty());
-    operators::add(&deployed_groups, &other_appliers, model, &mut gaps);
+    let other_appliers =
+        NonKustomizeAppliers::new(reader, routes, !model.applied.deployers_with_unknown_paths.is_empty());
+    operators::add_resources(&deployed_groups, &other_appliers, model, &mut gaps);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut gaps);
 }
@@ -206,5 +210,5 @@ fn add_strimzi_clients(
         Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
         _ => &mut [],
     });
-    operators::strimzi_clients::add(reader, objects, candidates, clusters.collect());
+    operators::strimzi_clients::assign_to_clusters(reader, objects, candidates, clusters.collect());
 }

@@ -34,7 +34,7 @@ impl<'m> NearbyServices<'m> {
             keys_with_folder.iter().map(|(_, key)| key).collect();
 
         let mut index: HashMap<_, Vec<&KubernetesObject>> = HashMap::default();
-        for &service in objects.iter().filter(|object| object.is("Service")) {
+        for &service in objects.iter().filter(|object| object.is_kind("Service")) {
             let folder = folder_of(service);
             let name = MatchKey::Name(service.name());
             let mut keys = selector_keys(service);
@@ -98,7 +98,7 @@ impl<'m> NearbyServices<'m> {
                 || selector_keys(service).iter().all(|key| keys.contains(key))
         });
 
-        if workload.is("StatefulSet") {
+        if workload.is_kind("StatefulSet") {
             services.extend(self.services_with_any_key(folder, &[MatchKey::KafkaPort]));
         }
         services
@@ -124,14 +124,17 @@ impl<'m> NearbyServices<'m> {
         // Only the parts of the paths below their common folder can set the two apart.
         let (service_file, workload_file) =
             (self.sources.name(service.file()), self.sources.name(workload.file()));
-        let common_folder = path::common(path::parent(service_file), path::parent(workload_file));
+        let common_folder = path::common_folder(path::parent(service_file), path::parent(workload_file));
         let [service_file, workload_file] =
             [service_file, workload_file].map(|file| file.strip_prefix(common_folder).unwrap_or(file));
 
-        let workload_variant = by_name::variant(workload_file);
-        !by_name::is_spare(service_file)
-            && by_name::variant(path::parent(service_file)).iter().all(|word| workload_variant.contains(word))
-            && by_name::stage(service_file).is_none_or(|stage| by_name::stage(workload_file) == Some(stage))
+        let workload_variant = by_name::variant_words(workload_file);
+        !by_name::is_sample_backup_or_note(service_file)
+            && by_name::variant_words(path::parent(service_file))
+                .iter()
+                .all(|word| workload_variant.contains(word))
+            && by_name::stage_in_path(service_file)
+                .is_none_or(|stage| by_name::stage_in_path(workload_file) == Some(stage))
     }
 }
 
@@ -141,7 +144,7 @@ fn folder_and_parent(folder: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the name, the `serviceName` and the pod labels of a workload, or nothing for any other object.
 fn workload_keys(object: &KubernetesObject) -> Vec<MatchKey<'_>> {
-    if object.pod().is_none() {
+    if object.pod_template().is_none() {
         return Vec::new();
     }
     let names = [object.name(), object.root.str("spec.serviceName")].map(MatchKey::Name);
@@ -149,7 +152,7 @@ fn workload_keys(object: &KubernetesObject) -> Vec<MatchKey<'_>> {
 }
 
 fn selector_keys<'m>(service: &KubernetesObject) -> Vec<MatchKey<'m>> {
-    service.root.labels("spec.selector").iter().map(without_ordinal).map(MatchKey::Label).collect()
+    service.root.string_pairs("spec.selector").iter().map(without_ordinal).map(MatchKey::Label).collect()
 }
 
 fn has_default_kafka_port(service: &KubernetesObject) -> bool {

@@ -23,11 +23,11 @@ pub(super) fn read(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<N
     let overlay_adds_labels = group.overlays.iter().any(|overlay| overlay.adds_labels);
 
     let mut policies = Vec::new();
-    for object in &group.own {
+    for object in &group.members {
         if !overlay_adds_labels && is_unmodified_standard_policy(group, object) {
             policies.extend(read_policy(object, direction));
         } else if object.kind.as_str().ends_with("NetworkPolicy")
-            || (overlay_adds_labels && object.pod().is_some())
+            || (overlay_adds_labels && object.pod_template().is_some())
         {
             policies.push(unknown_policy(object));
         }
@@ -37,19 +37,19 @@ pub(super) fn read(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<N
 
 /// Returns `true` if `object` is a NetworkPolicy of Kubernetes itself that is applied as written. Calico uses the same kind.
 fn is_unmodified_standard_policy(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
-    object.is("NetworkPolicy")
-        && object.is_whole()
-        && !group.all.is_patched(object)
+    object.is_kind("NetworkPolicy")
+        && object.is_complete()
+        && !group.context.may_be_patched(object)
         && object.root.str("apiVersion") == "networking.k8s.io/v1"
 }
 
 /// Returns a policy that may select any pod and may allow any traffic.
 fn unknown_policy(object: &KubernetesObject) -> NetworkPolicy {
     NetworkPolicy {
-        name: object.title(),
+        name: object.name_text(),
         namespace: String::new(),
-        pods: None,
-        rules: vec![NetworkPolicyRule { ports: None, from: None }],
+        pod_selector: None,
+        rules: vec![NetworkPolicyRule { ports: None, peers: None }],
     }
 }
 
@@ -70,12 +70,12 @@ fn read_policy(object: &KubernetesObject, direction: PolicyDirection) -> Option<
 
     let read_rule = |rule: &YamlValue| NetworkPolicyRule {
         ports: allowed_tcp_ports(rule.items("ports")),
-        from: allowed_peers(rule.items(peers_key)),
+        peers: allowed_peers(rule.items(peers_key)),
     };
     Some(NetworkPolicy {
-        name: object.title(),
+        name: object.name_text(),
         namespace: object.namespace().to_owned(),
-        pods: read_selector(object.root.at("spec.podSelector")),
+        pod_selector: read_selector(object.root.lookup("spec.podSelector")),
         rules: rules.iter().map(read_rule).collect(),
     })
 }
@@ -106,7 +106,7 @@ fn allowed_peers(entries: &[YamlValue]) -> Option<Vec<NetworkPolicyPeer>> {
         if !entry.has("podSelector") {
             return None;
         }
-        let labels = read_selector(entry.at("podSelector"))?;
+        let labels = read_selector(entry.lookup("podSelector"))?;
         peers.push(NetworkPolicyPeer { labels, is_same_namespace: !entry.has("namespaceSelector") });
     }
     Some(peers)
@@ -114,7 +114,7 @@ fn allowed_peers(entries: &[YamlValue]) -> Option<Vec<NetworkPolicyPeer>> {
 
 /// Returns the labels that `selector` requires, or `None` if the manifests cannot show which pods it selects.
 fn read_selector(selector: &YamlValue) -> Option<Vec<PodLabel>> {
-    let mut labels = selector.labels("matchLabels");
+    let mut labels = selector.string_pairs("matchLabels");
     for expression in selector.items("matchExpressions") {
         labels.push((expression.str("key").to_owned(), format_expression(expression)?));
     }

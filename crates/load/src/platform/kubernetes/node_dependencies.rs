@@ -20,12 +20,12 @@ pub(super) struct NodeDependencies<'m> {
 impl<'m> NodeDependencies<'m> {
     /// Returns `true` if `object` runs Kafka or is an operator's resource, or if such an object names it or matches its selector.
     pub(super) fn contains(&self, group: &ObjectGroup<'m>, object: &KubernetesObject) -> bool {
-        if object.pod().is_some() || kinds::is_resource(object) {
+        if object.pod_template().is_some() || kinds::is_operator_resource(object) {
             return is_kafka_workload_or_resource(group, object);
         }
 
         let node_scalars = self.node_scalars.get_or_init(|| collect_node_scalars(group));
-        let selector = object.root.at("spec.selector").entries();
+        let selector = object.root.lookup("spec.selector").entries();
         let selects_nodes =
             !selector.is_empty() && selector.iter().all(|(_, value)| node_scalars.contains(value.as_str()));
         selects_nodes || node_scalars.contains(object.name())
@@ -34,12 +34,13 @@ impl<'m> NodeDependencies<'m> {
 
 fn collect_node_scalars<'m>(group: &ObjectGroup<'m>) -> HashSet<&'m str> {
     let node_objects =
-        group.own.iter().copied().filter(|object| is_kafka_workload_or_resource(group, object));
+        group.members.iter().copied().filter(|object| is_kafka_workload_or_resource(group, object));
     node_objects.flat_map(|object| object.root.walk()).map(|(_, value)| value.as_str()).collect()
 }
 
 fn is_kafka_workload_or_resource(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
-    kinds::is_resource(object) || object.containers().iter().any(|container| is_kafka(group, container))
+    kinds::is_operator_resource(object)
+        || object.containers().iter().any(|container| is_kafka(group, container))
 }
 
 /// Returns `true` if a line of `manifest` suggests a Kafka node. This is for files that do not parse.
@@ -47,8 +48,8 @@ pub(super) fn may_concern_nodes(manifest: &[u8]) -> bool {
     const NODE_KEYWORDS: [&str; 5] =
         ["kafka.strimzi.io/", "platform.confluent.io/", "process.roles", "PROCESS_ROLES", "_LISTENERS"];
     let names_kafka = |(key, value): (&str, &str)| {
-        (key.ends_with("image") || key == "app") && kafka_signs::names_server(value)
+        (key.ends_with("image") || key == "app") && kafka_signs::is_server_chart_or_image(value)
     };
     kafka_signs::lines(manifest)
-        .any(|line| contains_any(line.text, &NODE_KEYWORDS) || line.pair().is_some_and(names_kafka))
+        .any(|line| contains_any(line.text, &NODE_KEYWORDS) || line.key_and_value().is_some_and(names_kafka))
 }

@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use super::objects::KubernetesObject;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use super::workload::{self, WorkloadObject, is_kafka};
 use kraftlint_knowledge::image::scripts::uses_entrypoint;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
@@ -19,7 +19,7 @@ const MAX_PODS: u32 = 100;
 /// Only a StatefulSet that may run nodes gets one instance for each pod. Otherwise a single `None` represents all pods.
 pub(super) fn instance_ordinals(workload: &WorkloadObject<'_>, replicas: Option<&Text>) -> Vec<Option<u32>> {
     let are_pod_names_known =
-        replicas.is_none_or(|count| count.known().is_some()) && is_plain(workload.name.as_str());
+        replicas.is_none_or(|count| count.known_str().is_some()) && is_literal(workload.name.as_str());
     match declared_range(workload.object) {
         Some(ordinals) if are_pod_names_known && may_be_node(workload) => ordinals.map(Some).collect(),
         _ => vec![None],
@@ -28,7 +28,7 @@ pub(super) fn instance_ordinals(workload: &WorkloadObject<'_>, replicas: Option<
 
 /// Returns the ordinals that the manifest of a StatefulSet declares, if they are known and there are 1 to [`MAX_PODS`] of them.
 pub(super) fn declared_range(object: &KubernetesObject) -> Option<Range<u32>> {
-    if !object.is("StatefulSet") {
+    if !object.is_kind("StatefulSet") {
         return None;
     }
 
@@ -45,7 +45,7 @@ pub(super) fn first_ordinal(object: &KubernetesObject) -> Option<u32> {
 
 /// Returns a note for the user if `workload` is a StatefulSet that may run nodes and has more than [`MAX_PODS`] pods.
 pub(super) fn check_pod_limit(workload: &WorkloadObject<'_>) -> Option<UnreadDeployment> {
-    if !workload.object.is("StatefulSet") {
+    if !workload.object.is_kind("StatefulSet") {
         return None;
     }
 

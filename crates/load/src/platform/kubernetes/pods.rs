@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::services::GroupServices;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use super::variables::{sources, unexpanded};
 use super::workload::{self, WorkloadObject};
 use super::{fixed, ordinals, service_links, variables, volumes};
@@ -22,10 +22,10 @@ pub(super) fn read<'m>(
     let WorkloadObject { group, object, spec, main: container, .. } = *workload;
     let ordinal = processes.first().and_then(|process| process.instance.ordinal);
     let starts_in_order =
-        object.is("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
+        object.is_kind("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
     // A custom entrypoint may expand or rewrite any variable.
     let has_custom_entrypoint = workload::has_custom_entrypoint(group, container);
-    let is_applied_as_written = object.is_whole() && !group.has_patches();
+    let is_applied_as_written = object.is_complete() && !group.has_patches();
 
     Pod {
         process: main_index,
@@ -35,15 +35,15 @@ pub(super) fn read<'m>(
         starts_in_order,
         waits_for_deletion: object.root.str("spec.updateStrategy.type") == "OnDelete",
         awaited_port: if starts_in_order {
-            probed_port(container, container.at("readinessProbe.tcpSocket"))
+            probed_port(container, container.lookup("readinessProbe.tcpSocket"))
         } else {
             None
         },
-        count: object.root.text("spec.replicas"),
+        replicas: object.root.text("spec.replicas"),
         script: command_line(container),
         probes: ["startupProbe", "readinessProbe", "livenessProbe"]
             .into_iter()
-            .filter_map(|key| read_probe(container, container.at(key)))
+            .filter_map(|key| read_probe(container, container.lookup(key)))
             .collect(),
         commands: workload
             .init_and_main_containers()
@@ -51,7 +51,7 @@ pub(super) fn read<'m>(
             .collect(),
         stateful_set: read_stateful_set(workload),
         fixed_spec: fixed::stateful_set_spec(workload),
-        shell_variables: if has_custom_entrypoint { Vec::new() } else { unexpanded::find(workload) },
+        unexpanded_variables: if has_custom_entrypoint { Vec::new() } else { unexpanded::find(workload) },
         name_variables: if has_custom_entrypoint {
             Vec::new()
         } else {
@@ -85,7 +85,7 @@ pub(super) fn read<'m>(
 /// Returns `spec.hostname`, or else the name of a bare Pod. For other workloads, Kubernetes generates the host name.
 fn hostname(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<Text> {
     match spec.text("hostname") {
-        None if object.is("Pod") => object.root.text("metadata.name"),
+        None if object.is_kind("Pod") => object.root.text("metadata.name"),
         hostname => hostname,
     }
 }
@@ -101,8 +101,8 @@ fn command_line(container: &YamlValue) -> Option<String> {
 
 /// Returns the pod's labels, or none if it has several containers, any of which may answer a connection.
 fn labels_if_single_container(workload: &WorkloadObject<'_>) -> Vec<(String, String)> {
-    match workload.object.pod() {
-        Some(pod) if workload.spec.items("containers").len() == 1 => pod.labels("metadata.labels"),
+    match workload.object.pod_template() {
+        Some(pod) if workload.spec.items("containers").len() == 1 => pod.string_pairs("metadata.labels"),
         _ => Vec::new(),
     }
 }
@@ -112,7 +112,7 @@ fn may_change_disk_owner(workload: &WorkloadObject<'_>, processes: &[Process]) -
     let sets_owner =
         |parent: &YamlValue| parent.has("securityContext.fsGroup") || parent.has("securityContext.runAsUser");
     let main_process = processes.iter().find(|process| process.phase == ProcessPhase::Main);
-    main_process.is_some_and(Process::init_may_change_rights)
+    main_process.is_some_and(Process::init_may_change_permissions)
         || sets_owner(workload.spec)
         || sets_owner(workload.main)
 }
@@ -121,19 +121,19 @@ fn may_change_disk_owner(workload: &WorkloadObject<'_>, processes: &[Process]) -
 fn may_have_unknown_volumes<'m>(workload: &'m WorkloadObject<'m>) -> bool {
     let WorkloadObject { group, object, main, .. } = *workload;
     object.is_template
-        || volumes::mounted_in(workload, main).any(|mounted| mounted.target.known().is_none())
+        || volumes::mounted_in(workload, main).any(|mounted| mounted.target.known_str().is_none())
         || ["volumes", "volumeMounts", "volumeClaimTemplates"]
             .iter()
-            .any(|key| group.all.may_set(object, key))
+            .any(|key| group.context.may_set_key(object, key))
 }
 
 /// Reads a probe of `container`. Returns `None` unless it runs a command, or connects to the pod itself by TCP or HTTP.
 fn read_probe(container: &YamlValue, probe: &YamlValue) -> Option<Probe> {
     let port_in_pod = |handler_key: &str| {
-        let handler = probe.at(handler_key);
+        let handler = probe.lookup(handler_key);
         if handler.has("host") { None } else { probed_port(container, handler) }
     };
-    let command = probe.words("exec.command").map(script::without_preamble);
+    let command = probe.command_words("exec.command").map(script::without_preamble);
     let script = command.as_ref().map(|command| script::parse_argv(&command.words)).unwrap_or_default();
     let action = command
         .map(ProbeAction::Run)
@@ -148,7 +148,7 @@ fn read_probe(container: &YamlValue, probe: &YamlValue) -> Option<Probe> {
 fn probed_port(container: &YamlValue, handler: &YamlValue) -> Option<Text> {
     let name_or_number = handler.text("port")?;
     match container.items("ports").iter().find(|port| port.str("name") == name_or_number.as_str()) {
-        Some(port) => Some(port.text("containerPort")?.placed(name_or_number.span())),
+        Some(port) => Some(port.text("containerPort")?.with_place(name_or_number.span())),
         None => Some(name_or_number),
     }
 }
@@ -176,7 +176,7 @@ fn mentions_lost_and_found<'m>(workload: &'m WorkloadObject<'m>) -> bool {
     let in_files =
         mounted_files.map(|(_, content)| content).filter(|content| content.as_str().contains(FOLDER));
 
-    let mut candidates = workload.spec.texts_with(FOLDER).cloned().chain(in_files);
+    let mut candidates = workload.spec.scalars_containing(FOLDER).cloned().chain(in_files);
     candidates.any(|text| script::parse_words(text.slice()).mentions(FOLDER))
 }
 
@@ -196,12 +196,12 @@ fn non_executable_command<'m>(workload: &'m WorkloadObject<'m>) -> Option<Text> 
 fn read_stateful_set(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<StatefulSet> {
     let has_custom_dns =
         ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
-    if !object.is("StatefulSet") || object.is_template || has_custom_dns {
+    if !object.is_kind("StatefulSet") || object.is_template || has_custom_dns {
         return None;
     }
 
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);
-    if !is_plain(name.as_str()) || !is_plain(service.as_str()) {
+    if !is_literal(name.as_str()) || !is_literal(service.as_str()) {
         return None;
     }
     Some(StatefulSet { name, service, first_ordinal: ordinals::first_ordinal(object)? })

@@ -36,7 +36,7 @@ impl ScriptActions {
         candidates: &[(Candidate, FileId)],
         objects: &KubernetesObjects,
     ) -> ScriptActions {
-        let kafka_objects = objects.all.iter().filter(|object| object.root.says_kafka());
+        let kafka_objects = objects.written.iter().filter(|object| object.root.mentions_kafka());
         let kafka_folders: HashSet<&str> =
             kafka_objects.flat_map(|object| path::upwards(reader.sources.name(object.file()))).collect();
         // A file applies to the nearest folder above it that has manifests for Kafka below it.
@@ -46,7 +46,7 @@ impl ScriptActions {
         };
 
         let mut actions = ScriptActions::default();
-        for object in objects.all.iter().filter(|object| implies_local_cluster(object)) {
+        for object in objects.written.iter().filter(|object| implies_local_cluster(object)) {
             actions.local_cluster_folders.insert(scope_of(object.file()));
         }
         if kafka_folders.is_empty() {
@@ -54,7 +54,7 @@ impl ScriptActions {
         }
 
         for (candidate, file) in candidates {
-            for script in reader.scripts_with(candidate.role, *file, &["kubectl", "oc ", "envsubst"]) {
+            for script in reader.scripts_mentioning(candidate.role, *file, &["kubectl", "oc ", "envsubst"]) {
                 actions.add_script(&script);
             }
             // Pipelines are skipped, because they only use a local cluster for tests.
@@ -68,16 +68,15 @@ impl ScriptActions {
 
     fn add_script(&mut self, script: &Script) {
         self.envsubst_files.extend(envsubst_inputs(script).map(|file| path::file_name(file.as_str()).into()));
-        for call in script.commands.iter().filter_map(DeployToolCall::of_kubectl) {
-            if let Some((kind, name)) = call.object() {
+        for call in script.commands.iter().filter_map(DeployToolCall::parse_kubectl) {
+            if let Some((kind, name)) = call.kind_and_name() {
                 self.kubectl_calls.insert(KubectlCall::new(call.verb, kind, name));
             }
         }
     }
 
     /// Returns `true` if a script runs kubectl on `object` with one of these `verbs`.
-    // RENAME has_kubectl_call
-    pub(super) fn have(&self, verbs: &[&str], object: &KubernetesObject) -> bool {
+    pub(super) fn has_kubectl_call(&self, verbs: &[&str], object: &KubernetesObject) -> bool {
         let (kind, name) = (object.kind.as_str(), object.name());
         verbs.iter().any(|verb| self.kubectl_calls.contains(&KubectlCall::new(verb, kind, name)))
     }

@@ -38,7 +38,7 @@ pub(super) fn find(
         if service.is_headless || object.namespace() != workload.object.namespace() {
             continue;
         }
-        let Some(service_name) = service.name.known() else { continue };
+        let Some(service_name) = service.name.known_str() else { continue };
 
         let variable = format!("{}_PORT", service_name.to_ascii_uppercase().replace('-', "_"));
         if let Some(harmful) = harmful_variables.iter().find(|harmful| harmful.name == variable) {
@@ -46,7 +46,7 @@ pub(super) fn find(
                 variable,
                 service: service.name.clone(),
                 image: image.clone(),
-                is_port: harmful.is_read_as_port,
+                is_read_as_port: harmful.is_read_as_port,
             });
         }
     }
@@ -56,7 +56,8 @@ pub(super) fn find(
 /// Returns the variables that would break `image`, apart from those that `process` sets itself and so overrides.
 fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &Text) -> Vec<HarmfulVariable> {
     let program = neighbour::of_image(image.as_str());
-    let image_facts = image::identify(image, workload.group.all.reader.options_of_process(process).images);
+    let image_facts =
+        image::identify(image, workload.group.context.reader.options_of_process(process).images);
 
     let rejected_by_kafka = image_facts.refused_variables.iter().map(|(name, _)| (*name).to_owned());
     let rejected_by_program = program.into_iter().flat_map(|program| {

@@ -6,7 +6,7 @@ use super::groups::ObjectGroup;
 use super::labels::{PodLabel, pod_labels, without_ordinal};
 use super::objects::KubernetesObject;
 use super::ordinals;
-use super::substitution::{self, is_plain};
+use super::substitution::{self, is_literal};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
@@ -91,8 +91,9 @@ impl<'m> GroupServices<'m> {
 
     /// Returns `true` if `service` is headless, or is known to forward each of its ports to the same port number.
     fn preserves_ports(&self, service: &KubernetesService) -> bool {
-        let target_number =
-            |port: &ServicePort| port.number().or_else(|| *self.container_ports.get(port.target.as_str())?);
+        let target_number = |port: &ServicePort| {
+            port.target_number().or_else(|| *self.container_ports.get(port.target.as_str())?)
+        };
         service.is_headless
             || (service.has_all_ports
                 && service.ports.iter().all(|port| target_number(port) == Some(port.port)))
@@ -116,7 +117,7 @@ impl<'m> GroupServices<'m> {
     ///
     /// These names resolve, but it is unknown what answers at them.
     pub(super) fn unresolved_endpoints(&self, processes: &[Process]) -> Vec<Endpoint> {
-        let workloads = self.group.own.iter().filter(|object| object.pod().is_some());
+        let workloads = self.group.members.iter().filter(|object| object.pod_template().is_some());
         let workload_aliases =
             workloads.flat_map(|workload| self.alias_services(workload, None)).map(KubernetesObject::name);
         let pod_aliases = processes.iter().flat_map(|process| process.instance.aliases()).map(Text::as_str);
@@ -175,7 +176,7 @@ fn index_by_rarest_label(entries: &[GroupService<'_>]) -> HashMap<PodLabel, Vec<
 
 fn container_ports_by_name<'m>(group: &ObjectGroup<'m>) -> HashMap<&'m str, Option<u16>> {
     let mut numbers = HashMap::default();
-    let containers = group.own.iter().copied().flat_map(KubernetesObject::containers);
+    let containers = group.members.iter().copied().flat_map(KubernetesObject::containers);
     for port in containers.flat_map(|container| container.items("ports")) {
         let number = port.port("containerPort");
         let recorded = numbers.entry(port.str("name")).or_insert(number);
@@ -202,7 +203,7 @@ fn pod_host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<Stri
     if governing_service.is_empty() {
         let explicit_name =
             |pod: &YamlValue| Some(format!("{}.{}", pod.text("spec.hostname")?, pod.text("spec.subdomain")?));
-        return Vec::from_iter(workload.pod().and_then(explicit_name));
+        return Vec::from_iter(workload.pod_template().and_then(explicit_name));
     }
 
     let ordinals = match ordinal {
@@ -213,23 +214,23 @@ fn pod_host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<Stri
 }
 
 fn read_service(group: &ObjectGroup<'_>, object: &KubernetesObject) -> KubernetesService {
-    let spec = object.root.at("spec");
+    let spec = object.root.lookup("spec");
     let ports = Vec::from_iter(spec.items("ports").iter().filter_map(read_port));
-    let selector = spec.labels("selector");
+    let selector = spec.string_pairs("selector");
     let is_external = spec.str("type") == "ExternalName";
     let may_publish_unready_pods =
-        spec.is_true("publishNotReadyAddresses") || !is_plain(spec.str("publishNotReadyAddresses"));
+        spec.is_true("publishNotReadyAddresses") || !is_literal(spec.str("publishNotReadyAddresses"));
 
     KubernetesService {
-        name: substitution::with_holes(&object.title()),
+        name: substitution::with_holes(&object.name_text()),
         is_headless: spec.str("clusterIP") == "None",
         is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
         is_external,
         is_ready_only: !is_external && !may_publish_unready_pods,
-        is_unpatched: object.is_whole() && !group.all.is_patched(object),
+        is_unpatched: object.is_complete() && !group.context.may_be_patched(object),
         has_all_ports: ports.len() == spec.items("ports").len(),
         ports,
-        stray_labels: unmatched_labels(group, object, &selector),
+        unmatched_labels: unmatched_labels(group, object, &selector),
         selector_place: spec.span("selector").unwrap_or(object.kind.span()),
         selector,
     }
@@ -246,12 +247,12 @@ fn unmatched_labels(
     service: &KubernetesObject,
     selector: &[PodLabel],
 ) -> Vec<PodLabel> {
-    let mut overlays = group.overlays.iter().copied().chain(group.all.overlays.including_object(service));
-    let labels_may_change = !service.is_whole()
-        || selector.iter().any(|(_, value)| substitution::is_in(value))
-        || overlays.any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
+    let mut overlays = group.overlays.iter().copied().chain(group.context.overlays.including_object(service));
+    let labels_may_change = !service.is_complete()
+        || selector.iter().any(|(_, value)| substitution::has_placeholder(value))
+        || overlays.any(|overlay| overlay.first_change.is_some() || overlay.adds_labels);
     if labels_may_change {
         return Vec::new();
     }
-    selector.iter().filter(|label| !group.all.any_pod_may_have_label(label)).cloned().collect()
+    selector.iter().filter(|label| !group.context.any_pod_may_have_label(label)).cloned().collect()
 }

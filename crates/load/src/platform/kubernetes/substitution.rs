@@ -21,15 +21,13 @@ struct Placeholder<'t> {
     name: &'t str,
 }
 
-// RENAME has_placeholder
-pub(super) fn is_in(text: &str) -> bool {
+pub(super) fn has_placeholder(text: &str) -> bool {
     find_placeholder(text, 0).is_some()
 }
 
 /// Returns `true` if `text` has no template tag, `$`, hole or placeholder, so that it reaches Kubernetes as written.
-// RENAME is_literal
-pub(super) fn is_plain(text: &str) -> bool {
-    !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !is_in(text)
+pub(super) fn is_literal(text: &str) -> bool {
+    !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !has_placeholder(text)
 }
 
 /// Returns `true` if the first placeholder in `text` is called `name`, as in a variable with `name: ZONE` and `value: ${ZONE}`.
@@ -39,12 +37,12 @@ pub(super) fn is_first_placeholder(name: &str, text: &str) -> bool {
 
 /// Returns `value` with a hole for each template tag, and for each placeholder apart from [`POD_VARIABLES`].
 pub(super) fn with_holes(value: &Text) -> Text {
-    with_holes_except(&jinja::with_holes(value), |_| false)
+    with_holes_except(&jinja::replace_tags_with_holes(value), |_| false)
 }
 
 /// Returns `value` with a hole for each placeholder, except for [`POD_VARIABLES`] and the names that `is_expanded_in_pod` accepts.
 pub(super) fn with_holes_except(value: &Text, is_expanded_in_pod: impl Fn(&str) -> bool) -> Text {
-    let mut result = Text::at(value.place());
+    let mut result = Text::empty_at(value.place());
     let (mut copied_until, mut search_from) = (0, 0);
     while let Some(Placeholder { range, name }) = find_placeholder(value.as_str(), search_from) {
         search_from = range.end;
@@ -129,10 +127,10 @@ mod tests {
     #[test]
     fn recognises_placeholders_by_form() {
         for text in ["${zone:-a}", "$ZONE", "#{Zone}#", "<your-host>", "__ZONE__", "ZONE_PLACEHOLDER"] {
-            assert!(is_in(text), "{text}");
+            assert!(has_placeholder(text), "{text}");
         }
         for text in ["${file:/etc/kafka:key}", "$(ZONE)", "$zone", "PLAINTEXT"] {
-            assert!(!is_in(text), "{text}");
+            assert!(!has_placeholder(text), "{text}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the objects that Kafka's pods depend on, and reads the fields that limit how these objects can be updated.
 
-use super::fixed::{self, or_default, uniform};
+use super::fixed::{self, canonical_text, or_default};
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
 use super::operators::kinds;
@@ -11,7 +11,7 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::decode_secret_value;
 use kraftlint_model::ObjectField;
-use kraftlint_model::kubernetes::updates::{FixedObject, UpdateLimits};
+use kraftlint_model::kubernetes::updates::{RestrictedObject, UpdateLimits};
 
 /// Returns the update limits of each workload that may run nodes, and of each cluster resource of Confluent's operator, by name.
 pub(super) fn read<'m>(
@@ -25,16 +25,17 @@ pub(super) fn read<'m>(
             related_objects(workload, services).into_iter().filter_map(|object| fixed_object(group, object));
         let limits = UpdateLimits {
             objects: objects.collect(),
-            first_updated: first_updated_ordinal(workload).unwrap_or(0),
+            first_updated_ordinal: first_updated_ordinal(workload).unwrap_or(0),
         };
         limits_by_name.insert(workload.name.as_str().to_owned(), limits);
     }
 
-    for object in &group.own {
+    for object in &group.members {
         // Only the resources of Confluent's operator have `dataVolumeCapacity`.
-        if kinds::has_nodes(object) && object.root.has("spec.dataVolumeCapacity") {
+        if kinds::defines_nodes(object) && object.root.has("spec.dataVolumeCapacity") {
             let objects = Vec::from_iter(fixed_object(group, object));
-            limits_by_name.insert(object.name().to_owned(), UpdateLimits { objects, first_updated: 0 });
+            limits_by_name
+                .insert(object.name().to_owned(), UpdateLimits { objects, first_updated_ordinal: 0 });
         }
     }
     limits_by_name
@@ -68,7 +69,7 @@ pub(super) fn related_objects<'m>(
 /// Returns the lowest ordinal that a rolling update reaches, if the workload has a `partition` that no patch may change.
 fn first_updated_ordinal(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> Option<u32> {
     let partition: u32 = object.root.str("spec.updateStrategy.rollingUpdate.partition").parse().ok()?;
-    if group.all.may_set(object, "updateStrategy") {
+    if group.context.may_set_key(object, "updateStrategy") {
         return None;
     }
     ordinals::first_ordinal(object)?.checked_add(partition)
@@ -77,53 +78,53 @@ fn first_updated_ordinal(&WorkloadObject { group, object, .. }: &WorkloadObject<
 /// Returns the identity and the restricted fields of `object`. A field that an overlay or a script may change is a hole.
 ///
 /// Returns `None` if the object is incomplete, is recreated rather than updated, or has no such fields.
-fn fixed_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<FixedObject> {
-    if !object.is_whole() || is_recreated_on_change(object) {
+fn fixed_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<RestrictedObject> {
+    if !object.is_complete() || is_recreated_on_change(object) {
         return None;
     }
 
-    let identity = fixed::name_of(group, object);
+    let identity = fixed::object_identity(group, object);
     let mut fields = restricted_fields(object, &identity.name)?;
-    let gets_labels = group.all.gets_labels(object);
+    let gets_labels = group.context.gets_labels(object);
     for (key, value) in &mut fields {
-        if group.all.may_set(object, key) || (*key == "selector" && gets_labels) {
+        if group.context.may_set_key(object, key) || (*key == "selector" && gets_labels) {
             *value = Text::hole(value.span());
         }
     }
-    Some(FixedObject { kind: object.kind.to_string(), object: identity, fields })
+    Some(RestrictedObject { kind: object.kind.to_string(), object: identity, fields })
 }
 
 /// Returns `true` if an annotation makes Helm, Flux or Argo CD delete and recreate `object` instead of updating it.
 ///
 /// This is never true for a claim, because recreating it would lose its data.
 fn is_recreated_on_change(object: &KubernetesObject) -> bool {
-    let annotation = |name: &str| object.root.at("metadata.annotations").get(name).as_str();
+    let annotation = |name: &str| object.root.lookup("metadata.annotations").get(name).as_str();
     let is_forced = !annotation("helm.sh/hook").is_empty()
         || annotation("kustomize.toolkit.fluxcd.io/force").eq_ignore_ascii_case("enabled")
         || annotation("argocd.argoproj.io/sync-options").contains("Force=true");
-    is_forced && !object.is("PersistentVolumeClaim")
+    is_forced && !object.is_kind("PersistentVolumeClaim")
 }
 
 /// Returns the fields of `object` whose changes Kubernetes or an operator may reject. Missing fields get the location of `name`.
 ///
 /// Returns `None` for other kinds, and for a patch, which is recognised by its lack of a required field such as `selector`.
 fn restricted_fields(object: &KubernetesObject, name: &Text) -> Option<Vec<ObjectField>> {
-    let (root, spec) = (&object.root, object.root.at("spec"));
-    let field = |key: &'static str| (key, uniform(spec.at(key), name));
+    let (root, spec) = (&object.root, object.root.lookup("spec"));
+    let field = |key: &'static str| (key, canonical_text(spec.lookup(key), name));
 
     Some(match object.kind.as_str() {
         "PersistentVolumeClaim" if spec.has("accessModes") => {
             let mut fields = fixed::claim_fields(spec, name);
-            fields.push(("storage", uniform(spec.at("resources.requests.storage"), name)));
+            fields.push(("storage", canonical_text(spec.lookup("resources.requests.storage"), name)));
             fields
         }
         "Service" => vec![field("clusterIP"), field("type")],
         "DaemonSet" | "Deployment" if spec.has("selector") => vec![field("selector")],
         "StatefulSet" if spec.has("selector") => {
-            vec![("updateStrategy", update_strategy_type(spec.at("updateStrategy"), name))]
+            vec![("updateStrategy", update_strategy_type(spec.lookup("updateStrategy"), name))]
         }
         "ConfigMap" | "Secret" => vec![
-            ("type", or_default(uniform(root.at("type"), name), "Opaque")),
+            ("type", or_default(canonical_text(root.lookup("type"), name), "Opaque")),
             ("immutable", Text::decoded(root.is_true("immutable").to_string(), name.span())),
             ("data", Text::decoded(immutable_data(object), name.span())),
         ],
@@ -138,7 +139,7 @@ fn restricted_fields(object: &KubernetesObject, name: &Text) -> Option<Vec<Objec
 fn update_strategy_type(strategy: &YamlValue, owner: &Text) -> Text {
     match strategy.span("rollingUpdate") {
         Some(place) => Text::hole(place),
-        None => uniform(strategy.at("type"), owner),
+        None => canonical_text(strategy.lookup("type"), owner),
     }
 }
 
@@ -152,8 +153,9 @@ fn immutable_data(object: &KubernetesObject) -> String {
 
     let mut entries = Vec::new();
     for field in ["binaryData", "data", "stringData"] {
-        for (key, value) in object.root.labels(field) {
-            let decoded_value = if field == "data" && object.is("Secret") { decode_secret_value(&value) } else { None };
+        for (key, value) in object.root.string_pairs(field) {
+            let decoded_value =
+                if field == "data" && object.is_kind("Secret") { decode_secret_value(&value) } else { None };
             entries.push(format!("{key}={}", decoded_value.unwrap_or(value)));
         }
     }

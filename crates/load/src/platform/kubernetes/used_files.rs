@@ -8,11 +8,10 @@ use crate::shared::prelude::*;
 use kraftlint_model::Operator;
 
 /// Logs as used each manifest that contributed to a node, a client or a known program.
-// RENAME log_used_files
-pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &KubernetesObjects) {
+pub(crate) fn log_used_files(reader: &mut Reader<'_>, model: &Model, objects: &KubernetesObjects) {
     let contributing = LazyCell::new(|| contributing_files(model));
     let has_operator = model.nodes.iter().any(|node| node.operator_member.is_some());
-    for object in objects.plain() {
+    for object in objects.applied_as_written() {
         let file = reader.sources.name(object.file());
         if has_operator && kinds::belongs_to_cluster(object) {
             reader.log.note(file, true, "resources for an operator");
@@ -49,6 +48,6 @@ fn contributing_files(model: &Model) -> HashSet<FileId> {
     }
 
     let clusters = model.nodes.iter().filter_map(|node| model.strimzi_cluster(node));
-    files.extend(clusters.filter_map(|cluster| Some(cluster.operator.as_ref()?.file())));
+    files.extend(clusters.filter_map(|cluster| Some(cluster.operator_version.as_ref()?.file())));
     files
 }

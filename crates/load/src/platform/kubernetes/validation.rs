@@ -5,7 +5,7 @@ use super::field_paths::{PathStep, for_each_match, format_path};
 use super::groups::ObjectGroup;
 use super::node_dependencies::NodeDependencies;
 use super::objects::KubernetesObject;
-use super::substitution::is_plain;
+use super::substitution::is_literal;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema::{self, FieldRequirement, KubernetesType, SchemaField};
@@ -19,7 +19,7 @@ pub(super) fn invalid_objects(group: &ObjectGroup<'_>) -> Vec<InvalidObject> {
     }
 
     let dependencies = NodeDependencies::default();
-    let complete_objects = group.own.iter().filter(|object| object.is_whole());
+    let complete_objects = group.members.iter().filter(|object| object.is_complete());
     let mut invalid =
         Vec::from_iter(complete_objects.filter_map(|object| validate(group, &dependencies, object)));
     invalid.extend(duplicate_objects::find(group, &dependencies));
@@ -36,12 +36,12 @@ fn validate<'m>(
     fields.extend(check_selector_matches_pods(&object.root));
 
     // A patch may supply or correct a field, but a wrong type is always reported.
-    let overlays = group.all.overlays.including_object(object);
+    let overlays = group.context.overlays.including_object(object);
     let is_patched = is_patch_or_patched(group, object);
     let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
     fields.retain(|field| match field.flaw {
         FieldFlaw::Type { .. } => true,
-        FieldFlaw::SelectsOthers(_) => !is_patched && !gets_labels,
+        FieldFlaw::SelectorMismatch(_) => !is_patched && !gets_labels,
         _ => !is_patched,
     });
 
@@ -53,15 +53,15 @@ fn validate<'m>(
 
     let misspelt = misspelt_keys(object);
     let is_valid = fields.is_empty() && misspelt.is_empty();
-    if is_valid || !object.root.says_kafka() {
+    if is_valid || !object.root.mentions_kafka() {
         return None;
     }
     Some(InvalidObject {
         misspelt,
-        namesake: None,
+        duplicate_of: None,
         is_for_nodes: dependencies.contains(group, object),
         kind: object.kind.clone(),
-        name: object.title(),
+        name: object.name_text(),
         span: object.root.place().unwrap_or(object.kind.span()),
         is_kustomized: !overlays.is_empty(),
         fields,
@@ -70,23 +70,23 @@ fn validate<'m>(
 
 /// Returns `true` if a patch may change `object`, or if its file is named like a patch, such as `kafka-patch.yaml`.
 pub(super) fn is_patch_or_patched(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
-    let file_name = path::file_name(group.all.reader.sources.name(object.file()));
-    group.all.is_patched(object) || file_name.split(['-', '_', '.']).any(|word| word == "patch")
+    let file_name = path::file_name(group.context.reader.sources.name(object.file()));
+    group.context.may_be_patched(object) || file_name.split(['-', '_', '.']).any(|word| word == "patch")
 }
 
 /// Returns the fields of `object` that violate its schema, or `None` if no schema is known for its kind and API version.
 fn schema_violations(object: &KubernetesObject) -> Option<Vec<InvalidField>> {
     let root = &object.root;
-    let kind_schemas = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
+    let kind_schemas = schema::requirements_of_kind(root.str("apiVersion"), object.kind.as_str())?;
 
     let mut violations = Vec::new();
     for fields in [schema::METADATA].into_iter().chain(kind_schemas) {
         check_fields(root, "", fields, &mut violations);
     }
-    if let Some(pod) = object.pod() {
+    if let Some(pod) = object.pod_template() {
         check_fields(pod, "", schema::POD, &mut violations);
         // The metadata of a bare Pod was checked above.
-        if !object.is("Pod") {
+        if !object.is_kind("Pod") {
             check_fields(pod, "template", schema::METADATA, &mut violations);
         }
         for container in all_containers(pod) {
@@ -127,7 +127,7 @@ fn check_requirement(requirement: FieldRequirement, value: &YamlValue) -> Option
             if actual_type != KubernetesType::Mapping || missing.is_empty() {
                 return None;
             }
-            Some(FieldFlaw::Lacks(missing))
+            Some(FieldFlaw::MissingFields(missing))
         }
         FieldRequirement::OneOf(allowed) => {
             // Text such as `SERVICE_TYPE` or `${type}` may be a placeholder.
@@ -148,8 +148,8 @@ fn check_requirement(requirement: FieldRequirement, value: &YamlValue) -> Option
 fn may_be_placeholder(text: &str, actual_type: KubernetesType, expected_type: KubernetesType) -> bool {
     match (actual_type, expected_type) {
         (KubernetesType::Text, KubernetesType::Number) if text.parse::<i64>().is_err() => true,
-        (KubernetesType::Text, KubernetesType::Boolean) if schema::boolean(text).is_none() => true,
-        _ => !is_plain(text),
+        (KubernetesType::Text, KubernetesType::Boolean) if schema::parse_yaml_boolean(text).is_none() => true,
+        _ => !is_literal(text),
     }
 }
 
@@ -170,15 +170,15 @@ fn invalid_field(path: &[PathStep<'_>], value: &YamlValue, flaw: FieldFlaw) -> O
 
 /// Returns the first label in a workload's selector that its own pod template lacks, or has with another value.
 fn check_selector_matches_pods(root: &YamlValue) -> Option<InvalidField> {
-    let pod_labels = root.at("spec.template.metadata.labels");
+    let pod_labels = root.lookup("spec.template.metadata.labels");
     if pod_labels.entries().is_empty() {
         return None;
     }
 
-    for (key, value) in root.at("spec.selector.matchLabels").entries() {
+    for (key, value) in root.lookup("spec.selector.matchLabels").entries() {
         let (selected, actual) = (value.as_str(), pod_labels.get(key.as_str()).as_str());
-        if selected != actual && [key.as_str(), selected, actual].into_iter().all(is_plain) {
-            let flaw = FieldFlaw::SelectsOthers(format!("{key}: {selected}"));
+        if selected != actual && [key.as_str(), selected, actual].into_iter().all(is_literal) {
+            let flaw = FieldFlaw::SelectorMismatch(format!("{key}: {selected}"));
             return Some(InvalidField { path: "spec.selector".to_owned(), place: value.place()?, flaw });
         }
     }
@@ -192,7 +192,7 @@ fn misspelt_keys(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
     let root = &object.root;
     let kind_fields = field_names::fields_of_kind(root.str("apiVersion"), object.kind.as_str());
     let mut sections = vec![(root, field_names::OBJECT), (root, kind_fields)];
-    if let Some(pod) = object.pod() {
+    if let Some(pod) = object.pod_template() {
         sections.push((pod, field_names::POD));
         sections.extend(all_containers(pod).map(|container| (container, field_names::CONTAINER)));
     }
@@ -203,7 +203,8 @@ fn misspelt_keys(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
             for_each_match(section, pattern, &mut Vec::new(), &mut |_, mapping| {
                 for (key, _) in mapping.entries() {
                     misspelt.extend(
-                        spelling::intended_word(key.as_str(), valid_fields).map(|intended| (key.clone(), intended)),
+                        spelling::intended_word(key.as_str(), valid_fields)
+                            .map(|intended| (key.clone(), intended)),
                     );
                 }
             });

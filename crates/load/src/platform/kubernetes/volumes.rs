@@ -64,14 +64,17 @@ impl<'m> MountedVolume<'m> {
 
     /// Returns the `configMap` or `secret` field of the volume, if it has one.
     pub(super) fn config_source(&self) -> Option<&'m YamlValue> {
-        ["configMap", "secret"].into_iter().find(|key| self.volume.has(key)).map(|key| self.volume.at(key))
+        ["configMap", "secret"]
+            .into_iter()
+            .find(|key| self.volume.has(key))
+            .map(|key| self.volume.lookup(key))
     }
 
     /// Returns the files of the volume, if it is a ConfigMap whose data is known.
     pub(super) fn config_map_files(&self) -> Option<Vec<VolumeFile>> {
-        let name = self.volume.at("configMap.name").scalar()?;
-        let data = self.workload.group.data("ConfigMap", name.as_str())?;
-        Some(select_items(data, self.volume.at("configMap")))
+        let name = self.volume.lookup("configMap.name").scalar()?;
+        let data = self.workload.group.plain_text_data("ConfigMap", name.as_str())?;
+        Some(select_items(data, self.volume.lookup("configMap")))
     }
 
     /// Returns the JAAS files for Kafka servers in the volume's Secrets. No rule reads the other files of a Secret.
@@ -79,12 +82,12 @@ impl<'m> MountedVolume<'m> {
         let group = self.workload.group;
         let mut files = Vec::new();
         for source in self.volume.items("projected.sources").iter().chain([self.volume]) {
-            let source = source.at("secret");
-            let Some(name) = source.at("secretName").scalar().or(source.at("name").scalar()) else {
+            let source = source.lookup("secret");
+            let Some(name) = source.lookup("secretName").scalar().or(source.lookup("name").scalar()) else {
                 continue;
             };
             let Some(secret) = group.get("Secret", name.as_str()) else { continue };
-            if !secret.is_broken && !group.all.is_patched(secret) {
+            if !secret.has_syntax_error && !group.context.may_be_patched(secret) {
                 files.extend(select_items(server_jaas_entries(&secret.root), source));
             }
         }
@@ -130,7 +133,11 @@ impl<'m> MountedVolume<'m> {
                 Some(_) => continue,
                 None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
             };
-            let content = if by_name::is_sh(file) { jinja::with_holes(&content) } else { content };
+            let content = if by_name::has_sh_extension(file) {
+                jinja::replace_tags_with_holes(&content)
+            } else {
+                content
+            };
             mounts.push(Mount {
                 target,
                 source: MountSource::Content(content),
@@ -158,7 +165,7 @@ impl<'m> MountedVolume<'m> {
         let WorkloadObject { group, object, spec, .. } = self.workload;
         let is_empty_dir = self.volume.has("emptyDir") && !self.is_claim_template;
         let are_writers_known =
-            object.is_whole() && !group.has_patches() && !container.has("lifecycle.postStart");
+            object.is_complete() && !group.has_patches() && !container.has("lifecycle.postStart");
         if !is_empty_dir || !are_writers_known {
             return false;
         }
@@ -173,9 +180,9 @@ impl<'m> MountedVolume<'m> {
 
     /// Returns the volume as the pod with this `ordinal` sees it.
     pub(super) fn into_pod_volume(self, ordinal: Option<u32>) -> PodVolume {
-        let class = self.claim.and_then(|claim| claim.at("spec.storageClassName").scalar());
+        let class = self.claim.and_then(|claim| claim.lookup("spec.storageClassName").scalar());
         let bound_host_volume = class.and_then(|class| self.only_host_path_volume(class.as_str()));
-        let host_path = bound_host_volume.unwrap_or(self.volume).at("hostPath");
+        let host_path = bound_host_volume.unwrap_or(self.volume).lookup("hostPath");
         // Without a type, the container runtime creates a missing folder.
         let creates_host_folder = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
 
@@ -189,8 +196,8 @@ impl<'m> MountedVolume<'m> {
         PodVolume {
             backing: self.backing_storage(ordinal),
             unknown_source: self.unknown_source(),
-            folder: self.canonical_string(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
-            unknown_folder: self.hole_if_unknown(self.mount.at("subPath")),
+            folder: self.canonical_string(self.mount.lookup("subPath")) + self.mount.str("subPathExpr"),
+            unknown_folder: self.hole_if_unknown(self.mount.lookup("subPath")),
             has_sub_path: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim,
             claim_object: self.claim_object_name(),
@@ -207,7 +214,7 @@ impl<'m> MountedVolume<'m> {
         if self.claim.is_some() {
             VolumeSource::Claim(self.qualified_claim_name(ordinal))
         } else if self.volume.has("hostPath") {
-            VolumeSource::Machine(self.canonical_string(self.volume.at("hostPath.path")))
+            VolumeSource::HostPath(self.canonical_string(self.volume.lookup("hostPath.path")))
         } else if self.volume.has("emptyDir") || self.volume.has("ephemeral") {
             VolumeSource::Pod
         } else {
@@ -218,34 +225,34 @@ impl<'m> MountedVolume<'m> {
     /// Returns the name of the claim, preceded by its namespace if that is known, as in `prod/data-kafka-0`.
     fn qualified_claim_name(&self, ordinal: Option<u32>) -> String {
         let WorkloadObject { group, object, .. } = self.workload;
-        let owner = fixed::name_of(group, object);
+        let owner = fixed::object_identity(group, object);
         let claim_name = if self.is_claim_template {
             let pod_name = match ordinal {
                 Some(ordinal) => format!("{}-{ordinal}", owner.name),
                 None => fixed::first_pod_name(&owner, object),
             };
-            format!("{}-{pod_name}", self.canonical_string(self.mount.at("name")))
+            format!("{}-{pod_name}", self.canonical_string(self.mount.lookup("name")))
         } else {
-            self.canonical_string(self.volume.at("persistentVolumeClaim.claimName"))
+            self.canonical_string(self.volume.lookup("persistentVolumeClaim.claimName"))
         };
         path::child(owner.namespace.as_ref().map_or("", Text::as_str), &claim_name)
     }
 
     /// Returns the name in the manifest of the claim. Claims are often kept in another folder, so that they outlive the workload.
     fn claim_object_name(&self) -> Option<Text> {
-        let name = self.volume.at("persistentVolumeClaim.claimName").scalar()?.as_str();
-        Some(self.workload.group.get_in_any_folder("PersistentVolumeClaim", name)?.title())
+        let name = self.volume.lookup("persistentVolumeClaim.claimName").scalar()?.as_str();
+        Some(self.workload.group.get_in_any_folder("PersistentVolumeClaim", name)?.name_text())
     }
 
     fn is_provisioned_manually(&self, storage_class: &'m str) -> bool {
-        let definition = self.workload.group.all.unique_object("StorageClass", storage_class);
+        let definition = self.workload.group.context.unique_object("StorageClass", storage_class);
         definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner")
     }
 
     /// Returns the `spec` of the only PersistentVolume of `storage_class`, if it is a `hostPath` that is not reserved for a claim.
     fn only_host_path_volume(&self, storage_class: &str) -> Option<&'m YamlValue> {
         let specs =
-            self.workload.group.objects_of_kind("PersistentVolume").map(|volume| volume.root.at("spec"));
+            self.workload.group.objects_of_kind("PersistentVolume").map(|volume| volume.root.lookup("spec"));
         let mut in_class = specs
             .filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == storage_class);
         let spec = in_class.next()?;
@@ -261,17 +268,17 @@ impl<'m> MountedVolume<'m> {
     fn unknown_source(&self) -> Option<Text> {
         let fields = ["persistentVolumeClaim.claimName", "hostPath.path"];
         let field = fields.into_iter().find(|field| self.volume.has(field))?;
-        self.hole_if_unknown(self.volume.at(field))
+        self.hole_if_unknown(self.volume.lookup(field))
     }
 
     fn hole_if_unknown(&self, value: &YamlValue) -> Option<Text> {
-        let text = fixed::uniform(value, &self.name);
-        if text.known().is_some() { None } else { Some(text) }
+        let text = fixed::canonical_text(value, &self.name);
+        if text.known_str().is_some() { None } else { Some(text) }
     }
 
     /// Returns `value` as a string, which is a single hole if a template fills in any part of it.
     fn canonical_string(&self, value: &YamlValue) -> String {
-        fixed::uniform(value, &self.name).as_str().to_owned()
+        fixed::canonical_text(value, &self.name).as_str().to_owned()
     }
 }
 

@@ -30,7 +30,7 @@ impl<'m> WorkloadObject<'m> {
         group: &'m ObjectGroup<'m>,
         object: &'m KubernetesObject,
     ) -> Option<WorkloadObject<'m>> {
-        let spec = object.pod()?.at("spec");
+        let spec = object.pod_template()?.lookup("spec");
         let sidecars = spec.items("initContainers").iter().filter(|container| is_sidecar(container));
         let containers: Vec<&YamlValue> = spec.items("containers").iter().chain(sidecars).collect();
         let main = *containers.iter().find(|container| is_kafka(group, container)).or(containers.first())?;
@@ -69,12 +69,16 @@ pub(super) fn has_custom_entrypoint(group: &ObjectGroup<'_>, container: &YamlVal
 
 fn image_facts(group: &ObjectGroup<'_>, container: &YamlValue) -> Option<&'static ImageFacts> {
     let name = container.get("image").scalar()?;
-    Some(image::identify(name, group.all.reader.options.at([group.folder]).images))
+    Some(image::identify(name, group.context.reader.options.for_homes([group.folder]).images))
 }
 
 /// Returns how the image of `container` is built, if it has Kafka and its Dockerfile is among the input files.
 pub(super) fn image_build<'m>(group: &ObjectGroup<'m>, container: &YamlValue) -> Option<&'m ServiceBuild> {
-    group.all.builds.of_pod(container.str("image"), group.folder, group.all.reader.options.at([group.folder]))
+    group.context.builds.for_pod(
+        container.str("image"),
+        group.folder,
+        group.context.reader.options.for_homes([group.folder]),
+    )
 }
 
 /// Returns `true` if the variables, image name or command of a container with an unknown image suggest a Kafka server.
@@ -83,16 +87,17 @@ fn looks_like_server(group: &ObjectGroup<'_>, container: &YamlValue) -> bool {
     if container.items("env").iter().any(|variable| is_roles_variable(variable.str("name"))) {
         return neighbour::of_image(image).is_none();
     }
-    if kafka_signs::names_server(image) || command_starts_server(container) {
+    if kafka_signs::is_server_chart_or_image(image) || command_starts_server(container) {
         return true;
     }
 
     // Applications often import the brokers' ConfigMap too, so the container must also be named like a server.
     let name = container.str("name");
-    let is_named_like_server = kafka_signs::names_server(name) || matches!(name, "broker" | "controller");
+    let is_named_like_server =
+        kafka_signs::is_server_chart_or_image(name) || matches!(name, "broker" | "controller");
     let config_maps = container.items("envFrom").iter().map(|entry| entry.str("configMapRef.name"));
     let mut imported_variables =
-        config_maps.filter_map(|config_map| group.data("ConfigMap", config_map)).flatten();
+        config_maps.filter_map(|config_map| group.plain_text_data("ConfigMap", config_map)).flatten();
     is_named_like_server && imported_variables.any(|(key, _)| is_roles_variable(key.as_str()))
 }
 

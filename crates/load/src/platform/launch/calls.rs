@@ -1,6 +1,6 @@
 //! Finds the project that each `docker compose up` and `down` is for.
 
-use crate::shared::compose::compose_calls::{ComposeCall, path_in};
+use crate::shared::compose::compose_calls::{ComposeCall, resolve_written_path};
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::launch::StartOptions;
@@ -35,8 +35,7 @@ pub(super) enum ComposeVerb {
 }
 
 impl LaunchedProjects {
-    // RENAME new
-    pub(crate) fn of(sources: &Sources, model: &Model) -> LaunchedProjects {
+    pub(crate) fn new(sources: &Sources, model: &Model) -> LaunchedProjects {
         let mut projects = LaunchedProjects::default();
         for project in
             model.deployments.iter().filter(|project| matches!(project.platform, Platform::Compose))
@@ -68,7 +67,7 @@ impl LaunchedProjects {
     /// Returns the first file of the project that `call` refers to, and the folder of the repository in which the call runs.
     pub(crate) fn locate<'c>(&self, call: &'c ComposeCall) -> Option<(FileId, &'c str)> {
         call.command
-            .folders
+            .working_directories
             .iter()
             .find_map(|folder| Some((self.find_from_folder(folder, call)?, folder.as_str())))
     }
@@ -77,11 +76,11 @@ impl LaunchedProjects {
     fn find_from_folder(&self, folder: &str, call: &ComposeCall) -> Option<FileId> {
         let mut files = call.command.files.iter();
         let named = files.find_map(|file| self.by_file.get(&self.resolve_file_option(folder, file)));
-        if named.is_some() || call.values("-f").next().is_some() {
+        if named.is_some() || call.option_values("-f").next().is_some() {
             return named.copied();
         }
-        let directory = call.values("--project-directory").last().unwrap_or_default();
-        self.by_folder.get(&path_in(folder, directory)).copied()
+        let directory = call.option_values("--project-directory").last().unwrap_or_default();
+        self.by_folder.get(&resolve_written_path(folder, directory)).copied()
     }
 
     /// Returns the path in the repository that `-f written` refers to.
@@ -95,7 +94,7 @@ impl LaunchedProjects {
         {
             return original;
         }
-        path_in(folder, written)
+        resolve_written_path(folder, written)
     }
 }
 
@@ -108,16 +107,17 @@ impl ProjectCall {
             _ => return None,
         };
         let mut options = Vec::from_iter(call.project_name.iter().map(|name| format!("-p {name}")));
-        options.extend(call.values("--env-file").map(|file| format!("--env-file {file}")));
-        let env_files = call.values("--env-file").map(|file| path_in(folder, file)).collect();
+        options.extend(call.option_values("--env-file").map(|file| format!("--env-file {file}")));
+        let env_files =
+            call.option_values("--env-file").map(|file| resolve_written_path(folder, file)).collect();
 
         Some(ProjectCall {
             first_file,
             verb,
-            place: call.handover.place,
+            place: call.environment.place,
             options: StartOptions { name: call.project_name.clone(), env_files },
             options_text: options.join(" "),
-            is_conditional: call.handover.is_conditional,
+            is_conditional: call.environment.is_conditional,
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the variables that a script requires from its caller, such as the variables of a CI system.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 
 /// Returns the variables that `script` checks for a value, but never sets.
 pub(super) fn required_variables(script: &str) -> Vec<String> {
@@ -15,7 +15,8 @@ pub(super) fn required_variables(script: &str) -> Vec<String> {
     for (dollar, _) in script.match_indices('$') {
         let (before, reference) = script.split_at(dollar);
         let reference = reference.trim_start_matches('$').trim_start_matches(['{', '(']);
-        let (name, after) = reference.split_at(reference.find(|c| !is_in_name(c)).unwrap_or(reference.len()));
+        let (name, after) =
+            reference.split_at(reference.find(|c| !is_variable_name_char(c)).unwrap_or(reference.len()));
 
         // `${NAME:?}` always fails if the variable is unset. After `set -u`, so does any reference without a fallback.
         let operator = after.trim_start_matches(':');
@@ -53,5 +54,5 @@ fn sets_nounset(line: &str) -> bool {
 
 /// Returns the variable name at the end of `text`, such as `PORT` for `export PORT`.
 fn trailing_name(text: &str) -> &str {
-    text.rsplit(|c| !is_in_name(c)).next().unwrap_or_default()
+    text.rsplit(|c| !is_variable_name_char(c)).next().unwrap_or_default()
 }

@@ -57,7 +57,7 @@ pub(super) fn add_to_model(
         let ups = ups_by_file.get(&project.first_file).map(Vec::as_slice).unwrap_or_default();
         let stage = ProjectStage::new(reader, model, project.deployment);
         let Some(deployment) = model.deployments.get_mut(project.deployment) else { continue };
-        if !budget.keep(ups.len() * size_of::<LaunchCommand>()) {
+        if !budget.spend_bytes(ups.len() * size_of::<LaunchCommand>()) {
             return;
         }
         let launch = builder.build(reader, deployment, project.first_file, stage, ups);
@@ -77,9 +77,9 @@ struct ProjectStage {
 impl ProjectStage {
     fn new(reader: &Reader<'_>, model: &Model, project: DeploymentRef) -> ProjectStage {
         let stages = &model.compose.stages;
-        let stage = stages.all.get(&project).filter(|stage| stage.evidence != StartEvidence::User);
+        let stage = stages.by_project.get(&project).filter(|stage| stage.evidence != StartEvidence::User);
         let earlier_launch = stages
-            .earlier
+            .earlier_projects
             .get(&project)
             .and_then(|earlier_project| reader.options.earlier?.model.compose.launches.get(earlier_project));
         ProjectStage {
@@ -118,7 +118,7 @@ impl<'r> LaunchBuilder<'r> {
         let host_env_files = &self.host_env_files;
         let starts_project = |call: &ProjectCall| {
             if is_matched_by_starts {
-                return stage.starts.iter().any(|start| start.place == Some(call.place));
+                return stage.starts.iter().any(|start| start.verb_span == Some(call.place));
             }
             match &env_file {
                 Some(file) => call.options.env_files.contains(file),
@@ -138,7 +138,8 @@ impl<'r> LaunchBuilder<'r> {
         }
 
         let own_commands = own_calls.iter().map(|call| call.place).collect();
-        let mut launch = ProjectLaunch { key, options, own_commands, ..ProjectLaunch::default() };
+        let mut launch =
+            ProjectLaunch { key, options, up_commands: own_commands, ..ProjectLaunch::default() };
         if reader.options.is_compared {
             for up in ups {
                 let cache_entry = self.disks_cache.entry((project.files.clone(), &up.call.options));
@@ -159,7 +160,7 @@ fn read_disks(
     budget: &Budget,
 ) -> Arc<MountedDisks> {
     let bytes = project.files.iter().map(|file| reader.sources.file(*file).bytes().len()).sum();
-    if budget.spend(bytes) { reread::mounted_disks(reader, project, options) } else { Arc::default() }
+    if budget.spend_steps(bytes) { reread::mounted_disks(reader, project, options) } else { Arc::default() }
 }
 
 fn launch_command(reader: &Reader<'_>, up: Up<'_>, disks: &Arc<MountedDisks>, is_own: bool) -> LaunchCommand {

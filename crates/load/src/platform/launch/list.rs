@@ -8,7 +8,7 @@ use crate::shared::shell::resolved::inherited::EnclosingFile;
 use crate::shared::shell::resolved::make::MakeExports;
 use crate::shared::shell::resolved::variables::{CommandVariable, VariableResolver};
 use crate::shared::shell::routines::Routine;
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 use kraftlint_reading::compose;
 use kraftlint_reading::source::is_makefile;
 
@@ -37,10 +37,12 @@ pub(crate) fn list_calls(
         if !may_lead_to_compose(reader, candidate, *file, follows_callers) {
             continue;
         }
-        let calls = match budget.part(|| calls_in(reader, candidate, *file, &resolver, &budget)) {
+        let calls = match budget.run_part(|| calls_in(reader, candidate, *file, &resolver, &budget)) {
             Ok((calls, _)) => calls,
             Err(limit) => {
-                first_gap.get_or_insert_with(|| beyond(limit, Span::new(*file, 0..0), OVER_BUDGET_MESSAGE));
+                first_gap.get_or_insert_with(|| {
+                    over_limit_gap(limit, Span::new(*file, 0..0), OVER_BUDGET_MESSAGE)
+                });
                 continue;
             }
         };
@@ -68,14 +70,14 @@ fn add_external_variables(reader: &Reader<'_>, commands: &mut [compose::ComposeC
 
     let loaders = DotenvLoaders::find(reader);
     let by_place: HashMap<Span, &ComposeCall> =
-        deploys.into_iter().map(|deploy| (deploy.handover.place, deploy)).collect();
+        deploys.into_iter().map(|deploy| (deploy.environment.place, deploy)).collect();
     let mut required_by_file = HashMap::default();
     for command in commands {
-        let Some(deploy) = command.place.and_then(|place| by_place.get(&place)) else { continue };
+        let Some(deploy) = command.verb_span.and_then(|place| by_place.get(&place)) else { continue };
         command.may_load_dotenv = may_get_dotenv(reader, &loaders, deploy);
         command.unknown_variables = variables_with_unknown_values(deploy);
         // After `. ./.env`, a variable passes the script's check although it is not exported.
-        if loaders.at(&command.file).is_none() {
+        if loaders.get(&command.file).is_none() {
             let file = deploy.span.file;
             let required = required_by_file
                 .entry(file)
@@ -87,8 +89,9 @@ fn add_external_variables(reader: &Reader<'_>, commands: &mut [compose::ComposeC
 
 /// Returns the variables that always reach the command, but with an unknown value, as after `HOURS: ${{ vars.HOURS }}`.
 fn variables_with_unknown_values(deploy: &ComposeCall) -> Vec<String> {
-    let is_computed =
-        |value: &CommandVariable| matches!(value, CommandVariable::Written { .. }) && value.known().is_none();
+    let is_computed = |value: &CommandVariable| {
+        matches!(value, CommandVariable::Written { .. }) && value.known_value().is_none()
+    };
     let computed = deploy.variables.by_name.iter().filter(|(_, value)| is_computed(value));
     computed.map(|(name, _)| name.clone()).collect()
 }
@@ -96,8 +99,8 @@ fn variables_with_unknown_values(deploy: &ComposeCall) -> Vec<String> {
 /// Returns `true` if the variables of a `.env` may reach `deploy` in a way that the parsed commands do not show.
 fn may_get_dotenv(reader: &Reader<'_>, loaders: &DotenvLoaders, deploy: &ComposeCall) -> bool {
     // `HOURS=$HOURS docker stack deploy` passes on a variable that was loaded, but not exported.
-    let passes_on = deploy.variables.by_name.values().any(|value| value.known().is_none());
-    loaders.at(&deploy.command.file).is_some_and(|loader| !loader.is_followed || passes_on)
+    let passes_on = deploy.variables.by_name.values().any(|value| value.known_value().is_none());
+    loaders.get(&deploy.command.file).is_some_and(|loader| !loader.is_load_parsed || passes_on)
         || loaders.may_load_for(reader, deploy.span.file)
 }
 
@@ -108,7 +111,7 @@ fn calls_in(
     resolver: &VariableResolver<'_>,
     budget: &Budget,
 ) -> Vec<RoutineCalls> {
-    let enclosing = surroundings(reader, candidate.role, file);
+    let enclosing = enclosing_file(reader, candidate.role, file);
     let routines = reader.routines(candidate.role, file);
     let parsed = routines.iter().filter(|routine| is_worth_parsing(reader, candidate.role, routine));
     parsed.map(|routine| RoutineCalls::read(routine, &enclosing, resolver, budget)).collect()
@@ -160,13 +163,12 @@ fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool 
 }
 
 /// Returns what the commands in `file` inherit from it: the variables of a pipeline, or the exports of a makefile.
-// RENAME enclosing_file
-pub(crate) fn surroundings(reader: &Reader<'_>, role: Role, file: FileId) -> EnclosingFile {
+pub(crate) fn enclosing_file(reader: &Reader<'_>, role: Role, file: FileId) -> EnclosingFile {
     match role {
-        Role::Yaml => EnclosingFile::of_pipeline(reader.yaml(file)),
+        Role::Yaml => EnclosingFile::from_pipeline(reader.yaml(file)),
         _ if is_makefile(reader.sources.name(file)) => {
             EnclosingFile::Makefile(MakeExports::read(&reader.code(file)))
         }
-        _ => EnclosingFile::Plain,
+        _ => EnclosingFile::Script,
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME_VARIABLE;
 use kraftlint_model::Platform;
 use kraftlint_model::compose::launch::{MountedDisks, StartOptions};
 use kraftlint_reading::compose::ComposeStart;
@@ -24,13 +24,14 @@ pub(super) fn rename_project(
     first_start: Option<&ComposeStart>,
     name: &str,
 ) {
-    let uses_name = project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]));
+    let uses_name = project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME_VARIABLE]));
     if uses_name && !has_fixed_start(reader, project) {
-        let (mut renamed, _) = compose::read(reader, &start_for_project(project, first_start), Some(name));
+        let (mut renamed, _) =
+            compose::read_project(reader, &start_for_project(project, first_start), Some(name));
         let templates = project.processes.iter().filter(|process| process.workload().is_template);
         let template_names = templates.map(|process| process.name.as_str()).collect();
-        compose::keep_context(&mut renamed, &project.problems, &template_names);
-        renamed.fragment = project.is_fragment;
+        compose::restore_repository_context(&mut renamed, &project.problems, &template_names);
+        renamed.is_fragment = project.is_fragment;
         *project = docker::deployment(Platform::Compose, renamed);
     }
     project.name = Some(name.to_owned());
@@ -40,7 +41,7 @@ pub(super) fn rename_project(
 fn has_fixed_start(reader: &Reader<'_>, project: &Deployment) -> bool {
     project.host.is_some()
         || !reader.options.compose.env_files.is_empty()
-        || project.files.iter().any(|file| reader.options_in(*file).has_projects)
+        || project.files.iter().any(|file| reader.options_of_file(*file).has_declared_projects)
 }
 
 /// Returns the disks that the services of `project` mount with these `options`. Missing env files are ignored.
@@ -61,7 +62,8 @@ pub(super) fn mounted_disks(
     let start =
         ComposeStart { files, env_files: options.env_files.clone(), ..start_for_project(project, None) };
 
-    let (reread, _) = start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose);
+    let (reread, _) =
+        start.read_project(options.name.as_deref(), reader.files, &mut sources, reader.options.compose);
 
     let mut disks = MountedDisks::default();
     for project in reread.projects {
@@ -80,7 +82,7 @@ pub(super) fn mounted_disks(
 fn start_for_project(project: &Deployment, first_start: Option<&ComposeStart>) -> ComposeStart {
     ComposeStart {
         folder: project.folder.clone(),
-        home: project.start_folder.clone().filter(|_| project.host.is_none()),
+        working_directory: project.start_folder.clone().filter(|_| project.host.is_none()),
         files: project.files.clone(),
         ..first_start.cloned().unwrap_or_default()
     }

@@ -48,7 +48,7 @@ fn apply_swarm_rules(model: &mut Model, deployment: DeploymentRef, deploy: Optio
     if let Some(deploy) = deploy
         && deploy.is_certain
     {
-        deploy.ignored = services::ignored_options(project);
+        deploy.ignored_options = services::ignored_options(project);
         if !deploy.is_also_for_compose {
             services::drop_ignored_options(project);
         }

@@ -47,9 +47,9 @@ fn calls_by_project<'r>(
     }
 
     let starts = reader.calls.iter().flat_map(RoutineCalls::compose_calls).filter(|call| call.is_start());
-    let by_place: HashMap<Span, &ComposeCall> = starts.map(|call| (call.handover.place, call)).collect();
+    let by_place: HashMap<Span, &ComposeCall> = starts.map(|call| (call.environment.place, call)).collect();
     for (project, starts) in &model.compose.stages.starts {
-        for call in starts.all.iter().filter_map(|start| by_place.get(&start.place?)) {
+        for call in starts.all.iter().filter_map(|start| by_place.get(&start.verb_span?)) {
             by_project.entry(*project).or_default().push(call);
         }
     }
@@ -72,20 +72,24 @@ fn summarise(
         distinct(deploys.iter().flat_map(|deploy| directly_read_files(reader, model, project, deploy)));
     let is_certain =
         !files.is_empty() || rendered.is_some_and(|stack| stack.is_printed_by_compose(&reader.sources));
-    let reads_stdin = first.values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
+    let reads_stdin = first.option_values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
     let needs_script = rendered.is_some() || reads_stdin || first.has_process_substitution(&reader.sources);
 
     Some(StackDeploy {
         span: first.span,
-        verb: first.handover.place,
+        verb: first.environment.place,
         name: name.map(str::to_owned),
         needs_script,
         is_certain,
         is_also_for_compose: ups.iter().any(|up| !up.is_trial) || is_described_with_compose(model, project),
-        skipped_variables: skipped_variables(reader, model, project).unwrap_or_default(),
-        compose_only: compose_only::unedited_parts(reader, &files, reader.code(first.span.file).as_str()),
+        unloaded_dotenv_variables: skipped_variables(reader, model, project).unwrap_or_default(),
+        unsupported_parts: compose_only::unedited_parts(
+            reader,
+            &files,
+            reader.code(first.span.file).as_str(),
+        ),
         unedited_config: rendered.and_then(|stack| stack.unedited_config(&reader.sources)),
-        ignored: Vec::new(),
+        ignored_options: Vec::new(),
     })
 }
 
@@ -120,7 +124,7 @@ fn directly_read_files(
         if is_in_unknown_folder && path::file_name(argument) == path::file_name(file) {
             return true;
         }
-        command.folders.iter().any(|folder| path::join(folder, argument) == file)
+        command.working_directories.iter().any(|folder| path::join(folder, argument) == file)
     };
     let is_named =
         |file: &FileId| command.files.iter().any(|argument| refers_to(argument, reader.sources.name(*file)));
@@ -153,7 +157,7 @@ fn skipped_variables(
         names.remove(name);
     }
 
-    let mut usages = plain_values::usages(reader, &model.deployments.get(project)?.files, &[]);
+    let mut usages = plain_values::variable_usages(reader, &model.deployments.get(project)?.files, &[]);
     usages.retain(|usage| names.contains(usage.name.as_str()));
     Some(usages.into_iter().map(|usage| (usage.name, usage.place)).collect())
 }

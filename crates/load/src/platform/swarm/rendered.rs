@@ -76,7 +76,8 @@ pub(super) fn find<'r>(
 /// Returns the first `docker compose config`, or its alias `convert`, in `routine` or in one of its prerequisites.
 fn config_call<'r>(reader: &'r Reader<'_>, routine: &'r RoutineCalls) -> Option<&'r ComposeCall> {
     let prerequisites = reader.calls.iter().filter(|other| {
-        other.routine.file == routine.routine.file && routine.routine.needs.contains(&other.routine.name)
+        other.routine.file == routine.routine.file
+            && routine.routine.prerequisites.contains(&other.routine.name)
     });
     let mut calls = [routine].into_iter().chain(prerequisites).flat_map(RoutineCalls::compose_calls);
     calls.find(|call| matches!(call.verb.as_str(), "config" | "convert"))
@@ -95,7 +96,11 @@ fn rendered_paths(
         Some(call) => call.command.files.iter().map(String::as_str).collect(),
         None => words_in(&text),
     };
-    existing_paths(reader, config.unwrap_or(deploy).command.folders.iter().map(String::as_str), &written)
+    existing_paths(
+        reader,
+        config.unwrap_or(deploy).command.working_directories.iter().map(String::as_str),
+        &written,
+    )
 }
 
 /// Returns the text from the end of `command` to the offset `end`, without white space and line continuations.

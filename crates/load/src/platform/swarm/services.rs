@@ -42,7 +42,7 @@ pub(super) fn drop_ignored_options(project: &mut Deployment) {
         drop_network_mode(instance);
     }
     project.problems.retain(|problem| match problem {
-        ComposeProblem::ContainerNameTwice { .. } => false,
+        ComposeProblem::DuplicateContainerName { .. } => false,
         ComposeProblem::Invalid { message, .. } => {
             ![MODE_WITH_NETWORKS, NAME_WITH_REPLICAS].contains(&message.as_str())
         }

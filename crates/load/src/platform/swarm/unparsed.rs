@@ -3,7 +3,7 @@
 use super::compose_only;
 use super::compose_usage::is_started_with_compose;
 use super::named_files::{existing_paths, projects_with_files, words_in};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::launch::StackDeploy;
@@ -18,7 +18,9 @@ pub(super) fn scripts_with_deploys(reader: &Reader<'_>) -> Vec<String> {
     let is_script =
         |name: &str| role_of(name).is_none() && by_name::has_commands(name) && name != "package.json";
     let mut paths = reader.files.listed(&is_script);
-    paths.retain(|path| reader.content(path).is_ok_and(|content| has_any(content.bytes(), &DEPLOY_COMMANDS)));
+    paths.retain(|path| {
+        reader.content(path).is_ok_and(|content| contains_any_word(content.bytes(), &DEPLOY_COMMANDS))
+    });
     paths
 }
 
@@ -54,13 +56,13 @@ pub(super) fn find_deploys(
                 span,
                 verb: span,
                 is_certain,
-                compose_only,
+                unsupported_parts: compose_only,
                 unedited_config: None,
-                ignored: Vec::new(),
+                ignored_options: Vec::new(),
                 name: None,
                 needs_script: true,
                 is_also_for_compose: runs_compose || is_started_with_compose(model, deployment),
-                skipped_variables: Vec::new(),
+                unloaded_dotenv_variables: Vec::new(),
             };
             deploys.push((deployment, deploy));
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kraftlint_model::diff::accepted_deletions::{AcceptedDeletion, AcceptedDeletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{AcceptedDeletion, AcceptedDeletions, DELETIONS_FILE_NAME};
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{Files, Kind, path};
 
@@ -13,9 +13,9 @@ pub(crate) fn read(files: &dyn Files, roots: &[String]) -> AcceptedDeletions {
     let folders = roots.iter().map(|root| path::upwards(root).find(is_folder).unwrap_or(""));
     let folders = distinct(folders);
 
-    let mut lists = BTreeSet::from_iter(files.listed(&|name| name == LIST));
+    let mut lists = BTreeSet::from_iter(files.listed(&|name| name == DELETIONS_FILE_NAME));
     for folder in &folders {
-        lists.extend(path::upwards(folder).map(|above| path::child(above, LIST)));
+        lists.extend(path::upwards(folder).map(|above| path::child(above, DELETIONS_FILE_NAME)));
     }
 
     let mut accepted = Vec::new();

@@ -6,12 +6,12 @@ pub(crate) mod deletions;
 pub(crate) mod reports;
 pub(crate) mod unusual_names;
 
-use crate::shared::files::reader::has_any;
-use crate::shared::image::dockerfiles::is_dockerfile;
+use crate::shared::files::reader::contains_any_word;
+use crate::shared::image::dockerfiles::is_main_dockerfile;
 use crate::shared::prelude::*;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::{
-    FileContent, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
+    FileContent, ReadError, is_cloud_config, is_user_data, role_of_named_file, tracking_unknown_error,
 };
 
 /// The files below the roots, which are the paths that the user has asked to check.
@@ -21,8 +21,7 @@ pub(crate) struct FoundFiles {
     /// The Dockerfiles that the user has named.
     pub(crate) dockerfiles: Vec<String>,
     /// The files that the user has named, even if they are also below another root.
-    // RENAME named_by_user
-    pub(crate) named: HashSet<FileId>,
+    pub(crate) named_by_user: HashSet<FileId>,
     /// The files that were skipped because git could not say whether it tracks them.
     pub(crate) gitignored: Vec<String>,
 }
@@ -31,15 +30,18 @@ impl FoundFiles {
     /// Returns `true` if the user has named the file at `path`, on the command line or in a `[[cluster]]`.
     pub(super) fn is_declared(&self, reader: &Reader<'_>, path: &str, file: FileId) -> bool {
         let mut cluster_paths = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
-        self.named.contains(&file) || cluster_paths.any(|declared| declared == path)
+        self.named_by_user.contains(&file) || cluster_paths.any(|declared| declared == path)
     }
 }
 
 /// Opens the files below the normalised `roots`, and the Compose files that the options name.
 ///
 /// Unlike `reader.files`, `unfiltered_files` includes the files that are not the user's, so that they can be noted as skipped.
-// RENAME find_files
-pub(crate) fn files(reader: &mut Reader<'_>, unfiltered_files: &dyn Files, roots: &[String]) -> FoundFiles {
+pub(crate) fn find_files(
+    reader: &mut Reader<'_>,
+    unfiltered_files: &dyn Files,
+    roots: &[String],
+) -> FoundFiles {
     let mut discovery = Discovery::default();
     for root in roots {
         discovery.search_root(reader, unfiltered_files, root, roots);
@@ -57,14 +59,14 @@ pub(crate) fn files(reader: &mut Reader<'_>, unfiltered_files: &dyn Files, roots
     let Discovery { mut candidates, mut named, gitignored, .. } = discovery;
     candidates.order_by(|(a, _), (b, _)| a.path.cmp(&b.path));
     let dockerfiles: Vec<String> = candidates
-        .extract_if(.., |(candidate, _)| is_dockerfile(path::file_name(&candidate.path)))
+        .extract_if(.., |(candidate, _)| is_main_dockerfile(path::file_name(&candidate.path)))
         .map(|(candidate, _)| candidate.path)
         .collect();
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
 
     unusual_names::resolve_lookalikes(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
-    FoundFiles { files: candidates, dockerfiles, named, gitignored }
+    FoundFiles { files: candidates, dockerfiles, named_by_user: named, gitignored }
 }
 
 /// The files that have been found so far.
@@ -96,7 +98,7 @@ impl Discovery {
         }
 
         for (name, error) in failures.into_iter().filter(|(name, _)| why_foreign(name, roots).is_none()) {
-            if error == may_be_tracked() {
+            if error == tracking_unknown_error() {
                 self.gitignored.push(name);
             } else {
                 report_unreadable(reader, name, error);
@@ -111,7 +113,7 @@ impl Discovery {
         };
         let text = reader.sources.file(file).bytes();
         if candidate.named || is_user_data(&candidate.path) || is_cloud_config(text) {
-            candidate.role = role_of_named(&candidate.path, text);
+            candidate.role = role_of_named_file(&candidate.path, text);
         }
 
         if self.added.insert(file) {
@@ -142,9 +144,9 @@ impl Discovery {
 /// Only the path below the nearest of the normalised `roots` counts, so a user who names such a file still gets it checked.
 pub(crate) fn why_foreign(file: &str, roots: &[String]) -> Option<&'static str> {
     // The whole path rules out nearly every file, without a search through the roots.
-    by_name::why_foreign(file)?;
+    by_name::foreign_file_reason(file)?;
     let root = roots.iter().filter(|root| path::is_below(file, root)).max_by_key(|root| root.len())?;
-    by_name::why_foreign(file.strip_prefix(root.as_str())?)
+    by_name::foreign_file_reason(file.strip_prefix(root.as_str())?)
 }
 
 /// Opens the files below the `roots` whose content shows that they matter, although their names do not.
@@ -155,7 +157,7 @@ fn find_by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate,
     let files = reader.files;
 
     let mut candidates = Vec::new();
-    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::is_worth_a_look(name)) {
+    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::needs_content_check(name)) {
         if !path::upwards(&path).any(|folder| roots.contains(folder)) {
             continue;
         }
@@ -175,9 +177,9 @@ fn find_by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate,
 fn role_by_content(path: &str, content: &FileContent) -> Option<Role> {
     // A Kubernetes manifest may be written in JSON, which is valid YAML.
     if path.ends_with(".json") {
-        return has_any(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
+        return contains_any_word(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
     }
-    if by_name::has_shebang(content.bytes()) && by_name::may_be_shell(path) {
+    if by_name::has_shell_shebang(content.bytes()) && by_name::may_be_shell_script(path) {
         return Some(Role::Script);
     }
     unusual_names::detect_role(path, content)
@@ -207,5 +209,5 @@ fn report_unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {
     }
     // A finding needs a file to point at, even if only the name is known.
     reader.sources.add(&name, Vec::new());
-    reader.log.problems.push(ComposeProblem::Unreadable { asked: None, path: name, reason });
+    reader.log.problems.push(ComposeProblem::Unreadable { referenced_at: None, path: name, reason });
 }

@@ -2,7 +2,7 @@
 //!
 //! Examples are `kafka1.conf`, `server.properties.2` and `compose.yml.oslo`.
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::properties::owner;
 use crate::shared::properties::owner::PropertyFileOwner;
@@ -10,7 +10,7 @@ use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::properties;
-use kraftlint_reading::source::{FileContent, role_of, role_of_named};
+use kraftlint_reading::source::{FileContent, role_of, role_of_named_file};
 
 /// The keys that identify a node and its place in a cluster.
 const NODE_KEYS: [&str; 7] = [
@@ -30,11 +30,10 @@ const LINES_PER_STRAY_LINE: usize = 5;
 const MIN_NODE_KEYS_TO_REPORT: usize = 2;
 
 /// Returns `true` if the name gives a file no role, but its content may show that it is a script or has settings.
-// RENAME needs_content_check
-pub(crate) fn is_worth_a_look(name: &str) -> bool {
-    let is_plausible = by_name::may_be_shell(name)
-        || by_name::has_plain_extension(name)
-        || by_name::split_at_suffix(name).is_some();
+pub(crate) fn needs_content_check(name: &str) -> bool {
+    let is_plausible = by_name::may_be_shell_script(name)
+        || by_name::has_generic_extension(name)
+        || by_name::split_after_extension(name).is_some();
     is_plausible && role_of(name).is_none()
 }
 
@@ -46,12 +45,14 @@ pub(super) fn detect_role(path: &str, content: &FileContent) -> Option<Role> {
     if has_size_limit(path, content) {
         return Some(Role::Properties);
     }
-    if by_name::is_template(path) || !(has_any(text, &NODE_KEYS) || kafka_signs::has_id_variable(text)) {
+    if by_name::is_template(path)
+        || !(contains_any_word(text, &NODE_KEYS) || kafka_signs::has_id_variable(text))
+    {
         return None;
     }
 
-    match role_of_named(path, text) {
-        Role::Yaml if by_name::split_at_suffix(path).is_some() => {
+    match role_of_named_file(path, text) {
+        Role::Yaml if by_name::split_after_extension(path).is_some() => {
             kafka_signs::may_be_compose_with_node(text).then_some(Role::Yaml)
         }
         Role::Properties => server_settings_role(path, &properties::parse_file(FileId(0), content)),
@@ -61,18 +62,21 @@ pub(super) fn detect_role(path: &str, content: &FileContent) -> Option<Role> {
 
 /// Returns `true` for the settings of a topic or a client that include a message size limit, such as `orders.conf`.
 fn has_size_limit(path: &str, content: &FileContent) -> bool {
-    let is_in_use = by_name::has_plain_extension(path) && !by_name::is_sample(path);
-    if !is_in_use || !has_any(content.bytes(), &["max.message.bytes", "max.request.size"]) {
+    let is_in_use = by_name::has_generic_extension(path) && !by_name::is_sample(path);
+    if !is_in_use || !contains_any_word(content.bytes(), &["max.message.bytes", "max.request.size"]) {
         return false;
     }
 
     let file = properties::parse_file(FileId(0), content);
     // Notes and logs quote these keys too, but also have lines that are no settings.
-    let is_setting = |line: kafka_signs::BareLine<'_>| {
+    let is_setting = |line: kafka_signs::StrippedLine<'_>| {
         line.text.contains('=') && !line.text.ends_with("= null") && !is_kafka_configs_output(line.text)
     };
     kafka_signs::lines(content.bytes()).all(is_setting)
-        && matches!(owner::of(path, &file), Some(PropertyFileOwner::Topic | PropertyFileOwner::Client(_)))
+        && matches!(
+            owner::detect_owner(path, &file),
+            Some(PropertyFileOwner::Topic | PropertyFileOwner::Client(_))
+        )
 }
 
 /// Returns the role of a file that has a server's settings, or `None` if they are only quoted in notes or a log.
@@ -90,8 +94,9 @@ fn server_settings_role(path: &str, file: &Properties) -> Option<Role> {
         return None;
     }
 
-    let has_placeholder = lines()
-        .any(|(key, value)| (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::has_placeholder(value));
+    let has_placeholder = lines().any(|(key, value)| {
+        (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::has_placeholder(value)
+    });
     let is_unfinished = has_placeholder || is_repeated("node.id") || is_repeated("broker.id");
     Some(if is_unfinished { Role::Lookalike } else { Role::Properties })
 }
@@ -122,12 +127,13 @@ fn report_skipped_lookalike(reader: &mut Reader<'_>, path: &str, file: FileId) {
 
     if lines.iter().any(|line| is_kafka_configs_output(line.value.as_str())) {
         reader.log.note(path, false, "the output of kafka-configs; --state reads it");
-    } else if by_name::is_template(path) || by_name::copy(path).is_some_and(|copy| copy.is_backup) {
+    } else if by_name::is_template(path) || by_name::parse_copy_name(path).is_some_and(|copy| copy.is_backup)
+    {
         reader.log.note(path, false, "a copy or template of a Kafka server's settings, based on its name");
     } else {
         let reason = "this file has the settings of a Kafka server, but also placeholders or other text";
         reader.log.note(path, false, reason);
-        reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
+        reader.log.problems.push(ComposeProblem::UnreadInput(InputGap::new(
             Span { file, start: 0, end: 0 },
             GapCause::Placeholder,
             reason,

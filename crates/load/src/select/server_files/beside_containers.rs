@@ -122,7 +122,7 @@ fn find_second_clusters(
             _ => continue,
         };
         if !is_unrelated_by_path(reader, projects, file, container) {
-            by_cluster.add((project, same_node::coordinator(container)), (file, container));
+            by_cluster.add((project, same_node::coordinator_addresses(container)), (file, container));
         }
     }
 
@@ -179,9 +179,9 @@ fn find_repeated_container<'m>(
         return Some(container);
     }
 
-    let is_separate_node = same_node::hosts(node).next().is_some()
+    let is_separate_node = same_node::listener_hosts(node).next().is_some()
         || container.roles() != node.roles()
-        || same_node::have_own_places(node, container)
+        || same_node::can_run_side_by_side(node, container)
         || is_named_after_voter(file, |host| !project.has_host_name(host));
     if is_separate_node { None } else { Some(container) }
 }
@@ -202,7 +202,7 @@ fn is_unrelated_by_path(
     file: &ServerFile,
     container: &Node,
 ) -> bool {
-    let common = path::common(file.folder(), &container.folder);
+    let common = path::common_folder(file.folder(), &container.folder);
     let mut folders_between = path::upwards(file.folder()).take_while(|folder| folder.len() > common.len());
     file.suspicion.is_some()
         || file.path.strip_prefix(common).is_some_and(by_name::is_for_tests)

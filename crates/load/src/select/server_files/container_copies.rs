@@ -19,7 +19,7 @@ pub(super) fn container_copy_verdict(model: &Model, file: &ServerFile, container
 /// Returns the keys of the six checks ([`doubts::KEYS`]) for which `copy` has a different value than `container`.
 pub(super) fn differing_keys(copy: &Node, container: &Node) -> Vec<&'static str> {
     let mut keys = Vec::new();
-    for key in doubts::KEYS {
+    for key in doubts::CLUSTER_CRITICAL_KEYS {
         // An unfinished file lacks many keys, so defaults are not compared, except for the size limit.
         let is_compared = copy.settings.get(key).is_some() || key == "message.max.bytes";
         if let (Some(in_copy), Some(in_container)) = (copy.lookup(key).known(), container.lookup(key).known())

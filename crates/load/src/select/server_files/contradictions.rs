@@ -57,26 +57,27 @@ pub(super) fn find_contradictions(
 /// Returns `true` if a listener of `node` has a name of the container, or both advertise the same address other than loopback.
 pub(super) fn has_address_of(model: &Model, node: &Node, container: &Node) -> bool {
     let endpoints = model.process_of(container).into_iter().flat_map(|process| &process.instance.endpoints);
-    let container_names = Vec::from_iter(endpoints.map(|endpoint| address::to_lower_case(endpoint.host.as_str())));
+    let container_names =
+        Vec::from_iter(endpoints.map(|endpoint| address::to_lower_case(endpoint.host.as_str())));
     let is_container_name = |host: &str| container_names.iter().any(|name| name == host);
     let has_same_id = node.id().is_some() && node.id() == container.id();
 
-    for host in same_node::hosts(node) {
+    for host in same_node::listener_hosts(node) {
         // With the same id, `kafka1.example.com` also stands for the container `kafka1`.
         if is_container_name(&host) || (has_same_id && host.split('.').next().is_some_and(is_container_name))
         {
             return true;
         }
     }
-    same_node::advertised(node)
+    same_node::advertised_addresses(node)
         .filter(|(host, _)| !address::is_loopback(host))
-        .any(|advertised| same_node::advertised(container).any(|other| other == advertised))
+        .any(|advertised| same_node::advertised_addresses(container).any(|other| other == advertised))
 }
 
 /// Returns the value of `key` if it is known, not blank, and not supplied by the image.
 fn explicit_value<'n>(node: &'n Node, key: &str) -> Option<&'n Text> {
     let setting = node.settings.get(key).filter(|setting| setting.origin != SettingOrigin::Image)?;
-    setting.value.known().is_some_and(|value| !value.trim().is_empty()).then_some(&setting.value)
+    setting.value.known_str().is_some_and(|value| !value.trim().is_empty()).then_some(&setting.value)
 }
 
 fn compare_text(copy: &Node, container: &Node, key: &str) -> Option<Mismatch> {

@@ -36,7 +36,7 @@ fn belongs_to_other_cluster(servers: &ServerFiles, copy: &ServerFile, original: 
     let Some(original) = servers.find_by_path(&path) else { return false };
     copy.node.quorum_spans_hosts()
         && !same_node::share_quorum(&copy.node, &original.node)
-        && same_node::have_own_hosts(&copy.node, &original.node)
+        && same_node::have_disjoint_hosts(&copy.node, &original.node)
 }
 
 fn describe_copy(original: &str) -> String {
@@ -56,7 +56,8 @@ fn edited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<FileV
 
     let running = Peers::find(servers, copy).running;
     let missing = missing_voters(&running.first()?.node, &running);
-    let has_own_address = running.iter().all(|other| same_node::have_own_places(&copy.node, &other.node));
+    let has_own_address =
+        running.iter().all(|other| same_node::can_run_side_by_side(&copy.node, &other.node));
 
     let has_voter_id = missing.iter().any(|voter| copy.defines_voter(voter));
     let has_voter_address = has_own_address && missing.iter().any(|voter| listens_at(&copy.node, voter));
@@ -72,7 +73,7 @@ fn edited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<FileV
 
     let has_own_id =
         !running.iter().any(|other| other.has_id_of(copy)) && !repeats_nearby_node(servers, copy);
-    if !is_backup && has_own_id && (has_own_address || same_node::ports(&copy.node).is_none()) {
+    if !is_backup && has_own_id && (has_own_address || same_node::listener_ports(&copy.node).is_none()) {
         return Some(FileVerdict::Needed {
             reason: "is named like a backup, but has its own node id",
             is_assumed: false,
@@ -83,14 +84,14 @@ fn edited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<FileV
 
 /// Returns `true` if a running file below the parent folder has the same node, as when `host1/` keeps a copy of the file in `host2/`.
 fn repeats_nearby_node(servers: &ServerFiles, copy: &ServerFile) -> bool {
-    if same_node::coordinator(&copy.node).is_none() {
+    if same_node::coordinator_addresses(&copy.node).is_none() {
         return false;
     }
     servers.files_below(path::parent(copy.folder())).any(|other| {
         other.runs()
             && other.has_id_of(copy)
             && same_node::share_quorum(&copy.node, &other.node)
-            && !same_node::have_own_places(&copy.node, &other.node)
+            && !same_node::can_run_side_by_side(&copy.node, &other.node)
     })
 }
 
@@ -116,12 +117,13 @@ fn unedited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<Fil
         });
     }
 
-    let is_additional_node = if same_node::coordinator(&copy.node).is_none() {
+    let is_additional_node = if same_node::coordinator_addresses(&copy.node).is_none() {
         // A file without voters or ZooKeeper is only a few lines, of which nobody keeps several backups.
         servers.files_below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1
     } else {
         let another_copy_runs = peers.running.iter().any(|other| other.is_named_like_copy());
-        has_peer_with_other_id && (another_copy_runs || same_node::have_own_places(&copy.node, &twin.node))
+        has_peer_with_other_id
+            && (another_copy_runs || same_node::can_run_side_by_side(&copy.node, &twin.node))
     };
     is_additional_node.then(|| assumed_needed("repeats a node id, and is assumed to be an additional node"))
 }
@@ -144,14 +146,14 @@ fn backup_folder_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<Fil
 
     // `host2 - Copy` may have been made for the third host.
     let may_be_for_voter =
-        !by_name::is_of_backup(path::file_name(folder)) && !missing_voters(&copy.node, &outside).is_empty();
+        !by_name::is_backup_name(path::file_name(folder)) && !missing_voters(&copy.node, &outside).is_empty();
     if may_be_for_voter || missing_voters(&copy.node, &inside).is_empty() {
         return None;
     }
 
     let twin = outside
         .iter()
-        .find(|other| other.has_id_of(copy) && !same_node::have_own_places(&copy.node, &other.node))?;
+        .find(|other| other.has_id_of(copy) && !same_node::can_run_side_by_side(&copy.node, &other.node))?;
     let original = twin.path.strip_prefix(path::parent(folder))?.trim_start_matches('/');
     Some(FileVerdict::SetAside { description: format!("a backup of {original}"), is_guess: true })
 }
@@ -226,5 +228,8 @@ pub(super) fn skip_copies_without_nodes(
 /// Returns `true` for the `meta.properties` of a data directory. Even as `meta (1).properties`, it says which node it came from.
 fn is_meta_properties(reader: &mut Reader<'_>, path: &str, file: FileId) -> bool {
     reader.mentions(file, &["cluster.id"])
-        && matches!(owner::of(path, &reader.parse(file)), Some(PropertyFileOwner::Directory))
+        && matches!(
+            owner::detect_owner(path, &reader.parse_properties(file)),
+            Some(PropertyFileOwner::Directory)
+        )
 }

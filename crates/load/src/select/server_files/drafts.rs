@@ -8,7 +8,7 @@ use super::projects::host_names;
 use super::references::find_referenced;
 use super::servers::ServerFile;
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::{self, advertised};
+use crate::shared::properties::same_node::{self, advertised_addresses};
 use kraftlint_model::DeploymentRef;
 
 /// The most containers that a file is compared with for its id, and for each of its hosts.
@@ -78,7 +78,9 @@ const NO_PORT: u16 = 0;
 fn coordinators(node: &Node) -> Vec<Coordinator<'_>> {
     match node.quorum_addresses() {
         Some(voters) => voters.into_iter().map(|voter| (voter.host, voter.port)).collect(),
-        None => Vec::from_iter(same_node::zookeeper(node).map(|servers| (Cow::from(servers), NO_PORT))),
+        None => {
+            Vec::from_iter(same_node::zookeeper_connect(node).map(|servers| (Cow::from(servers), NO_PORT)))
+        }
     }
 }
 
@@ -86,15 +88,15 @@ fn coordinators(node: &Node) -> Vec<Coordinator<'_>> {
 ///
 /// The second is needed for a file in `config/kafka1/`, whose Compose file is above `config/`.
 fn file_homes(file: &ServerFile) -> [&str; 2] {
-    let home = by_name::home(file.folder());
-    [home, by_name::home(path::parent(home))]
+    let home = by_name::application_root(file.folder());
+    [home, by_name::application_root(path::parent(home))]
 }
 
 /// Returns the container's [home folder](by_name::home), skipping a folder that only holds Kubernetes manifests.
 fn container_home(container: &Node) -> &str {
-    let home = by_name::home(&container.folder);
+    let home = by_name::application_root(&container.folder);
     match path::file_name(home) {
-        "k8s" | "kubernetes" | "manifests" => by_name::home(path::parent(home)),
+        "k8s" | "kubernetes" | "manifests" => by_name::application_root(path::parent(home)),
         _ => home,
     }
 }
@@ -149,7 +151,7 @@ impl<'m> ContainerIndex<'m> {
         summary.may_need_file |= may_need_file(node, process);
 
         let names = host_names(process).chain(process.instance.numbered_name().map(Cow::from));
-        let hosts = distinct(names.chain(same_node::hosts(node)));
+        let hosts = distinct(names.chain(same_node::listener_hosts(node)));
         summary.hosts.extend(hosts.iter().cloned().chain(remote_voter_hosts(node)));
 
         let home = container_home(node);
@@ -168,7 +170,9 @@ impl<'m> ContainerIndex<'m> {
             let mut lists = Vec::new();
             // A broker with a container's host but another id may be an additional broker that was copied from the container.
             if node.id().is_none() || node.is_meant_as_controller() {
-                lists.extend(same_node::hosts(node).filter_map(|host| self.by_host.get(&(home, host))));
+                lists.extend(
+                    same_node::listener_hosts(node).filter_map(|host| self.by_host.get(&(home, host))),
+                );
             }
             lists.extend(node.id().and_then(|id| self.by_id.get(&(home, id))));
 
@@ -194,15 +198,15 @@ impl<'m> ContainerIndex<'m> {
         {
             return false;
         }
-        if same_node::hosts(node).any(|host| !deployment.has_host(&host))
+        if same_node::listener_hosts(node).any(|host| !deployment.has_host(&host))
             || file.is_for_other_stage_than(container)
         {
             return false;
         }
 
-        if same_node::hosts(node).next().is_some() {
+        if same_node::listener_hosts(node).next().is_some() {
             let has_known_ports = container.lookup("listeners").known().is_some();
-            return !has_known_ports || !same_node::have_own_ports(node, container);
+            return !has_known_ports || !same_node::have_disjoint_ports(node, container);
         }
 
         // The file's listeners name no host, so its roles and voters decide.
@@ -229,7 +233,7 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
     let is_for_settings =
         |mount: &Mount| contains_any(mount.target.as_str(), &["conf", "/etc/", ".properties"]);
     node.settings_gap.is_some()
-        && process.mounts.iter().any(|mount| mount.beside().is_none() && is_for_settings(mount))
+        && process.mounts.iter().any(|mount| mount.source_in_project().is_none() && is_for_settings(mount))
 }
 
 /// Returns `true` if the file listens on a port that the container advertises on `localhost`.
@@ -237,9 +241,9 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
 /// Both must have the same home folder, because unrelated examples use `localhost` too.
 fn has_same_local_port(file: &ServerFile, container: &Node) -> bool {
     let local_addresses =
-        Vec::from_iter(advertised(container).filter(|(host, _)| address::is_loopback(host)));
-    let ports = same_node::ports(&file.node).unwrap_or_default();
-    by_name::home(file.folder()) == by_name::home(&container.folder)
+        Vec::from_iter(advertised_addresses(container).filter(|(host, _)| address::is_loopback(host)));
+    let ports = same_node::listener_ports(&file.node).unwrap_or_default();
+    by_name::application_root(file.folder()) == by_name::application_root(&container.folder)
         && local_addresses.iter().any(|(_, port)| ports.contains(port))
 }
 

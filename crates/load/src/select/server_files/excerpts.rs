@@ -30,12 +30,12 @@ fn is_excerpt(file: &ServerFile) -> bool {
 fn is_named_like_config_file(file: &str) -> bool {
     let name = path::file_name(file).to_ascii_lowercase();
     name.contains(".properties")
-        || (by_name::has_plain_extension(&name) && by_name::extension(&name) != "txt")
+        || (by_name::has_generic_extension(&name) && by_name::extension(&name) != "txt")
 }
 
 fn excerpt_verdict(servers: &ServerFiles, excerpt: &ServerFile) -> FileVerdict {
     let mut whole_files =
-        servers.files_below(by_name::home(excerpt.folder())).filter(|other| !is_excerpt(other));
+        servers.files_below(by_name::application_root(excerpt.folder())).filter(|other| !is_excerpt(other));
     match whole_files.find(|other| other.runs() && is_taken_from(excerpt, other)) {
         Some(original) => {
             let description = format!("an excerpt of {}", path::file_name(&original.path));
@@ -49,5 +49,5 @@ fn excerpt_verdict(servers: &ServerFiles, excerpt: &ServerFile) -> FileVerdict {
 fn is_taken_from(excerpt: &ServerFile, original: &ServerFile) -> bool {
     original.has_id_of(excerpt)
         && same_node::share_quorum(&excerpt.node, &original.node)
-        && !same_node::have_own_hosts(&excerpt.node, &original.node)
+        && !same_node::have_disjoint_hosts(&excerpt.node, &original.node)
 }

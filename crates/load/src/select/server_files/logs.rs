@@ -35,7 +35,7 @@ pub(super) fn skip_client_logs(reader: &mut Reader<'_>, found: &FoundFiles) -> V
         let name = path::file_name(path);
         let is_mentioned = *is_mentioned_by_name
             .entry(name)
-            .or_insert_with(|| found.files.iter().any(|(_, other)| reader.says(*other, &[name])));
+            .or_insert_with(|| found.files.iter().any(|(_, other)| reader.code_contains(*other, &[name])));
         if !is_mentioned {
             reader.log.note(path, false, DESCRIPTION);
             logs.push(*file);
@@ -63,5 +63,7 @@ fn is_saved_log(reader: &Reader<'_>, file: FileId) -> bool {
     let nulls = values().filter(|value| *value == "null").count();
     let lists = values().filter(|value| value.starts_with('[') && value.ends_with(']')).count();
     let is_sorted = pairs.is_sorted_by_key(|(key, _)| key.trim());
-    (nulls > 0 && lists > 0) || (is_sorted && nulls + lists > 1) || reader.says(file, &["Config values:"])
+    (nulls > 0 && lists > 0)
+        || (is_sorted && nulls + lists > 1)
+        || reader.code_contains(file, &["Config values:"])
 }

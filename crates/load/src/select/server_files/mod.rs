@@ -35,7 +35,7 @@ use super::discover::FoundFiles;
 use crate::shared::files::load_log::LoadLog;
 use crate::shared::prelude::*;
 use kraftlint_model::files::note::FileNote;
-use kraftlint_model::files::selection::{ContradictingCopy, SetAside};
+use kraftlint_model::files::selection::{ContradictingCopy, SetAsideServerFile};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
 use servers::{FileVerdict, ServerFile};
 
@@ -43,32 +43,27 @@ use servers::{FileVerdict, ServerFile};
 #[derive(Default)]
 pub(crate) struct ServerFileSelection {
     /// Why a file that looks unused is a node, or why a variant is checked separately. Each text follows the node's name.
-    // RENAME verdict_reasons
-    pub(crate) reasons: HashMap<FileId, String>,
+    pub(crate) verdict_reasons: HashMap<FileId, String>,
     /// The label of each variant, such as `ssl`. Variants with the same label may run together.
-    // RENAME variant_groups
-    pub(crate) variants: HashMap<FileId, String>,
+    pub(crate) variant_groups: HashMap<FileId, String>,
     /// The copies that are only assumed to run.
-    // RENAME assumed_copies
-    pub(crate) assumed: HashSet<FileId>,
+    pub(crate) assumed_copies: HashSet<FileId>,
     /// The files that repeat a node id, and are assumed to be meant for a voter that has no file.
     pub(crate) for_missing_voters: HashSet<FileId>,
     /// The files that may be unused, each with a container of the cluster that it would join.
-    // RENAME peer_containers
-    pub(crate) containers: HashMap<FileId, ProcessRef>,
+    pub(crate) peer_containers: HashMap<FileId, ProcessRef>,
     /// The files that may be unused, and describe a cluster of containers a second time.
     pub(crate) in_second_cluster: HashSet<FileId>,
     /// The files that have only some of the settings of their node.
     excerpts: HashSet<FileId>,
-    pub(crate) set_aside: Vec<SetAside>,
+    pub(crate) set_aside: Vec<SetAsideServerFile>,
     pub(crate) contradictions: Vec<ContradictingCopy>,
     /// The property files that seem to run, and have yet to be compared with the containers.
     running_property_files: Vec<ServerFile>,
 }
 
 /// Decides cases 1 to 5 of the module's list, and removes the unused samples, copies and logs from `found`.
-// RENAME select_server_files
-pub(crate) fn files(reader: &mut Reader<'_>, found: &mut FoundFiles) -> ServerFileSelection {
+pub(crate) fn select_server_files(reader: &mut Reader<'_>, found: &mut FoundFiles) -> ServerFileSelection {
     let mut servers = read::read_server_files(reader, found);
     uses::record_script_uses(reader, found, &mut servers);
     let server_logs = logs::take_server_logs(reader, &mut servers);
@@ -104,7 +99,7 @@ impl ServerFileSelection {
         }
         // A script that runs inside a container does not start a node on a host.
         for file in &mut files {
-            file.used_by.retain(|script| !reader.in_containers.contains(script));
+            file.used_by.retain(|script| !reader.scripts_in_containers.contains(script));
         }
 
         for (server, verdict) in beside_containers::decide_verdicts(reader, model, &files) {
@@ -113,7 +108,7 @@ impl ServerFileSelection {
                 && !contradictions.is_empty()
             {
                 // The file gets findings although it is no node, so its ignore comments must apply.
-                let parsed = reader.parse(server.file);
+                let parsed = reader.parse_properties(server.file);
                 reader.log.comments.extend(&parsed.comments);
                 self.contradictions.extend(contradictions);
             }
@@ -136,7 +131,10 @@ impl ServerFileSelection {
                     )
                 });
             }
-            if is_excerpt || self.containers.contains_key(&file) || self.in_second_cluster.contains(&file) {
+            if is_excerpt
+                || self.peer_containers.contains_key(&file)
+                || self.in_second_cluster.contains(&file)
+            {
                 files_in_doubt.push(file);
             }
         }
@@ -148,7 +146,10 @@ impl ServerFileSelection {
             );
             let doubts = &mut model.doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
-                doubts.add(Doubt::assumed(DoubtedClaim::Note, text.clone()), [DoubtTarget::File(file)]);
+                doubts.add(
+                    Doubt::assumed(DoubtedClaim::ExcerptIsComplete, text.clone()),
+                    [DoubtTarget::File(file)],
+                );
             }
             doubts.add(Doubt::assumed(DoubtedClaim::InUse, text), [DoubtTarget::File(file)]);
         }
@@ -173,25 +174,26 @@ impl ServerFileSelection {
         match verdict {
             FileVerdict::Runs => {}
             FileVerdict::Needed { reason, is_assumed } => {
-                self.reasons.insert(server.file, (*reason).to_owned());
+                self.verdict_reasons.insert(server.file, (*reason).to_owned());
                 if *is_assumed {
-                    self.assumed.insert(server.file);
+                    self.assumed_copies.insert(server.file);
                 }
             }
             FileVerdict::ForMissingVoter => {
                 self.for_missing_voters.insert(server.file);
             }
             FileVerdict::Variant { main, group } => {
-                self.reasons
+                self.verdict_reasons
                     .insert(server.file, format!("is a variant of {main}, and is checked separately"));
-                self.variants.insert(server.file, group.clone());
+                self.variant_groups.insert(server.file, group.clone());
             }
             FileVerdict::InClusterOf(container) => {
-                self.containers.insert(server.file, *container);
+                self.peer_containers.insert(server.file, *container);
             }
             FileVerdict::InSecondCluster => {
                 self.in_second_cluster.insert(server.file);
-                self.variants.insert(server.file, beside_containers::GROUP_WITHOUT_CONTAINERS.to_owned());
+                self.variant_groups
+                    .insert(server.file, beside_containers::GROUP_WITHOUT_CONTAINERS.to_owned());
             }
             FileVerdict::Excerpt => {
                 self.excerpts.insert(server.file);
@@ -209,7 +211,11 @@ impl ServerFileSelection {
 
     fn set_file_aside(&mut self, log: &mut LoadLog, server: &ServerFile, description: &str, is_guess: bool) {
         log.note(&server.path, false, description);
-        self.set_aside.push(SetAside { place: server.node.anchor, description: description.to_owned(), is_guess });
+        self.set_aside.push(SetAsideServerFile {
+            place: server.node.anchor,
+            description: description.to_owned(),
+            is_guess,
+        });
     }
 
     pub(crate) fn files_set_aside(&self) -> impl Iterator<Item = FileId> {
@@ -219,7 +225,7 @@ impl ServerFileSelection {
     /// Takes the files that are set aside, except for those that a later phase has used, for example because a container mounts them.
     ///
     /// The `notes` of all phases must be sorted by path.
-    pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAside> {
+    pub(crate) fn take_unused(&mut self, sources: &Sources, notes: &[FileNote]) -> Vec<SetAsideServerFile> {
         let is_used = |name: &str| {
             let position = notes.binary_search_by(|note| note.path.as_str().cmp(name));
             position.ok().and_then(|index| notes.get(index)).is_some_and(|note| note.is_used)

@@ -50,7 +50,7 @@ impl<'m> NearbyProject<'m> {
 
         for file in &node.mounted_files {
             let folder = path::parent(sources.name(*file));
-            self.mount_folder = Some(path::common(self.mount_folder.unwrap_or(folder), folder));
+            self.mount_folder = Some(path::common_folder(self.mount_folder.unwrap_or(folder), folder));
         }
     }
 
@@ -60,7 +60,7 @@ impl<'m> NearbyProject<'m> {
 
     /// Returns the container whose host name is in a listener of `node`.
     pub(super) fn container_named_by(&self, node: &Node) -> Option<&'m Node> {
-        same_node::hosts(node).find_map(|host| self.nodes_by_host_name.get(&*host).copied())
+        same_node::listener_hosts(node).find_map(|host| self.nodes_by_host_name.get(&*host).copied())
     }
 
     /// Returns `true` if the project has at least as many controllers as `node` lists voters.
@@ -118,7 +118,7 @@ impl<'m> NearbyProjects<'m> {
 
         // Unless its node id is known, a container may take its settings from any file in a mounted folder.
         for (process_ref, process) in model.processes() {
-            let mounted = process.mounts.iter().filter_map(Mount::beside);
+            let mounted = process.mounts.iter().filter_map(Mount::source_in_project);
             let readable = mounted
                 .filter(|path| path.ends_with(".properties") || !with_known_node_id.contains(&process_ref));
             projects.readable_paths.extend(readable);
@@ -144,7 +144,7 @@ impl<'m> NearbyProjects<'m> {
         self.nodes_by_advertised_address
             .extend(remote_addresses(node).map(|address| ((folder, address), node)));
         self.nodes_by_host_name.extend(host_names(process).map(|name| ((folder, name), node)));
-        if let Some((id, voters)) = node.id().zip(same_node::coordinator(node)) {
+        if let Some((id, voters)) = node.id().zip(same_node::coordinator_addresses(node)) {
             self.nodes_by_id.insert((folder, id), node);
             self.nodes_by_parent_folder.insert((path::parent(folder), voters, id), node);
         }
@@ -220,7 +220,7 @@ impl<'m> NearbyProjects<'m> {
     /// Returns `None` if that container's project lacks controllers, or has a node whose id is unknown.
     pub(super) fn named_container_in_whole_cluster(&self, file: &ServerFile) -> Option<&'m Node> {
         let container_in = |folder| {
-            same_node::hosts(&file.node)
+            same_node::listener_hosts(&file.node)
                 .find_map(|host| self.nodes_by_host_name.get(&(folder, host)).copied())
         };
         let container = path::upwards(file.folder()).find_map(container_in)?;
@@ -259,7 +259,7 @@ impl<'m> NearbyProjects<'m> {
         project: &NearbyProject<'m>,
         node: &Node,
     ) -> Option<&'m Node> {
-        let key = (path::parent(project.folder), same_node::coordinator(node)?, node.id()?);
+        let key = (path::parent(project.folder), same_node::coordinator_addresses(node)?, node.id()?);
         self.nodes_by_parent_folder.get(&key).copied()
     }
 }
@@ -271,5 +271,5 @@ pub(super) fn host_names(process: &Process) -> impl Iterator<Item = Cow<'_, str>
 
 /// Returns the addresses that the node advertises, except for loopback addresses.
 fn remote_addresses(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
-    same_node::advertised(node).filter(|(host, _)| !address::is_loopback(host))
+    same_node::advertised_addresses(node).filter(|(host, _)| !address::is_loopback(host))
 }

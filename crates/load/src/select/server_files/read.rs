@@ -3,7 +3,7 @@
 use super::servers::{FileVerdict, ServerFile, ServerFiles};
 use super::suspicion::PathSuspicion;
 use crate::select::discover::FoundFiles;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone};
 use crate::shared::search::kafka_signs;
@@ -71,8 +71,12 @@ fn folders_near_compose_copies(reader: &Reader<'_>, found: &FoundFiles) -> HashS
 /// A variant that has a whole cluster needs no comparison, because it is checked separately anyway.
 fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
     // `compose-2.yml` is for a second host, and is no variant.
-    let is_for_numbered_host = || by_name::number(name).is_some() && by_name::variant(name).is_empty();
-    if compose::is_default_file(name) || !has_any(text, &["_QUORUM_VOTERS"]) || is_for_numbered_host() {
+    let is_for_numbered_host =
+        || by_name::number_in_file_name(name).is_some() && by_name::variant_words(name).is_empty();
+    if compose::is_default_file(name)
+        || !contains_any_word(text, &["_QUORUM_VOTERS"])
+        || is_for_numbered_host()
+    {
         return false;
     }
 
@@ -86,9 +90,10 @@ fn read_property_node(reader: &mut Reader<'_>, path: &str, file: FileId) -> Opti
     if !reader.mentions(file, &["node.id", "broker.id", "log.dirs", "controller."]) {
         return None;
     }
-    let parsed = reader.parse(file);
-    let is_server = matches!(owner::of(path, &parsed), Some(owner::PropertyFileOwner::Server));
-    is_server.then(|| standalone::node(file, path, path::parent(path), &parsed, VersionSet::all(), false))
+    let parsed = reader.parse_properties(file);
+    let is_server = matches!(owner::detect_owner(path, &parsed), Some(owner::PropertyFileOwner::Server));
+    is_server
+        .then(|| standalone::build_node(file, path, path::parent(path), &parsed, VersionSet::all(), false))
 }
 
 /// Returns a node for each service that has a node id. Services from included files are skipped.
@@ -97,7 +102,8 @@ fn read_compose_nodes(reader: &mut Reader<'_>, path: &str, file: FileId) -> Vec<
         return Vec::new();
     }
     let (folder, options) = (path::parent(path), reader.options.compose);
-    let project = compose::project(reader.files, &mut reader.sources, options, folder, &[file], &[]);
+    let project =
+        compose::read_host_project(reader.files, &mut reader.sources, options, folder, &[file], &[]);
 
     let services = project.services.iter().filter(|service| service.file == file);
     services.map(|service| node_from_service(service, folder)).filter(|node| node.id().is_some()).collect()

@@ -1,7 +1,7 @@
 //! A text search for server files that something may copy, deploy or start in a way that kraftlint does not follow.
 
 use super::servers::ServerFile;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::files::folders;
@@ -31,8 +31,9 @@ pub(super) fn find_referenced<'s>(
     // A reference only applies to the files in the setup of its referrer.
     let node_folders: HashSet<&str> =
         model.nodes.iter().flat_map(|node| path::upwards(&node.folder)).collect();
-    let setup_folder =
-        |referrer| by_name::home(folders::setup(referrer, |folder| node_folders.contains(folder)));
+    let setup_folder = |referrer| {
+        by_name::application_root(folders::setup(referrer, |folder| node_folders.contains(folder)))
+    };
     let names_by_setup: HashSet<_> =
         references.into_iter().map(|(referrer, name)| (setup_folder(referrer), name)).collect();
 
@@ -59,7 +60,7 @@ fn find_references<'r, 'n>(
     let projects =
         model.deployments.iter().filter(|deployment| matches!(deployment.platform, Platform::Compose));
     let mut already_followed: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
-    already_followed.extend(&reader.in_containers);
+    already_followed.extend(&reader.scripts_in_containers);
 
     let mut references = HashSet::default();
     for referrer in referrers {
@@ -87,14 +88,14 @@ fn possible_names<'s>(reader: &Reader<'_>, file: &'s ServerFile) -> impl Iterato
 fn may_refer_to_files(name: &str) -> bool {
     role_of(name).is_some_and(|role| role != Role::Properties)
         || by_name::has_commands(name)
-        || by_name::may_be_shell(name)
-        || by_name::is_for_other_tool(name)
+        || by_name::may_be_shell_script(name)
+        || by_name::is_for_unsupported_tool(name)
         || by_name::dockerfile_variant(name).is_some()
         || is_text_or_source_code(name)
 }
 
 fn is_text_or_source_code(name: &str) -> bool {
-    by_name::extension(name) == "md" || by_name::is_source(name) || by_name::has_plain_extension(name)
+    by_name::extension(name) == "md" || by_name::is_source_code(name) || by_name::has_generic_extension(name)
 }
 
 /// Returns the text of a file without comments and with continued lines joined, or `None` if it cannot be about a server.
@@ -103,13 +104,13 @@ fn read_relevant_code(reader: &Reader<'_>, name: &str) -> Option<String> {
     // Guides and source code mention files for many reasons, so they only count if they start a server.
     let keywords: &[&str] =
         if is_text_or_source_code(name) { &[START_COMMAND] } else { &["kafka", ".properties"] };
-    if !has_any(content.bytes(), keywords) {
+    if !contains_any_word(content.bytes(), keywords) {
         return None;
     }
 
     let code = match reader.sources.find(name) {
         Some(file) => reader.code(file).as_str().to_owned(),
-        None => comments::blank(name, content.as_str()).into_owned(),
+        None => comments::blank_comments(name, content.as_str()).into_owned(),
     };
     contains_any(&code, keywords).then(|| code.replace("\\\n", " "))
 }

@@ -52,7 +52,7 @@ pub(super) fn find_copies_at_same_address<'s>(
 
         for (file, container) in copies {
             // If a file that is no copy has the same quorum, this file is for a real host with the container's name.
-            if same_node::coordinator(&file.node)
+            if same_node::coordinator_addresses(&file.node)
                 .is_some_and(|quorum| matches.unmatched_quorums.contains(quorum))
             {
                 continue;
@@ -88,7 +88,7 @@ fn match_by_address<'s, 'm>(
                 && !file.has_sign_of_use(reader)
         };
         let Some(container) = container.filter(may_be_copy_of) else {
-            matches.unmatched_quorums.extend(same_node::coordinator(&file.node));
+            matches.unmatched_quorums.extend(same_node::coordinator_addresses(&file.node));
             continue;
         };
 
@@ -98,7 +98,7 @@ fn match_by_address<'s, 'm>(
             if !file.is_declared && !path::is_below(&file.path, &container.folder) {
                 matches.outside_machine_folder.insert(file.file);
             }
-            ClusterKey { project: None, coordinator: same_node::coordinator(container) }
+            ClusterKey { project: None, coordinator: same_node::coordinator_addresses(container) }
         };
         matches.copies_by_cluster.add(cluster, (file, container));
     }
@@ -127,7 +127,7 @@ fn container_of_one_machine<'m>(
 
     // Somebody may have copied the settings for an additional host, and forgotten to edit them.
     let may_be_additional_node = container.roles() != file.node.roles()
-        || !path::is_below(&container.folder, by_name::home(file.folder()))
+        || !path::is_below(&container.folder, by_name::application_root(file.folder()))
         || has_number_of_other_host(file, container)
         || containers.iter().any(|other| other.id().is_none())
         || file.node.is_needed_by(&containers);
@@ -141,8 +141,10 @@ fn has_number_of_other_host(file: &ServerFile, container: &Node) -> bool {
         return false;
     };
 
-    let container_numbers =
-        [container.id().and_then(|id| u32::try_from(id).ok()), by_name::number(&container.folder)];
+    let container_numbers = [
+        container.id().and_then(|id| u32::try_from(id).ok()),
+        by_name::number_in_file_name(&container.folder),
+    ];
     !container_numbers.contains(&Some(file_number))
         && container_numbers
             .into_iter()

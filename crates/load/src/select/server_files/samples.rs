@@ -4,7 +4,7 @@ use super::servers::{FileVerdict, ServerFile, ServerFiles, missing_voters};
 use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
-use kraftlint_knowledge::image::samples::{is_sample, is_sample_with_own_data, of_client};
+use kraftlint_knowledge::image::samples::{client_sample, is_sample, is_sample_with_own_data};
 
 /// How `--show-files` describes an unused sample.
 pub(super) const UNUSED_DESCRIPTION: &str = "one of Kafka's samples, which nothing uses";
@@ -38,7 +38,7 @@ fn unedited_sample_verdict(servers: &ServerFiles, sample: &ServerFile) -> Option
 
     // On a single machine, people run the sample of one role with edited files for the other.
     let expects_sample = |file: &&ServerFile| {
-        !file.node.says_where_it_is() && same_node::share_quorum(&file.node, &sample.node)
+        !file.node.advertises_reachable_address() && same_node::share_quorum(&file.node, &sample.node)
     };
     let is_expected = sample.suspicion.is_none() && edited.iter().any(expects_sample);
 
@@ -77,7 +77,8 @@ fn changed_data_dir_verdict(servers: &ServerFiles, sample: &ServerFile) -> Optio
     let controller = edited.iter().find(|file| file.node.is_controller() && has_all_voters(file))?;
 
     // With the same quorum, the sample may be an additional broker, whose repeated id must be reported.
-    let has_same_quorum = same_node::coordinator(&sample.node) == same_node::coordinator(&controller.node);
+    let has_same_quorum =
+        same_node::coordinator_addresses(&sample.node) == same_node::coordinator_addresses(&controller.node);
     let has_original_name = by_name::KAFKA_SAMPLES.contains(&path::file_name(&sample.path));
     let is_replaced = has_original_name && is_replaced_by(&sample.node, &controller.node);
     let may_be_additional_broker = has_same_quorum && !is_replaced;
@@ -92,12 +93,12 @@ fn changed_data_dir_verdict(servers: &ServerFiles, sample: &ServerFile) -> Optio
 
 /// Returns `true` if `other` has the id or a port of the sample, or is a controller of a different quorum.
 fn is_replaced_by(sample: &Node, other: &Node) -> bool {
-    let ports = |node: &Node| same_node::ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
+    let ports = |node: &Node| same_node::listener_ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
     let taken_ports = ports(other);
 
     // The samples list a single controller, so they cannot run with a controller that has another voter list.
-    let has_other_quorum =
-        other.is_controller() && same_node::coordinator(sample) != same_node::coordinator(other);
+    let has_other_quorum = other.is_controller()
+        && same_node::coordinator_addresses(sample) != same_node::coordinator_addresses(other);
     // A broker with the id of the sample controller is a mistake to report, not a replacement.
     let takes_over_id = sample.id() == other.id() && (other.is_controller() || !sample.is_controller());
     takes_over_id || has_other_quorum || ports(sample).iter().any(|port| taken_ports.contains(port))
@@ -138,11 +139,11 @@ pub(super) fn skip_client_samples(
     let mut samples = Vec::new();
     for (Candidate { path, .. }, file) in &found.files {
         let name = path::file_name(path);
-        let Some(sample_settings) = of_client(name) else { continue };
+        let Some(sample_settings) = client_sample(name) else { continue };
         if !server_folders.contains(path::parent(path)) || found.is_declared(reader, path, *file) {
             continue;
         }
-        let parsed = reader.parse(*file);
+        let parsed = reader.parse_properties(*file);
         let settings = parsed.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
         if distinct(settings) != distinct(sample_settings) {
             continue;
@@ -160,7 +161,7 @@ pub(super) fn skip_client_samples(
 
 /// Returns the grandparent folder of each file that mentions `name`, so that a script in `bin/` counts for `config/`.
 fn folders_mentioning<'f>(reader: &Reader<'_>, found: &'f FoundFiles, name: &str) -> HashSet<&'f str> {
-    let mentioning = found.files.iter().filter(|(_, file)| reader.says(*file, &[name]));
+    let mentioning = found.files.iter().filter(|(_, file)| reader.code_contains(*file, &[name]));
     mentioning.map(|(candidate, _)| path::parent(path::parent(&candidate.path))).collect()
 }
 

@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_model::files::selection::ContradictingCopy;
 use kraftlint_model::kafka::quorum::ControllerAddress;
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 
 /// The number of budget steps that one comparison of two files costs.
 const COMPARISON_COST: usize = 20;
@@ -109,8 +109,8 @@ impl ServerFile {
 
     /// Returns `true` if the file's path names a stage, such as `prod`, below the folder that it shares with `container`.
     pub(super) fn is_for_other_stage_than(&self, container: &Node) -> bool {
-        let relative_path = self.path.strip_prefix(path::common(self.folder(), &container.folder));
-        relative_path.and_then(by_name::stage).is_some()
+        let relative_path = self.path.strip_prefix(path::common_folder(self.folder(), &container.folder));
+        relative_path.and_then(by_name::stage_in_path).is_some()
     }
 
     /// Returns `true` if any node of this file has the id of `other.node`. Two missing ids count as equal.
@@ -130,8 +130,9 @@ impl ServerFile {
 
 /// Returns `true` if the node's listeners have the voter's host and port. `localhost` matches any host, and unknown ports match too.
 pub(super) fn listens_at(node: &Node, voter: &ControllerAddress<'_>) -> bool {
-    let has_host = voter.host == "localhost" || same_node::hosts(node).any(|host| host == voter.host);
-    has_host && same_node::ports(node).is_none_or(|ports| ports.contains(&voter.port))
+    let has_host =
+        voter.host == "localhost" || same_node::listener_hosts(node).any(|host| host == voter.host);
+    has_host && same_node::listener_ports(node).is_none_or(|ports| ports.contains(&voter.port))
 }
 
 /// Returns the voters of `node` that none of the `files` defines.
@@ -184,7 +185,7 @@ impl ServerFiles {
     ///
     /// Only call this from a callback of [`Self::assign_verdicts`], which reports an exhausted budget.
     pub(super) fn charge_comparison(&self) -> bool {
-        self.budget.spend(COMPARISON_COST)
+        self.budget.spend_steps(COMPARISON_COST)
     }
 
     /// Gives each file the verdict that `decide` returns for it, if any. Each call sees the verdicts of the earlier calls.
@@ -193,12 +194,12 @@ impl ServerFiles {
         decide: impl Fn(&ServerFiles, &ServerFile) -> Option<FileVerdict>,
     ) {
         for index in 0..self.all.len() {
-            let outcome = self.budget.part(|| decide(self, self.all.get(index)?));
+            let outcome = self.budget.run_part(|| decide(self, self.all.get(index)?));
             match (outcome, self.all.get_mut(index)) {
                 (Ok((Some(verdict), _)), Some(server)) => server.verdict = verdict,
                 (Err(limit), Some(server)) => {
                     let message = "this file was not compared with the others to see whether it is in use";
-                    self.budget_gaps.push(beyond(limit, server.node.anchor, message));
+                    self.budget_gaps.push(over_limit_gap(limit, server.node.anchor, message));
                 }
                 _ => {}
             }

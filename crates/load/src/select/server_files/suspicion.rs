@@ -22,7 +22,7 @@ impl PathSuspicion {
 
     /// Checks only the file's name, so the result is never a [`Self::Folder`].
     pub(super) fn from_file_name(found: &FoundFiles, file: &str) -> Option<Self> {
-        let copy = by_name::copy(file)?;
+        let copy = by_name::parse_copy_name(file)?;
         let has_original = found.files.binary_search_by(|(other, _)| other.path.cmp(&copy.original)).is_ok();
         let has_usual_extension = matches!(role_of(file), Some(Role::Properties | Role::Yaml));
 
@@ -33,8 +33,8 @@ impl PathSuspicion {
         }
 
         // `compose.yml.prod` is for a stage, just like `compose.prod.yml`.
-        let is_for_stage =
-            by_name::split_at_suffix(file).is_some_and(|(_, suffix)| by_name::stage(suffix).is_some());
+        let is_for_stage = by_name::split_after_extension(file)
+            .is_some_and(|(_, suffix)| by_name::stage_in_path(suffix).is_some());
         (has_original && !is_for_stage).then_some(Self::Copy(original))
     }
 
@@ -43,7 +43,7 @@ impl PathSuspicion {
         let depth = reader.names.below_root(file).matches('/').count();
         let mut folders = path::folders_above(file).take(depth);
         let is_suspect =
-            |name: &str| by_name::is_of_backup(name) || by_name::original_of_copy(name).is_some();
+            |name: &str| by_name::is_backup_name(name) || by_name::original_of_copy(name).is_some();
         let folder = folders.find(|folder| is_suspect(path::file_name(folder)))?;
         Some(Self::Folder(folder.to_owned()))
     }

@@ -59,14 +59,14 @@ fn describe_template(projects: &NearbyProjects<'_>, file: &ServerFile) -> Option
 fn has_placeholders(node: &Node) -> bool {
     let mut settings =
         ["node.id", "advertised.listeners", "listeners"].into_iter().filter_map(|key| node.settings.get(key));
-    settings.any(|setting| setting.value.known().is_none_or(placeholder::has_placeholder))
-        || same_node::hosts(node).any(|host| host.starts_with("your."))
+    settings.any(|setting| setting.value.known_str().is_none_or(placeholder::has_placeholder))
+        || same_node::listener_hosts(node).any(|host| host.starts_with("your."))
 }
 
 /// Returns `true` if the file's path has a word such as `example`, not counting the part that it shares with `container_folder`.
 pub(super) fn is_named_like_example(file: &ServerFile, container_folder: &str) -> bool {
     let relative_path =
-        file.path.strip_prefix(path::common(file.folder(), container_folder)).unwrap_or(&file.path);
+        file.path.strip_prefix(path::common_folder(file.folder(), container_folder)).unwrap_or(&file.path);
     let is_example_word = |word: &str| is_listed(&word.to_ascii_lowercase(), EXAMPLE_WORDS);
 
     // Only the last word of a folder's name counts: `docs-search` holds no documentation.

@@ -100,7 +100,7 @@ fn find_unused_sharing_voter<'s, 'm>(
         } else if let Some(sign) = sign_from_voters(project, file) {
             by_project.add(project.deployment, UnusedFile { file, sign });
         } else if let Some(container) = find_twin_container(projects, project, file) {
-            twins_by_quorum.add(same_node::coordinator(container), Twin { file, container });
+            twins_by_quorum.add(same_node::coordinator_addresses(container), Twin { file, container });
         }
     }
 
@@ -126,7 +126,7 @@ fn belongs_to_sibling_host(
         return false;
     }
     let Some(container) = projects.sibling_container_with_id(project, &file.node) else { return false };
-    container.folder != project.folder && !same_node::have_own_hosts(&file.node, container)
+    container.folder != project.folder && !same_node::have_disjoint_hosts(&file.node, container)
 }
 
 /// Returns `true` if the file is not known to run, and is among the mounted files of a project that has only a part of the quorum.
@@ -156,19 +156,19 @@ fn competes_for_only_voter(
         return false;
     }
 
-    let is_outside_project = same_node::hosts(node).next().is_some()
-        && same_node::hosts(node).all(|host| !project.has_host_name(&host));
+    let is_outside_project = same_node::listener_hosts(node).next().is_some()
+        && same_node::listener_hosts(node).all(|host| !project.has_host_name(&host));
     is_outside_project
-        && (same_node::hosts(node).all(|host| host != voter.host)
-            || same_node::have_own_hosts(node, container))
+        && (same_node::listener_hosts(node).all(|host| host != voter.host)
+            || same_node::have_disjoint_hosts(node, container))
         && projects.container_advertising(project, node).is_none()
 }
 
 /// Returns a sign if the file's voters seem to be written for use inside the project's network.
 fn sign_from_voters(project: &NearbyProject<'_>, file: &ServerFile) -> Option<UnusedSign<'static>> {
     let voters = file.node.quorum_addresses()?;
-    let has_own_host =
-        same_node::hosts(&file.node).next().is_some() && project.container_named_by(&file.node).is_none();
+    let has_own_host = same_node::listener_hosts(&file.node).next().is_some()
+        && project.container_named_by(&file.node).is_none();
     let may_be_for_container = project.has_unknown_node && (!has_own_host || project.mounts_files_near(file));
     if file.is_known_to_run() || may_be_for_container {
         return None;
@@ -184,8 +184,8 @@ fn sign_from_voters(project: &NearbyProject<'_>, file: &ServerFile) -> Option<Un
     }
 
     let lists_containers = container_voters.len() > 1 || container_voters.len() == voters.len();
-    let is_on_same_machine =
-        project.has_all_controllers(&file.node) && !same_node::have_own_hosts(&file.node, project.first_node);
+    let is_on_same_machine = project.has_all_controllers(&file.node)
+        && !same_node::have_disjoint_hosts(&file.node, project.first_node);
     (lists_containers || is_on_same_machine).then_some(UnusedSign::AmongMounted)
 }
 
@@ -215,7 +215,8 @@ fn find_twin_container<'m>(
     }
 
     let container = projects.container_with_id(project, node)?;
-    (container.roles() == node.roles() && !same_node::have_own_places(node, container)).then_some(container)
+    (container.roles() == node.roles() && !same_node::can_run_side_by_side(node, container))
+        .then_some(container)
 }
 
 /// Decides for the twins of one cluster whether each only repeats its container, or may run instead of it.
@@ -226,7 +227,7 @@ fn classify_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<UnusedFile<'s, 'm>> {
 
     let mut unused = Vec::new();
     for twin @ &Twin { file, container } in twins {
-        let may_break_cluster = twin.differing_keys().any(|key| doubts::KEYS.contains(&key));
+        let may_break_cluster = twin.differing_keys().any(|key| doubts::CLUSTER_CRITICAL_KEYS.contains(&key));
         let needs_own_check = is_second_cluster || may_break_cluster || file.is_known_to_run();
         let sign =
             if needs_own_check { UnusedSign::OtherForm(container) } else { UnusedSign::Twin(container) };

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::servers::ServerFiles;
 use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::shared_end;
+use crate::shared::properties::same_node::count_matching_path_suffix;
 use kraftlint_reading::text::HOLE;
 
 /// The indices in [`ServerFiles::all`] of the files with each file name, in ascending order.
@@ -36,7 +36,7 @@ pub(super) fn record_script_uses(reader: &mut Reader<'_>, found: &FoundFiles, se
                 Some(cached) => cached.clone(),
                 None => candidate_files(&indices_by_name, nearby.clone(), config.as_str()),
             };
-            if !reader.log.affords(*script_file, candidates.len()) {
+            if !reader.log.try_charge_comparison(*script_file, candidates.len()) {
                 break;
             }
 
@@ -77,7 +77,9 @@ fn candidate_files(indices_by_name: &IndicesByName, nearby: Range<usize>, config
 
 /// Returns the `candidates` whose paths share the most trailing components with `config`. There are several if hosts share a script.
 fn best_matches(servers: &ServerFiles, mut candidates: Vec<usize>, config: &str) -> Vec<usize> {
-    let score = |index: &usize| servers.all.get(*index).map_or(0, |server| shared_end(config, &server.path));
+    let score = |index: &usize| {
+        servers.all.get(*index).map_or(0, |server| count_matching_path_suffix(config, &server.path))
+    };
     let best_score = candidates.iter().map(score).max().unwrap_or(0);
     candidates.retain(|index| best_score > 0 && score(index) == best_score);
     candidates

@@ -36,7 +36,7 @@ impl MainFileRank {
         MainFileRank {
             is_unused_by_scripts: server.used_by.is_empty(),
             variant_word_count: variant_words(server).len(),
-            is_unnumbered: by_name::number(&server.path).is_none(),
+            is_unnumbered: by_name::number_in_file_name(&server.path).is_none(),
             lacks_default_compose_name: !compose::is_default_file(path::file_name(&server.path)),
         }
     }
@@ -120,13 +120,13 @@ fn looks_like_variant(servers: &ServerFiles, server: &ServerFile, main: &ServerF
     }
 
     let is_named_after_node =
-        by_name::number(&server.path).is_some() || by_name::names_host(file_stem(server));
-    if is_named_after_node || same_node::coordinator(&server.node).is_none() {
+        by_name::number_in_file_name(&server.path).is_some() || by_name::is_host_name(file_stem(server));
+    if is_named_after_node || same_node::coordinator_addresses(&server.node).is_none() {
         return false;
     }
     if server.is_compose {
         // With the same keys, the file may be an unedited copy for another host, unless each host has its own folder.
-        return !same_node::have_own_places(&server.node, &main.node)
+        return !same_node::can_run_side_by_side(&server.node, &main.node)
             && (!same_node::have_same_keys(&server.node, &main.node)
                 || has_folder_per_host(servers, server));
     }
@@ -138,11 +138,12 @@ fn is_named_variant(server: &ServerFile, main: &ServerFile) -> bool {
     let (node, main_node) = (&server.node, &main.node);
 
     // `server-5-new` on its own host is an additional machine, whatever its other settings are.
-    let is_renumbered = by_name::number(&server.path) != by_name::number(&main.path);
-    if is_renumbered && same_node::have_own_hosts(node, main_node) && node.quorum_spans_hosts() {
+    let is_renumbered =
+        by_name::number_in_file_name(&server.path) != by_name::number_in_file_name(&main.path);
+    if is_renumbered && same_node::have_disjoint_hosts(node, main_node) && node.quorum_spans_hosts() {
         return false;
     }
-    !same_node::have_own_places(node, main_node) || !same_node::have_same_keys(node, main_node)
+    !same_node::can_run_side_by_side(node, main_node) || !same_node::have_same_keys(node, main_node)
 }
 
 /// Returns `true` if an unnumbered property file is a variant of `main`, although their names have the same variant words.
@@ -150,10 +151,10 @@ fn is_unnamed_property_variant(server: &ServerFile, main: &ServerFile) -> bool {
     let (node, main_node) = (&server.node, &main.node);
 
     // `server-1.properties` and `server-2.properties` were made from `server.properties`.
-    if by_name::number(&main.path).is_some_and(|number| number <= 1) {
-        return server.used_by.is_empty() && !same_node::have_own_hosts(node, main_node);
+    if by_name::number_in_file_name(&main.path).is_some_and(|number| number <= 1) {
+        return server.used_by.is_empty() && !same_node::have_disjoint_hosts(node, main_node);
     }
-    if same_node::have_own_places(node, main_node) {
+    if same_node::can_run_side_by_side(node, main_node) {
         return false;
     }
     if is_only_main_used(server, main) {
@@ -161,8 +162,8 @@ fn is_unnamed_property_variant(server: &ServerFile, main: &ServerFile) -> bool {
     }
 
     // In ZooKeeper mode, there is no voter list to show that each file is a whole cluster.
-    !same_node::have_own_data(node, main_node)
-        && (same_node::zookeeper(node).is_some() || !same_node::have_same_tuning(node, main_node))
+    !same_node::have_different_log_dirs(node, main_node)
+        && (same_node::zookeeper_connect(node).is_some() || !same_node::have_same_tuning(node, main_node))
 }
 
 /// Returns `true` if a voter has no file, and `server` or `main` was evidently meant for that voter.
@@ -173,7 +174,7 @@ fn is_for_missing_voter(servers: &ServerFiles, server: &ServerFile, main: &Serve
     let running = running_files_below(servers, server.folder());
     let missing = missing_voters(&server.node, &running);
 
-    if same_node::have_own_places(&server.node, &main.node)
+    if same_node::can_run_side_by_side(&server.node, &main.node)
         && missing.iter().any(|voter| listens_at(&server.node, voter) || listens_at(&main.node, voter))
     {
         return true;
@@ -189,8 +190,8 @@ fn may_be_for_missing_voter(servers: &ServerFiles, server: &ServerFile, main: &S
     if server.is_compose || is_only_main_used(server, main) || variant_words(server) != variant_words(main) {
         return false;
     }
-    let main_voters = same_node::named_voters(&main.node);
-    if !same_node::named_voters(&server.node).iter().any(|voter| main_voters.contains(voter)) {
+    let main_voters = same_node::unambiguous_voters(&main.node);
+    if !same_node::unambiguous_voters(&server.node).iter().any(|voter| main_voters.contains(voter)) {
         return false;
     }
 
@@ -244,7 +245,7 @@ fn running_files_below<'s>(servers: &'s ServerFiles, folder: &'s str) -> Vec<&'s
 
 /// Returns the words in the file's name that mark it as an alternative, such as `ssl` or `prod`.
 fn variant_words(server: &ServerFile) -> Vec<String> {
-    by_name::variant(path::file_name(&server.path))
+    by_name::variant_words(path::file_name(&server.path))
 }
 
 fn file_stem(server: &ServerFile) -> &str {

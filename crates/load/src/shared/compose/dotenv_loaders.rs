@@ -2,7 +2,7 @@
 //!
 //! This is a text search, which rather reports too many files than too few.
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::is_makefile;
@@ -23,14 +23,15 @@ pub(crate) struct DotenvLoader {
     /// The file's text without comments. In a shell script, printed messages are removed too.
     pub(crate) text: String,
     /// The parsers follow how the file loads `.env`, so the parsed commands show which of them get the variables.
-    // RENAME is_load_parsed
-    pub(crate) is_followed: bool,
+    pub(crate) is_load_parsed: bool,
 }
 
 impl DotenvLoaders {
     pub(crate) fn find(reader: &Reader<'_>) -> DotenvLoaders {
         let may_load = |name: &str| {
-            by_name::has_commands(name) || by_name::FOLDER_VARIABLES.contains(&name) || name.ends_with(".md")
+            by_name::has_commands(name)
+                || by_name::FOLDER_VARIABLE_FILES.contains(&name)
+                || name.ends_with(".md")
         };
         let mut paths = reader.files.listed(&may_load);
         paths.extend(reader.calls.iter().map(|calls| reader.sources.name(calls.routine.file).to_owned()));
@@ -38,7 +39,7 @@ impl DotenvLoaders {
         let mut loaders = Vec::new();
         for path in distinct(paths) {
             let Ok(content) = reader.content(&path) else { continue };
-            if has_any(content.bytes(), &[".env", "dotenv"]) {
+            if contains_any_word(content.bytes(), &[".env", "dotenv"]) {
                 loaders.extend(DotenvLoader::detect(reader, path, content.as_str()));
             }
         }
@@ -50,8 +51,7 @@ impl DotenvLoaders {
     }
 
     /// Returns the loader for the file at `path`, if that file loads a `.env` itself.
-    // RENAME get
-    pub(crate) fn at(&self, path: &str) -> Option<&DotenvLoader> {
+    pub(crate) fn get(&self, path: &str) -> Option<&DotenvLoader> {
         self.iter().find(|loader| loader.path == path)
     }
 
@@ -59,16 +59,18 @@ impl DotenvLoaders {
     pub(crate) fn may_load_for(&self, reader: &Reader<'_>, file: FileId) -> bool {
         let file_path = reader.sources.name(file);
         let mut others = self.iter().filter(|loader| loader.path != file_path);
-        others.any(|loader| loader.may_call(file_path) || reader.says(file, &[path::file_name(&loader.path)]))
+        others.any(|loader| {
+            loader.may_call(file_path) || reader.code_contains(file, &[path::file_name(&loader.path)])
+        })
     }
 }
 
 impl DotenvLoader {
     /// Returns `None` if nothing in `content` looks like loading a `.env`.
     fn detect(reader: &Reader<'_>, path: String, content: &str) -> Option<DotenvLoader> {
-        let text = match reader.sources.find(&path).filter(|_| by_name::is_sh(&path)) {
+        let text = match reader.sources.find(&path).filter(|_| by_name::has_sh_extension(&path)) {
             Some(script) => reader.code(script).to_string(),
-            None => comments::blank(&path, content).into_owned(),
+            None => comments::blank_comments(&path, content).into_owned(),
         };
         let has_unparsed_load = text.contains("dotenv") || has_load(&text, &UNPARSED_LOADS);
         if !has_unparsed_load && !has_load(&text, &PARSED_LOADS) {
@@ -81,13 +83,13 @@ impl DotenvLoader {
         // Outside GitHub Actions, jobs inherit commands, for example from GitLab's `before_script`.
         let has_shared_steps = by_name::is_yaml(&path) && !path.contains(".github/workflows/");
         let is_load_parsed = !has_unparsed_load && !may_export_all && !has_shared_steps;
-        Some(DotenvLoader { path, text, is_followed: is_load_parsed })
+        Some(DotenvLoader { path, text, is_load_parsed })
     }
 
     /// Returns `true` if this loader may run the commands in `file`.
     fn may_call(&self, file: &str) -> bool {
         // direnv and mise set their variables for every command in a folder.
-        if by_name::FOLDER_VARIABLES.contains(&path::file_name(&self.path)) {
+        if by_name::FOLDER_VARIABLE_FILES.contains(&path::file_name(&self.path)) {
             return true;
         }
         if is_makefile(file) {

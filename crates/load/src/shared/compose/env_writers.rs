@@ -1,7 +1,7 @@
 //! Finds the scripts and pipelines that may write an env file, and the variables they may write. This is a text search, without parsing.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_reading::comments;
 
 /// The commands that may write to a file named in their arguments.
@@ -9,7 +9,7 @@ const WRITING_COMMANDS: [&str; 7] = ["cp ", "install ", "ln ", "mv ", "perl ", "
 
 /// Returns `true` if a file mentions an env file, and has a command that may write to any file.
 pub(crate) fn may_write_env_file(reader: &Reader<'_>, file: FileId) -> bool {
-    reader.says(file, &[".env", "env-file", "ENV_FILE"])
+    reader.code_contains(file, &[".env", "env-file", "ENV_FILE"])
         && reader.code(file).as_str().lines().any(may_write_file)
 }
 
@@ -65,7 +65,7 @@ impl WrittenVariables {
             let mut paths =
                 path::folders_above(reader.sources.name(file)).map(|folder| path::join(folder, word));
             let Some(content) = paths.find_map(|path| reader.content(&path).ok()) else { continue };
-            written.add_assignments(&comments::blank(".env", content.as_str()));
+            written.add_assignments(&comments::blank_comments(".env", content.as_str()));
             written.has_known_source = true;
         }
         Some(written)
@@ -73,7 +73,7 @@ impl WrittenVariables {
 
     fn add_assignments(&mut self, text: &str) {
         for (before, value) in words(text).filter_map(|word| word.split_once('=')) {
-            let name = before.rsplit(|c| !is_in_name(c)).next().unwrap_or_default();
+            let name = before.rsplit(|c| !is_variable_name_char(c)).next().unwrap_or_default();
             self.values_by_name.entry(name.to_owned()).or_default().push(value.to_owned());
         }
     }

@@ -1,6 +1,6 @@
 //! Matches the calls of `docker compose up` and `docker stack deploy` with the projects that they start.
 
-use super::compose_calls::{ComposeCall, RoutineAction, path_in};
+use super::compose_calls::{ComposeCall, RoutineAction, resolve_written_path};
 use super::env_writers::WrittenVariables;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
@@ -33,7 +33,9 @@ pub(crate) fn find<'r>(
     let mut starts = Vec::new();
     for routine_calls in reader.calls.iter() {
         let file = routine_calls.routine.file;
-        for call in routine_calls.compose_calls().filter(|call| call.is_start() && !call.is_in_variable) {
+        for call in
+            routine_calls.compose_calls().filter(|call| call.is_start() && !call.is_called_through_variable)
+        {
             let Some(mut up_call) = to_up_call(reader, model, &projects, call) else { continue };
             up_call.may_have_profiles |= files_with_profiles.contains(&file);
             starts.push((file, call, up_call));
@@ -59,8 +61,8 @@ fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
 
 /// Returns `true` if `file` may get `COMPOSE_PROFILES` from its caller, from an earlier GitHub Actions step, or from an env file it writes.
 fn may_get_profiles_indirectly(reader: &Reader<'_>, file: FileId) -> bool {
-    reader.says(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
-        || (reader.says(file, &[PROFILES_VARIABLE]) && reader.says(file, &["GITHUB_ENV"]))
+    reader.code_contains(file, &["$COMPOSE_PROFILES", "${COMPOSE_PROFILES"])
+        || (reader.code_contains(file, &[PROFILES_VARIABLE]) && reader.code_contains(file, &["GITHUB_ENV"]))
         || WrittenVariables::find(reader, file).is_some_and(|written| written.contains(PROFILES_VARIABLE))
 }
 
@@ -68,7 +70,7 @@ fn may_pass_profiles(action: &RoutineAction) -> bool {
     match action {
         RoutineAction::Compose(call) => {
             // An unknown word in place of the verb may be an option.
-            let may_have_options = call.is_in_variable || call.verb.known().is_none();
+            let may_have_options = call.is_called_through_variable || call.verb.known_str().is_none();
             !call.command.profiles.is_empty()
                 || call.variables.by_name.contains_key(PROFILES_VARIABLE)
                 || may_have_options
@@ -122,31 +124,35 @@ fn to_up_call(
         may_have_profiles: is_guess
             || call.variables.may_have_others()
             || call.arguments.iter().any(|word| may_be_service(project, &word.text))
-            || project.env_files.iter().any(|file| reader.says(*file, &[PROFILES_VARIABLE])),
+            || project.env_files.iter().any(|file| reader.code_contains(*file, &[PROFILES_VARIABLE])),
     })
 }
 
 /// Looks up the project that a call starts. Returns `None` if there is none, or if the call uses other files than a project's own.
 fn project_of(call: &ComposeCall, projects: &ProjectsByPath<'_>) -> Option<ProjectAtPath> {
     let (folder, command) = (&call.folder, &call.command);
-    let has_env_file_option = call.values("--env-file").next().is_some();
+    let has_env_file_option = call.option_values("--env-file").next().is_some();
     let has_unknown_files = command.files.is_empty() && call.variables.by_name.contains_key("COMPOSE_FILE");
-    let has_conditional_cd = folder.is_conditional && !folder.way.is_empty();
+    let has_conditional_cd = folder.is_conditional && !folder.path_from_base.is_empty();
     if has_env_file_option || has_unknown_files || has_conditional_cd {
         return None;
     }
     let written_path = match command.files.as_slice() {
-        [] => call.values("--project-directory").last().unwrap_or_default(),
+        [] => call.option_values("--project-directory").last().unwrap_or_default(),
         [file] => file,
         _ => return None,
     };
 
     // The unknown folder in `cd $DIR` is assumed to be the one in which the script starts, and not any of its parents.
-    let from_start_folder = [path::join(pipelines::start_folder(&command.file), &folder.way)];
-    let folders =
-        if folder.is_guessed && !is_on_host(&folder.way) { &from_start_folder[..] } else { &command.folders };
-    let look_up =
-        |path| folders.iter().find_map(|folder| projects.get(path_in(folder, path).as_str()).copied());
+    let from_start_folder = [path::join(pipelines::start_folder(&command.file), &folder.path_from_base)];
+    let folders = if folder.has_unknown_base && !is_on_host(&folder.path_from_base) {
+        &from_start_folder[..]
+    } else {
+        &command.working_directories
+    };
+    let look_up = |path| {
+        folders.iter().find_map(|folder| projects.get(resolve_written_path(folder, path).as_str()).copied())
+    };
     if !is_on_host(written_path) {
         return look_up(written_path);
     }
@@ -178,5 +184,6 @@ fn scale_arguments(arguments: &[script::ShellWord]) -> Vec<Text> {
 
 /// Returns `true` if `word` is unknown or names a service. Compose starts a named service whatever its profiles are.
 fn may_be_service(deployment: &Deployment, word: &Text) -> bool {
-    word.known().is_none_or(|word| deployment.processes.iter().any(|process| process.name.as_str() == word))
+    word.known_str()
+        .is_none_or(|word| deployment.processes.iter().any(|process| process.name.as_str() == word))
 }

@@ -17,9 +17,9 @@ use std::rc::Rc;
 
 use super::compose_calls::{CalledRoutine, ComposeCall, RoutineAction};
 use super::env_writers::WrittenVariables;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::variables_in;
+use crate::shared::search::variable_references::find_compose_references;
 use crate::shared::shell::resolved::exports::ExportedVariables;
 use crate::shared::shell::resolved::variables::CommandVariable;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
@@ -42,8 +42,11 @@ pub(crate) enum PlainValueSource {
 }
 
 /// Returns the variable references in the compose `files` of a project with these `env_files`, except for variables set with `--env`.
-// RENAME variable_usages
-pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]) -> Vec<VariableInCompose> {
+pub(crate) fn variable_usages(
+    reader: &Reader<'_>,
+    files: &[FileId],
+    env_files: &[FileId],
+) -> Vec<VariableInCompose> {
     let mut in_env_files = HashSet::default();
     for file in env_files {
         let entries = dotenv::parse(*file, reader.sources.file(*file).content()).entries;
@@ -54,7 +57,7 @@ pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]
     let mut usages = Vec::new();
     for file in files {
         let code = reader.code(*file);
-        for (name, range) in variables_in(code.as_str()) {
+        for (name, range) in find_compose_references(code.as_str()) {
             let written = code.as_str().get(range.clone()).unwrap_or_default();
             let after_name = written.split_once(name).map_or("", |(_, rest)| rest);
             let source = if in_env_files.contains(name) {
@@ -148,8 +151,8 @@ impl<'r> CallIndex<'r> {
     }
 
     fn add_call(&mut self, reader: &Reader<'_>, call: &'r ComposeCall) {
-        self.by_place.insert(call.handover.place, call);
-        if call.variables.lacks_own_file {
+        self.by_place.insert(call.environment.place, call);
+        if call.variables.lacks_project_env_file {
             self.written_by_file
                 .entry(call.span.file)
                 .or_insert_with(|| WrittenVariables::find(reader, call.span.file));
@@ -159,13 +162,12 @@ impl<'r> CallIndex<'r> {
     /// Returns `true` if `call` loads a missing `.env` that its script may create with a value other than the default of `usage`.
     fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &VariableInCompose) -> bool {
         let Some(Some(written)) = self.written_by_file.get(&call.span.file) else { return false };
-        call.variables.lacks_own_file
+        call.variables.lacks_project_env_file
             && written.may_change(&usage.name, |value| is_default(sources, usage, value))
     }
 
     /// Returns the file of a command that overrides the variable, if `call` only gets it as a default, as from `NAME ?= value` in make.
-    // RENAME file_overriding_default
-    pub(crate) fn replaces_default(&self, call: &ComposeCall, name: &str) -> Option<FileId> {
+    pub(crate) fn file_overriding_default(&self, call: &ComposeCall, name: &str) -> Option<FileId> {
         let is_default = matches!(
             call.variables.by_name.get(name),
             Some(CommandVariable::Written { is_default: true, .. })
@@ -186,10 +188,10 @@ pub(crate) struct KnownStarts<'s> {
 
 impl<'s> KnownStarts<'s> {
     pub(crate) fn add(&mut self, start: &'s ComposeStart, index: &CallIndex<'s>) {
-        self.is_chosen_by_user |= start.basis == StartEvidence::User;
-        match start.place {
-            Some(place) if start.basis.is_proved() => self.calls.extend(index.by_place.get(&place)),
-            None if start.basis == StartEvidence::Described && start.routine.is_some() => {
+        self.is_chosen_by_user |= start.evidence == StartEvidence::User;
+        match start.verb_span {
+            Some(place) if start.evidence.is_proved() => self.calls.extend(index.by_place.get(&place)),
+            None if start.evidence == StartEvidence::Described && start.routine.is_some() => {
                 self.described.push(start)
             }
             _ => {}
@@ -201,12 +203,12 @@ impl<'s> KnownStarts<'s> {
         let may_set =
             |call: &&ComposeCall| !call.variables.by_name.is_empty() || call.variables.may_have_others();
         !self.is_chosen_by_user
-            && (self.calls.iter().any(may_set) || self.described.iter().any(|start| start.has_values()))
+            && (self.calls.iter().any(may_set)
+                || self.described.iter().any(|start| start.has_env_files_or_variables()))
     }
 
     /// Returns the reason why the plain value of `usage` may not be used, or `None` if a finding about it keeps its severity.
-    // RENAME doubt_about
-    pub(crate) fn doubt(
+    pub(crate) fn doubt_about(
         &self,
         reader: &Reader<'_>,
         index: &CallIndex<'_>,
@@ -234,12 +236,14 @@ impl<'s> KnownStarts<'s> {
         let (claim, reason) = match effects.into_iter().min_by_key(|effect| effect.rank(is_probably_used))? {
             Effect::Keeps => return None,
             Effect::LacksFile { file, absent_file } => {
-                (DoubtedClaim::Placed, format!("{file} loads {absent_file} if it exists"))
+                (DoubtedClaim::NodeGetsFiles, format!("{file} loads {absent_file} if it exists"))
             }
             Effect::LoadsUnread { file } => {
                 (DoubtedClaim::AsWritten, format!("{file} loads variables that were not read"))
             }
-            Effect::Replaces { file, .. } if is_probably_used => return Some(replaced_by(name, file)),
+            Effect::Replaces { file, .. } if is_probably_used => {
+                return Some(replaced_value_doubt(name, file));
+            }
             Effect::Replaces { file, .. } => (DoubtedClaim::AsWritten, format!("{file} sets it")),
         };
         let text = format!(
@@ -250,12 +254,11 @@ impl<'s> KnownStarts<'s> {
 }
 
 /// Returns the doubt about a value of the variable `name` that is probably still used, although a command in `file` replaces it.
-// RENAME replaced_value_doubt
-pub(crate) fn replaced_by(name: &str, file: &str) -> Doubt {
+pub(crate) fn replaced_value_doubt(name: &str, file: &str) -> Doubt {
     let text = format!(
         "kraftlint assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
     );
-    Doubt::assumed(DoubtedClaim::Replaced, text)
+    Doubt::assumed(DoubtedClaim::ReplacedValueIsUsed, text)
 }
 
 fn effect_of_call<'c>(
@@ -277,10 +280,10 @@ fn effect_of_call<'c>(
     if usage.source != PlainValueSource::Default {
         return Effect::Keeps;
     }
-    if variables.unread.is_some() || index.may_create_value(sources, call, usage) {
+    if variables.unread_load.is_some() || index.may_create_value(sources, call, usage) {
         return Effect::LoadsUnread { file };
     }
-    match &variables.absent {
+    match &variables.missing_optional_file {
         Some(absent_file) => Effect::LacksFile { file, absent_file },
         None => Effect::Keeps,
     }
@@ -299,7 +302,7 @@ fn is_plain_value(
         CommandVariable::MayBeLoaded(file) => is_project_env_file(file),
         _ => {
             usage.source == PlainValueSource::Default
-                && value.known().is_some_and(|value| is_default(sources, usage, value))
+                && value.known_value().is_some_and(|value| is_default(sources, usage, value))
         }
     }
 }
@@ -320,5 +323,5 @@ fn effect_of_guide<'s>(
         return Some(Effect::Replaces { file: path::file_name(file), is_trial: false });
     }
     let text = reader.content(file).ok()?;
-    if has_any(text.bytes(), &[&usage.name]) { None } else { Some(Effect::Keeps) }
+    if contains_any_word(text.bytes(), &[&usage.name]) { None } else { Some(Effect::Keeps) }
 }

@@ -16,8 +16,7 @@ pub(crate) struct AnsibleDelivery {
     /// The delivery affects Kafka even if its role does not set up the node.
     pub(crate) is_for_kafka: bool,
     /// When a change to the delivery takes effect.
-    // RENAME takes_effect
-    pub(crate) takes: TakesEffect,
+    pub(crate) takes_effect: TakesEffect,
     pub(crate) items: Vec<DeliveredItem>,
 }
 
@@ -34,21 +33,19 @@ pub(crate) enum DeliveredItem {
     /// cp-ansible is configured not to restart any service.
     SkipsRestarts,
     /// Any other input. Its values may be secrets, so only their digests are kept.
-    // RENAME Digests
-    Marks { subject: InputSubject, marks: Vec<SecretDigest> },
+    Digests { subject: InputSubject, marks: Vec<SecretDigest> },
 }
 
 impl DeliveredItem {
     /// Returns roughly how many bytes of memory the item takes, for charging a budget.
-    // RENAME estimated_bytes
-    pub(crate) fn bytes(&self) -> usize {
+    pub(crate) fn estimated_bytes(&self) -> usize {
         let heap_bytes = match self {
             DeliveredItem::Rendered { text, .. }
             | DeliveredItem::Value { value: text, .. }
             | DeliveredItem::Removal(text) => 2 * text.as_str().len(),
             DeliveredItem::SkipsRestarts => 0,
             DeliveredItem::Copied { path, source, .. } => path.len() + source.len(),
-            DeliveredItem::Marks { subject, marks } => {
+            DeliveredItem::Digests { subject, marks } => {
                 subject.to_string().len() + size_of_val(marks.as_slice())
             }
         };

@@ -10,14 +10,11 @@ pub(crate) struct AssumedFiles {
     /// The inventories whose hosts were assumed to run a play, by folder, each with the text of that assumption.
     pub(crate) inventories: HashMap<String, &'static str>,
     /// The containers that mount their settings from a host path, each with the file that this path is assumed to refer to.
-    // RENAME mounted_files
-    pub(crate) mounts: HashMap<ProcessRef, String>,
+    pub(crate) mounted_files: HashMap<ProcessRef, String>,
     /// The process and anchor of each node whose settings may be changed by a program that was not read.
-    // RENAME rewritten_nodes
-    pub(crate) rewritten: HashSet<(Option<ProcessRef>, Span)>,
+    pub(crate) rewritten_nodes: HashSet<(Option<ProcessRef>, Span)>,
     /// The locations of the keys that a start script sets to an empty value.
-    // RENAME keys_left_empty
-    pub(crate) left_empty: HashSet<Span>,
+    pub(crate) keys_left_empty: HashSet<Span>,
     /// The files that a mounted host path may refer to, but that were not used because the match is ambiguous.
     pub(crate) perhaps_mounted: HashSet<String>,
     /// The containers whose settings are only a substitute for a file that was not read.

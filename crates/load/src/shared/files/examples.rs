@@ -7,12 +7,11 @@ use kraftlint_reading::compose::{ComposeProblem, DotenvExample};
 use kraftlint_reading::source::{FileId, Files, Kind, path};
 
 /// Returns the path of an example next to `file` that is meant to be copied, such as `.env.example` for `.env`.
-// RENAME find_example_file
-pub(crate) fn example_of(files: &dyn Files, file: &str) -> Option<String> {
+pub(crate) fn find_example_file(files: &dyn Files, file: &str) -> Option<String> {
     let (folder, name) = (path::parent(file), path::file_name(file));
     let (stem, extension) = name.rsplit_once('.').unwrap_or((name, ""));
     let without_dot = name.trim_start_matches('.');
-    let names = by_name::SAMPLE.iter().chain(&["default"]).flat_map(|word| {
+    let names = by_name::SAMPLE_WORDS.iter().chain(&["default"]).flat_map(|word| {
         [
             [name, ".", word].concat(),
             [word, ".", without_dot].concat(),
@@ -44,7 +43,7 @@ pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Opt
 pub(crate) fn lacks_env_file(project: &Deployment) -> bool {
     matches!(project.platform, Platform::Compose)
         && project.env_files.is_empty()
-        && !project.problems.iter().any(|problem| matches!(problem, ComposeProblem::NotSeen(_)))
+        && !project.problems.iter().any(|problem| matches!(problem, ComposeProblem::UnreadInput(_)))
 }
 
 /// Returns the variable name at the start of `${NAME}`, `${NAME:?error}` or `$NAME`, or an empty string for any other text.

@@ -13,9 +13,8 @@ pub(crate) struct FullOfNuls(RefCell<BTreeSet<String>>);
 
 impl FullOfNuls {
     /// Records the file `name` if its `content` is full of NUL bytes.
-    // RENAME record_if_affected
-    pub(crate) fn note(&self, name: &str, content: &FileContent) {
-        if content.is_full_of_nuls() {
+    pub(crate) fn record_if_affected(&self, name: &str, content: &FileContent) {
+        if content.looks_like_unmarked_utf16() {
             self.0.borrow_mut().insert(name.to_owned());
         }
     }

@@ -1,6 +1,6 @@
 //! Finds `# kraftlint` comments in a file that no parser reads, such as a template.
 
-use kraftlint_reading::source::{FileId, MARK, Sources, Span};
+use kraftlint_reading::source::{DIRECTIVE_PREFIX, FileId, Sources, Span};
 
 /// Returns the span of each comment that starts with kraftlint's marker, from its `#` to the end of the line.
 pub(crate) fn directives(sources: &Sources, file: FileId) -> Vec<Span> {
@@ -11,5 +11,5 @@ pub(crate) fn directives(sources: &Sources, file: FileId) -> Vec<Span> {
         let length = bytes.get(start..)?.iter().take_while(|byte| !matches!(byte, b'\r' | b'\n')).count();
         Some(Span::new(file, start..start + length))
     };
-    memchr::memmem::find_iter(bytes, MARK.trim_end_matches(':')).filter_map(comment_at).collect()
+    memchr::memmem::find_iter(bytes, DIRECTIVE_PREFIX.trim_end_matches(':')).filter_map(comment_at).collect()
 }

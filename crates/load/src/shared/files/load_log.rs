@@ -2,7 +2,7 @@
 
 use kraftlint_model::UnreadDeployment;
 use kraftlint_model::files::note::FileNote;
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashSet;
@@ -16,11 +16,9 @@ pub(crate) struct LoadLog {
     /// Problems in files that do not belong to a deployment.
     pub(crate) problems: Vec<ComposeProblem>,
     /// The locations of the `problems` that are about a client instead of a node.
-    // RENAME client_problem_spans
-    pub(crate) unseen_clients: HashSet<Span>,
+    pub(crate) client_problem_spans: HashSet<Span>,
     /// The mistakes in Ansible files and Helm templates.
-    // RENAME template_mistakes
-    pub(crate) slips: Vec<kraftlint_model::deployments::template_mistakes::TemplateMistakes>,
+    pub(crate) template_mistakes: Vec<kraftlint_model::deployments::template_mistakes::TemplateMistakes>,
     /// The deployments that could not be read.
     pub(crate) unread: Vec<UnreadDeployment>,
     /// The input that was skipped, usually because it exceeded a limit. It is reported whatever other notes its file has.
@@ -38,11 +36,10 @@ impl LoadLog {
     }
 
     /// Charges `steps` for comparing a script with nodes. If that exceeds the budget, records the script as skipped and returns `false`.
-    // RENAME try_charge_comparison
-    pub(crate) fn affords(&mut self, script: FileId, steps: usize) -> bool {
-        let Err(limit) = self.budget.part(|| self.budget.spend(steps)) else { return true };
+    pub(crate) fn try_charge_comparison(&mut self, script: FileId, steps: usize) -> bool {
+        let Err(limit) = self.budget.run_part(|| self.budget.spend_steps(steps)) else { return true };
         let consequence = "this script was not compared with the nodes near it";
-        self.left_out.push(beyond(limit, Span::new(script, 0..0), consequence));
+        self.left_out.push(over_limit_gap(limit, Span::new(script, 0..0), consequence));
         false
     }
 

@@ -14,12 +14,11 @@ pub(crate) struct NodeNamer<'a> {
 impl<'a> NodeNamer<'a> {
     /// Creates a namer for the given `roots`, which must be normalised.
     pub(crate) fn new(roots: &'a [String]) -> NodeNamer<'a> {
-        NodeNamer { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
+        NodeNamer { root: roots.iter().map(String::as_str).reduce(path::common_folder).unwrap_or("") }
     }
 
     /// Returns the name for a cluster whose nodes share no folder below the root.
-    // RENAME root_cluster_name
-    pub(crate) fn of_root(self) -> &'a str {
+    pub(crate) fn root_cluster_name(self) -> &'a str {
         match path::file_name(self.root) {
             "" | "." | ".." => "cluster",
             name => name,
@@ -27,16 +26,14 @@ impl<'a> NodeNamer<'a> {
     }
 
     /// Returns the nearest folder above `file` that has nodes in or below it, or the root if that is nearer.
-    // RENAME setup_folder
-    pub(crate) fn top(self, model: &Model, file: &'a str) -> &'a str {
+    pub(crate) fn setup_folder(self, model: &Model, file: &'a str) -> &'a str {
         std::cmp::max_by_key(model.setup(file), self.root, |folder| folder.len())
     }
 
     /// Returns the name of the node or client that the file `name` configures: its path below the root, without a known extension.
-    // RENAME name_for_file
-    pub(crate) fn of_file(self, name: &str) -> String {
+    pub(crate) fn name_for_file(self, name: &str) -> String {
         let relative = self.below_root(name);
-        by_name::LEFT_OUT_OF_NAMES
+        by_name::EXTENSIONS_OMITTED_FROM_NAMES
             .iter()
             .find_map(|suffix| relative.strip_suffix(suffix))
             .unwrap_or(relative)

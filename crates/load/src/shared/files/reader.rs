@@ -51,11 +51,9 @@ pub(crate) struct Reader<'a> {
     /// The routines that may lead to Compose, with their calls of it.
     pub(crate) calls: Rc<[RoutineCalls]>,
     /// The scripts that run inside a container.
-    // RENAME scripts_in_containers
-    pub(crate) in_containers: HashSet<FileId>,
+    pub(crate) scripts_in_containers: HashSet<FileId>,
     /// The shell files that were read as the env file of a host.
-    // RENAME sourced_env_files
-    pub(crate) sourced: HashSet<FileId>,
+    pub(crate) sourced_env_files: HashSet<FileId>,
     /// The drop-in files of each systemd unit. Every rendered unit has an entry, because its name may not show that it is a unit.
     pub(crate) drop_ins: DropIns,
     /// The systemd units that were rendered for a host and start a node there.
@@ -65,8 +63,7 @@ pub(crate) struct Reader<'a> {
     /// What Ansible delivers to each host, by the host's folder. Only filled when loading for a plan.
     pub(crate) deliveries: HashMap<String, Vec<AnsibleDelivery>>,
     /// The source code files that were searched, by path. The value is `None` if a file has nothing of interest.
-    // RENAME searched_sources
-    pub(crate) searched: RefCell<HashMap<String, Option<SearchedSource>>>,
+    pub(crate) searched_sources: RefCell<HashMap<String, Option<SearchedSource>>>,
     pub(crate) full_of_nuls: FullOfNuls,
 }
 
@@ -94,30 +91,28 @@ impl<'a> Reader<'a> {
             assumed: AssumedFiles::default(),
             routines: RefCell::default(),
             calls: Rc::new([]),
-            in_containers: HashSet::default(),
-            sourced: HashSet::default(),
+            scripts_in_containers: HashSet::default(),
+            sourced_env_files: HashSet::default(),
             drop_ins: DropIns::default(),
             rendered_units: Vec::new(),
             rendered: RenderedFiles::default(),
             deliveries: HashMap::default(),
-            searched: RefCell::default(),
+            searched_sources: RefCell::default(),
             full_of_nuls: FullOfNuls::default(),
         }
     }
 
     /// Returns the options that apply to a file.
-    // RENAME options_of_file
-    pub(crate) fn options_in(&self, file: FileId) -> FolderOptions<'a> {
-        self.options.at(config_scope::of_file(&self.sources, file))
+    pub(crate) fn options_of_file(&self, file: FileId) -> FolderOptions<'a> {
+        self.options.for_homes(config_scope::of_file(&self.sources, file))
     }
 
-    // RENAME options_of_node
-    pub(crate) fn options_of(&self, node: &Node) -> FolderOptions<'a> {
-        self.options.at(config_scope::of_node(&self.sources, node))
+    pub(crate) fn options_of_node(&self, node: &Node) -> FolderOptions<'a> {
+        self.options.for_homes(config_scope::of_node(&self.sources, node))
     }
 
     pub(crate) fn options_of_process(&self, process: &Process) -> FolderOptions<'a> {
-        self.options.at(config_scope::of_process(&self.sources, process))
+        self.options.for_homes(config_scope::of_process(&self.sources, process))
     }
 
     /// Returns `true` if a file contains any of the `words`, even in a comment. This only tells whether the file is worth parsing.
@@ -125,8 +120,8 @@ impl<'a> Reader<'a> {
         // Each file is searched for dozens of words, so building a filter pays off.
         let text = self.sources.file(file).bytes();
         let mut filters = self.trigrams.borrow_mut();
-        let trigrams = filters.entry(file).or_insert_with(|| TrigramFilter::of(text));
-        words.iter().any(|word| trigrams.allow(word) && has_any(text, &[word]))
+        let trigrams = filters.entry(file).or_insert_with(|| TrigramFilter::new(text));
+        words.iter().any(|word| trigrams.may_contain(word) && contains_any_word(text, &[word]))
     }
 
     /// Returns `true` if a file looks like a Kubernetes manifest or a GitHub workflow.
@@ -147,16 +142,19 @@ impl<'a> Reader<'a> {
 
     /// Returns the content of a file without adding it to the sources.
     pub(crate) fn content(&self, name: &str) -> Result<FileContent, ReadError> {
-        match (self.sources.find(name), self.searched.borrow().get(name)) {
+        match (self.sources.find(name), self.searched_sources.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
             (None, Some(Some(source))) => Ok(source.content.clone()),
-            _ => self.files.content(name).inspect(|content| self.full_of_nuls.note(name, content)),
+            _ => self
+                .files
+                .content(name)
+                .inspect(|content| self.full_of_nuls.record_if_affected(name, content)),
         }
     }
 
     /// Returns `true` if the file `name` has been opened and is a script.
     pub(crate) fn is_script(&self, name: &str) -> bool {
-        self.sources.find(name).is_some_and(|file| by_name::is_script(self.sources.file(file)))
+        self.sources.find(name).is_some_and(|file| by_name::is_read_as_script(self.sources.file(file)))
     }
 
     /// Returns the file parsed as YAML.
@@ -177,12 +175,12 @@ impl<'a> Reader<'a> {
 
     fn blank_comments_and_messages(&self, file: FileId) -> Text {
         let source = self.sources.file(file);
-        let text = source.content().with_blank_mark();
-        let text = comments::blank(source.name(), &text);
+        let text = source.content().with_blanked_byte_order_mark();
+        let text = comments::blank_comments(source.name(), &text);
 
-        let may_have_prose = has_any(text.as_bytes(), &without_comments::PROSE);
+        let may_have_prose = contains_any_word(text.as_bytes(), &without_comments::PROSE_MARKERS);
         let scripts = if may_have_prose { self.scripts_in(file) } else { Vec::new() };
-        let code = without_comments::without_prose(&text, file, &scripts);
+        let code = without_comments::blank_comments_and_messages(&text, file, &scripts);
         Text::literal(code, Span::new(file, 0..source.bytes().len()), ValueEncoding::default())
     }
 
@@ -196,8 +194,8 @@ impl<'a> Reader<'a> {
         let source = self.sources.file(file);
         match role_of(source.name()) {
             Some(Role::Script) => vec![self.script(file)],
-            Some(Role::Yaml) => self.scripts_with(Role::Yaml, file, &without_comments::PROSE),
-            _ if by_name::has_shebang(source.bytes()) => vec![self.script(file)],
+            Some(Role::Yaml) => self.scripts_mentioning(Role::Yaml, file, &without_comments::PROSE_MARKERS),
+            _ if by_name::has_shell_shebang(source.bytes()) => vec![self.script(file)],
             _ if by_name::dockerfile_variant(path::file_name(source.name())).is_some() => {
                 dockerfile::scripts(file, source.as_str()).into_iter().map(Arc::new).collect()
             }
@@ -212,20 +210,21 @@ impl<'a> Reader<'a> {
         }
         let sources = &self.sources;
         let parsed = match (role, CommandOrigin::of_file(sources.name(file))) {
-            (Role::Yaml, _) => routines::in_yaml(sources, &self.yaml(file)),
+            (Role::Yaml, _) => routines::from_yaml_documents(sources, &self.yaml(file)),
             (Role::Script, CommandOrigin::Target) => {
-                routines::targets(sources, file, &self.script(file), &self.code(file))
+                routines::from_make_targets(sources, file, &self.script(file), &self.code(file))
             }
-            (Role::Script, CommandOrigin::Unit) => vec![routines::unit(sources, file, &self.script(file))],
-            (Role::Script, _) => vec![routines::whole(sources, file, self.script(file))],
+            (Role::Script, CommandOrigin::Unit) => {
+                vec![routines::from_systemd_unit(sources, file, &self.script(file))]
+            }
+            (Role::Script, _) => vec![routines::from_shell_script(sources, file, self.script(file))],
             _ => Vec::new(),
         };
         Rc::clone(self.routines.borrow_mut().entry(file).or_insert(parsed.into()))
     }
 
     /// Returns the steps in a YAML file that mention any of the `words` and have a wanted origin. Other steps are not parsed.
-    // RENAME steps_mentioning
-    pub(crate) fn steps_with(
+    pub(crate) fn steps_mentioning(
         &self,
         file: FileId,
         words: &[&str],
@@ -249,20 +248,18 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the scripts that mention any of the `words`: the file itself if it is a script, or the steps of a YAML file.
-    // RENAME scripts_mentioning
-    pub(crate) fn scripts_with(&self, role: Role, file: FileId, words: &[&str]) -> Vec<Arc<Script>> {
+    pub(crate) fn scripts_mentioning(&self, role: Role, file: FileId, words: &[&str]) -> Vec<Arc<Script>> {
         match role {
             Role::Script if self.mentions(file, words) => vec![self.script(file)],
             Role::Yaml => {
-                self.steps_with(file, words, &|_| true).into_iter().map(|(_, script)| script).collect()
+                self.steps_mentioning(file, words, &|_| true).into_iter().map(|(_, script)| script).collect()
             }
             _ => Vec::new(),
         }
     }
 
     /// Returns `true` if any of the `words` is in the [code](Reader::code) of a file. Use this only for files whose purpose is known.
-    // RENAME code_contains
-    pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
+    pub(crate) fn code_contains(&self, file: FileId, words: &[&str]) -> bool {
         words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))
     }
 
@@ -272,8 +269,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the Kafka releases that a file mentions outside comments, with their locations.
-    // RENAME mentioned_releases
-    pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, NamedReleases)> {
+    pub(crate) fn mentioned_releases(&self, file: FileId) -> Vec<(Span, NamedReleases)> {
         let mentions = mention::find_releases(self.code(file).as_str());
         mentions.into_iter().map(|mention| (Span::new(file, mention.range), mention.named)).collect()
     }
@@ -281,7 +277,7 @@ impl<'a> Reader<'a> {
     /// Returns the file parsed as a shell script, systemd unit or makefile, without the messages that it prints.
     pub(crate) fn script(&self, file: FileId) -> Arc<Script> {
         let mut scripts = self.scripts.borrow_mut();
-        let script = scripts.entry(file).or_insert_with(|| match self.whole_script(file) {
+        let script = scripts.entry(file).or_insert_with(|| match self.script_with_messages(file) {
             whole if whole.has_messages() => Arc::new(Script::clone(&whole).without_messages()),
             whole => whole,
         });
@@ -289,15 +285,13 @@ impl<'a> Reader<'a> {
     }
 
     /// Like [`Reader::script`], but keeps the printed messages.
-    // RENAME script_with_messages
-    pub(crate) fn whole_script(&self, file: FileId) -> Arc<Script> {
+    pub(crate) fn script_with_messages(&self, file: FileId) -> Arc<Script> {
         let parse = || Arc::new(script::parse_source(&self.sources, file, &self.drop_ins));
         Arc::clone(self.scripts_with_messages.borrow_mut().entry(file).or_insert_with(parse))
     }
 
     /// Opens the file `name` and returns its whole text, or `None` if it cannot be read or contains a NUL byte.
-    // RENAME read_text
-    pub(crate) fn text(&mut self, name: &str) -> Option<Text> {
+    pub(crate) fn read_text(&mut self, name: &str) -> Option<Text> {
         let file = self.open(name).ok()?;
         let text = self.sources.file(file).as_str();
         if text.contains('\0') {
@@ -307,20 +301,18 @@ impl<'a> Reader<'a> {
     }
 
     /// Opens and parses the property file `name`.
-    // RENAME open_properties
-    pub(crate) fn properties(&mut self, name: &str) -> Result<(FileId, Arc<Properties>), ReadError> {
+    pub(crate) fn open_properties(&mut self, name: &str) -> Result<(FileId, Arc<Properties>), ReadError> {
         // A symbolic link is opened under the name of its target, so that both count as one file.
         let target = self.files.target(name);
         let file = self.open(target.as_deref().unwrap_or(name))?;
-        if self.sources.file(file).content().is_full_of_nuls() {
+        if self.sources.file(file).content().looks_like_unmarked_utf16() {
             return Err(ReadError::Other("it contains NUL bytes".to_owned()));
         }
-        Ok((file, self.parse(file)))
+        Ok((file, self.parse_properties(file)))
     }
 
     /// Returns the file parsed as a property file. The first call logs its comments if they may contain directives.
-    // RENAME parse_properties
-    pub(crate) fn parse(&mut self, file: FileId) -> Arc<Properties> {
+    pub(crate) fn parse_properties(&mut self, file: FileId) -> Arc<Properties> {
         if let Some(cached) = self.property_files.get(&file) {
             return Arc::clone(cached);
         }
@@ -335,7 +327,6 @@ impl<'a> Reader<'a> {
 }
 
 /// Returns `true` if `text` contains any of the `words`.
-// RENAME contains_any_word
-pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
+pub(crate) fn contains_any_word(text: &[u8], words: &[&str]) -> bool {
     words.iter().any(|word| memmem::find(text, word.as_bytes()).is_some())
 }

@@ -16,15 +16,15 @@ pub(crate) struct SetupReach(HashSet<String>);
 
 impl SetupFolders {
     /// Collects the `folders` of the items of interest, and all of their parents.
-    // RENAME from_item_folders
-    pub(crate) fn around<'f>(folders: impl IntoIterator<Item = &'f str>) -> SetupFolders {
+    pub(crate) fn from_item_folders<'f>(folders: impl IntoIterator<Item = &'f str>) -> SetupFolders {
         SetupFolders(folders.into_iter().flat_map(path::upwards).map(str::to_owned).collect())
     }
 
     /// Returns the folders that `files` can affect. A file in a folder such as `docker` also affects the folders next to that one.
-    // RENAME affected_by
-    pub(crate) fn reach<'f>(&self, files: impl IntoIterator<Item = &'f str>) -> SetupReach {
-        let setup = |file| by_name::home(folders::setup(file, |folder| self.0.contains(folder))).to_owned();
+    pub(crate) fn affected_by<'f>(&self, files: impl IntoIterator<Item = &'f str>) -> SetupReach {
+        let setup = |file| {
+            by_name::application_root(folders::setup(file, |folder| self.0.contains(folder))).to_owned()
+        };
         SetupReach(files.into_iter().map(setup).collect())
     }
 }

@@ -18,8 +18,7 @@ pub(crate) enum FirewallChange {
     /// Turns the firewall on.
     Start,
     /// A command that only works while the firewall is on, and so shows that it is.
-    // RENAME AssumeRunning
-    Use,
+    AssumeRunning,
     /// Turns the firewall on or needs it to be on, in a task that may not run on this machine.
     MayStart,
     Stop,
@@ -33,13 +32,11 @@ pub(crate) enum FirewallChange {
     /// Drops all rules and policies.
     Reset,
     /// Sets firewalld's default zone.
-    // RENAME SetDefaultZone
-    DefaultZone(String),
+    SetDefaultZone(String),
     Add(FirewallEntry),
     Remove(FirewallEntry),
     /// Adds rules that no later command can replace or remove, because they are uncertain or have no effect.
-    // RENAME AddUntracked
-    Loose(Vec<FirewallRule>),
+    AddUntracked(Vec<FirewallRule>),
 }
 
 /// The rules that a firewall stores for one command.
@@ -86,7 +83,7 @@ pub(super) const OUTGOING: &str = "out";
 impl FirewallChange {
     /// Returns the change for a command that was not understood, and so may open or close any port.
     pub(crate) fn unknown(place: Span) -> FirewallChange {
-        FirewallChange::Loose(
+        FirewallChange::AddUntracked(
             [FirewallAction::Allow, FirewallAction::Deny]
                 .map(|action| FirewallRule::for_all(action, place).uncertain())
                 .into(),
@@ -94,26 +91,23 @@ impl FirewallChange {
     }
 
     /// Returns a change that may open any port, but closes none.
-    // RENAME may_open_any_port
-    pub(crate) fn may_open(place: Span) -> FirewallChange {
-        FirewallChange::Loose(vec![FirewallRule::for_all(FirewallAction::Allow, place).uncertain()])
+    pub(crate) fn may_open_any_port(place: Span) -> FirewallChange {
+        FirewallChange::AddUntracked(vec![FirewallRule::for_all(FirewallAction::Allow, place).uncertain()])
     }
 
     /// Returns a change without any effect on TCP connections.
     pub(super) fn none() -> FirewallChange {
-        FirewallChange::Loose(Vec::new())
+        FirewallChange::AddUntracked(Vec::new())
     }
 
-    // RENAME added_rules
-    pub(crate) fn rules(&self) -> &[FirewallRule] {
+    pub(crate) fn added_rules(&self) -> &[FirewallRule] {
         match self {
-            FirewallChange::Add(FirewallEntry { rules, .. }) | FirewallChange::Loose(rules) => rules,
+            FirewallChange::Add(FirewallEntry { rules, .. }) | FirewallChange::AddUntracked(rules) => rules,
             _ => &[],
         }
     }
 
-    // RENAME removed_rules
-    pub(crate) fn removed(&self) -> &[FirewallRule] {
+    pub(crate) fn removed_rules(&self) -> &[FirewallRule] {
         match self {
             FirewallChange::Remove(entry) => &entry.rules,
             _ => &[],
@@ -125,10 +119,9 @@ impl FirewallChange {
     }
 
     /// Returns `true` if the change adds a blocking rule or removes rules.
-    // RENAME may_close_ports
-    pub(crate) fn closes(&self) -> bool {
+    pub(crate) fn may_close_ports(&self) -> bool {
         matches!(self, FirewallChange::Remove(_) | FirewallChange::Reset)
-            || self.rules().iter().any(|rule| rule.action == FirewallAction::Deny)
+            || self.added_rules().iter().any(|rule| rule.action == FirewallAction::Deny)
     }
 }
 
@@ -142,8 +135,7 @@ pub(super) fn to_steps(
 }
 
 /// Returns steps that make `change` in both ufw and firewalld, because the machine may have either.
-// RENAME steps_for_any_firewall
-pub(crate) fn in_any(change: &FirewallChange, place: Span) -> Vec<FirewallStep> {
+pub(crate) fn steps_for_any_firewall(change: &FirewallChange, place: Span) -> Vec<FirewallStep> {
     [FirewallManager::Ufw, FirewallManager::Firewalld]
         .into_iter()
         .flat_map(|manager| to_steps(manager, vec![change.clone()], place))
@@ -151,9 +143,8 @@ pub(crate) fn in_any(change: &FirewallChange, place: Span) -> Vec<FirewallStep> 
 }
 
 /// Returns steps that may open or close any port in either firewall.
-// RENAME unknown_steps
-pub(crate) fn unknown(place: Span) -> Vec<FirewallStep> {
-    in_any(&FirewallChange::unknown(place), place)
+pub(crate) fn unknown_steps(place: Span) -> Vec<FirewallStep> {
+    steps_for_any_firewall(&FirewallChange::unknown(place), place)
 }
 
 /// Returns uncertain rules with the opposite actions. They model a command that may or may not remove `rules`.

@@ -100,9 +100,9 @@ pub(super) fn task_changes(option: TaskOptions<'_>, place: Span) -> Vec<Firewall
         match option(&["state"]).as_str() {
             "disabled" | "absent" => changes.extend(invocation.remove(setting, &value)),
             state if state.has_hole() => {
-                changes.extend([FirewallChange::unknown(place), FirewallChange::Use])
+                changes.extend([FirewallChange::unknown(place), FirewallChange::AssumeRunning])
             }
-            _ => changes.extend([invocation.add(setting, &value), FirewallChange::Use]),
+            _ => changes.extend([invocation.add(setting, &value), FirewallChange::AssumeRunning]),
         }
     }
 
@@ -180,7 +180,9 @@ impl Invocation<'_> {
             && let Some(setting) = ZoneSetting::from_name(name)
         {
             match verb {
-                "add" | "change" | "set" => return vec![self.add(setting, value), FirewallChange::Use],
+                "add" | "change" | "set" => {
+                    return vec![self.add(setting, value), FirewallChange::AssumeRunning];
+                }
                 "remove" => return Vec::from_iter(self.remove(setting, value)),
                 _ => {}
             }
@@ -189,7 +191,9 @@ impl Invocation<'_> {
         match option {
             "--reload" | "--complete-reload" => vec![FirewallChange::Reload],
             "--runtime-to-permanent" => vec![FirewallChange::Save],
-            "--set-default-zone" => vec![FirewallChange::DefaultZone(value.to_owned()), FirewallChange::Use],
+            "--set-default-zone" => {
+                vec![FirewallChange::SetDefaultZone(value.to_owned()), FirewallChange::AssumeRunning]
+            }
             "--zone" | "-q" => Vec::new(),
             _ if contains_any(option, &HARMLESS_OPTIONS) => Vec::new(),
             _ => vec![FirewallChange::unknown(self.place)],
@@ -201,7 +205,7 @@ impl Invocation<'_> {
         match self.add(setting, value) {
             FirewallChange::Add(entry) => Some(FirewallChange::Remove(entry)),
             // Removing a rule that was not understood has an unknown effect, too.
-            change if change.closes() => Some(change),
+            change if change.may_close_ports() => Some(change),
             _ => None,
         }
     }
@@ -238,7 +242,7 @@ impl Invocation<'_> {
                 let rule = match value {
                     "ACCEPT" => allow_all,
                     "default" | "DROP" | "REJECT" | "%%REJECT%%" => {
-                        FirewallRule::for_all(FirewallAction::DenyRest, self.place)
+                        FirewallRule::for_all(FirewallAction::DenyByDefault, self.place)
                     }
                     _ => allow_all.uncertain(),
                 };
@@ -255,7 +259,11 @@ impl Invocation<'_> {
             return FirewallChange::none();
         }
         if has_invalid_port_syntax(ports, protocol) {
-            return FirewallChange::Loose(ineffective_rules(value, rule, IneffectiveRuleReason::Refused));
+            return FirewallChange::AddUntracked(ineffective_rules(
+                value,
+                rule,
+                IneffectiveRuleReason::Refused,
+            ));
         }
 
         // All known ports share one key, because a later command can remove a part of a range.

@@ -10,8 +10,7 @@ use kraftlint_model::network::firewall::{
 /// Rewrites the `steps` that a later reload or reboot undoes, or that need a reload which does not follow.
 ///
 /// `is_final` means that no reload follows these steps. Otherwise, it is unknown whether the last permanent rules take effect.
-// RENAME apply_reloads
-pub(crate) fn settle(steps: &mut [FirewallStep], is_final: bool) {
+pub(crate) fn apply_reloads(steps: &mut [FirewallStep], is_final: bool) {
     let mut later = LaterSteps::default();
     for step in steps.iter_mut().rev() {
         match &step.change {
@@ -57,11 +56,11 @@ fn deactivate(step: &mut FirewallStep) {
     {
         let opening = rules.iter().filter(|rule| rule.allows());
         ineffective_rules.extend(opening.map(|rule| FirewallRule {
-            action: FirewallAction::Lost(IneffectiveRuleReason::Inactive),
+            action: FirewallAction::Ineffective(IneffectiveRuleReason::Inactive),
             ..rule.clone()
         }));
     }
-    step.change = FirewallChange::Loose(ineffective_rules);
+    step.change = FirewallChange::AddUntracked(ineffective_rules);
 }
 
 fn mark_uncertain(step: &mut FirewallStep) {

@@ -11,13 +11,13 @@ use kraftlint_model::network::firewall::{
 use kraftlint_reading::text::Holes as _;
 
 /// Returns the firewalls that are on after all `steps`.
-// RENAME final_firewalls
-pub(crate) fn firewalls(steps: &[FirewallStep]) -> Vec<Firewall> {
+pub(crate) fn final_firewalls(steps: &[FirewallStep]) -> Vec<Firewall> {
     let mut firewalls = Vec::new();
     for manager in [FirewallManager::Ufw, FirewallManager::Firewalld] {
         let manager_steps = || steps.iter().filter(|step| step.manager == manager);
         let is_always_on = manager_steps().any(|step| {
-            matches!(step.change, FirewallChange::Start | FirewallChange::Use) && !step.is_conditional
+            matches!(step.change, FirewallChange::Start | FirewallChange::AssumeRunning)
+                && !step.is_conditional
         });
 
         let mut state =
@@ -56,14 +56,14 @@ impl FirewallState {
     fn apply(&mut self, step: &FirewallStep) {
         match &step.change {
             FirewallChange::Start => (self.started_at, self.is_stopped) = (Some(step.place), false),
-            FirewallChange::Use => self.started_at = self.started_at.or(Some(step.place)),
+            FirewallChange::AssumeRunning => self.started_at = self.started_at.or(Some(step.place)),
             FirewallChange::MayStart => self.maybe_started_at = Some(step.place),
             FirewallChange::Stop => self.is_stopped = true,
-            FirewallChange::DefaultZone(zone) => self.default_zone.clone_from(zone),
+            FirewallChange::SetDefaultZone(zone) => self.default_zone.clone_from(zone),
             FirewallChange::Add(entry) => self.add(entry, step),
             FirewallChange::Remove(entry) => self.remove(entry, step),
             FirewallChange::Reset => self.reset(step),
-            FirewallChange::Loose(rules) => self.untracked_rules.extend_from_slice(rules),
+            FirewallChange::AddUntracked(rules) => self.untracked_rules.extend_from_slice(rules),
             FirewallChange::Disable
             | FirewallChange::Reboot
             | FirewallChange::Reload
@@ -78,7 +78,7 @@ impl FirewallState {
 
     fn add(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
         let mut rules = entry.rules.clone();
-        if step.is_conditional && (self.is_always_on || step.change.closes()) {
+        if step.is_conditional && (self.is_always_on || step.change.may_close_ports()) {
             rules.iter_mut().for_each(|rule| rule.is_certain = false);
         }
 
@@ -128,7 +128,7 @@ impl FirewallState {
                     existing.rules.push(overlap.uncertain());
                 } else if overlap.allows() {
                     self.untracked_rules.push(FirewallRule {
-                        action: FirewallAction::Lost(IneffectiveRuleReason::Removed),
+                        action: FirewallAction::Ineffective(IneffectiveRuleReason::Removed),
                         ..overlap
                     });
                 }
@@ -144,7 +144,7 @@ impl FirewallState {
                     entry.rules.push(rule.uncertain());
                 } else if rule.allows() && entry.zone != OUTGOING {
                     self.untracked_rules.push(FirewallRule {
-                        action: FirewallAction::Lost(IneffectiveRuleReason::Removed),
+                        action: FirewallAction::Ineffective(IneffectiveRuleReason::Removed),
                         place: step.place,
                         ..rule
                     });
@@ -161,8 +161,10 @@ impl FirewallState {
         }
 
         let entries = sort_for_matching(self.entries);
-        let (ineffective, mut incoming): (Vec<_>, Vec<_>) =
-            self.untracked_rules.into_iter().partition(|rule| matches!(rule.action, FirewallAction::Lost(_)));
+        let (ineffective, mut incoming): (Vec<_>, Vec<_>) = self
+            .untracked_rules
+            .into_iter()
+            .partition(|rule| matches!(rule.action, FirewallAction::Ineffective(_)));
         // If the firewall may be off, any port may be open.
         if self.started_at.is_none() {
             incoming.push(FirewallRule::for_all(FirewallAction::Allow, started_at).uncertain());
@@ -182,9 +184,9 @@ impl FirewallState {
         }
 
         // A block by the default policy is reported where the firewall is turned on, unless an ineffective rule explains it better.
-        incoming.retain(|rule| rule.action != FirewallAction::DenyRest || !rule.is_certain);
+        incoming.retain(|rule| rule.action != FirewallAction::DenyByDefault || !rule.is_certain);
         incoming.extend(ineffective);
-        incoming.push(FirewallRule::for_all(FirewallAction::DenyRest, started_at));
+        incoming.push(FirewallRule::for_all(FirewallAction::DenyByDefault, started_at));
         Some(Firewall { manager, incoming, outgoing })
     }
 }

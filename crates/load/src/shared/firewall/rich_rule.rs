@@ -43,14 +43,18 @@ pub(super) fn add_rich_rule(
     let ports = words.value("port=").or(words.value("name=")).unwrap_or_default();
     let lacks_family = words.value("address=").is_some() && words.value("family=").is_none();
     if !text.has_hole() && (lacks_family || has_invalid_port_syntax(ports, protocol)) {
-        return FirewallChange::Loose(ineffective_rules(ports, &rule, IneffectiveRuleReason::Refused));
+        return FirewallChange::AddUntracked(ineffective_rules(ports, &rule, IneffectiveRuleReason::Refused));
     }
     if words.has_any(&["source-port"]) {
-        return FirewallChange::Loose(ineffective_rules(ports, &rule, IneffectiveRuleReason::SourcePort));
+        return FirewallChange::AddUntracked(ineffective_rules(
+            ports,
+            &rule,
+            IneffectiveRuleReason::SourcePort,
+        ));
     }
     // Priorities are not modelled, so the rule may come before or after any other.
     if words.value("priority=").is_some_and(|priority| priority != "0") {
-        return FirewallChange::Loose(rules_for_ports(ports, &rule.uncertain()));
+        return FirewallChange::AddUntracked(rules_for_ports(ports, &rule.uncertain()));
     }
     add_entry(words.0.join(" "), kind, rules_for_ports(ports, &rule))
 }

@@ -8,26 +8,24 @@ use kraftlint_model::network::firewall::FirewallManager;
 use kraftlint_reading::jinja::JinjaValue;
 
 /// A command, path or role name is only checked for firewall changes if it contains one of these words.
-// RENAME FIREWALL_WORDS
-pub(crate) const SIGNS: [&str; 3] = ["ufw", "firewall", "iptables"];
+pub(crate) const FIREWALL_WORDS: [&str; 3] = ["ufw", "firewall", "iptables"];
 
 /// Returns the firewall steps of an Ansible task. `name` is the key of its module, and the `options` are already evaluated.
-// RENAME task_steps
-pub(crate) fn of_task(name: &JinjaValue, options: &JinjaValue) -> Vec<FirewallStep> {
+pub(crate) fn task_steps(name: &JinjaValue, options: &JinjaValue) -> Vec<FirewallStep> {
     let Some(place) = name.place() else { return Vec::new() };
     // The key `""` holds a free-form argument, which is not split into options.
     if options.get("").is_some() {
-        return changes::unknown(place);
+        return changes::unknown_steps(place);
     }
     let option = |names: &[&str]| {
         let value = names
             .iter()
             .find_map(|name| options.get(name))
             .filter(|value| !matches!(value, JinjaValue::Null));
-        value.map(|value| value.text(place).as_str().to_owned()).unwrap_or_default()
+        value.map(|value| value.to_traced_text(place).as_str().to_owned()).unwrap_or_default()
     };
 
-    match name.source().rsplit('.').next().unwrap_or_default() {
+    match name.raw_text().rsplit('.').next().unwrap_or_default() {
         "ufw" => to_steps(FirewallManager::Ufw, ufw::task_changes(&option, place), place),
         "firewalld" => to_steps(FirewallManager::Firewalld, firewalld::task_changes(&option, place), place),
         "iptables" => packet_filter_steps(place),
@@ -36,14 +34,12 @@ pub(crate) fn of_task(name: &JinjaValue, options: &JinjaValue) -> Vec<FirewallSt
 }
 
 /// Returns the firewall steps of all commands in a script, and locates them all at `place`.
-// RENAME script_steps
-pub(crate) fn of_script(script: &Script, place: Span) -> Vec<FirewallStep> {
-    script.commands.iter().flat_map(|command| of_command(command, place)).collect()
+pub(crate) fn script_steps(script: &Script, place: Span) -> Vec<FirewallStep> {
+    script.commands.iter().flat_map(|command| command_steps(command, place)).collect()
 }
 
 /// Returns the firewall steps of a shell command, located at `place`.
-// RENAME command_steps
-pub(crate) fn of_command(command: &Command, place: Span) -> Vec<FirewallStep> {
+pub(crate) fn command_steps(command: &Command, place: Span) -> Vec<FirewallStep> {
     let arguments = Vec::from_iter(command.texts().skip(1));
     let mut steps = match (command.program(), arguments.as_slice()) {
         ("ufw", _) => to_steps(FirewallManager::Ufw, ufw::command_changes(&arguments, place), place),
@@ -51,7 +47,7 @@ pub(crate) fn of_command(command: &Command, place: Span) -> Vec<FirewallStep> {
         ("firewall-offline-cmd", _) => firewalld_steps(FirewalldTool::Offline, &arguments, place),
         ("iptables" | "iptables-restore" | "nft", _) => packet_filter_steps(place),
         ("reboot", _) | ("systemctl", ["reboot"]) | ("shutdown", ["-r", ..]) => {
-            changes::in_any(&FirewallChange::Reboot, place)
+            changes::steps_for_any_firewall(&FirewallChange::Reboot, place)
         }
         ("systemctl", _) => systemctl_steps(&arguments, place),
         ("service", [name, verb]) => service_steps(name, verb, place),
@@ -72,7 +68,7 @@ fn firewalld_steps(tool: FirewalldTool, arguments: &[&str], place: Span) -> Vec<
 ///
 /// That they may also close ports is recorded separately as a doubt, because it applies even without ufw or firewalld.
 fn packet_filter_steps(place: Span) -> Vec<FirewallStep> {
-    changes::in_any(&FirewallChange::may_open(place), place)
+    changes::steps_for_any_firewall(&FirewallChange::may_open_any_port(place), place)
 }
 
 fn systemctl_steps(arguments: &[&str], place: Span) -> Vec<FirewallStep> {

@@ -15,7 +15,7 @@ pub(super) fn task_changes(option: TaskOptions<'_>, place: Span) -> Vec<Firewall
         "disabled" => vec![FirewallChange::Stop],
         "reset" => vec![FirewallChange::Reset, FirewallChange::Stop],
         // An unknown state may or may not turn the firewall on.
-        _ => vec![FirewallChange::Start, FirewallChange::may_open(place)],
+        _ => vec![FirewallChange::Start, FirewallChange::may_open_any_port(place)],
     };
 
     let (direction, default) = (option(&["direction"]), option(&["default", "policy"]));
@@ -86,7 +86,7 @@ pub(super) fn command_changes(arguments: &[&str], place: Span) -> Vec<FirewallCh
 fn default_policy_change(verb: &str, direction: &str, place: Span) -> Option<FirewallChange> {
     let zone = zone_of_direction(direction)?.to_owned();
     let rule = match parse_action(verb) {
-        Some(FirewallAction::Deny) => FirewallRule::for_all(FirewallAction::DenyRest, place),
+        Some(FirewallAction::Deny) => FirewallRule::for_all(FirewallAction::DenyByDefault, place),
         Some(_) if !direction.has_hole() => FirewallRule::for_all(FirewallAction::Allow, place),
         _ => FirewallRule::for_all(FirewallAction::Allow, place).uncertain(),
     };
@@ -110,7 +110,7 @@ fn rule_changes(words: &[&str], operation: UfwOperation, place: Span) -> Vec<Fir
     match words.first().copied().and_then(parse_action) {
         Some(action) if words.iter().all(is_literal) => {
             let rule = FirewallRule::for_all(action, place);
-            vec![FirewallChange::Loose(ineffective_rules(
+            vec![FirewallChange::AddUntracked(ineffective_rules(
                 &words.join(" "),
                 &rule,
                 IneffectiveRuleReason::Refused,

@@ -43,7 +43,7 @@ impl UfwOperation {
             // The rule may come before all others, and certainly applies if none of them matches.
             UfwOperation::Insert => {
                 let uncertain_rules = entry.rules.iter().map(FirewallRule::uncertain).collect();
-                vec![FirewallChange::Loose(uncertain_rules), FirewallChange::Add(entry)]
+                vec![FirewallChange::AddUntracked(uncertain_rules), FirewallChange::Add(entry)]
             }
             UfwOperation::Delete => vec![FirewallChange::Remove(entry)],
         }
@@ -115,7 +115,7 @@ impl<'p> UfwRule<'p> {
 
         let mut rule = limit_to_addresses(self.source, self.target, &FirewallRule::for_all(action, place));
         if self.has_invalid_ports() {
-            return vec![FirewallChange::Loose(ineffective_rules(
+            return vec![FirewallChange::AddUntracked(ineffective_rules(
                 self.ports,
                 &rule,
                 IneffectiveRuleReason::Refused,
@@ -124,7 +124,7 @@ impl<'p> UfwRule<'p> {
         // A node connects from a random port, so a rule for one source port does not match.
         if self.source_ports.parse::<u16>().is_ok() {
             let rules = ineffective_rules(self.source_ports, &rule, IneffectiveRuleReason::SourcePort);
-            return vec![FirewallChange::Loose(rules)];
+            return vec![FirewallChange::AddUntracked(rules)];
         }
 
         let includes_tcp = is_any(self.protocol) || self.protocol == "tcp";

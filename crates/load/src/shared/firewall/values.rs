@@ -47,7 +47,7 @@ pub(super) fn ineffective_rules(
     ranges
         .map(|ports| FirewallRule {
             ports,
-            action: FirewallAction::Lost(reason),
+            action: FirewallAction::Ineffective(reason),
             is_certain: true,
             ..rule.clone()
         })

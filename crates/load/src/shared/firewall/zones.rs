@@ -37,7 +37,7 @@ pub(super) fn flatten(entries: &[FirewallEntry], default_zone: &str, start_place
             let is_certain = callers.is_certain && matches!(binding.zone.as_str(), "block" | "drop");
             rules.push(FirewallRule { action: FirewallAction::Deny, is_certain, ..callers.clone() });
             if rules.len() > MAX_RULES {
-                return FirewallChange::unknown(callers.place).rules().to_vec();
+                return FirewallChange::unknown(callers.place).added_rules().to_vec();
             }
         }
     }

@@ -32,7 +32,7 @@ impl BuildContext {
     pub(crate) fn new(build: &ServiceBuild) -> Option<BuildContext> {
         Some(BuildContext {
             folder: build.folder.clone()?,
-            dockerfile: build.file(),
+            dockerfile: build.dockerfile_path(),
             patterns: OnceCell::new(),
         })
     }

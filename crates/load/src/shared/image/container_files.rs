@@ -12,8 +12,7 @@ pub(crate) struct AddedFiles<'c> {
     pub(crate) files: &'c dyn Files,
     pub(crate) mounts: &'c [Mount],
     /// The files that init containers have written.
-    // RENAME from_init_containers
-    pub(crate) prepared: &'c [Mount],
+    pub(crate) from_init_containers: &'c [Mount],
     /// What the Dockerfile copies, in reverse order.
     pub(crate) copies: &'c [Mount],
     /// The folder from which the Dockerfile copies.
@@ -23,16 +22,15 @@ pub(crate) struct AddedFiles<'c> {
 impl<'c> AddedFiles<'c> {
     /// Returns the mounts, the files from init containers and the Dockerfile's copies, in that order.
     pub(crate) fn all(self) -> impl Iterator<Item = &'c Mount> {
-        self.mounts.iter().chain(self.prepared).chain(self.copies)
+        self.mounts.iter().chain(self.from_init_containers).chain(self.copies)
     }
 
     /// Returns the files that the `RUN` instruction at `place` sees, which are those of the earlier `COPY` instructions.
-    // RENAME visible_to_run
-    pub(crate) fn in_build(self, place: Span) -> AddedFiles<'c> {
+    pub(crate) fn visible_to_run(self, place: Span) -> AddedFiles<'c> {
         let later_count = self.copies.partition_point(|copy| copy.target.span().start > place.start);
         AddedFiles {
             mounts: &[],
-            prepared: &[],
+            from_init_containers: &[],
             copies: self.copies.get(later_count..).unwrap_or_default(),
             ..self
         }
@@ -42,8 +40,7 @@ impl<'c> AddedFiles<'c> {
     ///
     /// The working directory is unknown, so a relative name matches any added file whose path ends with it. If there is none, the name
     /// is resolved against `/`.
-    // RENAME absolute_path
-    pub(crate) fn whole_path(self, name: &str) -> String {
+    pub(crate) fn absolute_path(self, name: &str) -> String {
         if name.starts_with('/') {
             return path::normalise(name);
         }
@@ -54,12 +51,13 @@ impl<'c> AddedFiles<'c> {
 
         let folders = self.all().flat_map(|mount| path::upwards(mount.path()));
         let mut paths = folders.map(|folder| path::join(folder, name));
-        paths.find(|path| self.source_of(path).is_some()).unwrap_or(suffix)
+        paths.find(|path| self.project_file_at(path).is_some()).unwrap_or(suffix)
     }
 
     /// Returns the mount or `COPY` that provides the absolute `path`.
     pub(crate) fn mount_at(self, path: &str) -> Option<Mount> {
-        let mounted = providing_mount(self.prepared.iter().chain(self.mounts), path, |mount| &mount.target);
+        let mounted =
+            providing_mount(self.from_init_containers.iter().chain(self.mounts), path, |mount| &mount.target);
         let copied = || self.copies.iter().find_map(|copy| self.resolve_copy(copy, path));
 
         // Docker fills a new volume with the files of the image. Any other mount hides them.
@@ -73,9 +71,8 @@ impl<'c> AddedFiles<'c> {
     }
 
     /// Returns the path of the project file that is mounted or copied to the absolute `path`, if that file exists.
-    // RENAME project_file_at
-    pub(crate) fn source_of(self, path: &str) -> Option<String> {
-        self.mount_at(path)?.on_host(path).filter(|source| self.files.kind(source) == Kind::File)
+    pub(crate) fn project_file_at(self, path: &str) -> Option<String> {
+        self.mount_at(path)?.host_path(path).filter(|source| self.files.kind(source) == Kind::File)
     }
 
     /// Returns `true` if the user may have put a file at `path`. A volume, or a folder that is not in the project, may hold any file.
@@ -85,7 +82,7 @@ impl<'c> AddedFiles<'c> {
             MountSource::Bind(_, Some(source))
                 if matches!(self.files.kind(source), Kind::Directory | Kind::File) =>
             {
-                self.source_of(path).is_some()
+                self.project_file_at(path).is_some()
             }
             MountSource::Content(_) => mount.path() == path,
             _ => true,
@@ -100,11 +97,11 @@ impl<'c> AddedFiles<'c> {
 
     /// Returns the content of the file `name` before any command runs.
     pub(crate) fn text_at(self, reader: &mut Reader<'_>, name: &str) -> Option<Text> {
-        let path = self.whole_path(name);
+        let path = self.absolute_path(name);
         let mount = self.mount_at(&path)?;
         match mount.source {
             MountSource::Content(text) => Some(text),
-            _ => reader.text(&mount.on_host(&path)?),
+            _ => reader.read_text(&mount.host_path(&path)?),
         }
     }
 
@@ -124,11 +121,11 @@ impl<'c> AddedFiles<'c> {
         let MountSource::Bind(written, source) = &copy.source else { return Some(copy.clone()) };
         let file = match source {
             Some(folder) if self.files.kind(folder) == Kind::Directory => {
-                return self.is_in_context(&copy.on_host(path)?).then(|| copy.clone());
+                return self.is_in_context(&copy.host_path(path)?).then(|| copy.clone());
             }
             // In `COPY start.sh /opt`, the target turns out to be a folder if `path` is `/opt/start.sh`.
             Some(file) if path != target && self.files.kind(file) == Kind::File => {
-                if path::file_name(file) != copy.below(path) {
+                if path::file_name(file) != copy.relative_path(path) {
                     return None;
                 }
                 file.clone()

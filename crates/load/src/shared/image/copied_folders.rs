@@ -4,7 +4,7 @@
 
 use super::container_files::AddedFiles;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::{FolderCopy, SimulatedDisk, may_hold_settings};
+use kraftlint_knowledge::script::{FolderCopy, SimulatedDisk, is_archive_that_may_hold_settings};
 use kraftlint_reading::text::Holes as _;
 
 /// After this many copies, all files are treated as unknown. The limit exists because each copy is compared with all earlier ones.
@@ -52,14 +52,16 @@ impl<'c> CopiedFolders<'c> {
         disk: &mut SimulatedDisk,
         phase: ContainerPhase,
     ) {
-        for copy in script::folder_copies(command, &|name| disk.path(name)) {
+        for copy in script::folder_copies(command, &|name| disk.resolve_path(name)) {
             if self.0.len() == MAX_COPIES {
                 disk.forget_all();
                 return;
             }
 
-            let is_user_archive =
-                |word: &str| may_hold_settings(word) && added_files.source_of(&disk.path(word)).is_some();
+            let is_user_archive = |word: &str| {
+                is_archive_that_may_hold_settings(word)
+                    && added_files.project_file_at(&disk.resolve_path(word)).is_some()
+            };
             let installs_software = phase == ContainerPhase::Build && !command.texts().any(is_user_archive);
             let recorded =
                 RecordedCopy { copy, added_files, written_paths: disk.written_paths(), installs_software };
@@ -115,12 +117,12 @@ impl<'c> RecordedCopy<'c> {
             return Some(unknown);
         }
 
-        let source = added_files.whole_path(&source);
+        let source = added_files.absolute_path(&source);
         if !added_files.may_have(&source) {
             return None;
         }
         let is_inline = matches!(added_files.mount_at(&source)?.source, MountSource::Content(_));
-        let is_known = self.copy.is_certain && (is_inline || added_files.source_of(&source).is_some());
+        let is_known = self.copy.is_certain && (is_inline || added_files.project_file_at(&source).is_some());
         Some(if is_known { CopiedSource::File { added_files, path: source } } else { unknown })
     }
 }

@@ -12,7 +12,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &ServiceBuild) -> Option<(Bui
         return Some((dockerfile::read(text.slice(), build, &is_folder)?, None));
     }
 
-    let file = reader.open(&existing_name(files, build.file()?)).ok()?;
+    let file = reader.open(&resolve_spelling(files, build.dockerfile_path()?)).ok()?;
     let source = reader.sources.file(file);
     // Keep the comments if one of them may be a directive for kraftlint.
     if source.may_have_directive() {
@@ -24,8 +24,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &ServiceBuild) -> Option<(Bui
 /// Returns the Dockerfile path `name`, or an alternative spelling if only that exists.
 ///
 /// In place of `Dockerfile`, Docker also accepts `dockerfile`, and Podman accepts `Containerfile`.
-// RENAME resolve_spelling
-pub(crate) fn existing_name(files: &dyn Files, name: String) -> String {
+pub(crate) fn resolve_spelling(files: &dyn Files, name: String) -> String {
     if path::file_name(&name) != by_name::DOCKERFILE {
         return name;
     }
@@ -33,8 +32,7 @@ pub(crate) fn existing_name(files: &dyn Files, name: String) -> String {
 }
 
 /// Returns `true` for `Dockerfile`, `app.Dockerfile` and `Dockerfile.kafka`, but not for other variants, such as `Dockerfile.dev`.
-// RENAME is_main_dockerfile
-pub(crate) fn is_dockerfile(name: &str) -> bool {
+pub(crate) fn is_main_dockerfile(name: &str) -> bool {
     by_name::dockerfile_variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
 }
 
@@ -46,12 +44,11 @@ pub(crate) fn installs_kafka(reader: &Reader<'_>, dockerfile: FileId) -> bool {
 }
 
 /// Returns the path of a Dockerfile for Kafka that no service builds, if there is exactly one such file.
-// RENAME sole_unbuilt_kafka_dockerfile
-pub(crate) fn only_unbuilt_for_kafka(reader: &Reader<'_>, model: &Model) -> Option<String> {
+pub(crate) fn sole_unbuilt_kafka_dockerfile(reader: &Reader<'_>, model: &Model) -> Option<String> {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
-    let built = HashSet::from_iter(processes.filter_map(|process| process.build.as_ref()?.file()));
+    let built = HashSet::from_iter(processes.filter_map(|process| process.build.as_ref()?.dockerfile_path()));
 
-    let mut names = reader.files.listed(&is_dockerfile);
+    let mut names = reader.files.listed(&is_main_dockerfile);
     names.retain(|name| !built.contains(name) && installs_or_extends_kafka(reader.files, name));
     if names.len() == 1 { names.pop() } else { None }
 }

@@ -26,30 +26,25 @@ use kraftlint_model::deployments::start_commands::{StartCommands, StartScriptCal
 
 /// Everything that is known about a container before it starts.
 pub(crate) struct ContainerStart<'c> {
-    // RENAME added_files
-    pub(crate) contents: AddedFiles<'c>,
+    pub(crate) added_files: AddedFiles<'c>,
     /// The image, if the project builds it from a Dockerfile.
-    // RENAME built_image
-    pub(crate) built: Option<&'c BuiltImage>,
+    pub(crate) built_image: Option<&'c BuiltImage>,
     /// The words of the entrypoint and the command.
     pub(crate) words: &'c [Text],
     /// The working directory, or an empty string if it is unknown.
     pub(crate) folder: &'c str,
     pub(crate) variables: Vec<(Text, Text)>,
     /// The user sets no variables besides `variables`.
-    // RENAME has_no_other_variables
-    pub(crate) has_no_others: bool,
+    pub(crate) has_no_other_variables: bool,
     /// The base image is a general-purpose one, which is assumed to set neither variables for Kafka nor a working directory.
-    // RENAME has_generic_base_image
-    pub(crate) has_plain_base: bool,
+    pub(crate) has_generic_base_image: bool,
     /// Kubernetes adds variables for its Services, such as `KAFKA_PORT`.
     pub(crate) has_service_links: bool,
     pub(crate) sh_may_be_dash: bool,
     /// Tests whether a word names the entrypoint of the vendor's image.
     pub(crate) is_entrypoint: Box<dyn Fn(&str) -> bool + 'c>,
     /// The Kafka releases whose sample configuration files the image has, and the span to which their content is attributed.
-    // RENAME sample_files
-    pub(crate) sample: Option<(VersionSet, Span)>,
+    pub(crate) sample_files: Option<(VersionSet, Span)>,
 }
 
 /// The simulated state of a container after its build, and possibly after some of its start commands.
@@ -65,11 +60,9 @@ pub(crate) struct ScriptWalk<'w, 'r> {
     unfiltered_code: Option<Vec<Text>>,
     pub(crate) disk: SimulatedDisk,
     /// The commands of all `RUN` instructions.
-    // RENAME build_commands
-    pub(crate) build: Vec<Command>,
+    pub(crate) build_commands: Vec<Command>,
     /// The user's files that commands have read.
-    // RENAME files_read
-    pub(crate) read: Vec<FileId>,
+    pub(crate) files_read: Vec<FileId>,
 }
 
 impl<'w, 'r> ScriptWalk<'w, 'r> {
@@ -78,21 +71,26 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         let mut walk = ScriptWalk {
             reader,
             start,
-            added_files: AddedFiles { mounts: &[], prepared: &[], copies: &[], ..start.contents },
+            added_files: AddedFiles {
+                mounts: &[],
+                from_init_containers: &[],
+                copies: &[],
+                ..start.added_files
+            },
             copied_folders: CopiedFolders::default(),
             phase: ContainerPhase::Build,
             script_calls: Vec::new(),
             unfiltered_code: None,
             disk: SimulatedDisk::new(&[]),
-            build: Vec::new(),
-            read: Vec::new(),
+            build_commands: Vec::new(),
+            files_read: Vec::new(),
         };
-        if let Some(image) = start.built {
+        if let Some(image) = start.built_image {
             walk.run_build(image);
         }
 
         walk.phase = ContainerPhase::Start;
-        walk.add_files(start.contents);
+        walk.add_files(start.added_files);
         script::begin_shell(&mut walk.disk, start.folder);
         walk
     }
@@ -100,29 +98,37 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     /// Simulates each `RUN` instruction with the files and variables that precede it.
     fn run_build(&mut self, image: &BuiltImage) {
         for run in &image.runs {
-            self.add_files(self.start.contents.in_build(run.text.span()));
+            self.add_files(self.start.added_files.visible_to_run(run.text.span()));
             let earlier =
                 image.variables.iter().filter(|(name, _)| name.span().start < run.text.span().start);
             let variables = earlier.chain(&run.variables).cloned().collect();
             // `/` is only the default, and a vendor's base image may have set another working directory.
-            let folder = if run.workdir == "/" && !self.start.has_plain_base { "" } else { &run.workdir };
+            let folder =
+                if run.workdir == "/" && !self.start.has_generic_base_image { "" } else { &run.workdir };
 
             let script =
                 self.follow_command_line(&dockerfile::run_words(run), folder, variables).without_messages();
             script::begin_shell(&mut self.disk, folder);
             self.run(&script.commands, |_, _| {});
-            self.build.extend(script.commands);
+            self.build_commands.extend(script.commands);
         }
     }
 
     /// Returns the commands that run when the container starts, without applying them to the disk.
-    // RENAME find_start_commands
-    pub(crate) fn started(&mut self) -> StartCommands {
+    pub(crate) fn find_start_commands(&mut self) -> StartCommands {
         let script = self.follow_start();
         let called = std::mem::take(&mut self.script_calls);
-        let whole =
-            if self.reader.options.is_compared { self.unfiltered_start() } else { UnfilteredStart::default() };
-        StartCommands { script: script.without_messages(), called, unfiltered: whole, preparations: Vec::new() }
+        let whole = if self.reader.options.is_compared {
+            self.unfiltered_start()
+        } else {
+            UnfilteredStart::default()
+        };
+        StartCommands {
+            script: script.without_messages(),
+            script_calls: called,
+            unfiltered: whole,
+            init_containers: Vec::new(),
+        }
     }
 
     /// Follows the start again, this time also into the user's copies of entrypoints and helpers. A comparison of revisions needs those.
@@ -147,9 +153,11 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     }
 
     /// Returns the last known content of the file `name`, and how the file may differ from it now.
-    // RENAME last_known_file
-    pub(crate) fn file(&mut self, name: &str) -> (Option<script::SimulatedFile>, script::FileUncertainty) {
-        let path = self.disk.path(name);
+    pub(crate) fn last_known_file(
+        &mut self,
+        name: &str,
+    ) -> (Option<script::SimulatedFile>, script::FileUncertainty) {
+        let path = self.disk.resolve_path(name);
         let (file, mut uncertainty) =
             self.with_disk(Some(&path), |disk, original| script::last_known(disk, name, original));
 
@@ -167,20 +175,22 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         requested_path: Option<&str>,
         action: impl FnOnce(&mut SimulatedDisk, &mut script::OriginalFiles<'_>) -> T,
     ) -> T {
-        let ScriptWalk { reader, start, added_files, copied_folders, disk, read, .. } = self;
+        let ScriptWalk { reader, start, added_files, copied_folders, disk, files_read: read, .. } = self;
         action(disk, &mut |name| {
             let (added_files, path) = match copied_folders.source_of(name, *added_files) {
                 Some(CopiedSource::File { added_files, path }) => (added_files, path),
                 Some(CopiedSource::Unknown(place)) => return Some(unknown_content(place)),
-                None => (*added_files, added_files.whole_path(name)),
+                None => (*added_files, added_files.absolute_path(name)),
             };
             let Some(mount) = added_files.mount_at(&path) else {
-                return start.sample.and_then(|(versions, place)| edited::sample(name, versions, place));
+                return start
+                    .sample_files
+                    .and_then(|(versions, place)| edited::sample_text(name, versions, place));
             };
 
             let may_read = matches!(mount.source, MountSource::Content(_))
-                || edited::may_be_read(name)
-                || by_name::is_sh(name)
+                || edited::may_be_server_config_source(name)
+                || by_name::has_sh_extension(name)
                 || requested_path == Some(name);
             if !may_read {
                 return None;
@@ -226,7 +236,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
 
         let shell = ShellOptions {
             variables: &variables,
-            has_no_others: self.start.has_no_others && !self.is_in_build(),
+            has_no_other_variables: self.start.has_no_other_variables && !self.is_in_build(),
             unrolls: true,
         };
         script::walk(words, shell, self)
@@ -237,23 +247,24 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         let mount = self.added_files.mount_at(path)?;
         if let MountSource::Content(text) = mount.source {
             let is_other_language =
-                text.as_str().starts_with("#!") && !by_name::has_shebang(text.as_str().as_bytes());
+                text.as_str().starts_with("#!") && !by_name::has_shell_shebang(text.as_str().as_bytes());
             return if is_other_language { None } else { Some(text) };
         }
-        if self.is_in_build() && launch == ScriptLaunch::Direct && !by_name::is_for_shell(path) {
+        if self.is_in_build() && launch == ScriptLaunch::Direct && !by_name::has_shell_script_name(path) {
             return None;
         }
 
-        let file = self.reader.open(&mount.on_host(path)?).ok()?;
+        let file = self.reader.open(&mount.host_path(path)?).ok()?;
         // The extra walk for a comparison must not change what the checks see.
         if self.unfiltered_code.is_none() {
-            self.reader.in_containers.insert(file);
+            self.reader.scripts_in_containers.insert(file);
         }
         self.record_call(file, path, word, launch);
 
         let source = self.reader.sources.file(file);
-        let is_shell =
-            launch != ScriptLaunch::Direct || by_name::is_sh(path) || by_name::has_shebang(source.bytes());
+        let is_shell = launch != ScriptLaunch::Direct
+            || by_name::has_sh_extension(path)
+            || by_name::has_shell_shebang(source.bytes());
         is_shell.then(|| script::text_of(file, source.as_str()))
     }
 
@@ -282,7 +293,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
             return original;
         }
 
-        let (file, uncertainty) = self.file(path);
+        let (file, uncertainty) = self.last_known_file(path);
         if uncertainty.edit.is_some() {
             return None;
         }
@@ -296,14 +307,14 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
 
 impl ScriptFiles for ScriptWalk<'_, '_> {
     fn program(&mut self, name: &str, word: &Text, launch: ScriptLaunch) -> Option<OwnProgram> {
-        let path = self.added_files.whole_path(name);
+        let path = self.added_files.absolute_path(name);
         if self.is_entrypoint(&path) && self.unfiltered_code.is_none() {
             return None;
         }
 
         let Some(text) = self.current_script(&path, word, launch) else {
             let is_inline = matches!(self.added_files.mount_at(&path)?.source, MountSource::Content(_));
-            let is_from_user = is_inline || self.added_files.source_of(&path).is_some();
+            let is_from_user = is_inline || self.added_files.project_file_at(&path).is_some();
             return is_from_user.then_some(OwnProgram::Other);
         };
         // The effect of Kafka's own scripts, such as `bin/kafka-server-start.sh`, is known without following them.
@@ -322,28 +333,28 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
     }
 
     fn may_have_file(&self, name: &str) -> bool {
-        self.added_files.may_have(&self.added_files.whole_path(name))
+        self.added_files.may_have(&self.added_files.absolute_path(name))
             && !name.contains(kraftlint_reading::text::HOLE)
     }
 
     fn sh_may_be_dash(&self) -> bool {
         let has_other_shell =
-            self.is_in_build() && self.start.built.is_some_and(|image| !image.has_default_shell());
+            self.is_in_build() && self.start.built_image.is_some_and(|image| !image.has_default_shell());
         self.start.sh_may_be_dash && !has_other_shell
     }
 
     fn has_file(&self, name: &str) -> bool {
-        let path = self.added_files.whole_path(name);
+        let path = self.added_files.absolute_path(name);
         let is_parent_folder = |mount: &Mount| mount.path() != path && path::is_below(&path, mount.path());
         // Apart from scripts, the files in a mounted folder may differ from one start to the next.
-        if self.added_files.mounts.iter().any(is_parent_folder) && !by_name::is_sh(&path) {
+        if self.added_files.mounts.iter().any(is_parent_folder) && !by_name::has_sh_extension(&path) {
             return false;
         }
-        !self.disk.was_written(&path) && self.added_files.source_of(&path).is_some()
+        !self.disk.was_written(&path) && self.added_files.project_file_at(&path).is_some()
     }
 
     fn shows_all_variables(&self) -> bool {
-        self.start.has_plain_base && !self.start.has_service_links
+        self.start.has_generic_base_image && !self.start.has_service_links
     }
 
     fn is_entrypoint(&self, word: &str) -> bool {
@@ -363,5 +374,6 @@ fn is_known_helper(name: &str, text: &str) -> bool {
     // A script of the user's may have the name of a waiting helper, and still configure Kafka.
     let is_about_kafka =
         || contains_any(text, &[".properties", "KAFKA_", "kafka-", "sed -i"]) || mentions_entrypoint(text);
-    by_name::without_sh(name) == "kafka-run-class" || (script::only_waits(name) && !is_about_kafka())
+    by_name::without_sh_extension(name) == "kafka-run-class"
+        || (script::only_waits(name) && !is_about_kafka())
 }

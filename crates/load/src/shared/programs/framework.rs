@@ -8,7 +8,7 @@ use super::spring_binding;
 use super::yaml_entries::{YamlReading, documents};
 use crate::shared::files::node_names::NodeNamer;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, application};
 
@@ -23,8 +23,7 @@ pub(crate) struct ApplicationProfile {
 
 impl ApplicationProfile {
     /// Reads the profiles in a property file, in which `#---` separates documents.
-    // RENAME from_properties
-    pub(crate) fn of_properties(
+    pub(crate) fn from_properties(
         file: FileId,
         program: &'static KnownProgram,
         properties: &Properties,
@@ -46,8 +45,7 @@ impl ApplicationProfile {
     }
 
     /// Reads the profiles in a YAML file. Returns `None` if the file does not configure a known framework.
-    // RENAME from_yaml
-    pub(crate) fn of_yaml(tree: &YamlTree) -> Option<Vec<ApplicationProfile>> {
+    pub(crate) fn from_yaml(tree: &YamlTree) -> Option<Vec<ApplicationProfile>> {
         top_keys(tree).find(|key| neighbour::may_be_for_framework(key))?;
 
         let read = |reading: YamlReading| -> Vec<_> { documents(tree, reading).collect() };
@@ -68,7 +66,7 @@ impl ApplicationProfile {
         documents: Vec<Vec<ProgramEntry>>,
     ) -> Vec<ApplicationProfile> {
         let mut groups = Groups::default();
-        for document in documents.into_iter().map(spring_binding::keys) {
+        for document in documents.into_iter().map(spring_binding::normalise_keys) {
             let document_profile = document
                 .iter()
                 .find(|entry| selects_profile(entry))
@@ -88,7 +86,7 @@ impl ApplicationProfile {
 
     /// Returns the name for display, such as `app/application:prod`.
     pub(crate) fn name(&self, sources: &Sources, names: NodeNamer<'_>) -> String {
-        let file = names.of_file(sources.name(self.file));
+        let file = names.name_for_file(sources.name(self.file));
         self.profile.as_ref().map_or_else(|| file.clone(), |profile| format!("{file}:{profile}"))
     }
 
@@ -109,7 +107,7 @@ impl ApplicationProfile {
     fn effective_bootstrap(&self) -> Vec<(Text, Text)> {
         let mut visited_keys = HashSet::default();
         let last_entries = self.entries.iter().rev().filter(|entry| visited_keys.insert(entry.key.as_str()));
-        let mut bootstrap = program::bootstrap(last_entries);
+        let mut bootstrap = program::bootstrap_entries(last_entries);
         bootstrap.reverse();
         bootstrap
     }
@@ -120,13 +118,13 @@ impl ApplicationProfile {
 /// A profile other than `dev` that connects to `localhost` is assumed to have a broker of its own.
 fn quarkus_profile_with_local_broker(entry: &ProgramEntry) -> Option<&str> {
     let (profile, key) = entry.key.as_str().strip_prefix('%')?.split_once('.')?;
-    let has_own_broker = profile != "dev" && may_hold_servers(key) && is_local(&entry.value);
+    let has_own_broker =
+        profile != "dev" && may_hold_servers(key) && has_only_loopback_addresses(&entry.value);
     has_own_broker.then_some(profile)
 }
 
 /// Returns the entries in a YAML or JSON file that apply to all profiles.
-// RENAME entries_for_all_profiles
-pub(crate) fn common(tree: &YamlTree) -> Vec<ProgramEntry> {
+pub(crate) fn entries_for_all_profiles(tree: &YamlTree) -> Vec<ProgramEntry> {
     documents(tree, YamlReading::AsWritten)
         .filter(|entries| !entries.iter().any(selects_profile))
         .flatten()
@@ -134,14 +132,13 @@ pub(crate) fn common(tree: &YamlTree) -> Vec<ProgramEntry> {
 }
 
 /// Adds the applications that the YAML files among `candidates` configure. Files that belong to a deployment are skipped.
-// RENAME add_yaml_applications
-pub(crate) fn read_yaml(
+pub(crate) fn add_yaml_applications(
     reader: &mut Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
     applications: &mut Vec<ApplicationProfile>,
 ) {
-    let deployment_files = model.files_of_deployments();
+    let deployment_files = model.non_kubernetes_files();
     for (_, file) in candidates
         .iter()
         .filter(|(candidate, file)| candidate.role == Role::Yaml && !deployment_files.contains(file))
@@ -151,7 +148,7 @@ pub(crate) fn read_yaml(
             continue;
         }
         let tree = reader.yaml(*file);
-        if let Some(profiles) = ApplicationProfile::of_yaml(&tree) {
+        if let Some(profiles) = ApplicationProfile::from_yaml(&tree) {
             reader.log.comments.extend(tree.comments());
             applications.extend(profiles);
         }
@@ -161,8 +158,7 @@ pub(crate) fn read_yaml(
 /// Returns two values for each of the `applications`: its client settings, if it has any, and the profile that must be chosen for them.
 ///
 /// The profile is `None` if the settings apply by default, and `!prod` if they only apply without the profile `prod`.
-// RENAME resolve_clients
-pub(crate) fn clients(
+pub(crate) fn resolve_clients(
     applications: &[ApplicationProfile],
     sources: &Sources,
 ) -> Vec<(Option<EmbeddedClientSettings>, Option<String>)> {
@@ -189,7 +185,7 @@ impl<'a> ProfileIndex<'a> {
             self.common_entries.entry(base_path).or_default().extend(application.entries.iter().cloned());
             return;
         };
-        if !program::bootstrap(&application.entries).is_empty() {
+        if !program::bootstrap_entries(&application.entries).is_empty() {
             self.profiles_with_address.insert((base_path, profile));
         }
     }
@@ -205,14 +201,14 @@ impl<'a> ProfileIndex<'a> {
         let (base_path, profile) = application.base_path_and_profile(sources);
         let common: &[ProgramEntry] = self.common_entries.get(&base_path).map_or(&[], Vec::as_slice);
         let parts = match profile {
-            None => program::parts(program, common),
-            Some(_) if program::parts(program, entries).is_empty() => Vec::new(),
-            Some(_) => program::parts(program, &[common, entries].concat()),
+            None => program::client_settings_by_kind(program, common),
+            Some(_) if program::client_settings_by_kind(program, entries).is_empty() => Vec::new(),
+            Some(_) => program::client_settings_by_kind(program, &[common, entries].concat()),
         };
 
         let active = active_profiles(common);
         let required_profile = match profile {
-            Some(profile) if is_on(profile, &active) => None,
+            Some(profile) if matches_active_profiles(profile, &active) => None,
             Some(profile) => Some(profile.to_owned()),
             None if bootstrap.is_empty() => None,
             // The common address only applies without an active profile that replaces it.
@@ -221,7 +217,7 @@ impl<'a> ProfileIndex<'a> {
                 .find(|name| self.profiles_with_address.contains(&(base_path.clone(), **name)))
                 .map(|name| format!("!{name}")),
         };
-        (EmbeddedClientSettings { bootstrap, parts }.non_empty(), required_profile)
+        (EmbeddedClientSettings { bootstrap, settings_by_kind: parts }.non_empty(), required_profile)
     }
 }
 
@@ -234,8 +230,7 @@ fn active_profiles(entries: &[ProgramEntry]) -> Vec<&str> {
 }
 
 /// Returns `true` if any item of a list such as `dev, !cloud` holds for the `active` profiles. More complex expressions do not match.
-// RENAME matches_active_profiles
-pub(crate) fn is_on(profiles: &str, active: &[&str]) -> bool {
+pub(crate) fn matches_active_profiles(profiles: &str, active: &[&str]) -> bool {
     profiles.split([',', '|']).map(str::trim).any(|name| match name.strip_prefix('!') {
         Some(name) => is_one_profile(name) && !active.contains(&name),
         None => active.contains(&name),
@@ -254,8 +249,7 @@ pub(crate) fn is_one_profile(text: &str) -> bool {
 }
 
 /// Returns the entries of the documents for `profile`, or `None` if any document selects its profiles with a list or an expression.
-// RENAME entries_for_profile
-pub(crate) fn for_profile(tree: &YamlTree, profile: &str) -> Option<Vec<ProgramEntry>> {
+pub(crate) fn entries_for_profile(tree: &YamlTree, profile: &str) -> Option<Vec<ProgramEntry>> {
     let mut profile_entries = Vec::new();
     for mut entries in documents(tree, YamlReading::AsWritten) {
         let Some(position) = entries.iter().position(selects_profile) else { continue };

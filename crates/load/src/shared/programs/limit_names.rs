@@ -8,8 +8,7 @@ use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use memchr::memmem::Finder;
 
 /// The stem of `max.request.size`. Java and Python clients use this name, and so do many web servers.
-// RENAME REQUEST_SIZE_STEM
-pub(crate) const REQUEST: &str = "maxrequestsize";
+pub(crate) const REQUEST_SIZE_STEM: &str = "maxrequestsize";
 
 /// The stems that topics, brokers and clients all use.
 const SHARED_STEMS: [&str; 2] = ["maxmessagebytes", "messagemaxbytes"];
@@ -42,7 +41,7 @@ impl LimitName {
     fn parse(text: &[u8], range: Range<usize>) -> Option<LimitName> {
         let written = std::str::from_utf8(text.get(range.clone())?).ok()?;
         let normalised = relaxed_name(written);
-        let stem = [REQUEST]
+        let stem = [REQUEST_SIZE_STEM]
             .into_iter()
             .chain(SHARED_STEMS)
             .chain(LIBRARY_STEMS)
@@ -60,8 +59,7 @@ impl LimitName {
     }
 
     /// Returns `true` if topics, brokers and clients all use this name, so that it does not show whose limit it is.
-    // RENAME has_shared_stem
-    pub(crate) fn is_shared(&self) -> bool {
+    pub(crate) fn has_shared_stem(&self) -> bool {
         SHARED_STEMS.contains(&self.stem)
     }
 
@@ -74,14 +72,12 @@ impl LimitName {
 }
 
 /// Returns `true` if `text` contains the name of a size limit.
-// RENAME contains_limit_name
-pub(crate) fn has_limit(text: &[u8]) -> bool {
+pub(crate) fn contains_limit_name(text: &[u8]) -> bool {
     find_unordered(text).next().is_some()
 }
 
 /// Returns the limit names in `text`, in the order in which they appear.
-// RENAME find_all
-pub(crate) fn all(text: &[u8]) -> Vec<LimitName> {
+pub(crate) fn find_all(text: &[u8]) -> Vec<LimitName> {
     let mut names = Vec::from_iter(find_unordered(text));
     names.order_by_key(|name| name.range.start);
     names.dedup_by_key(|name| name.range.start);
@@ -90,7 +86,7 @@ pub(crate) fn all(text: &[u8]) -> Vec<LimitName> {
 
 /// Returns the limit names in `text` in any order, and possibly more than once.
 fn find_unordered(text: &[u8]) -> impl Iterator<Item = LimitName> {
-    let is_name_byte = |byte: &&u8| is_in_name(char::from(**byte));
+    let is_name_byte = |byte: &&u8| is_name_character(char::from(**byte));
     FRAGMENTS.iter().flat_map(move |finder| finder.find_iter(text)).filter_map(move |offset| {
         let (before, after) = text.split_at(offset);
         let end = offset + after.iter().take(MAX_SCAN_BYTES).take_while(is_name_byte).count();
@@ -104,14 +100,12 @@ fn find_unordered(text: &[u8]) -> impl Iterator<Item = LimitName> {
 }
 
 /// Returns `true` if `character` can be part of a key, variable or option name.
-// RENAME is_name_character
-pub(crate) fn is_in_name(character: char) -> bool {
+pub(crate) fn is_name_character(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '.' | '_' | '-')
 }
 
 /// Splits any text into lower-case words, such as `new`, `aio`, `kafka` and `producer` for `new AIOKafkaProducer(`.
-// RENAME split_into_words
-pub(crate) fn words(text: &str) -> Vec<String> {
+pub(crate) fn split_into_words(text: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut previous = ' ';
     let mut characters = text.chars().peekable();

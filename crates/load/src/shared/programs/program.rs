@@ -5,7 +5,7 @@
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::neighbour::clients::{ClientSetting, EmbeddedClients};
-use kraftlint_knowledge::neighbour::variables::{relaxed_name, may_hold_servers};
+use kraftlint_knowledge::neighbour::variables::{may_hold_servers, relaxed_name};
 use kraftlint_knowledge::neighbour::{self, KnownProgram, application};
 use kraftlint_model::{ClientKind, Neighbour};
 use kraftlint_reading::properties::{Properties, Property};
@@ -22,8 +22,7 @@ pub(crate) struct ProgramEntry {
 }
 
 /// Returns the entries of a property file.
-// RENAME property_entries
-pub(crate) fn entries(properties: &Properties) -> Vec<ProgramEntry> {
+pub(crate) fn property_entries(properties: &Properties) -> Vec<ProgramEntry> {
     let entry =
         |property: &Property| ProgramEntry { key: property.key.clone(), value: property.value.clone() };
     properties.properties.iter().map(entry).collect()
@@ -35,25 +34,29 @@ pub(crate) struct EmbeddedClientSettings {
     /// The key and value of each entry with broker addresses.
     pub(crate) bootstrap: Vec<(Text, Text)>,
     /// The settings for each kind of client.
-    // RENAME settings_by_kind
-    pub(crate) parts: Vec<(ClientKind, KafkaSettings)>,
+    pub(crate) settings_by_kind: Vec<(ClientKind, KafkaSettings)>,
 }
 
 impl EmbeddedClientSettings {
     /// Extracts the client settings from `entries`. Returns `None` if there are none.
     pub(crate) fn new(program: &KnownProgram, entries: &[ProgramEntry]) -> Option<EmbeddedClientSettings> {
-        EmbeddedClientSettings { bootstrap: bootstrap(entries), parts: parts(program, entries) }.non_empty()
+        EmbeddedClientSettings {
+            bootstrap: bootstrap_entries(entries),
+            settings_by_kind: client_settings_by_kind(program, entries),
+        }
+        .non_empty()
     }
 
     /// Returns `None` if there are neither broker addresses nor client settings.
     pub(super) fn non_empty(self) -> Option<EmbeddedClientSettings> {
-        if self.bootstrap.is_empty() && self.parts.is_empty() { None } else { Some(self) }
+        if self.bootstrap.is_empty() && self.settings_by_kind.is_empty() { None } else { Some(self) }
     }
 }
 
 /// Returns the key and value of each entry that sets broker addresses, unless the value is blank.
-// RENAME bootstrap_entries
-pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e ProgramEntry>) -> Vec<(Text, Text)> {
+pub(crate) fn bootstrap_entries<'e>(
+    entries: impl IntoIterator<Item = &'e ProgramEntry>,
+) -> Vec<(Text, Text)> {
     entries
         .into_iter()
         .filter(|entry| may_hold_servers(entry.key.as_str()) && !entry.value.as_str().trim().is_empty())
@@ -62,14 +65,15 @@ pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e ProgramEntry>)
 }
 
 /// Returns the description of a program's configuration file in the list of files.
-// RENAME file_description
-pub(crate) fn title(program: &KnownProgram) -> String {
+pub(crate) fn file_description(program: &KnownProgram) -> String {
     format!("settings of {}", program.name)
 }
 
 /// Returns the settings that `entries` give each kind of client inside `program`.
-// RENAME client_settings_by_kind
-pub(crate) fn parts(program: &KnownProgram, entries: &[ProgramEntry]) -> Vec<(ClientKind, KafkaSettings)> {
+pub(crate) fn client_settings_by_kind(
+    program: &KnownProgram,
+    entries: &[ProgramEntry],
+) -> Vec<(ClientKind, KafkaSettings)> {
     let mut settings = Vec::new();
     for (rank, clients) in program.clients.iter().enumerate() {
         for entry in entries {
@@ -81,7 +85,7 @@ pub(crate) fn parts(program: &KnownProgram, entries: &[ProgramEntry]) -> Vec<(Cl
     if program.name == application::LIBRDKAFKA.name {
         settings.extend(librdkafka_producer_limit(entries));
     }
-    by_kind(settings)
+    group_by_client_kind(settings)
 }
 
 /// Returns librdkafka's `message.max.bytes` as a producer's `max.request.size`, unless it may not limit what a broker receives.
@@ -102,8 +106,9 @@ fn librdkafka_producer_limit(entries: &[ProgramEntry]) -> Option<(ClientSetting,
 }
 
 /// Groups settings by the kinds of clients that they are for. A setting that no client knows belongs to the program, and is dropped.
-// RENAME group_by_client_kind
-pub(crate) fn by_kind(mut settings: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKind, KafkaSettings)> {
+pub(crate) fn group_by_client_kind(
+    mut settings: Vec<(ClientSetting, Setting)>,
+) -> Vec<(ClientKind, KafkaSettings)> {
     settings.order_by_key(|(target, _)| target.rank);
 
     let mut groups = Vec::new();
@@ -111,7 +116,9 @@ pub(crate) fn by_kind(mut settings: Vec<(ClientSetting, Setting)>) -> Vec<(Clien
         let Some(scope) = kind.scope() else { continue };
         let client_settings: KafkaSettings = settings
             .iter()
-            .filter(|(target, _)| target.kinds.contains(&scope) && EmbeddedClients::knows(scope, &target.key))
+            .filter(|(target, _)| {
+                target.kinds.contains(&scope) && EmbeddedClients::is_kafka_key(scope, &target.key)
+            })
             .map(|(target, setting)| setting.clone().for_key(target.key.as_str()))
             .collect();
         if !client_settings.is_empty() {
@@ -122,8 +129,7 @@ pub(crate) fn by_kind(mut settings: Vec<(ClientSetting, Setting)>) -> Vec<(Clien
 }
 
 /// Builds the neighbour that `file` configures. The keys keep their case.
-// RENAME neighbour_from_file
-pub(crate) fn of_file(
+pub(crate) fn neighbour_from_file(
     program: &'static KnownProgram,
     file: FileId,
     name: &str,
@@ -133,7 +139,7 @@ pub(crate) fn of_file(
     let first_key = entries.first().map(|entry| entry.key.span());
     let ignores_case = false;
     let mut settings =
-        entries.into_iter().map(|entry| in_file(entry.key, entry.value, ignores_case)).collect();
+        entries.into_iter().map(|entry| file_setting(entry.key, entry.value, ignores_case)).collect();
     neighbour::burrow::apply_client_profiles(&mut settings);
     Neighbour {
         program,
@@ -145,8 +151,8 @@ pub(crate) fn of_file(
         settings,
         is_complete: true,
         is_started_by_image: false,
-        has_other_files: false,
-        has_other_login: false,
+        has_unread_files: false,
+        may_authenticate_otherwise: false,
         jaas_file: None,
         build_steps: Vec::new(),
         syntax_error: None,
@@ -156,22 +162,25 @@ pub(crate) fn of_file(
 }
 
 /// Builds a setting from a file. `ignores_case` maps the key to lower case, as needed for programs that also read it from variables.
-// RENAME file_setting
-pub(crate) fn in_file(key: Text, value: Text, ignores_case: bool) -> Setting {
+pub(crate) fn file_setting(key: Text, value: Text, ignores_case: bool) -> Setting {
     let lower_case_key = ignores_case.then(|| key.as_str().to_lowercase().into());
-    Setting { name: key, mapped_key: lower_case_key, value, origin: SettingOrigin::File, overridden: Vec::new() }
+    Setting {
+        name: key,
+        mapped_key: lower_case_key,
+        value,
+        origin: SettingOrigin::File,
+        overridden: Vec::new(),
+    }
 }
 
 /// Returns `true` if a key, variable or option configures the security protocol or SASL.
-// RENAME is_authentication_setting
-pub(crate) fn is_for_login(name: &str) -> bool {
+pub(crate) fn is_authentication_setting(name: &str) -> bool {
     let name = relaxed_name(name);
     contains_any(&name, &["securityprotocol", "sasl", "jaas"])
 }
 
 /// Adds the long options among `words` to `settings`: `--key=value`, `--key value`, and a bare `--key`, which means `true`.
-// RENAME add_command_options
-pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
+pub(crate) fn add_command_options(words: &[Text], settings: &mut KafkaSettings) {
     let mut words = words.iter().peekable();
     while let Some(word) = words.next() {
         let Some(option) = word.as_str().strip_prefix("--").filter(|option| !option.is_empty()) else {

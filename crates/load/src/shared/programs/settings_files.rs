@@ -1,6 +1,6 @@
 //! Reads the configuration files of programs that run next to the brokers, in YAML, TOML, or the format of Logstash or Fluent Bit.
 
-use super::program::{ProgramEntry, in_file};
+use super::program::{ProgramEntry, file_setting};
 use super::yaml_entries::all_entries;
 use crate::shared::prelude::*;
 use kraftlint_reading::source::FileContent;
@@ -8,8 +8,7 @@ use kraftlint_reading::text::ValueEncoding;
 use kraftlint_reading::{fluent_bit, logstash, toml, yaml};
 
 /// Returns `true` if a configuration file is read as YAML, which is the default for unknown extensions.
-// RENAME is_read_as_yaml
-pub(crate) fn is_yaml(name: &str) -> bool {
+pub(crate) fn is_read_as_yaml(name: &str) -> bool {
     !name.ends_with(".toml") && !name.ends_with(".conf")
 }
 
@@ -17,12 +16,12 @@ pub(crate) fn is_yaml(name: &str) -> bool {
 pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> {
     let file = reader.open(name).ok()?;
     let content = reader.sources.file(file).content();
-    if content.is_binary() || content.is_full_of_nuls() {
+    if content.is_binary() || content.looks_like_unmarked_utf16() {
         return None;
     }
 
-    if !is_yaml(name) {
-        let span = Span::new(file, content.mark_len()..content.bytes().len());
+    if !is_read_as_yaml(name) {
+        let span = Span::new(file, content.byte_order_mark_len()..content.bytes().len());
         return Some(parse_non_yaml(&Text::literal(content.body(), span, ValueEncoding::default())));
     }
     let entries = all_entries(&reader.yaml(file));
@@ -30,15 +29,13 @@ pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> 
 }
 
 /// Parses `text`, which is embedded in another file, as the content of a file called `name`.
-// RENAME parse_embedded_file
-pub(crate) fn in_content(name: &str, text: &Text) -> Vec<Setting> {
-    if is_yaml(name) { in_yaml(text) } else { parse_non_yaml(text) }
+pub(crate) fn parse_embedded_file(name: &str, text: &Text) -> Vec<Setting> {
+    if is_read_as_yaml(name) { parse_embedded_yaml(text) } else { parse_non_yaml(text) }
 }
 
 /// Parses embedded YAML, such as a whole file in a variable. Returns no settings if any part of `text` is unknown.
-// RENAME parse_embedded_yaml
-pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
-    let Some(known) = text.known() else { return Vec::new() };
+pub(crate) fn parse_embedded_yaml(text: &Text) -> Vec<Setting> {
+    let Some(known) = text.known_str() else { return Vec::new() };
     let tree = yaml::parse(text.file(), &FileContent::utf8(known), false);
 
     // The spans in the tree are relative to `text`, and must be mapped back to the enclosing file.
@@ -51,7 +48,7 @@ pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
 
 /// Parses a Logstash, Fluent Bit or TOML file. The content decides which format it has.
 fn parse_non_yaml(text: &Text) -> Vec<Setting> {
-    if logstash::is_it(text.as_str()) {
+    if logstash::is_pipeline(text.as_str()) {
         return logstash::settings(text.slice())
             .into_iter()
             .map(|(key, value)| logstash_setting(key, value))
@@ -59,7 +56,7 @@ fn parse_non_yaml(text: &Text) -> Vec<Setting> {
     }
 
     let to_setting = |(key, value)| case_insensitive_setting(key, value);
-    if fluent_bit::is_it(text.as_str()) {
+    if fluent_bit::is_classic_format(text.as_str()) {
         return fluent_bit::settings(text.slice()).into_iter().map(to_setting).collect();
     }
     toml::settings(text.slice()).into_iter().map(to_setting).collect()
@@ -69,10 +66,10 @@ fn parse_non_yaml(text: &Text) -> Vec<Setting> {
 fn logstash_setting(key: Text, value: Text) -> Setting {
     let kafka_key = key.as_str().replace('_', ".").into();
     let ignores_case = false;
-    Setting { mapped_key: Some(kafka_key), ..in_file(key, value, ignores_case) }
+    Setting { mapped_key: Some(kafka_key), ..file_setting(key, value, ignores_case) }
 }
 
 fn case_insensitive_setting(key: Text, value: Text) -> Setting {
     let ignores_case = true;
-    in_file(key, value, ignores_case)
+    file_setting(key, value, ignores_case)
 }

@@ -7,8 +7,7 @@ use kraftlint_reading::text::Text;
 use kraftlint_reading::yaml::{NodeId, YamlStyle, YamlTree};
 
 /// Rewrites keys such as `a[b.c]` to `a.b.c`, and joins `a[0]` and `a[1]` into one list `a`.
-// RENAME normalise_keys
-pub(crate) fn keys(entries: Vec<ProgramEntry>) -> Vec<ProgramEntry> {
+pub(crate) fn normalise_keys(entries: Vec<ProgramEntry>) -> Vec<ProgramEntry> {
     let remove_brackets = |(key, value): (Text, Text)| {
         if !key.as_str().ends_with(']') {
             return ProgramEntry { key, value };
@@ -16,15 +15,14 @@ pub(crate) fn keys(entries: Vec<ProgramEntry>) -> Vec<ProgramEntry> {
         let dotted = without_index(key.as_str()).replace(".[", ".").replace('[', ".").replace(']', "");
         ProgramEntry { key: Text::decoded(dotted, key.span()), value }
     };
-    lists(entries.into_iter().map(|entry| (entry.key, entry.value)))
+    join_indexed_lists(entries.into_iter().map(|entry| (entry.key, entry.value)))
         .into_iter()
         .map(remove_brackets)
         .collect()
 }
 
 /// Joins the values of keys or variables that only differ in their index with commas. Each list gets the name of its last item.
-// RENAME join_indexed_lists
-pub(crate) fn lists(pairs: impl IntoIterator<Item = (Text, Text)>) -> Vec<(Text, Text)> {
+pub(crate) fn join_indexed_lists(pairs: impl IntoIterator<Item = (Text, Text)>) -> Vec<(Text, Text)> {
     let mut joined: Vec<(Text, Text)> = Vec::new();
     let mut list_positions: HashMap<String, usize> = HashMap::default();
     for (name, value) in pairs {

@@ -10,16 +10,15 @@ use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::properties;
 
 /// Parses the `text` of a tool's property file. Returns `None` if it has no settings, an unknown key or a Jinja statement.
-// RENAME parse_config_file
-pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {
+pub(crate) fn parse_config_file(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {
     if text.as_str().contains("{%") {
         return None;
     }
     let parsed = properties::parse_text(text.slice());
     reader.log.comments.extend(&parsed.comments);
 
-    let are_keys_known = parsed.properties.iter().all(|property| property.key.known().is_some());
-    let settings = standalone::settings(&parsed, placeholder::replace_with_holes);
+    let are_keys_known = parsed.properties.iter().all(|property| property.key.known_str().is_some());
+    let settings = standalone::to_settings(&parsed, placeholder::replace_with_holes);
     if !are_keys_known || settings.is_empty() {
         return None;
     }
@@ -29,8 +28,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSett
 /// Returns the settings on a tool's command line, if they determine its security protocol and SASL mechanism.
 ///
 /// Otherwise, a tool such as kcat may read the rest from a configuration file of its own.
-// RENAME from_command_line
-pub(crate) fn of_options(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
+pub(crate) fn from_command_line(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
     let setting = |(name, value): &(Text, Text)| {
         Setting::new(name.clone(), placeholder::replace_with_holes(value), SettingOrigin::Override)
     };
@@ -51,10 +49,13 @@ pub(crate) fn of_options(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
 /// Returns the text that the script around `call` writes to the tool's property file.
 ///
 /// That script is one of the `words` of a container's command, or else the file that contains the call.
-// RENAME written_config_file
-pub(crate) fn written(reader: &mut Reader<'_>, words: &[Text], call: &BrokerToolCall) -> Option<Text> {
+pub(crate) fn written_config_file(
+    reader: &mut Reader<'_>,
+    words: &[Text],
+    call: &BrokerToolCall,
+) -> Option<Text> {
     let inline_script = words.iter().find(|word| word.place().contains(call.span)).cloned();
     let name = reader.sources.name(call.span.file).to_owned();
-    let script = inline_script.or_else(|| reader.text(&name))?;
-    script::written_to(script.slice(), call.file.as_ref()?.as_str())
+    let script = inline_script.or_else(|| reader.read_text(&name))?;
+    script::here_document_written_to(script.slice(), call.file.as_ref()?.as_str())
 }

@@ -70,7 +70,7 @@ fn flatten(
 
 /// Joins the scalars among the `items` of `list` with commas.
 fn join_scalars(tree: &YamlTree, list: NodeId, items: &[NodeId]) -> Text {
-    let mut joined = Text::at(tree.span(list));
+    let mut joined = Text::empty_at(tree.span(list));
     for (i, item) in items.iter().filter_map(|item| tree.text(*item)).enumerate() {
         if i > 0 {
             joined.push_decoded(",", item.place());

@@ -14,14 +14,12 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// Returns the text of Kafka's sample file at `path`. It is in none of the user's files, so all of it is located at `place`.
-// RENAME sample_text
-pub(crate) fn sample(path: &str, versions: VersionSet, place: Span) -> Option<Text> {
+pub(crate) fn sample_text(path: &str, versions: VersionSet, place: Span) -> Option<Text> {
     image::sample_file(path, versions).map(|text| Text::decoded(text, place))
 }
 
 /// Returns the Kafka release whose archive the `commands` unpack, if they mention exactly one.
-// RENAME unpacked_release
-pub(crate) fn unpacked<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> Option<VersionSet> {
+pub(crate) fn unpacked_release<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> Option<VersionSet> {
     let has = |word: &str| commands.clone().any(|text| text.contains(word));
     if has("kafka_") && has(".tgz") && has("tar ") { only_release(commands) } else { None }
 }
@@ -34,37 +32,36 @@ pub(crate) fn only_release<'t>(commands: impl Iterator<Item = &'t str>) -> Optio
 }
 
 /// Returns `true` if the file at `path` may become a part of `server.properties`.
-// RENAME may_be_server_config_source
-pub(crate) fn may_be_read(path: &str) -> bool {
+pub(crate) fn may_be_server_config_source(path: &str) -> bool {
     path.contains(".properties") || is_template(path)
 }
 
 /// Parses `text`, or returns `None` if any key is unknown. A variable on a line of its own may stand for any settings.
-// RENAME parse_if_keys_known
-pub(crate) fn parse(text: &Text) -> Option<Properties> {
+pub(crate) fn parse_if_keys_known(text: &Text) -> Option<Properties> {
     let parsed = properties::parse_text(text.slice());
-    parsed.properties.iter().all(|property| property.key.known().is_some()).then_some(parsed)
+    parsed.properties.iter().all(|property| property.key.known_str().is_some()).then_some(parsed)
 }
 
 /// Returns the value of `log.dirs` in `file`, if all of its keys are known.
 pub(crate) fn log_dirs(file: &SimulatedFile) -> Option<Box<Text>> {
-    let property =
-        parse(&file.text)?.properties.into_iter().rfind(|property| property.key.as_str() == "log.dirs")?;
+    let property = parse_if_keys_known(&file.text)?
+        .properties
+        .into_iter()
+        .rfind(|property| property.key.as_str() == "log.dirs")?;
     Some(Box::new(property.value))
 }
 
 /// Replaces the settings of `node` with the `parsed` ones, passing each value through `map_value`.
 ///
 /// A setting that is located at `sample_span` is unchanged from Kafka's sample file, so it is not attributed to the user.
-// RENAME apply_properties
-pub(crate) fn apply(
+pub(crate) fn apply_properties(
     node: &mut Node,
     parsed: &Properties,
     sample_span: Span,
     map_value: impl Fn(&Text) -> Text,
 ) {
     let mut settings = KafkaSettings::default();
-    for setting in standalone::settings(parsed, map_value).iter() {
+    for setting in standalone::to_settings(parsed, map_value).iter() {
         let is_sample = setting.name.span() == sample_span && setting.value.span() == sample_span;
         if is_sample {
             node.sample.get_or_insert(sample_span);
@@ -76,16 +73,14 @@ pub(crate) fn apply(
 }
 
 /// Parses the lines of `text` whose keys are known, and records the others in `uncertainty`.
-// RENAME parse_known_keys
-pub(crate) fn parse_known(text: &Text, uncertainty: &mut FileUncertainty) -> Properties {
+pub(crate) fn parse_known_keys(text: &Text, uncertainty: &mut FileUncertainty) -> Properties {
     let mut parsed = properties::parse_text(text.slice());
     let mut known: Vec<Property> = Vec::new();
     for property in std::mem::take(&mut parsed.properties) {
-        match property.key.known() {
+        match property.key.known_str() {
             Some(_) => known.push(property),
-            None => {
-                uncertainty.add_open_line(&property.key, known.iter().map(|earlier| earlier.key.as_str()))
-            }
+            None => uncertainty
+                .add_line_with_unknown_key(&property.key, known.iter().map(|earlier| earlier.key.as_str())),
         }
     }
     parsed.properties = known;
@@ -93,10 +88,9 @@ pub(crate) fn parse_known(text: &Text, uncertainty: &mut FileUncertainty) -> Pro
 }
 
 /// Marks the settings of `node` that commands may have changed as unknown.
-// RENAME apply_uncertainty
-pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, uncertainty: &FileUncertainty) {
+pub(crate) fn apply_uncertainty(reader: &mut Reader<'_>, node: &mut Node, uncertainty: &FileUncertainty) {
     if let Some(edit) = &uncertainty.edit {
-        forget(node, |setting| uncertainty.concerns(setting.key()));
+        forget_values(node, |setting| uncertainty.may_change_key(setting.key()));
         node.settings_gap.get_or_insert_with(|| edit.clone());
     }
     if let Some(program) = uncertainty.unread_program {
@@ -110,16 +104,17 @@ pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, uncertainty:
 /// Values that look unfinished become unknown, because the program probably fills them in. So do those from Kafka's sample file.
 pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, gap: InputGap) {
     let has_sample = node.sample.take().is_some();
-    let hide_placeholders =
-        |setting: &Setting| Setting { value: placeholder::replace_with_holes(&setting.value), ..setting.clone() };
+    let hide_placeholders = |setting: &Setting| Setting {
+        value: placeholder::replace_with_holes(&setting.value),
+        ..setting.clone()
+    };
     node.replace_settings(node.settings.iter().map(hide_placeholders).collect());
-    forget(
-        node,
-        |setting| if setting.origin == SettingOrigin::Image { has_sample } else { looks_unfinished(setting) },
-    );
+    forget_values(node, |setting| {
+        if setting.origin == SettingOrigin::Image { has_sample } else { looks_unfinished(setting) }
+    });
 
     node.settings_gap.get_or_insert(gap);
-    reader.assumed.rewritten.insert((node.process, node.anchor));
+    reader.assumed.rewritten_nodes.insert((node.process, node.anchor));
 }
 
 /// Returns `true` if a value is empty, has a character that is typical of placeholders, or is a node id that is not a number.
@@ -130,8 +125,7 @@ fn looks_unfinished(setting: &Setting) -> bool {
 }
 
 /// Replaces the value of each setting for which `is_unknown` returns `true` with an unknown one.
-// RENAME forget_values
-pub(crate) fn forget(node: &mut Node, is_unknown: impl Fn(&Setting) -> bool) {
+pub(crate) fn forget_values(node: &mut Node, is_unknown: impl Fn(&Setting) -> bool) {
     let update = |setting: &Setting| {
         if is_unknown(setting) {
             Setting { value: Text::hole(setting.value.span()), overridden: Vec::new(), ..setting.clone() }

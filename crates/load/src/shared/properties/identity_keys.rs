@@ -23,8 +23,7 @@ const KEYS: [(&str, IdentityKey); 6] = [
 
 impl IdentityKey {
     /// Returns the key that `name` ends with, ignoring case and treating `_` as `.`. For example, `KAFKA_CFG_NODE_ID` gives `Id`.
-    // RENAME from_name
-    pub(crate) fn of(name: &str) -> Option<IdentityKey> {
+    pub(crate) fn from_name(name: &str) -> Option<IdentityKey> {
         let normalise = |byte: u8| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() };
         let ends_with =
             |suffix: &str| name.bytes().rev().map(normalise).take(suffix.len()).eq(suffix.bytes().rev());
@@ -32,22 +31,20 @@ impl IdentityKey {
     }
 
     /// Returns `true` if only a KRaft node has this setting.
-    // RENAME implies_kraft_node
-    pub(crate) fn makes_node(self) -> bool {
+    pub(crate) fn implies_kraft_node(self) -> bool {
         matches!(self, IdentityKey::Roles | IdentityKey::Voters)
     }
 
     /// Returns the value of the first of the `variables` that sets this key.
     pub(crate) fn value_in(self, variables: &[Variable]) -> Option<&str> {
         let variable =
-            variables.iter().find(|variable| IdentityKey::of(variable.name.as_str()) == Some(self))?;
+            variables.iter().find(|variable| IdentityKey::from_name(variable.name.as_str()) == Some(self))?;
         variable.value.as_ref().map(Text::as_str)
     }
 }
 
 /// Returns the hosts and ports in a list of voters or listeners, which may still have its quotes.
-// RENAME hosts_and_ports
-pub(crate) fn addresses(list: &str) -> impl Iterator<Item = (&str, u16)> {
+pub(crate) fn hosts_and_ports(list: &str) -> impl Iterator<Item = (&str, u16)> {
     list.split([',', '@', '/', ' ', '"', '\'', '}']).filter_map(|part| {
         let (host, port) = part.rsplit_once(':')?;
         Some((host, port.parse().ok()?))

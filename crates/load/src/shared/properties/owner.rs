@@ -48,8 +48,7 @@ const LIKELY_SERVER_KEYS: [&str; 3] = ["node.id", "broker.id", "advertised.liste
 const SIZE_LIMIT_KEYS: [&str; 3] = ["message.max.bytes", "max.message.bytes", "max.request.size"];
 
 /// Keys that give the name of the topic in a topic's file.
-// RENAME TOPIC_NAME_KEYS
-pub(crate) const TOPIC_NAMES: [&str; 3] = ["topic.name", "topic", "name"];
+pub(crate) const TOPIC_NAME_KEYS: [&str; 3] = ["topic.name", "topic", "name"];
 
 /// Keys for the other options of `kafka-topics`.
 const TOPIC_OPTION_KEYS: [&str; 5] =
@@ -59,8 +58,7 @@ const TOPIC_OPTION_KEYS: [&str; 5] =
 const MIN_SERVER_KEYS: usize = 3;
 
 /// Returns the program that the file `name` with these `properties` is for, or `None` if nothing in it is for Kafka.
-// RENAME detect_owner
-pub(crate) fn of(name: &str, properties: &Properties) -> Option<PropertyFileOwner> {
+pub(crate) fn detect_owner(name: &str, properties: &Properties) -> Option<PropertyFileOwner> {
     let name = path::file_name(name).to_lowercase();
     // Even an empty `meta.properties` makes Kafka treat its directory as formatted.
     if name == "meta.properties" {
@@ -71,7 +69,7 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<PropertyFileOwne
     if keys.iter().any(|key| TEMPLATE_MARKERS.iter().any(|marker| key.starts_with(marker))) {
         return Some(PropertyFileOwner::Template);
     }
-    if are_meta_keys(&keys) && !by_name::is_of_backup(&name) {
+    if are_meta_keys(&keys) && !by_name::is_backup_name(&name) {
         return Some(PropertyFileOwner::Directory);
     }
     if SERVER_ONLY_KEYS.iter().any(|key| keys.contains(key)) {
@@ -149,7 +147,7 @@ fn is_topic(name: &str, keys: &[&str]) -> bool {
         || keys.iter().any(|key| matches!(*key, "max.request.size" | "bootstrap.servers"));
     let is_topic_key = |key: &str| {
         is_known_key(ConfigScope::Topic, key)
-            || TOPIC_NAMES.contains(&key)
+            || TOPIC_NAME_KEYS.contains(&key)
             || TOPIC_OPTION_KEYS.contains(&key)
     };
 
@@ -168,7 +166,7 @@ pub(crate) fn is_server(properties: &Properties) -> bool {
             || is_known_key(ConfigScope::Server, key)
     };
     properties.properties.iter().any(|property| is_server_key(property.key.as_str()))
-        && matches!(of("", properties), Some(PropertyFileOwner::Server))
+        && matches!(detect_owner("", properties), Some(PropertyFileOwner::Server))
 }
 
 /// Guesses the owner of a file without a decisive key, from its name and from the keys that only one kind of program has.
@@ -191,7 +189,7 @@ fn guess_from_key_counts(name: &str, keys: &[&str]) -> Option<PropertyFileOwner>
     let is_client_key = |key: &str| {
         is_known_key(ConfigScope::Producer, key)
             || is_known_key(ConfigScope::Consumer, key)
-            || TOPIC_NAMES.contains(&key)
+            || TOPIC_NAME_KEYS.contains(&key)
     };
     let limits_requests = keys.contains(&"max.request.size") && most_keys_match(keys, is_client_key);
     if !has_bootstrap_servers && !name_matches_keys && !limits_requests {

@@ -7,19 +7,19 @@ use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_reading::text::HOLE;
 
 /// Returns the addresses through which a node finds the others: its controllers, or else `zookeeper.connect`.
-// RENAME coordinator_addresses
-pub(crate) fn coordinator(node: &Node) -> Option<&str> {
-    node.quorum_list().map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
+pub(crate) fn coordinator_addresses(node: &Node) -> Option<&str> {
+    node.quorum_list().map(|list| list.as_str().trim()).or_else(|| zookeeper_connect(node))
 }
 
-// RENAME zookeeper_connect
-pub(crate) fn zookeeper(node: &Node) -> Option<&str> {
+pub(crate) fn zookeeper_connect(node: &Node) -> Option<&str> {
     node.settings.get("zookeeper.connect").map(|setting| setting.value.as_str().trim())
 }
 
 /// Returns `true` if two nodes have a controller or ZooKeeper in common, or if both have neither.
 pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
-    if coordinator(a) == coordinator(b) || zookeeper(a).is_some_and(|connect| zookeeper(b) == Some(connect)) {
+    if coordinator_addresses(a) == coordinator_addresses(b)
+        || zookeeper_connect(a).is_some_and(|connect| zookeeper_connect(b) == Some(connect))
+    {
         return true;
     }
     let Some((ours, theirs)) = a.quorum_addresses().zip(b.quorum_addresses()) else { return false };
@@ -38,8 +38,7 @@ pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
 }
 
 /// Returns the lower-case hosts in a node's listeners and advertised listeners, except wildcard and loopback addresses.
-// RENAME listener_hosts
-pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
+pub(crate) fn listener_hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
     let known = listeners.filter_map(|listener| listener.host().map(address::to_lower_case));
     known.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host))
@@ -49,48 +48,44 @@ pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
 pub(crate) type HostAndPort<'n> = (Cow<'n, str>, u16);
 
 /// Returns the known addresses that a node advertises, except wildcard addresses.
-// RENAME advertised_addresses
-pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
+pub(crate) fn advertised_addresses(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
     let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
-    let known = listeners.filter_map(|listener| Some((address::to_lower_case(listener.host()?), listener.port()?)));
+    let known =
+        listeners.filter_map(|listener| Some((address::to_lower_case(listener.host()?), listener.port()?)));
     known.filter(|(host, _)| !address::is_wildcard(host))
 }
 
 /// Returns the ports of a node's listeners, or `None` unless all of them are known.
-// RENAME listener_ports
-pub(crate) fn ports(node: &Node) -> Option<Vec<u16>> {
+pub(crate) fn listener_ports(node: &Node) -> Option<Vec<u16>> {
     let (_, listeners) = node.listeners()?;
     listeners.iter().map(|listener| listener.port()).collect()
 }
 
 /// Returns `true` if the listener ports of both nodes are known, and none of them is shared.
-// RENAME have_disjoint_ports
-pub(crate) fn have_own_ports(a: &Node, b: &Node) -> bool {
-    let Some((ours, theirs)) = ports(a).zip(ports(b)) else { return false };
+pub(crate) fn have_disjoint_ports(a: &Node, b: &Node) -> bool {
+    let Some((ours, theirs)) = listener_ports(a).zip(listener_ports(b)) else { return false };
     HashSet::from_iter(ours).is_disjoint(&HashSet::from_iter(theirs))
 }
 
-// RENAME have_different_log_dirs
-pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
+pub(crate) fn have_different_log_dirs(a: &Node, b: &Node) -> bool {
     a.lookup("log.dirs").known() != b.lookup("log.dirs").known()
 }
 
 /// Returns `true` if both nodes have hosts in their listeners, and none of them is shared.
-// RENAME have_disjoint_hosts
-pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
-    let ours = HashSet::from_iter(hosts(a));
-    !ours.is_empty() && hosts(b).next().is_some() && !hosts(b).any(|host| ours.contains(&host))
+pub(crate) fn have_disjoint_hosts(a: &Node, b: &Node) -> bool {
+    let ours = HashSet::from_iter(listener_hosts(a));
+    !ours.is_empty()
+        && listener_hosts(b).next().is_some()
+        && !listener_hosts(b).any(|host| ours.contains(&host))
 }
 
 /// Returns `true` if both nodes could run at the same time, ignoring their ids.
-// RENAME can_run_side_by_side
-pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
-    have_own_hosts(a, b) || (have_own_ports(a, b) && have_own_data(a, b))
+pub(crate) fn can_run_side_by_side(a: &Node, b: &Node) -> bool {
+    have_disjoint_hosts(a, b) || (have_disjoint_ports(a, b) && have_different_log_dirs(a, b))
 }
 
 /// Returns the addresses of a node's voters or bootstrap servers that refer to the same machine in every file.
-// RENAME unambiguous_voters
-pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
+pub(crate) fn unambiguous_voters(node: &Node) -> Vec<HostAndPort<'_>> {
     let mut named = Vec::new();
     for voter in node.quorum_addresses().unwrap_or_default() {
         if names_one_machine(&voter.host) {
@@ -102,7 +97,8 @@ pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
 
 /// Returns `true` if `host` is the same machine wherever it is used, unlike `localhost` or a placeholder.
 fn names_one_machine(host: &str) -> bool {
-    let is_placeholder = host.contains(HOLE) || placeholder::has_placeholder(host) || placeholder::is_redacted(host);
+    let is_placeholder =
+        host.contains(HOLE) || placeholder::has_placeholder(host) || placeholder::is_redacted(host);
     !address::stays_on_machine(host)
         && !address::is_wildcard(host)
         && !address::is_docker_host(host)
@@ -110,7 +106,7 @@ fn names_one_machine(host: &str) -> bool {
 }
 
 pub(crate) fn have_same_host(a: &Node, b: &Node) -> bool {
-    hosts(a).any(|host| hosts(b).any(|other| other == host))
+    listener_hosts(a).any(|host| listener_hosts(b).any(|other| other == host))
 }
 
 /// Returns `true` if two files with the same node id may be meant for two voters, as `a.properties` and `b.properties` may be.
@@ -128,7 +124,7 @@ pub(crate) fn may_be_two_voters(a: &Node, b: &Node) -> bool {
         && !is_variant_of(theirs, ours)
         && !by_name::are_alternatives(ours, theirs)
         && a.lookup("listeners").known() == b.lookup("listeners").known()
-        && have_like_keys(a, b)
+        && have_similar_keys(a, b)
 }
 
 /// Returns `true` if both nodes set exactly the same keys.
@@ -149,8 +145,7 @@ pub(crate) fn have_same_tuning(a: &Node, b: &Node) -> bool {
 }
 
 /// Returns `true` if at least half of the keys of each node are shared. This fails for a few lines that override a whole file.
-// RENAME have_similar_keys
-pub(crate) fn have_like_keys(a: &Node, b: &Node) -> bool {
+pub(crate) fn have_similar_keys(a: &Node, b: &Node) -> bool {
     2 * count_shared_keys(a, b) >= a.settings.iter().count().max(b.settings.iter().count())
 }
 
@@ -159,8 +154,7 @@ fn count_shared_keys(a: &Node, b: &Node) -> usize {
 }
 
 /// Counts the trailing components of the path `written` that match those of `file`. Unknown parts of `written` act as wildcards.
-// RENAME count_matching_path_suffix
-pub(crate) fn shared_end(written: &str, file: &str) -> usize {
+pub(crate) fn count_matching_path_suffix(written: &str, file: &str) -> usize {
     written
         .rsplit('/')
         .zip(file.rsplit('/'))

@@ -17,8 +17,7 @@ use kraftlint_reading::source::{FileId, Span, path};
 use kraftlint_reading::text::Text;
 
 /// Converts `properties` to settings, passing each value through `map_value`.
-// RENAME to_settings
-pub(crate) fn settings(properties: &Properties, map_value: impl Fn(&Text) -> Text) -> KafkaSettings {
+pub(crate) fn to_settings(properties: &Properties, map_value: impl Fn(&Text) -> Text) -> KafkaSettings {
     properties
         .properties
         .iter()
@@ -82,8 +81,7 @@ fn anchor(file: FileId, properties: &Properties) -> Span {
 /// Builds the node that a server file configures.
 ///
 /// `is_used_verbatim` means that nothing is known to fill in placeholders in the file, such as a script or a build.
-// RENAME build_node
-pub(crate) fn node(
+pub(crate) fn build_node(
     file: FileId,
     name: &str,
     folder: &str,
@@ -94,7 +92,7 @@ pub(crate) fn node(
     let template_value = first_template_value(properties, is_used_verbatim);
     Node {
         files: vec![file],
-        settings: settings(
+        settings: to_settings(
             properties,
             if template_value.is_some() { placeholder::replace_with_holes } else { Text::clone },
         ),
@@ -104,13 +102,17 @@ pub(crate) fn node(
 }
 
 /// Places a node from a rendered template on `host`, and names it after the host. `name_on_host` tells several nodes there apart.
-// RENAME place_on_host
-pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, name_on_host: Option<&str>) -> Node {
+pub(crate) fn place_on_host(
+    reader: &Reader<'_>,
+    node: Node,
+    host: &Arc<Host>,
+    name_on_host: Option<&str>,
+) -> Node {
     let (names, template) = (reader.names, reader.sources.template_of(node.anchor.file));
     let name = name_on_host.map_or_else(|| host.folder.clone(), |name| path::child(&host.folder, name));
     Node {
         name: names.below_root(&name).to_owned(),
-        template: Some(names.of_file(reader.sources.name(template))),
+        template: Some(names.name_for_file(reader.sources.name(template))),
         files: vec![template],
         folder: host.folder.clone(),
         stack: NetworkStack::Host(names.below_root(&host.machine).to_owned()),
@@ -120,15 +122,14 @@ pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, name_on
 }
 
 /// Builds the client that a property file configures.
-// RENAME build_client
-pub(crate) fn client(
+pub(crate) fn build_client(
     file: FileId,
     name: &str,
     folder: &str,
     kind: ClientKind,
     properties: &Properties,
 ) -> Client {
-    let settings = settings(properties, Text::clone);
+    let settings = to_settings(properties, Text::clone);
     let servers = settings.get("bootstrap.servers");
     let bootstrap =
         servers.map(|setting| vec![(setting.name.clone(), setting.value.clone())]).unwrap_or_default();
@@ -136,14 +137,23 @@ pub(crate) fn client(
         kind,
         anchor: anchor(file, properties),
         settings,
-        ..program(file, name, folder, EmbeddedClientSettings { bootstrap, parts: Vec::new() })
+        ..build_program_client(
+            file,
+            name,
+            folder,
+            EmbeddedClientSettings { bootstrap, settings_by_kind: Vec::new() },
+        )
     }
 }
 
 /// Builds the client for a program whose file has broker addresses and other settings for its embedded clients.
-// RENAME build_program_client
-pub(crate) fn program(file: FileId, name: &str, folder: &str, embedded: EmbeddedClientSettings) -> Client {
-    let EmbeddedClientSettings { bootstrap, parts } = embedded;
+pub(crate) fn build_program_client(
+    file: FileId,
+    name: &str,
+    folder: &str,
+    embedded: EmbeddedClientSettings,
+) -> Client {
+    let EmbeddedClientSettings { bootstrap, settings_by_kind: parts } = embedded;
     let first = bootstrap.first().map(|(key, _)| key.span());
     Client {
         name: name.to_owned(),
@@ -155,7 +165,7 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, embedded: Embedded
         uses_default_bootstrap: false,
         settings: KafkaSettings::default(),
         embedded_clients: parts,
-        login: KafkaSettings::default(),
+        auth_settings: KafkaSettings::default(),
         has_all_security_settings: false,
         settings_gap: None,
         process: None,
@@ -167,8 +177,7 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, embedded: Embedded
 }
 
 /// Reads the `meta.properties` of a formatted directory.
-// RENAME read_meta_properties
-pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> MetaProperties {
+pub(crate) fn read_meta_properties(file: FileId, folder: &str, properties: &Properties) -> MetaProperties {
     let get = |key: &str| -> Option<Text> {
         properties.properties.iter().rev().find(|p| p.key.as_str() == key).map(|p| p.value.clone())
     };

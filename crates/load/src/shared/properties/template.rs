@@ -9,25 +9,24 @@ use kraftlint_reading::text::Text;
 /// Returns the properties that every host gets from `template`, and `true` if it cannot produce any other keys.
 ///
 /// A value is unknown if a conditional part of the template may set it again or extend it.
-// RENAME unconditional_properties
-pub(crate) fn certain(template: &Text, syntax: TemplateSyntax) -> (Properties, bool) {
-    let rendered = jinja::render(template.slice(), syntax);
+pub(crate) fn unconditional_properties(template: &Text, syntax: TemplateSyntax) -> (Properties, bool) {
+    let rendered = jinja::parse_skeleton(template.slice(), syntax);
     let conditional_properties =
-        rendered.uncertain.iter().flat_map(|part| properties::parse_text(*part).properties);
+        rendered.conditional_texts.iter().flat_map(|part| properties::parse_text(*part).properties);
     let conditional_keys: HashSet<String> =
         conditional_properties.map(|property| property.key.as_str().to_owned()).collect();
 
     let mut parsed = properties::parse_text(rendered.text.slice());
     let has_statements = ["{%", "%{"].iter().any(|opener| template.as_str().contains(opener));
     let has_all_keys = !has_statements
-        && rendered.blocks.is_empty()
-        && parsed.properties.iter().all(|property| property.key.known().is_some());
-    parsed.properties.retain(|property| property.key.known().is_some());
+        && rendered.block_starts.is_empty()
+        && parsed.properties.iter().all(|property| property.key.known_str().is_some());
+    parsed.properties.retain(|property| property.key.known_str().is_some());
 
     for property in &mut parsed.properties {
         // A block inside a value, as in `listeners=A://:1{% if tls %},B://:2{% endif %}`, may add entries to a list.
         if conditional_keys.contains(property.key.as_str())
-            || contains_block(property.value.span(), &rendered.blocks)
+            || contains_block(property.value.span(), &rendered.block_starts)
         {
             property.value = Text::hole(property.value.span());
         }

@@ -13,18 +13,19 @@ const PORT_DIGITS: RangeInclusive<usize> = 2..=5;
 const KAFKA_SCHEMES: [&str; 5] = ["kafka", "plaintext", "ssl", "sasl_plaintext", "sasl_ssl"];
 
 /// Returns every `host:port` in `text`, except those in URLs of other protocols, such as `http://`.
-// RENAME find_host_ports
-pub(crate) fn addresses(text: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
+pub(crate) fn find_host_ports(text: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
     let string = text.as_str();
     let ranges = string.match_indices(':').filter_map(move |(colon, _)| address_around(string, colon));
     ranges.map(move |range| text.range(range))
 }
 
 /// Like [`find_host_ports`], but skips comments. `text` is the content of a file, whose `file_name` determines the comment syntax.
-// RENAME find_host_ports_outside_comments
-pub(crate) fn addresses_in_content<'t>(file_name: &str, text: &'t Text) -> impl Iterator<Item = Slice<'t>> {
-    let code = comments::blank(file_name, text.as_str());
-    addresses(text.slice()).filter(move |address| code.get(address.bounds()) == Some(address.as_str()))
+pub(crate) fn find_host_ports_outside_comments<'t>(
+    file_name: &str,
+    text: &'t Text,
+) -> impl Iterator<Item = Slice<'t>> {
+    let code = comments::blank_comments(file_name, text.as_str());
+    find_host_ports(text.slice()).filter(move |address| code.get(address.bounds()) == Some(address.as_str()))
 }
 
 /// Returns the byte range of the `host:port` whose colon is at the offset `colon`.
@@ -73,9 +74,8 @@ pub(crate) fn host_and_port(address: &str) -> Option<(&str, u16)> {
 }
 
 /// Returns `true` if `value` contains at least one address, and all of its addresses are loopback addresses.
-// RENAME has_only_loopback_addresses
-pub(crate) fn is_local(value: &Text) -> bool {
-    let mut hosts = addresses(value.slice()).map(|host_port| address::host_of(host_port.as_str()));
+pub(crate) fn has_only_loopback_addresses(value: &Text) -> bool {
+    let mut hosts = find_host_ports(value.slice()).map(|host_port| address::host_of(host_port.as_str()));
     hosts.next().is_some_and(address::is_loopback) && hosts.all(address::is_loopback)
 }
 
@@ -89,7 +89,7 @@ mod tests {
     fn finds_addresses() {
         let find_all = |s: &str| -> Vec<String> {
             let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default());
-            addresses_in_content("a.yml", &text).map(|a| a.as_str().to_owned()).collect()
+            find_host_ports_outside_comments("a.yml", &text).map(|a| a.as_str().to_owned()).collect()
         };
         for (text, expected) in [
             ("kafka:9092", "kafka:9092"),

@@ -5,10 +5,10 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use kraftlint_reading::source::without_mark;
+use kraftlint_reading::source::without_byte_order_mark;
 use memchr::memmem::{self, Finder};
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use kraftlint_knowledge::image::variable::prefixes;
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
@@ -36,32 +36,28 @@ pub(crate) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftCo
 
 /// A line without its indentation and its trailing comment.
 #[derive(Clone, Copy)]
-// RENAME StrippedLine
-pub(crate) struct BareLine<'t> {
+pub(crate) struct StrippedLine<'t> {
     pub(crate) text: &'t str,
     /// The byte offset of `text` in the file.
     start: usize,
 }
 
-impl<'t> BareLine<'t> {
+impl<'t> StrippedLine<'t> {
     /// Returns the byte range in the file of the first occurrence of `word`, which the line is expected to contain.
-    // RENAME range_of
-    pub(crate) fn place(&self, word: &str) -> Range<usize> {
+    pub(crate) fn range_of(&self, word: &str) -> Range<usize> {
         let start = self.start + self.text.find(word).unwrap_or(0);
         start..start + word.len()
     }
 
     /// Splits `key: value` or `key = value`, and removes quotes and a leading list dash.
-    // RENAME key_and_value
-    pub(crate) fn pair(&self) -> Option<(&'t str, &'t str)> {
+    pub(crate) fn key_and_value(&self) -> Option<(&'t str, &'t str)> {
         let (key, value) = self.text.trim_start_matches(['-', ' ']).split_once([':', '='])?;
         let unquote = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
         Some((unquote(key), unquote(value)))
     }
 
     /// Returns the name after each `$`, if the line has a server setting, a cluster or broker id, or a message size limit.
-    // RENAME variables_in_server_setting
-    pub(crate) fn variables_for_server(self) -> impl Iterator<Item = &'t str> {
+    pub(crate) fn variables_in_server_setting(self) -> impl Iterator<Item = &'t str> {
         let is_relevant = self.text.contains('$') && self.affects_server();
         let text = if is_relevant { self.text } else { "" };
         text.split('$').skip(1).filter_map(|rest| {
@@ -79,7 +75,7 @@ impl<'t> BareLine<'t> {
     ///
     /// Client properties in lower case are left out, because the property files of clients are not filled in from env files.
     fn sets_size_limit(self) -> bool {
-        self.pair().is_some_and(|(key, _)| {
+        self.key_and_value().is_some_and(|(key, _)| {
             key == "message.max.bytes" || (is_message_size_limit(key) && !key.contains(char::is_lowercase))
         })
     }
@@ -95,7 +91,7 @@ impl<'t> BareLine<'t> {
 }
 
 /// Returns the lines that are neither empty nor comments. Each ends before its first byte that is not valid UTF-8.
-pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = BareLine<'_>> {
+pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = StrippedLine<'_>> {
     let mut next_start = 0;
     text.split(|byte| matches!(byte, b'\n' | b'\r')).filter_map(move |bytes| {
         let start = next_start;
@@ -105,9 +101,9 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = BareLine<'_>> {
 }
 
 /// Strips the line at the byte offset `start`. Returns `None` if it is empty or a comment.
-fn strip_line(bytes: &[u8], start: usize) -> Option<BareLine<'_>> {
+fn strip_line(bytes: &[u8], start: usize) -> Option<StrippedLine<'_>> {
     let line = bytes.utf8_chunks().next()?.valid();
-    let unindented = without_mark(line).trim_ascii_start();
+    let unindented = without_byte_order_mark(line).trim_ascii_start();
     if unindented.starts_with(['#', ';']) || unindented.starts_with("//") {
         return None;
     }
@@ -118,12 +114,11 @@ fn strip_line(bytes: &[u8], start: usize) -> Option<BareLine<'_>> {
     if text.is_empty() {
         return None;
     }
-    Some(BareLine { text, start: start + line.len() - unindented.len() })
+    Some(StrippedLine { text, start: start + line.len() - unindented.len() })
 }
 
 /// Returns `true` if `word` occurs outside comments. Only the lines that contain `word` are stripped.
-// RENAME contains_outside_comments
-pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
+pub(crate) fn contains_outside_comments(mut text: &[u8], word: &str) -> bool {
     while let Some(offset) = memmem::find(text, word.as_bytes()) {
         let (before, after) = text.split_at(offset);
         let start = memchr::memrchr(b'\n', before).unwrap_or(0);
@@ -137,11 +132,12 @@ pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
 }
 
 /// Returns the byte range of the first server setting that only Kafka has, provided that `text` names another server setting, too.
-// RENAME first_server_setting
-pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
+pub(crate) fn first_server_setting(text: &[u8]) -> Option<Range<usize>> {
     let earliest = earliest_of_several_keys(text)?;
     let keys = || {
-        lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(BareLine::server_keys)
+        lines(text)
+            .skip_while(|line| line.start + line.text.len() < earliest)
+            .flat_map(StrippedLine::server_keys)
     };
 
     let (first_key, range) = keys().find(|(key, _)| !AMBIGUOUS_KEYS.contains(key))?;
@@ -168,19 +164,17 @@ fn earliest_of_several_keys(text: &[u8]) -> Option<usize> {
 }
 
 /// Returns `true` if `text` contains "kafka" or "kraft", ignoring case.
-// RENAME mentions_kafka_or_kraft
-pub(crate) fn says_kafka(text: &str) -> bool {
+pub(crate) fn mentions_kafka_or_kraft(text: &str) -> bool {
     mention::contains_kafka(text) || text.to_ascii_lowercase().contains("kraft")
 }
 
 /// A quick test that only returns `false` if no word in `text` passes [`is_server_chart_or_image`] or is one of the [`OPERATOR_KINDS`].
 pub(crate) fn may_name_server(text: &[u8]) -> bool {
-    has_any(&text.to_ascii_lowercase(), &["kafka", "kraft", "cp-"])
+    contains_any_word(&text.to_ascii_lowercase(), &["kafka", "kraft", "cp-"])
 }
 
 /// Returns `true` for a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, but not `kafka-ui`.
-// RENAME is_server_chart_or_image
-pub(crate) fn names_server(reference: &str) -> bool {
+pub(crate) fn is_server_chart_or_image(reference: &str) -> bool {
     /// The words that the name may consist of, apart from numbers.
     const SERVER_WORDS: [&str; 15] = [
         "kafka",
@@ -209,15 +203,15 @@ pub(crate) fn names_server(reference: &str) -> bool {
 
     let is_allowed =
         |word: &str| SERVER_WORDS.contains(&word) || word.bytes().all(|byte| byte.is_ascii_digit());
-    says_kafka(&name) && name.split(['-', '_', '.']).all(is_allowed)
+    mentions_kafka_or_kraft(&name) && name.split(['-', '_', '.']).all(is_allowed)
 }
 
 /// Returns `true` if `text` names a variable for a node id, such as `KAFKA_NODE_ID`.
 pub(crate) fn has_id_variable(text: &[u8]) -> bool {
-    has_any(text, &["_NODE_ID", "_BROKER_ID"])
+    contains_any_word(text, &["_NODE_ID", "_BROKER_ID"])
 }
 
 /// Returns `true` if `text` may be a Compose file that defines a node. This quick test rules out most YAML files.
 pub(crate) fn may_be_compose_with_node(text: &[u8]) -> bool {
-    has_id_variable(text) && has_any(text, &["services"]) && has_any(text, prefixes())
+    has_id_variable(text) && contains_any_word(text, &["services"]) && contains_any_word(text, prefixes())
 }

@@ -25,14 +25,12 @@ impl<'a> NameSearch<'a> {
     }
 
     /// Returns the occurrences of `name` in all files that are [in effect](NameSearch::is_in_effect).
-    // RENAME find_uses
-    pub(crate) fn places(&self, name: &str) -> Vec<Span> {
-        self.places_where(name, |_| true)
+    pub(crate) fn find_uses(&self, name: &str) -> Vec<Span> {
+        self.find_uses_where(name, |_| true)
     }
 
     /// Like [`NameSearch::find_uses`], with a filter. The filter runs first, so a file without a wanted occurrence is not parsed.
-    // RENAME find_uses_where
-    pub(crate) fn places_where(&self, name: &str, is_wanted: impl Fn(Span) -> bool) -> Vec<Span> {
+    pub(crate) fn find_uses_where(&self, name: &str, is_wanted: impl Fn(Span) -> bool) -> Vec<Span> {
         let sources = &self.reader.sources;
         let finder = memmem::Finder::new(name);
 
@@ -49,9 +47,8 @@ impl<'a> NameSearch<'a> {
     }
 
     /// Returns the paths of the files that use any of `names`.
-    // RENAME files_using
-    pub(crate) fn files(&self, names: &[&str]) -> HashSet<&'a str> {
-        let places = names.iter().flat_map(|name| self.places(name));
+    pub(crate) fn files_using(&self, names: &[&str]) -> HashSet<&'a str> {
+        let places = names.iter().flat_map(|name| self.find_uses(name));
         places.map(|place| self.reader.sources.name(place.file)).collect()
     }
 
@@ -79,7 +76,7 @@ impl<'a> NameSearch<'a> {
         let name = self.reader.sources.name(file);
         let paths_in_use = self.paths_in_use.get_or_init(|| self.collect_paths_in_use());
         let is_in_use = paths_in_use.contains(name) || paths_in_use.contains(path::parent(name));
-        yaml_parts::effective(&self.reader.yaml(file), name, is_in_use)
+        yaml_parts::effective_spans(&self.reader.yaml(file), name, is_in_use)
     }
 
     /// Returns the paths of the files that define something in the model, and of the files and folders that containers mount.
@@ -87,13 +84,14 @@ impl<'a> NameSearch<'a> {
         let NameSearch { reader, model, .. } = *self;
         let bootstrap_settings = model.clients.iter().flat_map(|client| &client.bootstrap);
 
-        let mut files = model.files_of_deployments();
+        let mut files = model.non_kubernetes_files();
         files.extend(model.nodes.iter().map(|node| node.anchor.file));
         files.extend(model.neighbours.iter().map(|neighbour| neighbour.anchor.file));
         files.extend(bootstrap_settings.map(|(_, value)| value.file()));
         files.extend(model.bitnami_releases.iter().flat_map(|release| &release.files));
 
-        let mounted = model.processes().flat_map(|(_, process)| &process.mounts).filter_map(Mount::beside);
+        let mounted =
+            model.processes().flat_map(|(_, process)| &process.mounts).filter_map(Mount::source_in_project);
         files.into_iter().map(|file| reader.sources.name(file)).chain(mounted).collect()
     }
 

@@ -4,9 +4,9 @@
 
 use std::sync::LazyLock;
 
-use crate::shared::files::reader::{SearchedSource, has_any};
+use crate::shared::files::reader::{SearchedSource, contains_any_word};
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::has_limit;
+use crate::shared::programs::limit_names::contains_limit_name;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::FileContent;
 use memchr::memmem::Finder;
@@ -15,8 +15,7 @@ use memchr::memmem::Finder;
 const CLIENT_KEYWORDS: [&str; 3] = ["kafka", "sarama", "franz-go"];
 
 /// Keywords of code that configures authentication.
-// RENAME AUTHENTICATION_KEYWORDS
-pub(crate) const OF_LOGINS: [&str; 3] = ["sasl", "jaas", "java.security"];
+pub(crate) const AUTHENTICATION_KEYWORDS: [&str; 3] = ["sasl", "jaas", "java.security"];
 
 /// Keywords of code that starts containers or servers, or applies manifests or charts.
 const DEPLOY_KEYWORDS: [&[&str]; 4] = [
@@ -27,13 +26,13 @@ const DEPLOY_KEYWORDS: [&[&str]; 4] = [
 ];
 
 static KEYWORD_FINDERS: LazyLock<Vec<Finder<'_>>> = LazyLock::new(|| {
-    let words = CLIENT_KEYWORDS.iter().chain(&OF_LOGINS).chain(DEPLOY_KEYWORDS.into_iter().flatten());
+    let words =
+        CLIENT_KEYWORDS.iter().chain(&AUTHENTICATION_KEYWORDS).chain(DEPLOY_KEYWORDS.into_iter().flatten());
     words.chain(&["security.protocol"]).map(Finder::new).collect()
 });
 
 /// Returns the content of a file if it has a keyword for a client, authentication, a size limit or a deploy command.
-// RENAME content_if_relevant
-pub(crate) fn with_sign(reader: &Reader<'_>, name: &str) -> Option<FileContent> {
+pub(crate) fn content_if_relevant(reader: &Reader<'_>, name: &str) -> Option<FileContent> {
     scan_cached(reader, name).map(|source| source.content)
 }
 
@@ -47,7 +46,7 @@ fn scan_cached(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
     if reader.options.unchanged.is_ruled_out(name) {
         return None;
     }
-    if let Some(cached) = reader.searched.borrow().get(name) {
+    if let Some(cached) = reader.searched_sources.borrow().get(name) {
         return cached.clone();
     }
 
@@ -55,7 +54,7 @@ fn scan_cached(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
     if source.is_none() {
         reader.options.unchanged.rule_out(name);
     }
-    reader.searched.borrow_mut().insert(name.to_owned(), source.clone());
+    reader.searched_sources.borrow_mut().insert(name.to_owned(), source.clone());
     source
 }
 
@@ -63,24 +62,22 @@ fn scan_cached(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
 fn scan(name: &str, content: FileContent) -> Option<SearchedSource> {
     let lowercase = content.as_str().to_ascii_lowercase();
     let has_keyword = KEYWORD_FINDERS.iter().any(|finder| finder.find(lowercase.as_bytes()).is_some());
-    if !has_keyword && !has_limit(content.bytes()) {
+    if !has_keyword && !contains_limit_name(content.bytes()) {
         return None;
     }
 
     // The first test avoids blanking the comments of a file that cannot match.
-    let is_about_kafka = has_any(lowercase.as_bytes(), &CLIENT_KEYWORDS)
-        && speaks_of_kafka(&comments::blank(name, &lowercase));
+    let is_about_kafka = contains_any_word(lowercase.as_bytes(), &CLIENT_KEYWORDS)
+        && has_client_keyword(&comments::blank_comments(name, &lowercase));
     Some(SearchedSource { content, is_about_kafka })
 }
 
 /// Returns `true` if `text` mentions Kafka or a Kafka client library, ignoring case.
-// RENAME has_client_keyword
-pub(crate) fn speaks_of_kafka(text: &str) -> bool {
+pub(crate) fn has_client_keyword(text: &str) -> bool {
     contains_any(&text.to_ascii_lowercase(), &CLIENT_KEYWORDS)
 }
 
 /// Returns `true` if `code` seems to start containers or servers, or to apply manifests or charts.
-// RENAME has_deploy_keyword
-pub(crate) fn starts_something(code: &str) -> bool {
+pub(crate) fn has_deploy_keyword(code: &str) -> bool {
     contains_any(&code.to_ascii_lowercase(), &DEPLOY_KEYWORDS.concat())
 }

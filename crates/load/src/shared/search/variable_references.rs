@@ -14,14 +14,12 @@ const MAX_VALUE_LENGTH: usize = 1024;
 const MAX_REFERENCE_LENGTH: usize = 4096;
 
 /// Returns `true` if `c` may occur in the name of a variable.
-// RENAME is_variable_name_char
-pub(crate) fn is_in_name(c: char) -> bool {
+pub(crate) fn is_variable_name_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
 /// Returns the name and byte range of each `$NAME` and `${NAME…}` in Compose syntax, including nested ones as in `${A:-$B}`.
-// RENAME find_compose_references
-pub(crate) fn variables_in(text: &str) -> Vec<(&str, Range<usize>)> {
+pub(crate) fn find_compose_references(text: &str) -> Vec<(&str, Range<usize>)> {
     let mut references = Vec::new();
     let mut dollars = text.match_indices('$').map(|(offset, _)| offset);
     while let Some(start) = dollars.next() {
@@ -33,7 +31,11 @@ pub(crate) fn variables_in(text: &str) -> Vec<(&str, Range<usize>)> {
         }
 
         let after_brace = after_dollar.strip_prefix('{');
-        let name = after_brace.unwrap_or(after_dollar).split(|c| !is_in_name(c)).next().unwrap_or_default();
+        let name = after_brace
+            .unwrap_or(after_dollar)
+            .split(|c| !is_variable_name_char(c))
+            .next()
+            .unwrap_or_default();
         if name.is_empty() || name.starts_with(|c: char| c.is_ascii_digit()) {
             continue;
         }
@@ -50,15 +52,13 @@ fn find_closing_brace(text: &str) -> Option<usize> {
 }
 
 /// Replaces each reference between the delimiters `open` and `close` with a hole.
-// RENAME replace_references_with_holes
-pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text {
+pub(crate) fn replace_references_with_holes(value: &Text, open: &str, close: &str) -> Text {
     expand_delimited(value, open, close, |_| None)
 }
 
 /// Replaces each `{{ … }}` and `${{ … }}` with a hole. Ansible and GitHub fill these in before a shell sees the script.
-// RENAME replace_template_tags_with_holes
-pub(crate) fn without_tags(script: &Text) -> Text {
-    let mut result = Text::at(script.place());
+pub(crate) fn replace_template_tags_with_holes(script: &Text) -> Text {
+    let mut result = Text::empty_at(script.place());
     let mut rest = script.slice();
     while let Some((before, tag)) = rest.as_str().split_once("{{")
         && let Some((_, after)) = tag.split_once("}}")
@@ -74,8 +74,7 @@ pub(crate) fn without_tags(script: &Text) -> Text {
 }
 
 /// Expands each `$(NAME)` in the value of a pod's environment variable. `lookup` returns the variables that are defined before it.
-// RENAME expand_pod_env_value
-pub(crate) fn expanded<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
+pub(crate) fn expand_pod_env_value<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
     expand_delimited(value, "$(", ")", lookup)
 }
 
@@ -84,10 +83,12 @@ pub(crate) fn expanded<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Tex
 /// `lookup` returns `None` if the container has no such variable, and `Some(None)` if it has one with an unknown value.
 ///
 /// Source: `Expand` in Kubernetes' `third_party/forked/golang/expansion/expand.go`.
-// RENAME expand_pod_command_word
-pub(crate) fn in_command<'v>(word: &Text, lookup: impl Fn(&str) -> Option<Option<&'v Text>>) -> Text {
+pub(crate) fn expand_pod_command_word<'v>(
+    word: &Text,
+    lookup: impl Fn(&str) -> Option<Option<&'v Text>>,
+) -> Text {
     let text = word.as_str();
-    let mut result = Text::at(word.span());
+    let mut result = Text::empty_at(word.span());
     let mut copied_up_to = 0;
     let mut cursor = 0;
 
@@ -121,9 +122,8 @@ pub(crate) fn in_command<'v>(word: &Text, lookup: impl Fn(&str) -> Option<Option
 }
 
 /// Expands each `$NAME` and `${NAME}` with the value that `lookup` returns, and replaces `$$` with `$`.
-// RENAME expand_dollar_references
-pub(crate) fn with_variables<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
-    let mut result = Text::at(value.span());
+pub(crate) fn expand_dollar_references<'v>(value: &Text, lookup: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    let mut result = Text::empty_at(value.span());
     let mut rest = value.slice();
     while let Some((before, after)) = rest.split_once(b'$') {
         result.push(before);
@@ -148,7 +148,7 @@ fn reference_length(after_dollar: &str) -> usize {
     match after_dollar.as_bytes().first() {
         Some(b'$') => 1,
         Some(b'{') => after_dollar.find('}').map_or(after_dollar.len(), |close| close + 1),
-        _ => after_dollar.bytes().take_while(|byte| is_in_name(char::from(*byte))).count(),
+        _ => after_dollar.bytes().take_while(|byte| is_variable_name_char(char::from(*byte))).count(),
     }
 }
 
@@ -159,7 +159,7 @@ fn expand_delimited<'v>(
     close: &str,
     lookup: impl Fn(&str) -> Option<&'v Text>,
 ) -> Text {
-    let mut result = Text::at(value.span());
+    let mut result = Text::empty_at(value.span());
     let mut rest = value.slice();
     while let Some(start) = rest.as_str().find(open) {
         let text = rest.as_str();
@@ -184,15 +184,15 @@ fn is_short_enough(value: &Text) -> bool {
 
 /// Appends the `value` of the variable `name`, and records that it comes from the reference at `span`.
 fn push_value(result: &mut Text, value: &Text, name: &str, span: Span) {
-    result.push_use(value.slice(), VariableReference { span, name: name.into() });
+    result.push_variable_value(value.slice(), VariableReference { span, name: name.into() });
 }
 
 #[cfg(test)]
 mod tests {
-    use super::variables_in;
+    use super::find_compose_references;
 
     #[test]
     fn finds_nested_references_and_skips_escapes() {
-        assert_eq!(variables_in("${A:-$B} $$C $1"), [("A", 0..8), ("B", 5..7)]);
+        assert_eq!(find_compose_references("${A:-$B} $$C $1"), [("A", 0..8), ("B", 5..7)]);
     }
 }

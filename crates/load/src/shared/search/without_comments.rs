@@ -7,12 +7,14 @@ use kraftlint_knowledge::script::Script;
 use kraftlint_reading::source::{FileId, Span};
 
 /// A script without any of these strings has neither comments nor messages, so it does not have to be parsed.
-// RENAME PROSE_MARKERS
-pub(crate) const PROSE: [&str; 4] = ["echo", "printf", "cat ", "#"];
+pub(crate) const PROSE_MARKERS: [&str; 4] = ["echo", "printf", "cat ", "#"];
 
 /// Returns the `text` of `file` with spaces in place of the comments and messages of its `scripts`. Byte offsets stay the same.
-// RENAME blank_comments_and_messages
-pub(crate) fn without_prose<'t>(text: &'t str, file: FileId, scripts: &[Arc<Script>]) -> Cow<'t, str> {
+pub(crate) fn blank_comments_and_messages<'t>(
+    text: &'t str,
+    file: FileId,
+    scripts: &[Arc<Script>],
+) -> Cow<'t, str> {
     if scripts.is_empty() {
         return Cow::Borrowed(text);
     }

@@ -34,8 +34,7 @@ pub(crate) struct ClusterCommands {
 }
 
 impl ClusterCommands {
-    // RENAME from_script
-    pub(crate) fn of(script: &Script) -> ClusterCommands {
+    pub(crate) fn from_script(script: &Script) -> ClusterCommands {
         let altered_topics = script.commands.iter().filter_map(altered_topic);
         ClusterCommands {
             formats: script.format_calls(),
@@ -50,7 +49,7 @@ impl ClusterCommands {
             exports: script.exports().cloned().collect(),
             uncertain: script.uncertain_variables().cloned().collect(),
             random_id: script.random_cluster_id(),
-            jaas: jaas(script),
+            jaas: server_jaas_path(script),
         }
     }
 }
@@ -64,15 +63,14 @@ pub(crate) struct LocatedScript {
 /// Returns the path of the JAAS file that `KAFKA_OPTS` names for the servers of `script`.
 ///
 /// Returns `None` if a later value of `KAFKA_OPTS` names another file or none, since it is then unclear which value a server gets.
-// RENAME server_jaas_path
-pub(crate) fn jaas(script: &Script) -> Option<String> {
+pub(crate) fn server_jaas_path(script: &Script) -> Option<String> {
     let last_start = script.commands.iter().rposition(script::starts_server)?;
     let up_to_last_start = script.commands.iter().take(last_start + 1);
 
     let mut jaas_path = None;
     for command in up_to_last_start.filter(|command| command.is_export || script::starts_server(command)) {
         for (_, value) in command.assignments.iter().filter(|(name, _)| name.as_str() == "KAFKA_OPTS") {
-            let named_path = JaasFile::named_in(value.as_str());
+            let named_path = JaasFile::path_in_options(value.as_str());
             if jaas_path.is_some() && named_path != jaas_path {
                 return None;
             }
@@ -94,7 +92,7 @@ fn altered_topic(command: &Command) -> Option<CreateTopic> {
         return None;
     }
 
-    let added = option("--add-config").unwrap_or_else(|| Text::at(command.span));
+    let added = option("--add-config").unwrap_or_else(|| Text::empty_at(command.span));
     let mut configs = Vec::new();
     for (key, value) in added.slice().split(b',').filter_map(|pair| pair.split_once(b'=')) {
         configs.push((key.trim().to_text(), value.trim().to_text()));
@@ -128,8 +126,7 @@ pub(crate) fn cluster_id(format: &FormatCall) -> Option<NodeClusterId> {
 }
 
 /// Returns the name of the variable that an unknown cluster id is written as: `ID` for `$ID`, `${ID}`, `${ID:?}` or `${ID:-…}`.
-// RENAME variable_of_unknown_id
-pub(crate) fn id_variable(sources: &Sources, id: &NodeClusterId) -> Option<String> {
+pub(crate) fn variable_of_unknown_id(sources: &Sources, id: &NodeClusterId) -> Option<String> {
     if !matches!(id.value, IdValue::Unknown) {
         return None;
     }
@@ -146,8 +143,7 @@ pub(crate) fn id_variable(sources: &Sources, id: &NodeClusterId) -> Option<Strin
 }
 
 /// Returns the cluster id that a format command gets from a variable with this `value`, or `None` if a part of the value is unknown.
-// RENAME cluster_id_from_value
-pub(crate) fn id_with_value(value: &Text) -> Option<NodeClusterId> {
-    value.known()?;
+pub(crate) fn cluster_id_from_value(value: &Text) -> Option<NodeClusterId> {
+    value.known_str()?;
     Some(NodeClusterId { value: IdValue::Known(value.clone()), source: IdSource::Format, span: value.span() })
 }

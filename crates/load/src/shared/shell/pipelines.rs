@@ -3,8 +3,7 @@
 use crate::shared::prelude::*;
 
 /// Returns the folder in which the jobs of the pipeline `file` start, or `None` if `file` is not a pipeline.
-// RENAME checkout_root
-pub(crate) fn top(file: &str) -> Option<&str> {
+pub(crate) fn checkout_root(file: &str) -> Option<&str> {
     if file.ends_with(".gitlab-ci.yml") {
         return Some(path::parent(file));
     }
@@ -14,18 +13,21 @@ pub(crate) fn top(file: &str) -> Option<&str> {
 
 /// Returns the folder in which the commands of `file` start: the checkout root for a pipeline, and otherwise the file's own folder.
 pub(crate) fn start_folder(file: &str) -> &str {
-    top(file).unwrap_or_else(|| path::parent(file))
+    checkout_root(file).unwrap_or_else(|| path::parent(file))
 }
 
 /// Returns the commands of all steps that mention `kafka-storage`, except for the format commands that run on the CI runner.
 ///
 /// A node on the runner only exists for the duration of the job. The result is empty if `file` is not a pipeline.
-// RENAME remote_format_steps
-pub(crate) fn remote_formats(reader: &Reader<'_>, file: FileId, parse: fn(Slice<'_>) -> Script) -> Script {
+pub(crate) fn remote_format_steps(
+    reader: &Reader<'_>,
+    file: FileId,
+    parse: fn(Slice<'_>) -> Script,
+) -> Script {
     const STORAGE_TOOL: [&str; 1] = ["kafka-storage"];
 
     let mut combined = Script::default();
-    if top(reader.sources.name(file)).is_none() || !reader.mentions(file, &STORAGE_TOOL) {
+    if checkout_root(reader.sources.name(file)).is_none() || !reader.mentions(file, &STORAGE_TOOL) {
         return combined;
     }
 
@@ -33,7 +35,7 @@ pub(crate) fn remote_formats(reader: &Reader<'_>, file: FileId, parse: fn(Slice<
     let mut visited_steps = HashSet::default();
     for shell in reader.routines(Role::Yaml, file).iter().flat_map(|routine| &routine.shells) {
         for step in shell.steps.iter().filter(|step| step.mentions(&STORAGE_TOOL)) {
-            let Some(text) = step.lines() else { continue };
+            let Some(text) = step.script_text() else { continue };
             if !visited_steps.insert(text.place()) {
                 continue;
             }

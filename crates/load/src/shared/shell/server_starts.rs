@@ -4,8 +4,7 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
 
 /// Adds `starts` to `node`, and applies their `--override` options. A value is unknown unless all of the commands agree on it.
-// RENAME apply_to_node
-pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
+pub(crate) fn apply_to_node(node: &mut Node, starts: &[&ServerStart]) {
     for start in starts {
         for (key, value) in &start.overrides {
             let all_agree = starts.iter().all(|start| overrides_with(start, key.as_str(), value.as_str()));
@@ -23,7 +22,6 @@ fn overrides_with(start: &ServerStart, key: &str, expected: &str) -> bool {
 }
 
 /// Returns `true` if a script sources another file, or a systemd unit has an `EnvironmentFile`, which is parsed as the command `.`.
-// RENAME sources_another_file
-pub(crate) fn reads_variables(start: &Script) -> bool {
+pub(crate) fn sources_another_file(start: &Script) -> bool {
     start.commands.iter().any(|command| matches!(command.program(), "." | "source"))
 }

@@ -1,6 +1,6 @@
 //! Finds the files that `rsync`, `scp` and `cp` copy to a host.
 
-use super::resolved::{ResolvedCommand, is_on_host, path_on_host};
+use super::resolved::{ResolvedCommand, is_on_host, resolve_shell_path};
 use kraftlint_reading::source::{FileId, path};
 
 /// The long options that take the next word as their value.
@@ -18,25 +18,24 @@ pub(crate) struct FileTransfer {
 }
 
 /// Returns one transfer for each source of a command that copies from the machine of `script` to an absolute or `~` path.
-// RENAME find_in_command
-pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<FileTransfer> {
+pub(crate) fn find_in_command(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<FileTransfer> {
     if !resolved.command.hosts.is_empty() || resolved.command.only_starts_commands {
         return Vec::new();
     }
-    let operands = copy_operands(&resolved.bare.texts());
+    let operands = copy_operands(&resolved.unwrapped.texts());
     let Some((target, sources)) = operands.split_last() else { return Vec::new() };
 
     let working_directory = &resolved.folder.path;
     let to = match target.split_once(':') {
         // In `host:kafka`, the path is relative to the home directory.
-        Some((_, remote_path)) => path_on_host("~", remote_path),
-        None => path_on_host(working_directory, target),
+        Some((_, remote_path)) => resolve_shell_path("~", remote_path),
+        None => resolve_shell_path(working_directory, target),
     };
     if !is_on_host(&to) {
         return Vec::new();
     }
 
-    let paths = sources.iter().map(|source| path_on_host(working_directory, source));
+    let paths = sources.iter().map(|source| resolve_shell_path(working_directory, source));
     paths.map(|from| FileTransfer { script, from, to: to.clone() }).collect()
 }
 

@@ -65,8 +65,7 @@ impl YamlValue {
     }
 
     /// Returns the value at `path`.
-    // RENAME lookup
-    pub(crate) fn at(&self, path: &str) -> &YamlValue {
+    pub(crate) fn lookup(&self, path: &str) -> &YamlValue {
         path.split('.').fold(self, YamlValue::get)
     }
 
@@ -75,16 +74,16 @@ impl YamlValue {
     }
 
     pub(crate) fn span(&self, path: &str) -> Option<Span> {
-        self.at(path).place()
+        self.lookup(path).place()
     }
 
     pub(crate) fn text(&self, path: &str) -> Option<Text> {
-        self.at(path).scalar().cloned()
+        self.lookup(path).scalar().cloned()
     }
 
     /// Returns the scalar at `path`, or an empty string if there is none.
     pub(crate) fn str(&self, path: &str) -> &str {
-        self.at(path).as_str()
+        self.lookup(path).as_str()
     }
 
     pub(crate) fn port(&self, path: &str) -> Option<u16> {
@@ -93,11 +92,11 @@ impl YamlValue {
 
     /// Returns `true` if the scalar at `path` is true in YAML 1.1, which also has `yes` and `on`.
     pub(crate) fn is_true(&self, path: &str) -> bool {
-        schema::boolean(self.str(path)) == Some(true)
+        schema::parse_yaml_boolean(self.str(path)) == Some(true)
     }
 
     pub(crate) fn items(&self, path: &str) -> &[YamlValue] {
-        self.at(path).list()
+        self.lookup(path).list()
     }
 
     /// Returns the scalars in the list at `path`.
@@ -106,8 +105,7 @@ impl YamlValue {
     }
 
     /// Returns the list at `path` as the words of a command, or `None` if it has no scalars.
-    // RENAME command_words
-    pub(crate) fn words(&self, path: &str) -> Option<CommandWords> {
+    pub(crate) fn command_words(&self, path: &str) -> Option<CommandWords> {
         let words = self.texts(path);
         if words.is_empty() {
             return None;
@@ -117,13 +115,12 @@ impl YamlValue {
 
     /// Returns the entries of the mapping at `path` whose values are scalars.
     pub(crate) fn pairs(&self, path: &str) -> Vec<(Text, Text)> {
-        let entries = self.at(path).entries().iter();
+        let entries = self.lookup(path).entries().iter();
         entries.filter_map(|(key, value)| Some((key.clone(), value.scalar()?.clone()))).collect()
     }
 
     /// Like [`YamlValue::pairs`], but without spans.
-    // RENAME string_pairs
-    pub(crate) fn labels(&self, path: &str) -> Vec<(String, String)> {
+    pub(crate) fn string_pairs(&self, path: &str) -> Vec<(String, String)> {
         self.pairs(path).iter().map(|(key, value)| (key.as_str().into(), value.as_str().into())).collect()
     }
 
@@ -151,11 +148,12 @@ impl YamlValue {
     }
 
     /// Returns the scalar as kubectl and Helm pass it on. They read YAML 1.1, so `off` becomes `false`, and `1_000` becomes `1000`.
-    // RENAME canonical_scalar
-    pub(crate) fn parsed(&self) -> Option<Text> {
+    pub(crate) fn canonical_scalar(&self) -> Option<Text> {
         let text = self.scalar()?;
         let canonical = match self.kind() {
-            Some(KubernetesType::Boolean) => schema::boolean(text.as_str()).map(|value| value.to_string()),
+            Some(KubernetesType::Boolean) => {
+                schema::parse_yaml_boolean(text.as_str()).map(|value| value.to_string())
+            }
             Some(KubernetesType::Number) => to_decimal(text.as_str()),
             _ => None,
         };
@@ -190,14 +188,12 @@ impl YamlValue {
     }
 
     /// Returns the scalars at any depth that contain `part`.
-    // RENAME scalars_containing
-    pub(crate) fn texts_with(&self, part: &str) -> impl Iterator<Item = &Text> {
+    pub(crate) fn scalars_containing(&self, part: &str) -> impl Iterator<Item = &Text> {
         self.walk().filter_map(|(_, value)| value.scalar()).filter(move |text| text.as_str().contains(part))
     }
 
     /// Returns `true` if a key or a scalar at any depth contains "kafka", ignoring case.
-    // RENAME mentions_kafka
-    pub(crate) fn says_kafka(&self) -> bool {
+    pub(crate) fn mentions_kafka(&self) -> bool {
         self.walk().any(|(key, value)| contains_kafka(key) || contains_kafka(value.as_str()))
     }
 }
@@ -220,7 +216,7 @@ fn to_decimal(written: &str) -> Option<String> {
 
 /// Returns the type that kubectl and Helm give a scalar, or `None` for null.
 fn scalar_type(tree: &YamlTree, node: NodeId) -> Option<KubernetesType> {
-    match tree.plain(node)? {
+    match tree.scalar_type(node)? {
         ScalarType::Null => None,
         ScalarType::Bool => Some(KubernetesType::Boolean),
         ScalarType::Integer | ScalarType::Float => Some(KubernetesType::Number),
@@ -231,7 +227,7 @@ fn scalar_type(tree: &YamlTree, node: NodeId) -> Option<KubernetesType> {
 
 /// Returns `true` for a word such as `yes` or `off` that has neither quotes nor a tag.
 fn is_yaml_1_1_boolean(tree: &YamlTree, node: NodeId) -> bool {
-    tree.str(node).and_then(schema::boolean).is_some()
+    tree.str(node).and_then(schema::parse_yaml_boolean).is_some()
         && tree.style(node) == Some(YamlStyle::Plain)
         && tree.resolve(node).and_then(|resolved| tree.tag(resolved)).is_none()
 }

@@ -13,12 +13,12 @@ pub(crate) fn repeated_keys(tree: &YamlTree) -> Vec<TemplateMistake> {
     let mut mistakes = Vec::new();
     for problem in tree.problems() {
         let YamlProblem::DuplicateKey { first, second } = problem else { continue };
-        let mistake = TemplateMistakeKind::Repeated {
+        let mistake = TemplateMistakeKind::DuplicateKey {
             key: tree.str(*second).unwrap_or_default().to_owned(),
             first: tree.span(*first),
-            is_same: value_source(first) == value_source(second),
+            has_same_value: value_source(first) == value_source(second),
         };
-        mistakes.push(TemplateMistake { span: tree.span(*second), mistake });
+        mistakes.push(TemplateMistake { span: tree.span(*second), kind: mistake });
     }
     mistakes
 }
@@ -26,7 +26,7 @@ pub(crate) fn repeated_keys(tree: &YamlTree) -> Vec<TemplateMistake> {
 /// Maps the node of each key in the file to the node of its value.
 fn values_by_key(tree: &YamlTree) -> HashMap<NodeId, NodeId> {
     let mut values = HashMap::default();
-    for node in yaml_fields::nodes(tree) {
+    for node in yaml_fields::all_nodes(tree) {
         if let YamlKind::Mapping(pairs) = tree.kind(node) {
             values.extend(pairs.iter().copied());
         }
@@ -42,18 +42,18 @@ pub(crate) fn invalid_byte(sources: &Sources, file: FileId) -> Option<TemplateMi
         return None;
     }
     Some(TemplateMistake {
-        span: Span::new(file, content.first_invalid()?),
-        mistake: TemplateMistakeKind::Encoding(content.encoding()),
+        span: Span::new(file, content.first_invalid_byte()?),
+        kind: TemplateMistakeKind::Encoding(content.encoding()),
     })
 }
 
 /// Returns the first error at which libyaml stops. The parsers of both Ansible and Kustomize derive from libyaml.
 pub(crate) fn syntax_error(tree: &YamlTree) -> Option<TemplateMistake> {
     tree.problems().iter().find_map(|problem| {
-        let span = tree.place(problem);
+        let span = tree.problem_span(problem);
         let is_template_tag = tree.source().get(span.range().start.saturating_sub(1)..)?.starts_with("{{");
         let reason = match problem {
-            YamlProblem::NoValue { .. } if is_template_tag => {
+            YamlProblem::Undecodable { .. } if is_template_tag => {
                 "a value that starts with `{{` must be in quotes"
             }
             YamlProblem::Syntax { message, stops_libyaml: true, .. }
@@ -63,6 +63,6 @@ pub(crate) fn syntax_error(tree: &YamlTree) -> Option<TemplateMistake> {
             }
             _ => return None,
         };
-        Some(TemplateMistake { span, mistake: TemplateMistakeKind::Yaml(reason.to_owned()) })
+        Some(TemplateMistake { span, kind: TemplateMistakeKind::Yaml(reason.to_owned()) })
     })
 }

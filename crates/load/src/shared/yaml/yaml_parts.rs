@@ -1,6 +1,6 @@
 //! Finds the parts of any YAML file that can affect a deployment: commands, variables and settings, but not descriptions.
 
-use super::yaml_fields::at;
+use super::yaml_fields::node_at_path;
 use kraftlint_knowledge::kafka::mention::contains_kafka;
 use kraftlint_reading::by_name;
 use kraftlint_reading::sort::StableSort as _;
@@ -53,8 +53,7 @@ const ANSIBLE_FOLDERS: [&str; 5] = ["defaults", "group_vars", "host_vars", "task
 ///
 /// In a configuration file, that is everything but descriptions. In other files, it is only commands and sections such as `env`.
 /// `is_read_by_known_program` marks the file as configuration, whatever its name and content.
-// RENAME effective_spans
-pub(crate) fn effective(tree: &YamlTree, file_path: &str, is_read_by_known_program: bool) -> Vec<Span> {
+pub(crate) fn effective_spans(tree: &YamlTree, file_path: &str, is_read_by_known_program: bool) -> Vec<Span> {
     // A file that does not parse may be a template, of which any part can have an effect.
     if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {
         return vec![Span::new(tree.file(), 0..tree.source().len())];
@@ -79,7 +78,7 @@ pub(crate) fn effective(tree: &YamlTree, file_path: &str, is_read_by_known_progr
                         continue;
                     }
                     let key_has_effect = has_effect || is_settings_section(name, tree.str(value));
-                    stack.extend([(key, key_has_effect), (value, key_has_effect || is_command(name))]);
+                    stack.extend([(key, key_has_effect), (value, key_has_effect || is_command_key(name))]);
                 }
             }
             _ if has_effect => spans.push(tree.span(node)),
@@ -91,15 +90,14 @@ pub(crate) fn effective(tree: &YamlTree, file_path: &str, is_read_by_known_progr
 }
 
 /// Returns the keys and values of a mapping as they are written, without following aliases or merge keys. Any other node has none.
-// RENAME mapping_pairs
-pub(crate) fn pairs(tree: &YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
+pub(crate) fn mapping_pairs(tree: &YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
     if let YamlKind::Mapping(pairs) = tree.kind(node) { pairs } else { &[] }
 }
 
 /// Returns `true` for a key that holds commands, such as `run`, `ansible.builtin.shell`, or `start.sh` in a ConfigMap.
-// RENAME is_command_key
-pub(crate) fn is_command(key: &str) -> bool {
-    COMMAND_KEYS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key)) || by_name::is_sh(key)
+pub(crate) fn is_command_key(key: &str) -> bool {
+    COMMAND_KEYS.contains(&key.strip_prefix("ansible.builtin.").unwrap_or(key))
+        || by_name::has_sh_extension(key)
 }
 
 /// Returns `true` for a list or mapping under a key such as `env` or `kafka`.
@@ -122,7 +120,8 @@ fn is_named_like_settings(file_path: &str) -> bool {
 /// Returns `true` for an API description or a CustomResourceDefinition, which describe keys without setting them.
 fn is_schema(tree: &YamlTree, root: NodeId) -> bool {
     ["openapi", "swagger", "asyncapi"].iter().any(|key| tree.get(root, key).is_some())
-        || at(tree, root, &["kind"]).and_then(|kind| tree.str(kind)) == Some("CustomResourceDefinition")
+        || node_at_path(tree, root, &["kind"]).and_then(|kind| tree.str(kind))
+            == Some("CustomResourceDefinition")
 }
 
 /// Returns `true` for a Kubernetes manifest, or an Ansible inventory, playbook or task list.
@@ -137,5 +136,6 @@ fn is_play_or_task(tree: &YamlTree, item: NodeId) -> bool {
         return true;
     }
     // A task has a name, and a module with a mapping of arguments.
-    tree.get(item, "name").is_some() && pairs(tree, item).iter().any(|(_, value)| tree.is_mapping(*value))
+    tree.get(item, "name").is_some()
+        && mapping_pairs(tree, item).iter().any(|(_, value)| tree.is_mapping(*value))
 }

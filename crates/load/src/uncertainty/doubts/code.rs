@@ -1,7 +1,7 @@
 //! Finds doubts in source code, templates and the files of other programs. These files are searched as text, not parsed.
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 
@@ -28,12 +28,15 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 fn find_format_commands(collector: &mut DoubtCollector<'_>) {
     let (search, nodes) = (collector.search, &collector.model.nodes);
     // The scripts of known images format the storage themselves.
-    if !nodes.iter().any(|node| node.format_calls.is_empty() && (node.process.is_none() || node.built.is_some())) {
+    if !nodes
+        .iter()
+        .any(|node| node.format_calls.is_empty() && (node.process.is_none() || node.built_image.is_some()))
+    {
         return;
     }
     let known: HashSet<FileId> =
         nodes.iter().flat_map(|node| &node.format_calls).map(|format| format.tool.file).collect();
-    for place in FORMAT_CALLS.iter().flat_map(|call| search.places(call)) {
+    for place in FORMAT_CALLS.iter().flat_map(|call| search.find_uses(call)) {
         if !known.contains(&place.file) {
             collector.add(
                 DoubtReach::All,
@@ -50,7 +53,8 @@ pub(super) fn open_instructions(reader: &mut Reader<'_>, model: &Model) {
         return;
     }
     for name in reader.files.listed(&|name| name.ends_with(".md") || name.starts_with("README")) {
-        let grants = reader.content(&name).is_ok_and(|text| has_any(text.bytes(), &["--allow-principal"]));
+        let grants =
+            reader.content(&name).is_ok_and(|text| contains_any_word(text.bytes(), &["--allow-principal"]));
         if grants && !reader.files.is_ignored(&name) {
             _ = reader.open(&name);
         }
@@ -69,10 +73,10 @@ fn find_acl_grants(collector: &mut DoubtCollector<'_>) {
     }
     // A grant applies to every `User:` in its file, because the users may be in a list above the command.
     let mut principals: HashMap<FileId, Vec<Span>> = HashMap::default();
-    for place in search.places("User:") {
+    for place in search.find_uses("User:") {
         principals.entry(place.file).or_default().push(place);
     }
-    let mut grants: Vec<Span> = ACL_GRANTS.iter().flat_map(|name| search.places(name)).collect();
+    let mut grants: Vec<Span> = ACL_GRANTS.iter().flat_map(|name| search.find_uses(name)).collect();
     grants.order();
     grants.dedup_by_key(|place| place.file);
     for grant in grants {
@@ -101,7 +105,7 @@ fn find_topic_creations(collector: &mut DoubtCollector<'_>) {
         collector.add(DoubtReach::All, DoubtCause::Code.may_change(DoubtAspect::Topics, place));
     };
     for topic in model.topics.iter() {
-        if topic.name.known().is_none_or(|name| name.contains('$')) {
+        if topic.name.known_str().is_none_or(|name| name.contains('$')) {
             add(topic.span);
         }
     }
@@ -114,7 +118,7 @@ fn find_topic_creations(collector: &mut DoubtCollector<'_>) {
     for place in unread_create_options(search) {
         add(place);
     }
-    for place in TOPIC_CREATIONS.iter().flat_map(|call| search.places(call)) {
+    for place in TOPIC_CREATIONS.iter().flat_map(|call| search.find_uses(call)) {
         add(place);
     }
 }
@@ -129,8 +133,8 @@ fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
     let sources = &search.reader.sources;
     let read: HashSet<_> =
         search.model.topics.iter().map(|topic| sources.template_of(topic.span.file)).collect();
-    let with_topic_option = search.files(&["--topic"]);
-    search.places_where("--create", |option| {
+    let with_topic_option = search.files_using(&["--topic"]);
+    search.find_uses_where("--create", |option| {
         !read.contains(&sources.template_of(option.file))
             && search.name_at(option.file, option.start) == "--create"
             && with_topic_option.contains(sources.name(option.file))
@@ -141,7 +145,7 @@ fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
 fn find_proxied_ports(collector: &mut DoubtCollector<'_>) {
     let reader = collector.reader;
     for file in reader.sources.ids() {
-        if !ends_with_any(reader.sources.name(file), &by_name::PROXY_SETTINGS) {
+        if !ends_with_any(reader.sources.name(file), &by_name::PROXY_EXTENSIONS) {
             continue;
         }
         for directive in reader.code(file).slice().split(b'\n').flat_map(|line| line.split(b';')) {
@@ -163,8 +167,9 @@ fn loopback_upstream_port(directive: &str) -> Option<&str> {
 /// Finds the Services with unknown names: a template fills in the name, or the release of Bitnami's chart has no known name.
 fn find_unnamed_services(collector: &mut DoubtCollector<'_>) {
     let names = collector.model.kubernetes().flat_map(|all| &all.services).map(|service| &service.name);
-    let releases = collector.model.bitnami_releases.iter().filter(|one| one.is_unnamed).map(|one| one.place);
-    for place in names.filter(|name| name.known().is_none()).map(Text::span).chain(releases) {
+    let releases =
+        collector.model.bitnami_releases.iter().filter(|one| one.has_unknown_name).map(|one| one.place);
+    for place in names.filter(|name| name.known_str().is_none()).map(Text::span).chain(releases) {
         collector.add(DoubtReach::Pods, DoubtCause::Code.may_change(DoubtAspect::Names, place));
     }
 }

@@ -9,8 +9,8 @@ use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
 pub(super) use kraftlint_model::DoubtAspect;
+use kraftlint_model::uncertainty::doubts::{CLUSTER_CRITICAL_KEYS, DoubtTarget, Doubts};
 pub(super) use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause};
-use kraftlint_model::uncertainty::doubts::{DoubtTarget, Doubts, KEYS};
 use kraftlint_reading::budget::Budget;
 
 pub(super) struct DoubtCollector<'a> {
@@ -54,7 +54,8 @@ impl<'a> DoubtCollector<'a> {
     /// Records a doubt about one node, unless the node already has one with the same claim and subject.
     pub(super) fn add_to_node(&mut self, node: &Node, doubt: Doubt) {
         let is_same = |other: &Doubt| other.about == doubt.about && other.subject == doubt.subject;
-        if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.node_ref)).any(is_same) {
+        if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.node_ref)).any(is_same)
+        {
             self.doubts.add(doubt, [DoubtTarget::Node(node.node_ref)]);
         }
     }
@@ -72,8 +73,10 @@ impl<'a> DoubtCollector<'a> {
     /// cut short if the budget runs out.
     pub(super) fn nodes_near(&self, reach: &DoubtReach, place: Span) -> Vec<&'a Node> {
         const STEPS_PER_NODE: usize = 16;
-        let near =
-            self.model.nodes_near(self.source_path(place)).take_while(|_| self.budget.spend(STEPS_PER_NODE));
+        let near = self
+            .model
+            .nodes_near(self.source_path(place))
+            .take_while(|_| self.budget.spend_steps(STEPS_PER_NODE));
         near.filter(|node| reach.includes(self.model, node)).collect()
     }
 
@@ -111,7 +114,7 @@ impl<'a> DoubtCollector<'a> {
 fn followed_keys(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static str)> {
     let mut all = HashSet::default();
     for node in &model.nodes {
-        for key in KEYS {
+        for key in CLUSTER_CRITICAL_KEYS {
             let Some(setting) = node.settings.get(key) else { continue };
             let written = [setting.name.span()].into_iter().chain(setting.value.slice().spans());
             let places = written.chain(setting.overridden.iter().copied());

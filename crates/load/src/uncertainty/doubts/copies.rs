@@ -2,7 +2,7 @@
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
-use crate::shared::yaml::yaml_fields::at;
+use crate::shared::yaml::yaml_fields::node_at_path;
 
 /// Text with which Terraform, Vagrant or Packer creates several machines from one definition.
 const MULTI_MACHINE_SIGNS: [&str; 6] =
@@ -41,11 +41,11 @@ fn find_per_machine_workloads(collector: &mut DoubtCollector<'_>) {
 
 /// Returns the place of the service's `mode: global`, unless a constraint such as `node.hostname == a` pins it to one machine.
 fn global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
-    let deploy = at(tree, *tree.documents().first()?, &["services", service, "deploy"])?;
-    let mode = at(tree, deploy, &["mode"]).filter(|mode| tree.str(*mode) == Some("global"))?;
+    let deploy = node_at_path(tree, *tree.documents().first()?, &["services", service, "deploy"])?;
+    let mode = node_at_path(tree, deploy, &["mode"]).filter(|mode| tree.str(*mode) == Some("global"))?;
 
     let constraints =
-        at(tree, deploy, &["placement", "constraints"]).map_or(&[][..], |list| tree.items(list));
+        node_at_path(tree, deploy, &["placement", "constraints"]).map_or(&[][..], |list| tree.items(list));
     let names_machine = |constraint: &str| {
         constraint.split_once("==").is_some_and(|(key, _)| matches!(key.trim(), "node.hostname" | "node.id"))
     };
@@ -60,7 +60,7 @@ fn find_distributed_files(collector: &mut DoubtCollector<'_>) {
         collector.model.all_scripts().flat_map(|(_, script)| files_sent_to_several_hosts(script)).cloned(),
     );
     for file in reader.sources.ids().filter(|file| collector.is_for_other_tool(*file)) {
-        if reader.says(file, &MULTI_MACHINE_SIGNS) {
+        if reader.code_contains(file, &MULTI_MACHINE_SIGNS) {
             files.extend(quoted_property_files(&reader.code(file)));
         }
     }
@@ -77,7 +77,9 @@ fn files_sent_to_several_hosts(script: &Script) -> Vec<&Text> {
     let mut files = Vec::new();
     for command in script.commands.iter().filter(|command| matches!(command.program(), "scp" | "rsync")) {
         let [.., source, target] = command.words.as_slice() else { continue };
-        let Some(file) = source.text.known().filter(|file| file.ends_with(".properties")) else { continue };
+        let Some(file) = source.text.known_str().filter(|file| file.ends_with(".properties")) else {
+            continue;
+        };
         let Some((host, _)) = target.text.as_str().split_once(':') else { continue };
         let is_second_host = *first_hosts.entry(file).or_insert(host) != host;
         if is_second_host || command.is_repeated {

@@ -88,7 +88,9 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
             continue;
         }
         let name = reader.sources.name(file);
-        if reader.in_containers.contains(&file) || by_name::is_for_tests(reader.names.below_root(name)) {
+        if reader.scripts_in_containers.contains(&file)
+            || by_name::is_for_tests(reader.names.below_root(name))
+        {
             continue;
         }
         if let Some(place) = first_sign(reader, file, &CLOUD_FIREWALLS) {
@@ -118,16 +120,19 @@ fn find_filter_rules(collector: &mut DoubtCollector<'_>, file: FileId) {
         return;
     };
     // Only the chain `DOCKER-USER` filters the connections to a container's published port.
-    let reach =
-        if reader.says(file, &["DOCKER-USER"]) { DoubtReach::Machines } else { DoubtReach::BareMachines };
+    let reach = if reader.code_contains(file, &["DOCKER-USER"]) {
+        DoubtReach::Machines
+    } else {
+        DoubtReach::BareMachines
+    };
     collector.add(reach, firewall_doubt(place));
 }
 
 /// Returns the place of a verdict such as `DROP` in a file that configures a packet filter.
 fn blocking_filter_rule(reader: &Reader<'_>, file: FileId) -> Option<Span> {
     // A script that also deletes a rule is assumed to simulate an outage.
-    let deletes_rule = || reader.says(file, &["iptables -D ", "iptables --delete "]);
-    if !reader.says(file, &PACKET_FILTERS) || deletes_rule() {
+    let deletes_rule = || reader.code_contains(file, &["iptables -D ", "iptables --delete "]);
+    if !reader.code_contains(file, &PACKET_FILTERS) || deletes_rule() {
         return None;
     }
     first_sign(reader, file, &BLOCKING_VERDICTS)

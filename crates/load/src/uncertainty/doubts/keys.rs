@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kraftlint_model::uncertainty::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS;
 use memchr::memmem;
 
 /// The prefixes that mark a variable or a path as Kafka's, in normalised form: `KAFKA_CFG_` is `kafka.cfg.`.
@@ -19,7 +19,7 @@ pub(super) fn named_in(text: &str) -> Vec<(&'static str, Range<usize>)> {
         let mut places = memmem::find_iter(normalised.as_bytes(), key).map(|start| start..start + key.len());
         Some((key, places.find(|place| is_key(text, &normalised, place) == Some(true))?))
     };
-    KEYS.into_iter().filter_map(first).collect()
+    CLUSTER_CRITICAL_KEYS.into_iter().filter_map(first).collect()
 }
 
 /// Returns whether the match at `place` is Kafka's key, and not a similar name. `normalised` is `text` in lower case, with `.` for `_`.

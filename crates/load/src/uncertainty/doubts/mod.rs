@@ -27,7 +27,7 @@ use crate::shared::search::name_uses::NameSearch;
 use collector::DoubtCollector;
 use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
 use kraftlint_model::{Clusters, DoubtAspect};
-use kraftlint_reading::budget::{Budget, beyond};
+use kraftlint_reading::budget::{Budget, over_limit_gap};
 
 /// The summary only shows the first doubt that affects a check, so the doubts that are easiest to understand come first.
 const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
@@ -72,13 +72,13 @@ pub(crate) fn add(
         followed_keys,
     };
 
-    let outcome = budget.part(|| FINDERS.iter().for_each(|find| find(&mut collector)));
+    let outcome = budget.run_part(|| FINDERS.iter().for_each(|find| find(&mut collector)));
     let DoubtCollector { mut doubts, likely, .. } = collector;
     // If the budget ran out, doubts may be missing, so the settings of every node are in doubt.
     if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
         let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.node_ref));
         doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first.anchor), nodes);
-        model.skipped_input.push(beyond(
+        model.skipped_input.push(over_limit_gap(
             limit,
             first.anchor,
             "some files that may change the nodes were not read",

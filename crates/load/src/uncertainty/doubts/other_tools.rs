@@ -2,24 +2,28 @@
 
 use super::collector::{DoubtCause, DoubtCollector, DoubtReach};
 use super::{firewalls, keys, policies, variables};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
-use crate::uncertainty::unread::open_where;
-use crate::uncertainty::unread::other_tools::{is_data, open_code};
+use crate::uncertainty::unread::open_matching_files;
+use crate::uncertainty::unread::other_tools::{is_json_data, open_provisioning_code};
 use kraftlint_reading::source::is_cloud_config;
 
 /// Opens and returns the files of other tools, and the templates, that may raise a doubt in any finder.
 pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {
     let has_sign = |text: &[u8]| {
-        has_any(text, &firewalls::SIGNS) || has_any(text, &policies::KINDS) || has_any(text, &keys::SIGNS)
+        contains_any_word(text, &firewalls::SIGNS)
+            || contains_any_word(text, &policies::KINDS)
+            || contains_any_word(text, &keys::SIGNS)
     };
     let is_wanted = |name: &str| {
-        by_name::is_for_other_tool(name) || firewalls::may_have_rules(name) || variables::is_for_direnv(name)
+        by_name::is_for_unsupported_tool(name)
+            || firewalls::may_have_rules(name)
+            || variables::is_for_direnv(name)
     };
-    let files = open_where(reader, is_wanted, |name, text| {
-        variables::is_for_direnv(name) || (!is_data(name, text) && has_sign(text))
+    let files = open_matching_files(reader, is_wanted, |name, text| {
+        variables::is_for_direnv(name) || (!is_json_data(name, text) && has_sign(text))
     });
-    files.into_iter().chain(open_code(reader, has_sign)).collect()
+    files.into_iter().chain(open_provisioning_code(reader, has_sign)).collect()
 }
 
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
@@ -48,8 +52,8 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 /// Returns the nodes that the keys in the file may affect. Returns `None` if the file mentions neither Kubernetes nor a path of Kafka:
 /// its variables are then assumed to be for containers that the tool starts itself.
 fn reach_of(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
-    if reader.says(file, &["kubernetes_", "kubectl", "helm_release", "apiVersion"]) {
+    if reader.code_contains(file, &["kubernetes_", "kubectl", "helm_release", "apiVersion"]) {
         return Some(DoubtReach::Pods);
     }
-    reader.says(file, &[".properties", "/kafka"]).then_some(DoubtReach::WithFile)
+    reader.code_contains(file, &[".properties", "/kafka"]).then_some(DoubtReach::WithFile)
 }

@@ -31,7 +31,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
             find_in_other_tool(collector, file);
         }
         let is_yaml = role_of(source.name()) == Some(Role::Yaml) || source.rendering().is_some();
-        if is_yaml && !objects.is_input(file) {
+        if is_yaml && !objects.is_excluded(file) {
             for root in YamlValue::documents(&reader.yaml(file)).iter() {
                 find_in_object(collector, root);
             }
@@ -59,7 +59,7 @@ fn find_in_object(collector: &mut DoubtCollector<'_>, root: &YamlValue) {
         return;
     }
 
-    let (model, labels) = (collector.model, selector_labels(root.at("spec")));
+    let (model, labels) = (collector.model, selector_labels(root.lookup("spec")));
     for node in collector.nodes_near(&DoubtReach::Pods, kind.span()) {
         if !is_in_other_namespace(model, root, node) && may_have_labels(model, node, &labels) {
             collector.add_to_node(node, policy_doubt(kind.span()));
@@ -78,7 +78,7 @@ fn selector_labels(spec: &YamlValue) -> Vec<(String, String)> {
         return vec![(key.to_owned(), value.trim_matches(['\'', '"']).to_owned())];
     }
 
-    let mut labels = selector.labels("matchLabels");
+    let mut labels = selector.string_pairs("matchLabels");
     // Skip Cilium's own prefixes and labels, such as `k8s:io.kubernetes.pod.namespace`, and values with a variable.
     labels
         .retain(|(key, value)| !key.contains(':') && !key.contains("io.kubernetes.") && !value.contains('$'));

@@ -42,7 +42,7 @@ impl DoubtReach {
             DoubtReach::All | DoubtReach::Deployment(_) | DoubtReach::Own | DoubtReach::Mounting(_) => true,
             DoubtReach::Pods => model.is_pod(node),
             DoubtReach::Containers => node.process.is_some() && !model.is_pod(node),
-            DoubtReach::Hosts => node.process.is_none() && node.never_added.is_empty(),
+            DoubtReach::Hosts => node.process.is_none() && node.keys_never_added_by_installer.is_empty(),
             DoubtReach::PlainHosts => node.process.is_none() && node.host.is_none(),
             DoubtReach::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
             DoubtReach::Machines => !model.is_pod(node) && has_remote_controller(model, node),
@@ -140,7 +140,7 @@ fn reach_by_platform(
         )
     );
     match doubt.place.filter(|_| is_local) {
-        Some(place) if !objects.of(place.file).is_empty() => DoubtReach::Pods,
+        Some(place) if !objects.written_in(place.file).is_empty() => DoubtReach::Pods,
         Some(place) if compose_files.contains(&place.file) => DoubtReach::Containers,
         _ => DoubtReach::All,
     }
@@ -190,7 +190,8 @@ fn deployments_by_used_path(model: &Model, sources: &Sources) -> DeploymentsByPa
 fn deployments_by_folder(model: &Model) -> DeploymentsByPath {
     let mut index = DeploymentsByPath::default();
     for (at, deployment) in model.deployments.entries() {
-        let folders = deployment.start_folder.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
+        let folders =
+            deployment.start_folder.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
         for folder in folders.chain([""]) {
             add_to_index(&mut index, folder.to_owned(), at);
         }

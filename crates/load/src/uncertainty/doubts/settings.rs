@@ -97,8 +97,8 @@ fn find_keys_outside_model(collector: &mut DoubtCollector<'_>) {
         // The subject for `SCRAM-SHA-256=[` is `SCRAM-SHA-256`.
         let subject = key.split('=').next();
         for name in [*key, &key.to_uppercase().replace('.', "_")] {
-            for place in
-                search.places_where(name, |place| !known.contains_start_of(place) && !is_followed(key, place))
+            for place in search
+                .find_uses_where(name, |place| !known.contains_start_of(place) && !is_followed(key, place))
             {
                 let doubt = DoubtCause::Code.may_change(DoubtAspect::Settings, place);
                 collector.add(DoubtReach::Own, doubt.with_subject(subject));
@@ -156,7 +156,7 @@ fn find_spring_references(collector: &mut DoubtCollector<'_>) {
     }
 
     let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
-    for place in starts.iter().flat_map(|start| search.places(start)) {
+    for place in starts.iter().flat_map(|start| search.find_uses(start)) {
         // The key starts after `${`.
         let key = search.name_at(place.file, place.start + 2);
         collector.add(DoubtReach::All, DoubtCause::Code.may_set(&key, place));

@@ -8,12 +8,16 @@ const ID_OFFSET_ANNOTATION: &str = "platform.confluent.io/broker-id-offset";
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (model, objects) = (collector.model, collector.objects);
     for node in &model.nodes {
-        if !node.operator_member.as_ref().is_some_and(|own| own.operator == Operator::Confluent && !own.has_all_nodes) {
+        if !node
+            .operator_member
+            .as_ref()
+            .is_some_and(|own| own.operator == Operator::Confluent && !own.has_all_nodes)
+        {
             continue;
         }
         let file = collector.reader.sources.origin(node.anchor).file;
-        for object in objects.of(file) {
-            let offset = object.root.at("metadata.annotations").get(ID_OFFSET_ANNOTATION).place();
+        for object in objects.written_in(file) {
+            let offset = object.root.lookup("metadata.annotations").get(ID_OFFSET_ANNOTATION).place();
             let voters = object.root.span("spec.controllerQuorumVoters");
             let chosen = [("node.id", offset), ("controller.quorum.voters", voters), ("cluster.id", voters)];
             for (key, place) in chosen {

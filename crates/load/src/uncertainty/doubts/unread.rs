@@ -87,8 +87,8 @@ fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &
         }
         UnreadKind::Pod => file == node.anchor.file,
         UnreadKind::Resource(_) => is_same_folder && node.operator_member.is_some(),
-        UnreadKind::Release => model.is_from_values(node),
-        UnreadKind::Chart(_) if model.is_from_values(node) => false,
+        UnreadKind::Release => model.is_from_bitnami_values(node),
+        UnreadKind::Chart(_) if model.is_from_bitnami_values(node) => false,
         UnreadKind::Chart(_) => path::is_below(
             collector.source_path(node.anchor),
             path::parent(collector.source_path(unread.span)),
@@ -102,7 +102,7 @@ fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &
 fn is_ecs_or_nomad_task(collector: &DoubtCollector<'_>, file: FileId) -> bool {
     const SIGNS: [&str; 3] = ["containerDefinitions", "ContainerDefinitions", "container_definitions"];
     collector.reader.sources.name(file).contains(".nomad")
-        || SIGNS.iter().any(|sign| collector.reader.says(file, &[sign]))
+        || SIGNS.iter().any(|sign| collector.reader.code_contains(file, &[sign]))
 }
 
 fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) -> bool {
@@ -112,7 +112,7 @@ fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) 
         | UnreadKind::ManySources(_)
         | UnreadKind::LargeSource(_) => false,
         UnreadKind::Template | UnreadKind::Settings | UnreadKind::Pod => {
-            !collector.objects.of(unread.span.file).is_empty()
+            !collector.objects.written_in(unread.span.file).is_empty()
         }
         _ => true,
     }
@@ -121,7 +121,8 @@ fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) 
 /// Returns `true` if the node lists its controllers only by names that resolve to containers, or if the list is unknown.
 fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
     let is_container = |host: &str| {
-        !host.contains('.') || matches!(model.resolve(node, host), ResolvedHost::Own | ResolvedHost::Node(_))
+        !host.contains('.')
+            || matches!(model.resolve(node, host), ResolvedHost::OwnStack | ResolvedHost::Node(_))
     };
     node.quorum_addresses().unwrap_or_default().iter().all(|one| is_container(&one.host))
 }
@@ -130,5 +131,5 @@ fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
 fn mentions_remote_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
     let controllers = node.quorum_addresses().unwrap_or_default();
     let remote = controllers.iter().find(|one| !address::stays_on_machine(&one.host));
-    remote.is_some_and(|one| reader.says(file, &[&format!("{}:{}", one.host, one.port)]))
+    remote.is_some_and(|one| reader.code_contains(file, &[&format!("{}:{}", one.host, one.port)]))
 }

@@ -6,10 +6,10 @@ use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReac
 use crate::shared::compose::compose_calls::RoutineAction;
 use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::UnreadKind;
-use kraftlint_model::uncertainty::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS;
 use kraftlint_reading::compose::StartEvidence;
 use kraftlint_reading::source::role_of;
 
@@ -56,7 +56,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let exported = exports_by_script(reader);
     let env_files = model.unread_deployments.iter().filter(|unread| unread.kind == UnreadKind::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
-        if !collector.budget.spend(dependents.len())
+        if !collector.budget.spend_steps(dependents.len())
             || !dependents.keys().any(|name| reader.mentions(file, &[name]))
             || !may_reach_compose(reader, file)
         {
@@ -75,14 +75,14 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
                 continue;
             }
             let Some(affected) = dependents.get(name.as_str()) else { continue };
-            if !collector.budget.spend(affected.len()) {
+            if !collector.budget.spend_steps(affected.len()) {
                 continue;
             }
             for dependent in affected {
                 if is_script && is_started_by_user(model, dependent.node) {
                     continue;
                 }
-                if model.concerns(path, dependent.node) && !dependent.was_checked_with(value) {
+                if model.is_in_setup_of(path, dependent.node) && !dependent.was_checked_with(value) {
                     collector.add_to_node(dependent.node, dependent.doubt(name.span()));
                 }
             }
@@ -93,7 +93,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 /// Returns `true` if the user has named the files of the node's project, with `-f` or `[[project]]`. Scripts do not apply then.
 fn is_started_by_user(model: &Model, node: &Node) -> bool {
     let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
-    starts.is_some_and(|starts| starts.basis() == StartEvidence::User)
+    starts.is_some_and(|starts| starts.strongest_evidence() == StartEvidence::User)
 }
 
 /// Returns, for each parsed script that runs Compose, the variables that it passes to Compose or to another routine.
@@ -109,7 +109,7 @@ fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignme
     let (mut seen_lists, mut seen_names) = (HashSet::default(), HashSet::default());
     for calls in reader.calls.iter() {
         let Some(found) = by_file.get_mut(&calls.routine.file) else { continue };
-        let handovers = calls.actions.iter().map(RoutineAction::handover);
+        let handovers = calls.actions.iter().map(RoutineAction::environment);
         for list in handovers.flat_map(|handover| [&handover.exports, &handover.inherited]) {
             if !seen_lists.insert(Rc::as_ptr(list)) {
                 continue;
@@ -174,7 +174,7 @@ fn variables_in(sources: &Sources, value: &Text) -> Vec<WrittenReference> {
     let written = sources.text(Span::new(place.file, before.len() - lead..place.range().end));
 
     let mut found = Vec::from_iter(written.split('$').skip(1).map(parse_reference));
-    for usage in value.slice().uses() {
+    for usage in value.slice().variable_references() {
         if found.iter().all(|reference| *reference.name != *usage.name) {
             found.push(WrittenReference { name: usage.name.to_string(), default: None });
         }
@@ -185,7 +185,7 @@ fn variables_in(sources: &Sources, value: &Text) -> Vec<WrittenReference> {
 /// Parses the text after a `$`, such as `{NAME:-default}`.
 fn parse_reference(written: &str) -> WrittenReference {
     let inside = written.trim_start_matches('{').split('}').next().unwrap_or_default();
-    let (name, rest) = inside.split_at(inside.find(|c| !is_in_name(c)).unwrap_or(inside.len()));
+    let (name, rest) = inside.split_at(inside.find(|c| !is_variable_name_char(c)).unwrap_or(inside.len()));
     let default = rest.trim_start_matches(':').strip_prefix('-').map(str::to_owned);
     WrittenReference { name: name.to_owned(), default }
 }
@@ -193,7 +193,7 @@ fn parse_reference(written: &str) -> WrittenReference {
 /// Returns the node's values on which the six checks rely, each with its key. The number of replicas has no key.
 fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
     let mut all = Vec::new();
-    for key in KEYS {
+    for key in CLUSTER_CRITICAL_KEYS {
         all.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
     }
     for id in &node.cluster_ids {
@@ -208,9 +208,9 @@ fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static 
 
 /// Returns the scripts, YAML files and `.envrc` files that no deployment or container reads.
 fn files_outside_deployments(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
-    let mut used = model.files_of_deployments();
+    let mut used = model.non_kubernetes_files();
     used.extend(model.deployments.iter().flat_map(|deployment| &deployment.env_files));
-    used.extend(reader.in_containers.iter().chain(&reader.sourced));
+    used.extend(reader.scripts_in_containers.iter().chain(&reader.sourced_env_files));
     let may_set =
         |name: &str| matches!(role_of(name), Some(Role::Script | Role::Yaml)) || is_for_direnv(name);
     reader.sources.ids().filter(|file| !used.contains(file) && may_set(reader.sources.name(*file))).collect()
@@ -220,9 +220,9 @@ fn files_outside_deployments(reader: &Reader<'_>, model: &Model) -> Vec<FileId> 
 fn may_reach_compose(reader: &Reader<'_>, file: FileId) -> bool {
     match role_of(reader.sources.name(file)) {
         Some(Role::Script) => {
-            reader.says(file, &["compose", "stack deploy", "docker stack up", "export ", ".env"])
+            reader.code_contains(file, &["compose", "stack deploy", "docker stack up", "export ", ".env"])
         }
-        Some(Role::Yaml) => reader.says(
+        Some(Role::Yaml) => reader.code_contains(
             file,
             &["docker compose", "docker-compose ", "docker_compose", "stack deploy", "docker stack up"],
         ),
@@ -241,7 +241,7 @@ fn assignments_in(line: Slice<'_>) -> Vec<Assignment<'_>> {
     for (sign, _) in text.match_indices(['=', ':']) {
         let (before, after) = text.split_at(sign);
         let before = before.trim_end_matches([' ', '?']);
-        let lead = before.trim_end_matches(is_in_name);
+        let lead = before.trim_end_matches(is_variable_name_char);
         // `${A:-1}` only uses the variable.
         if lead.len() == before.len() || lead.ends_with(['{', '$']) {
             continue;

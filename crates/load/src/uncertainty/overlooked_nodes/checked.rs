@@ -2,7 +2,7 @@
 
 use super::written::WrittenIdentity;
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{IdentityKey, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
 
 /// A file and the number of a line in it.
 pub(super) type LineInFile = (FileId, usize);
@@ -11,7 +11,8 @@ pub(super) type LineInFile = (FileId, usize);
 pub(super) fn identity_lines(model: &Model, sources: &Sources) -> HashSet<LineInFile> {
     let mut places = Vec::new();
     for node in &model.nodes {
-        for setting in node.settings.iter().filter(|setting| IdentityKey::of(setting.key()).is_some()) {
+        for setting in node.settings.iter().filter(|setting| IdentityKey::from_name(setting.key()).is_some())
+        {
             places.push(setting.name.span());
             places.extend(setting.value.slice().spans());
             places.extend(&setting.overridden);
@@ -19,7 +20,7 @@ pub(super) fn identity_lines(model: &Model, sources: &Sources) -> HashSet<LineIn
 
         let Some(process) = model.process_of(node) else { continue };
         for variable in &process.environment {
-            if IdentityKey::of(variable.name.as_str()).is_some() {
+            if IdentityKey::from_name(variable.name.as_str()).is_some() {
                 places.push(variable.name.span());
                 places.extend(&variable.overrides);
             }
@@ -93,7 +94,7 @@ fn written_and_expanded_tokens(value: &Text, sources: &Sources) -> Vec<Token> {
 /// Returns the tokens of `value`, without loopback addresses if it has another address. Any node may also advertise `localhost`.
 fn distinguishing_tokens(value: &str) -> Vec<Token> {
     let mut tokens = tokens(value);
-    if addresses(value).any(|(host, _)| !address::is_loopback(host)) {
+    if hosts_and_ports(value).any(|(host, _)| !address::is_loopback(host)) {
         tokens.retain(|token| !matches!(token, Token::Address(host, _) if address::is_loopback(host)));
     }
     tokens
@@ -102,7 +103,7 @@ fn distinguishing_tokens(value: &str) -> Vec<Token> {
 /// Returns a token for the whole `value`, followed by one for each address in it that has a host.
 fn tokens(value: &str) -> Vec<Token> {
     let mut tokens = vec![Token::Text(value.trim().to_owned())];
-    for (host, port) in addresses(value) {
+    for (host, port) in hosts_and_ports(value) {
         if !host.is_empty() {
             tokens.push(Token::Address(host.to_ascii_lowercase(), port));
         }

@@ -5,7 +5,7 @@
 use super::written::ROLE_AND_VOTER_KEYWORDS;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
 use crate::shared::search::kafka_signs;
@@ -28,7 +28,7 @@ pub(super) fn open_remaining_files(reader: &mut Reader<'_>) {
     for name in files.listed(&may_have_settings) {
         if reader.sources.find(&name).is_none()
             && let Ok(content) = reader.content(&name)
-            && has_any(content.bytes(), &ROLE_AND_VOTER_KEYWORDS)
+            && contains_any_word(content.bytes(), &ROLE_AND_VOTER_KEYWORDS)
             && !files.is_ignored(&name)
         {
             reader.sources.share(&name, content);
@@ -49,29 +49,31 @@ pub(super) fn open_remaining_files(reader: &mut Reader<'_>) {
 fn may_have_settings(name: &str) -> bool {
     const EXTENSIONS: [&str; 7] = ["compose", "in", "stack", "toml", "bat", "cmd", "ps1"];
 
-    if by_name::is_source(name) || role_of(name).is_some_and(|role| role != Role::Dotenv) {
+    if by_name::is_source_code(name) || role_of(name).is_some_and(|role| role != Role::Dotenv) {
         return false;
     }
     if EXTENSIONS.contains(&by_name::extension(name))
         || by_name::is_env_file(name)
-        || by_name::split_at_suffix(name).is_some()
+        || by_name::split_after_extension(name).is_some()
         || by_name::dockerfile_variant(name).is_some()
     {
         return true;
     }
 
     // An extension such as `.conf` says nothing about the content, so the rest of the name has to: `kafka.conf`.
-    let has_generic_format =
-        by_name::may_be_shell(name) || by_name::has_plain_extension(name) || by_name::is_sample(name);
+    let has_generic_format = by_name::may_be_shell_script(name)
+        || by_name::has_generic_extension(name)
+        || by_name::is_sample(name);
     has_generic_format
         && !is_document_or_code(name)
-        && (kafka_signs::says_kafka(name) || contains_any(name, &["compose", "stack"]))
+        && (kafka_signs::mentions_kafka_or_kraft(name) || contains_any(name, &["compose", "stack"]))
 }
 
 fn is_document_or_code(name: &str) -> bool {
     // `server.properties.txt` is a configuration file despite its extension.
-    let is_renamed_configuration = by_name::split_at_suffix(name).is_some_and(|(_, suffix)| suffix == ".txt");
-    by_name::is_program(name)
+    let is_renamed_configuration =
+        by_name::split_after_extension(name).is_some_and(|(_, suffix)| suffix == ".txt");
+    by_name::is_source_code_or_sql(name)
         || (DOCUMENT_EXTENSIONS.contains(&by_name::extension(name)) && !is_renamed_configuration)
 }
 
@@ -82,7 +84,7 @@ pub(super) fn reported_files(model: &Model, sources: &Sources) -> HashSet<FileId
     places.extend(model.selection.set_aside.iter().filter(|file| file.is_guess).map(|file| file.place));
 
     for problem in &model.problems {
-        if let ComposeProblem::NotSeen(gap) = problem {
+        if let ComposeProblem::UnreadInput(gap) = problem {
             places.push(gap.span);
         }
     }
@@ -103,13 +105,17 @@ pub(super) fn consumed_files(reader: &Reader<'_>, model: &Model) -> HashSet<File
     files.retain(|file| !matches!(role_of(sources.name(*file)), Some(Role::Yaml | Role::Script)));
 
     files.extend(&model.snapshots.files);
-    files.extend(&reader.sourced);
+    files.extend(&reader.sourced_env_files);
     files.extend(model.bitnami_releases.iter().flat_map(|release| &release.files));
     files.extend(sources.ids().filter_map(|file| Some(sources.file(file).rendering()?.template)));
 
     for node in &model.nodes {
         let mounts = model.process_of(node).into_iter().flat_map(|process| &process.mounts);
-        files.extend(mounts.chain(model.unread_file(node)).filter_map(|mount| mounted_file(sources, mount)));
+        files.extend(
+            mounts
+                .chain(model.ignored_properties_mount(node))
+                .filter_map(|mount| mounted_file(sources, mount)),
+        );
     }
 
     for project in
@@ -128,7 +134,7 @@ pub(super) fn consumed_files(reader: &Reader<'_>, model: &Model) -> HashSet<File
 fn mounted_file(sources: &Sources, mount: &Mount) -> Option<FileId> {
     match &mount.source {
         MountSource::Content(text) => Some(text.file()),
-        _ => sources.find(mount.beside()?),
+        _ => sources.find(mount.source_in_project()?),
     }
 }
 
@@ -137,9 +143,9 @@ pub(super) fn is_exempt(reader: &Reader<'_>, model: &Model, manifests: &Manifest
     let name = reader.sources.name(file);
 
     // The note about the chart, overlay or role that reads such a file covers it.
-    let is_input_of_tool = manifests.objects.is_input(file)
+    let is_input_of_tool = manifests.objects.is_excluded(file)
         || unread::is_part_of_chart(&manifests.charts, name)
-        || by_name::has_variables(name);
+        || by_name::is_variables_file(name);
     let is_sample_env_of_node =
         by_name::is_env_file(name) && by_name::is_sample(name) && model.nodes_near(name).next().is_some();
 
@@ -155,7 +161,7 @@ pub(super) fn is_exempt(reader: &Reader<'_>, model: &Model, manifests: &Manifest
 /// Returns `true` for a YAML file if the user has chosen compose files with `-f`, and for an env file if they have used `--env-file`.
 fn is_deselected(reader: &Reader<'_>, name: &str) -> bool {
     let options = reader.options.compose;
-    let name_without_suffix = by_name::split_at_suffix(name).map_or(name, |(original, _)| original);
+    let name_without_suffix = by_name::split_after_extension(name).map_or(name, |(original, _)| original);
     match role_of(name_without_suffix) {
         Some(Role::Yaml) => !options.files.is_empty(),
         _ => by_name::is_env_file(name) && !options.env_files.is_empty(),
@@ -166,6 +172,6 @@ fn is_deselected(reader: &Reader<'_>, name: &str) -> bool {
 fn is_kafka_sample(reader: &Reader<'_>, file: FileId) -> bool {
     let source = reader.sources.file(file);
     let parsed = properties::parse_file(file, source.content());
-    let node = standalone::node(file, source.name(), "", &parsed, VersionSet::all(), false);
+    let node = standalone::build_node(file, source.name(), "", &parsed, VersionSet::all(), false);
     is_sample(&node.settings)
 }

@@ -37,7 +37,7 @@ pub(crate) fn find_overlooked(
         reader,
         model,
         reported_files: files::reported_files(model, &reader.sources),
-        formatters: FormattingContainers::new(model, &containers.formatted),
+        formatters: FormattingContainers::new(model, &containers.formatted_by_init_containers),
         node_lines: OnceCell::new(),
         node_files: OnceCell::new(),
         identities: OnceCell::new(),
@@ -109,7 +109,7 @@ impl OverlookedSearch<'_> {
             };
             overlooked.push(OverlookedSettings {
                 place,
-                obstacle,
+                reason: obstacle,
                 process: Some(process_ref),
                 voters: identity.voters(),
             });
@@ -160,7 +160,12 @@ impl OverlookedSearch<'_> {
                 Some(&description) => OverlookedReason::SetAside(description.clone()),
                 None => OverlookedReason::UnknownUse,
             };
-            overlooked.push(OverlookedSettings { place, obstacle, process: None, voters: identity.voters() });
+            overlooked.push(OverlookedSettings {
+                place,
+                reason: obstacle,
+                process: None,
+                voters: identity.voters(),
+            });
         }
         overlooked
     }
@@ -180,7 +185,7 @@ impl OverlookedSearch<'_> {
         let OverlookedSearch { reader, model, .. } = *self;
 
         // The start script of a container may have branches that no node takes.
-        if reader.in_containers.contains(&file)
+        if reader.scripts_in_containers.contains(&file)
             && model.nodes_near(reader.sources.name(file)).next().is_some()
         {
             return true;

@@ -27,7 +27,7 @@ pub(super) fn overlays_without_base(model: &Model) -> Vec<OverlookedSettings> {
         if node_services.contains(process.name.as_str()) && reported_files.insert(place.file) {
             overlays.push(OverlookedSettings {
                 place,
-                obstacle: OverlookedReason::UnknownBase,
+                reason: OverlookedReason::UnknownBase,
                 process: Some(process_ref),
                 voters: Vec::new(),
             });
@@ -46,7 +46,7 @@ fn overrides_unknown_service(model: &Model, process_ref: ProcessRef, process: &P
 /// Returns the first `kafka-storage format` command of each batch file or PowerShell script that is near a node.
 pub(super) fn windows_format_commands(reader: &mut Reader<'_>, model: &Model) -> Vec<OverlookedSettings> {
     let mut commands = Vec::new();
-    for name in reader.files.listed(&by_name::is_for_windows) {
+    for name in reader.files.listed(&by_name::is_windows_script) {
         let Ok(file) = reader.open(&name) else { continue };
         if !reader.mentions(file, &[STORAGE_TOOL]) || model.nodes_near(&name).next().is_none() {
             continue;
@@ -56,7 +56,7 @@ pub(super) fn windows_format_commands(reader: &mut Reader<'_>, model: &Model) ->
         if let Some(line) = code.slice().split(b'\n').find(|line| formats_storage(line.as_str())) {
             commands.push(OverlookedSettings {
                 place: line.trim().span(),
-                obstacle: OverlookedReason::WindowsScript,
+                reason: OverlookedReason::WindowsScript,
                 process: None,
                 voters: Vec::new(),
             });
@@ -77,13 +77,16 @@ fn formats_storage(line: &str) -> bool {
 /// Adds a note for each overlooked Windows script that has none yet. `notes` is sorted by path, and stays sorted.
 pub(crate) fn note_windows_scripts(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) {
     for overlooked in &model.selection.overlooked {
-        if !matches!(overlooked.obstacle, OverlookedReason::WindowsScript) {
+        if !matches!(overlooked.reason, OverlookedReason::WindowsScript) {
             continue;
         }
 
         let path = sources.name(overlooked.place.file).to_owned();
         if let Err(position) = notes.binary_search_by(|note| note.path.cmp(&path)) {
-            notes.insert(position, FileNote { path, is_used: false, description: "a script for Windows".to_owned() });
+            notes.insert(
+                position,
+                FileNote { path, is_used: false, description: "a script for Windows".to_owned() },
+            );
         }
     }
 }

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::is_in_name;
-use crate::shared::properties::identity_keys::{IdentityKey, addresses};
+use crate::shared::programs::limit_names::is_name_character;
+use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::text::HOLE;
 
@@ -37,7 +37,7 @@ impl WrittenIdentity {
     pub(super) fn from_environment(process: &Process) -> WrittenIdentity {
         let mut entries = Vec::new();
         for Variable { name, value, .. } in &process.environment {
-            if let Some(key) = IdentityKey::of(name.as_str())
+            if let Some(key) = IdentityKey::from_name(name.as_str())
                 && let Some(value) = value
                 && is_plausible_value(key, value.as_str())
             {
@@ -61,7 +61,7 @@ impl WrittenIdentity {
 
     /// Returns the first place that sets roles or voters.
     pub(super) fn roles_or_voters_place(&self) -> Option<Span> {
-        self.entries.iter().find(|entry| entry.key.makes_node()).map(|entry| entry.place)
+        self.entries.iter().find(|entry| entry.key.implies_kraft_node()).map(|entry| entry.place)
     }
 
     pub(super) fn values(&self, key: IdentityKey) -> impl Iterator<Item = &str> {
@@ -82,7 +82,7 @@ impl WrittenIdentity {
 
     /// Returns the distinct hosts and ports of the voters, with the hosts in lower case.
     pub(super) fn voters(&self) -> Vec<(String, u16)> {
-        let voters = self.values(IdentityKey::Voters).flat_map(addresses);
+        let voters = self.values(IdentityKey::Voters).flat_map(hosts_and_ports);
         distinct(voters.map(|(host, port)| (host.to_ascii_lowercase(), port)))
     }
 }
@@ -99,7 +99,7 @@ fn find_entries(code: &[u8], to_span: &dyn Fn(Range<usize>) -> Span) -> Vec<Iden
             {
                 entries.push(IdentityEntry {
                     key,
-                    place: to_span(line.place(name)),
+                    place: to_span(line.range_of(name)),
                     value: value.to_owned(),
                 });
             }
@@ -112,8 +112,8 @@ fn find_entries(code: &[u8], to_span: &dyn Fn(Range<usize>) -> Span) -> Vec<Iden
 fn identity_names(line: &str) -> impl Iterator<Item = (IdentityKey, &str)> {
     const MAX_NAMES_PER_LINE: usize = 16;
 
-    let words = line.split(|c| !is_in_name(c));
-    words.filter_map(|name| Some((IdentityKey::of(name)?, name))).take(MAX_NAMES_PER_LINE)
+    let words = line.split(|c| !is_name_character(c));
+    words.filter_map(|name| Some((IdentityKey::from_name(name)?, name))).take(MAX_NAMES_PER_LINE)
 }
 
 /// Returns the value that follows `name` in `line`, or `None` if the name is only expanded there, as in `${KAFKA_NODE_ID}`.

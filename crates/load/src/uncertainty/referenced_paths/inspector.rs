@@ -1,6 +1,6 @@
 //! Collects the evidence that a file is missing on purpose, for example because git ignores it or a script creates it.
 
-use crate::shared::files::examples::example_of;
+use crate::shared::files::examples::find_example_file;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::CreatedFiles;
 use kraftlint_model::MissingFileFacts;
@@ -22,13 +22,14 @@ impl MissingFileInspector<'_> {
         let folders = self.folders_up_to_repository_root(path::parent(file));
         MissingFileFacts {
             // If the user names a folder that git ignores, its files are not treated as ignored, but still cannot be committed.
-            is_git_ignored: self.files.is_ignored(file) || has_ignore_pattern(self.files, &self.absolute(file)),
-            sample: example_of(self.files, file),
+            is_git_ignored: self.files.is_ignored(file)
+                || has_ignore_pattern(self.files, &self.absolute(file)),
+            sample: find_example_file(self.files, file),
             is_in_repository: folders
                 .iter()
                 .any(|folder| self.is_repository_root(folder) || self.has_gitignore(folder)),
             is_created_by_script: self.created_by_scripts.may_create(file),
-            is_outside: self.is_outside_repository(file),
+            is_outside_repository: self.is_outside_repository(file),
             ..MissingFileFacts::default()
         }
     }

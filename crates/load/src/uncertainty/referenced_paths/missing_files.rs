@@ -28,7 +28,11 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Mi
                 let is_started_there = seen_from
                     .as_ref()
                     .is_some_and(|(folder, _)| sets_project_directory(reader, model, folder));
-                MissingFileFacts { seen_from, is_started_there, ..inspector.inspect(path) }
+                MissingFileFacts {
+                    resolves_from: seen_from,
+                    is_started_from_that_folder: is_started_there,
+                    ..inspector.inspect(path)
+                }
             });
         }
     }
@@ -70,7 +74,7 @@ fn resolve_from_parent_folder(
 
 /// Returns `true` if the README of `folder`, or a script below it, runs Compose with `--project-directory`.
 fn sets_project_directory(reader: &mut Reader<'_>, model: &Model, folder: &str) -> bool {
-    let readme = reader.text(&path::child(folder, "README.md"));
+    let readme = reader.read_text(&path::child(folder, "README.md"));
     let scripts = model.scripts.files().filter(|file| path::is_below(reader.sources.name(*file), folder));
     scripts
         .map(|file| reader.code(file))
@@ -83,9 +87,9 @@ fn missing_node_configuration<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'
     let mut missing = Vec::new();
     let processes = model.nodes.iter().filter_map(|node| model.process_of(node));
     for mount in processes.flat_map(|process| &process.mounts) {
-        let Some(source) = mount.beside() else { continue };
-        let is_handwritten =
-            mount.kind == MountKind::Config || ends_with_any(mount.target.as_str(), &by_name::HANDWRITTEN);
+        let Some(source) = mount.source_in_project() else { continue };
+        let is_handwritten = mount.kind == MountKind::Config
+            || ends_with_any(mount.target.as_str(), &by_name::HANDWRITTEN_EXTENSIONS);
         if is_handwritten && files.kind(source) == Kind::Missing {
             missing.push(source);
         }
@@ -96,12 +100,12 @@ fn missing_node_configuration<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'
 /// Returns the missing files that the programs next to the brokers mount as their configuration, or as a script that they run.
 fn missing_program_files<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str> {
     let mut missing = Vec::new();
-    for (process_ref, process) in model.programs() {
+    for (process_ref, process) in model.kafka_programs_with_mounts() {
         let program = model.neighbour_of(process_ref).map(|neighbour| neighbour.program);
         for mount in &process.mounts {
-            let Some(source) = mount.beside() else { continue };
+            let Some(source) = mount.source_in_project() else { continue };
             let target = mount.target.as_str();
-            let is_run = by_name::is_sh(target) && process.actions().mentions(target);
+            let is_run = by_name::has_sh_extension(target) && process.actions().mentions(target);
             let is_needed = is_run || program.is_some_and(|program| program.config_paths.contains(&target));
             if is_needed && files.kind(source) == Kind::Missing {
                 missing.push(source);
@@ -121,7 +125,7 @@ fn missing_mounted_files<'m>(files: &dyn Files, model: &'m Model) -> HashSet<&'m
         .chain(client_processes)
         .filter_map(|process_ref| model.process(process_ref))
         .flat_map(|process| &process.mounts)
-        .filter_map(Mount::beside)
+        .filter_map(Mount::source_in_project)
         .filter(|source| path::file_name(source).trim_start_matches('.').contains('.'))
         .filter(|source| files.kind(source) == Kind::Missing)
         .collect()
@@ -132,7 +136,7 @@ fn only_file_with_same_name(files: &dyn Files, missing: &str) -> Option<String> 
     let mut same_name = files.listed(&|name| name == path::file_name(missing));
     // Many programs have an `entrypoint.sh`, so another one is no sign that the file was moved.
     same_name.retain(|file| path::file_name(file) != "entrypoint.sh");
-    same_name.retain(|file| by_name::is_own(file, path::common(file, missing)));
+    same_name.retain(|file| by_name::belongs_to_program(file, path::common_folder(file, missing)));
 
     if same_name.len() == 1 { same_name.pop() } else { None }
 }

@@ -17,7 +17,7 @@ const VARIABLES_NAMING_FILES: [&str; 4] =
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> ReferencedPaths {
     let files = reader.files;
     let paths = ReferencedPaths {
-        absent: missing_files::find(reader, model),
+        missing_files: missing_files::find(reader, model),
         new_folders: missing_host_folders(files, model),
         files: files_in_mounted_folders(files, model),
     };
@@ -32,7 +32,7 @@ fn missing_host_folders(files: &dyn Files, model: &Model) -> HashSet<String> {
     let mut missing = HashSet::default();
     let processes = model.nodes.iter().filter_map(|node| model.process_of(node));
     for mount in processes.flat_map(|process| &process.mounts) {
-        let Some(source) = mount.beside() else { continue };
+        let Some(source) = mount.source_in_project() else { continue };
         let folders = [Some(source.to_owned()), start_scripts_path(mount, source)];
         missing.extend(folders.into_iter().flatten().filter(|folder| files.kind(folder) == Kind::Missing));
     }
@@ -86,7 +86,12 @@ fn neighbour_may_load_files(neighbour: &Neighbour) -> bool {
 fn open_readmes(reader: &mut Reader<'_>, model: &Model, missing_folders: &HashSet<String>) {
     for node in &model.nodes {
         let Some(process) = model.process_of(node) else { continue };
-        if process.mounts.iter().filter_map(Mount::beside).any(|folder| missing_folders.contains(folder)) {
+        if process
+            .mounts
+            .iter()
+            .filter_map(Mount::source_in_project)
+            .any(|folder| missing_folders.contains(folder))
+        {
             _ = reader.open(&path::child(&node.folder, "README.md"));
         }
     }

@@ -36,7 +36,7 @@ fn is_data_folder(folder: &str, roots: &HashSet<&str>) -> bool {
     // The name of a root is ignored, so that `data/` in a checkout at `/home/test` is not mistaken for `test/data`.
     let parent = path::parent(folder);
     let parent_name = if roots.contains(parent) { "" } else { path::file_name(parent) };
-    by_name::is_for_test_data(path::file_name(folder), parent_name)
+    by_name::is_test_data_folder(path::file_name(folder), parent_name)
 }
 
 /// Returns `true` if `path` or one of its ancestors is a folder for test data.

@@ -25,7 +25,7 @@ pub(crate) fn find(
         .collect();
 
     // Without source code, there is no test that could read a fixture.
-    if fixtures.is_empty() || reader.files.listed(&by_name::is_code).is_empty() {
+    if fixtures.is_empty() || reader.files.listed(&by_name::is_supported_source_code).is_empty() {
         return HashSet::default();
     }
 

@@ -14,10 +14,10 @@ impl StartedPaths {
     pub(super) fn find(reader: &Reader<'_>) -> StartedPaths {
         let mut paths = HashSet::default();
         for name in reader.files.listed(&|_| true).iter().filter(|name| may_run_commands(reader, name)) {
-            let Some(content) = source_code::with_sign(reader, name) else { continue };
+            let Some(content) = source_code::content_if_relevant(reader, name) else { continue };
             let text = content.as_str();
-            let code = comments::blank(name, text);
-            if source_code::starts_something(&code) {
+            let code = comments::blank_comments(name, text);
+            if source_code::has_deploy_keyword(&code) {
                 paths.extend(mentioned_paths(&code).map(str::to_owned));
             }
         }
@@ -36,7 +36,7 @@ impl StartedPaths {
 
 /// Returns `true` for source code, scripts, Maven's build file and other files with commands.
 fn may_run_commands(reader: &Reader<'_>, file: &str) -> bool {
-    by_name::is_source(file)
+    by_name::is_source_code(file)
         || by_name::has_commands(reader.names.below_root(file))
         || file.ends_with("pom.xml")
         || reader.is_script(file)

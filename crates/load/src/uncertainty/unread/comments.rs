@@ -7,11 +7,10 @@ use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::role_of;
 
 /// Collects the comments in the files that have a gap or an unread deployment, unless a reader has already found comments there.
-// RENAME collect_from_files_with_gaps
-pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
+pub(crate) fn collect_from_files_with_gaps(reader: &mut Reader<'_>, model: &Model) {
     let node_gaps = model.nodes.iter().filter_map(|node| node.settings_gap.as_ref());
     let compose_gaps = model.problems.iter().filter_map(|problem| match problem {
-        ComposeProblem::NotSeen(gap) => Some(gap),
+        ComposeProblem::UnreadInput(gap) => Some(gap),
         _ => None,
     });
     let gaps = node_gaps.chain(&model.skipped_input).chain(compose_gaps);
@@ -29,8 +28,7 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
 /// Collects the comments in all open files that were not rendered. This must run after the last file has been opened.
 ///
 /// Source code that sets a producer's size limit is treated as checked. The comments in the other files go to [`Model::other_comments`].
-// RENAME collect_from_all_files
-pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
+pub(crate) fn collect_from_all_files(reader: &mut Reader<'_>, model: &mut Model) {
     let producers = model.size_limits.producers.values().flatten();
     let files_with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));
 
@@ -42,10 +40,10 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
 
         let mut comments = find_comments(reader, file);
         comments.extend(template::find(file, source));
-        if files_with_limit.contains(&file) && by_name::is_program(source.name()) {
+        if files_with_limit.contains(&file) && by_name::is_source_code_or_sql(source.name()) {
             reader.log.comments.extend(comments);
         } else {
-            model.other_comments.extend(comments);
+            model.comments_in_searched_files.extend(comments);
         }
     }
 }
@@ -53,8 +51,8 @@ pub(crate) fn add_rest(reader: &mut Reader<'_>, model: &mut Model) {
 /// Returns the comments that may be directives. Scripts and valid YAML are parsed, and other files are only scanned.
 fn find_comments(reader: &Reader<'_>, file: FileId) -> Vec<Span> {
     let source = reader.sources.file(file);
-    if by_name::is_script(source) {
-        return reader.whole_script(file).comments.clone();
+    if by_name::is_read_as_script(source) {
+        return reader.script_with_messages(file).comments.clone();
     }
 
     if role_of(source.name()) == Some(Role::Yaml) && reader.yaml(file).problems().is_empty() {

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use super::file_usage::FileUsage;
-use super::open_files::open_where;
+use super::open_files::open_matching_files;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, BareLine};
+use crate::shared::search::kafka_signs::{self, StrippedLine};
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 
@@ -22,8 +22,9 @@ pub(super) fn find(
     let variables = ServerVariables::collect(&reader.sources, model, unread);
     let is_unused_env_file =
         |name: &str| by_name::is_env_file(name) && !by_name::is_sample(name) && !usage.is_used(name);
-    let files =
-        open_where(reader, is_unused_env_file, |name, text| variables.first_assignment(name, text).is_some());
+    let files = open_matching_files(reader, is_unused_env_file, |name, text| {
+        variables.first_assignment(name, text).is_some()
+    });
 
     let mut env_files = Vec::new();
     for file in files {
@@ -57,7 +58,8 @@ impl ServerVariables {
             }
 
             let folder = path::parent(source.name());
-            for name in kafka_signs::lines(source.bytes()).flat_map(BareLine::variables_for_server) {
+            for name in kafka_signs::lines(source.bytes()).flat_map(StrippedLine::variables_in_server_setting)
+            {
                 uses.extend(
                     [folder, path::parent(folder)].map(|folder| (folder.to_owned(), name.to_owned())),
                 );
@@ -69,11 +71,11 @@ impl ServerVariables {
     /// Returns the bytes of the first variable name in an env file that is a server setting itself, or is used in one nearby.
     fn first_assignment(&self, env_file: &str, text: &[u8]) -> Option<Range<usize>> {
         for line in kafka_signs::lines(text) {
-            let Some((key, _)) = line.pair() else { continue };
+            let Some((key, _)) = line.key_and_value() else { continue };
             let name = key.trim_start_matches("export ");
             let is_server_setting = has_prefix(name) && line.server_keys().next().is_some();
             if is_server_setting || self.is_used_near(env_file, name) {
-                return Some(line.place(name));
+                return Some(line.range_of(name));
             }
         }
         None

@@ -33,7 +33,7 @@ impl<'a> FileUsage<'a> {
 
     /// Returns `true` if `file` defines a deployment outside Kubernetes, such as a Compose project.
     pub(super) fn is_deployment_file(&self, file: FileId) -> bool {
-        self.deployment_files.get_or_init(|| self.model.files_of_deployments()).contains(&file)
+        self.deployment_files.get_or_init(|| self.model.non_kubernetes_files()).contains(&file)
     }
 }
 

@@ -1,8 +1,8 @@
 //! Finds Ansible inventories that seem to have hosts for Kafka, although no node was read from them.
 
-use crate::platform::ansible::inventories::FOLDERS;
+use crate::platform::ansible::inventories::INVENTORY_FOLDERS;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, says_kafka};
+use crate::shared::search::kafka_signs::{self, mentions_kafka_or_kraft};
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 
 /// Returns the `inventories` that mention Kafka, or whose project has a Jinja template with server settings among `files`.
@@ -10,7 +10,8 @@ pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) 
     let mut kafka_projects = HashSet::default();
     for file in files {
         let source = reader.sources.file(*file);
-        if by_name::extension(source.name()) == "j2" && kafka_signs::server_settings(source.bytes()).is_some()
+        if by_name::extension(source.name()) == "j2"
+            && kafka_signs::first_server_setting(source.bytes()).is_some()
         {
             kafka_projects.insert(project_folder(source.name(), &["roles", "playbooks", "templates"]));
         }
@@ -19,8 +20,8 @@ pub(super) fn find(reader: &Reader<'_>, inventories: &[Span], files: &[FileId]) 
     let mut unread = Vec::new();
     for inventory in inventories {
         let source = reader.sources.file(inventory.file);
-        if kafka_projects.contains(project_folder(source.name(), &FOLDERS))
-            || kafka_signs::lines(source.bytes()).any(|line| says_kafka(line.text))
+        if kafka_projects.contains(project_folder(source.name(), &INVENTORY_FOLDERS))
+            || kafka_signs::lines(source.bytes()).any(|line| mentions_kafka_or_kraft(line.text))
         {
             unread.push(UnreadDeployment { span: *inventory, kind: UnreadKind::Inventory });
         }

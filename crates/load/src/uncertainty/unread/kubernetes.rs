@@ -3,7 +3,7 @@
 use crate::platform::kubernetes::charts::ChartFolders;
 use crate::platform::kubernetes::objects::{KubernetesObjects, ManifestSyntaxError};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, BareLine, says_kafka};
+use crate::shared::search::kafka_signs::{self, StrippedLine, mentions_kafka_or_kraft};
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::source::File;
 
@@ -18,7 +18,7 @@ pub(super) fn find(
     charts: &ChartFolders,
 ) -> Vec<UnreadDeployment> {
     let mut unread = Vec::new();
-    for ManifestSyntaxError { span, message, inside } in &objects.errors {
+    for ManifestSyntaxError { span, message, enclosing: inside } in &objects.syntax_errors {
         if is_broken_kafka_manifest(reader.sources.file(span.file), *span, charts) {
             unread.push(UnreadDeployment {
                 span: *span,
@@ -32,7 +32,7 @@ pub(super) fn find(
         let kind = object.kind.as_str();
         if kafka_signs::OPERATOR_KINDS.contains(&kind)
             && object.root.place().is_some()
-            && !read_resources.contains(&object.title().span())
+            && !read_resources.contains(&object.name_text().span())
         {
             unread.push(UnreadDeployment {
                 span: object.kind.span(),
@@ -57,10 +57,14 @@ fn anchors_of_read_resources(model: &Model) -> HashSet<Span> {
 /// Returns `true` if `file`, which has a syntax error at `error`, is a manifest that mentions Kafka and is not a template.
 fn is_broken_kafka_manifest(file: &File, error: Span, charts: &ChartFolders) -> bool {
     let lines = || kafka_signs::lines(file.bytes());
-    let is_helm_template = charts.have(file.name()) && lines().any(|line| line.text.contains("{{"));
-    let is_manifest = lines().any(|line| line.pair().is_some_and(|(key, _)| key.ends_with("apiVersion")));
+    let is_helm_template = charts.contains_file(file.name()) && lines().any(|line| line.text.contains("{{"));
+    let is_manifest =
+        lines().any(|line| line.key_and_value().is_some_and(|(key, _)| key.ends_with("apiVersion")));
 
-    is_manifest && lines().any(|line| says_kafka(line.text)) && !is_helm_template && !is_template(file, error)
+    is_manifest
+        && lines().any(|line| mentions_kafka_or_kraft(line.text))
+        && !is_helm_template
+        && !is_template(file, error)
 }
 
 /// Returns `true` if another program has to turn `file` into YAML first: a line starts with a template tag, or the line with the syntax
@@ -68,7 +72,7 @@ fn is_broken_kafka_manifest(file: &File, error: Span, charts: &ChartFolders) -> 
 fn is_template(file: &File, error: Span) -> bool {
     // A line of an embedded shell script may start with `${`, too.
     let starts_with_tag =
-        |line: BareLine<'_>| TEMPLATE_TAGS.iter().any(|tag| *tag != "${" && line.text.starts_with(tag));
+        |line: StrippedLine<'_>| TEMPLATE_TAGS.iter().any(|tag| *tag != "${" && line.text.starts_with(tag));
     if kafka_signs::lines(file.bytes()).any(starts_with_tag) {
         return true;
     }
@@ -78,10 +82,10 @@ fn is_template(file: &File, error: Span) -> bool {
     kafka_signs::lines(error_line).any(has_placeholder)
 }
 
-fn has_placeholder(line: BareLine<'_>) -> bool {
+fn has_placeholder(line: StrippedLine<'_>) -> bool {
     line.text.starts_with('$')
         || contains_any(line.text, &TEMPLATE_TAGS)
-        || line.pair().is_some_and(|(_, value)| is_delimited_placeholder(value))
+        || line.key_and_value().is_some_and(|(_, value)| is_delimited_placeholder(value))
 }
 
 /// Returns `true` for a value such as `@VERSION@` or `%VERSION%`.

@@ -27,7 +27,7 @@ pub(crate) use helm::charts::is_part_of_chart;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::compose::ComposeProblem;
-pub(crate) use open_files::open_where;
+pub(crate) use open_files::open_matching_files;
 pub(crate) use prose::without_prose;
 
 /// Returns the unread deployments, at most one for each file.
@@ -49,7 +49,7 @@ pub(crate) fn find(
     let mut unread = kubernetes::find(reader, model, objects, charts);
     unread.append(&mut reader.log.unread);
     let possible_installers =
-        files.iter().chain(&rendered.outputs).filter(|file| !rendered.tried.contains(file));
+        files.iter().chain(&rendered.outputs).filter(|file| !rendered.attempted_files.contains(file));
     unread.extend(helm::find_releases_and_values(reader, candidates, possible_installers.copied()));
     unread.extend(inventories::find(reader, unused_inventories, &files));
     unread.extend(files.iter().filter_map(|file| server_settings::find_in_file(reader, &usage, *file)));
@@ -72,7 +72,7 @@ pub(crate) fn find(
     unread.extend(scalers::find(reader, model, objects));
     unread.extend(helm::charts::find_unrendered(reader, manifests));
     unread.retain(|deployment| {
-        !objects.is_input(deployment.span.file) || is_workload_or_resource(&deployment.kind)
+        !objects.is_excluded(deployment.span.file) || is_workload_or_resource(&deployment.kind)
     });
     remove_bitnami_releases(&mut unread, reader, model, candidates);
     unread.splice(0..0, rendered.failures.iter().cloned());
@@ -102,13 +102,15 @@ fn open_files_to_search(
         }
     }
 
-    files.extend(open_where(reader, by_name::is_for_other_tool, |name, text| {
+    files.extend(open_matching_files(reader, by_name::is_for_unsupported_tool, |name, text| {
         !usage.is_used(name)
-            && !other_tools::is_data(name, text)
+            && !other_tools::is_json_data(name, text)
             && (server_settings::find_marker(name, text).is_some()
                 || helm::releases::find_installed_chart(text).is_some())
     }));
-    files.extend(other_tools::open_code(reader, |text| kafka_signs::server_settings(text).is_some()));
+    files.extend(other_tools::open_provisioning_code(reader, |text| {
+        kafka_signs::first_server_setting(text).is_some()
+    }));
     files
 }
 
@@ -142,7 +144,7 @@ fn remove_bitnami_releases(
 fn keep_one_report_per_file(unread: &mut Vec<UnreadDeployment>, reader: &Reader<'_>) {
     let mut reported_files = HashSet::default();
     for problem in &reader.log.problems {
-        if let ComposeProblem::NotSeen(gap) = problem {
+        if let ComposeProblem::UnreadInput(gap) = problem {
             reported_files.insert(gap.span.file);
         }
     }

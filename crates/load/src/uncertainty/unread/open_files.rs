@@ -5,8 +5,7 @@ use crate::shared::prelude::*;
 /// Opens and returns the files whose path passes `path_matches`, and whose path and text pass `content_matches`.
 ///
 /// Skips source code, shell scripts, the formats that have a reader, and files that git ignores.
-// RENAME open_matching_files
-pub(crate) fn open_where(
+pub(crate) fn open_matching_files(
     reader: &mut Reader<'_>,
     path_matches: impl Fn(&str) -> bool,
     mut content_matches: impl FnMut(&str, &[u8]) -> bool,
@@ -14,10 +13,10 @@ pub(crate) fn open_where(
     let files = reader.files;
     let has_reader = |name: &str| by_name::FORMATS_WITH_READER.contains(&by_name::extension(name));
 
-    let mut names = files.listed(&|name| !has_reader(name) && !by_name::is_code(name));
+    let mut names = files.listed(&|name| !has_reader(name) && !by_name::is_supported_source_code(name));
     names.retain(|name| {
         path_matches(name)
-            && !(by_name::may_be_shell(name) && reader.is_script(name))
+            && !(by_name::may_be_shell_script(name) && reader.is_script(name))
             && reader.content(name).is_ok_and(|content| content_matches(name, content.bytes()))
             && !files.is_ignored(name)
     });

@@ -1,20 +1,21 @@
 //! Selects the files of deployment tools for which kraftlint has no reader, such as CloudFormation, Pulumi and Chef.
 
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 
 /// Returns `true` for a JSON file that is not for Amazon ECS, CloudFormation or Packer.
 ///
 /// Reports, baselines and dashboards also name Kafka's settings, but deploy nothing.
-// RENAME is_json_data
-pub(crate) fn is_data(name: &str, text: &[u8]) -> bool {
+pub(crate) fn is_json_data(name: &str, text: &[u8]) -> bool {
     by_name::extension(name) == "json"
-        && !has_any(text, &["\"containerDefinitions\"", "\"AWS::", "\"provisioners\""])
+        && !contains_any_word(text, &["\"containerDefinitions\"", "\"AWS::", "\"provisioners\""])
 }
 
 /// Opens and returns the source files of Pulumi, CDK and Chef projects whose text passes `content_matches`, unless git ignores them.
-// RENAME open_provisioning_code
-pub(crate) fn open_code(reader: &mut Reader<'_>, content_matches: fn(&[u8]) -> bool) -> Vec<FileId> {
+pub(crate) fn open_provisioning_code(
+    reader: &mut Reader<'_>,
+    content_matches: fn(&[u8]) -> bool,
+) -> Vec<FileId> {
     let files = reader.files;
     let project_files = files.listed(&|name| by_name::PROVISIONING_PROJECTS.contains(&name));
     if project_files.is_empty() {
@@ -22,7 +23,7 @@ pub(crate) fn open_code(reader: &mut Reader<'_>, content_matches: fn(&[u8]) -> b
     }
     let project_folders: HashSet<&str> = project_files.iter().map(|file| path::parent(file)).collect();
 
-    let mut names = files.listed(&by_name::is_code);
+    let mut names = files.listed(&by_name::is_supported_source_code);
     names.retain(|name| {
         is_in_project(name, &project_folders)
             && reader.content(name).is_ok_and(|content| content_matches(content.bytes()))

@@ -3,7 +3,7 @@
 use crate::platform::kubernetes::Manifests;
 use crate::platform::kubernetes::objects::is_kustomization;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 
@@ -26,13 +26,13 @@ pub(super) fn find(
     let mut places = Vec::new();
     for anchor in pods.chain(pools).chain(unread_objects) {
         let name = reader.sources.text(anchor);
-        for overlay in manifests.overlays.of([anchor.file]) {
+        for overlay in manifests.overlays.including_files([anchor.file]) {
             if overlay.folder.is_some() && overlay.may_change_node(name.trim_matches(['"', '\''])) {
-                places.extend(overlay.patches);
+                places.extend(overlay.first_change);
             }
         }
     }
-    for object in &manifests.objects.all {
+    for object in &manifests.objects.written {
         if is_kustomization(reader.sources.name(object.file())) {
             places.extend(list_with_remote_kafka(&object.root));
         }
@@ -60,9 +60,9 @@ fn is_remote_kafka(item: &YamlValue) -> bool {
     let base = item.as_str();
     // An item of `helmCharts` is a mapping, which has no text.
     if base.is_empty() {
-        return names_server(item.str("name"));
+        return is_server_chart_or_image(item.str("name"));
     }
 
     let is_remote = base.contains("://") || base.starts_with("github.com/");
-    is_remote && base.split('?').next().is_some_and(names_server)
+    is_remote && base.split('?').next().is_some_and(is_server_chart_or_image)
 }

@@ -13,7 +13,7 @@ pub(crate) fn without_prose(reader: &Reader<'_>, file: FileId) -> Vec<u8> {
     let role = role_of(source.name());
     let mut code = reader.code(file).as_str().as_bytes().to_vec();
 
-    if role == Some(Role::Script) || by_name::has_shebang(source.bytes()) {
+    if role == Some(Role::Script) || by_name::has_shell_shebang(source.bytes()) {
         blank_searches(&mut code, reader, file);
     }
     if role == Some(Role::Yaml) {
@@ -33,7 +33,8 @@ fn blank_searches(code: &mut [u8], reader: &Reader<'_>, file: FileId) {
 /// Returns `true` for a command that names a key without giving it a value, such as `grep node.id`, `sed -n s/node.id=//p` or
 /// `pattern="node.id="`.
 fn only_searches(command: &Command) -> bool {
-    let is_bare_key = |value: &Text| doubts::KEYS.contains(&value.as_str().trim_matches(['^', '=']));
+    let is_bare_key =
+        |value: &Text| doubts::CLUSTER_CRITICAL_KEYS.contains(&value.as_str().trim_matches(['^', '=']));
     match command.program() {
         "egrep" | "grep" | "pgrep" | "rg" => true,
         "awk" => command.is_substituted(),
@@ -46,7 +47,7 @@ fn only_searches(command: &Command) -> bool {
 
 /// Blanks out the letters outside the keys and values that may have an effect.
 fn blank_ineffective_yaml(code: &mut [u8], reader: &Reader<'_>, file: FileId) {
-    let effective_parts = yaml_parts::effective(&reader.yaml(file), reader.sources.name(file), true);
+    let effective_parts = yaml_parts::effective_spans(&reader.yaml(file), reader.sources.name(file), true);
     let end_of_file = Span::new(file, code.len()..code.len());
 
     let mut prose_start = 0;

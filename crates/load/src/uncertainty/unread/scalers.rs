@@ -11,7 +11,7 @@ use kraftlint_model::{UnreadDeployment, UnreadKind};
 pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjects) -> Vec<UnreadDeployment> {
     let mut scalers = Vec::new();
     for (_, object) in objects.applied(&reader.sources) {
-        if !object.is("ScaledObject") && !object.is("ScaledJob") {
+        if !object.is_kind("ScaledObject") && !object.is_kind("ScaledJob") {
             continue;
         }
 
@@ -39,8 +39,10 @@ fn advertises_short_name(model: &Model, node: &Node, bootstrap_servers: &Text) -
         return false;
     }
 
-    let advertised =
-        node.advertised_listeners().into_iter().find(|advertised| advertised.opened_listener.port() == Some(port));
+    let advertised = node
+        .advertised_listeners()
+        .into_iter()
+        .find(|advertised| advertised.opened_listener.port() == Some(port));
     advertised.is_some_and(|advertised| advertised.listener.host().is_some_and(is_short_name))
 }
 

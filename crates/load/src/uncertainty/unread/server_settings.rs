@@ -15,15 +15,15 @@ pub(super) fn find_in_file(
     usage: &FileUsage<'_>,
     file: FileId,
 ) -> Option<UnreadDeployment> {
-    if reader.in_containers.contains(&file) {
+    if reader.scripts_in_containers.contains(&file) {
         return None;
     }
     let source = reader.sources.file(file);
     let name = source.name();
 
     // A script or a pipeline is noted as used for any Kafka command in it, so it may still have unread settings.
-    let has_commands =
-        by_name::is_script(source) || (pipelines::top(name).is_some() && !usage.is_deployment_file(file));
+    let has_commands = by_name::is_read_as_script(source)
+        || (pipelines::checkout_root(name).is_some() && !usage.is_deployment_file(file));
     if usage.is_used(name) && !has_commands {
         return None;
     }
@@ -42,15 +42,17 @@ pub(super) fn find_in_file(
 ///
 /// In the template of a compose file, a Kafka image or a single variable for advertised listeners is enough.
 pub(super) fn find_marker(name: &str, text: &[u8]) -> Option<Range<usize>> {
-    let first_setting = kafka_signs::server_settings(text);
+    let first_setting = kafka_signs::first_server_setting(text);
     if first_setting.is_some() || !by_name::is_template(name) {
         return first_setting;
     }
 
     for line in kafka_signs::lines(text).skip_while(|line| line.text != "services:") {
-        let Some((key, value)) = line.pair() else { continue };
-        if (key == "image" && kafka_signs::names_server(value)) || key.ends_with("_ADVERTISED_LISTENERS") {
-            return Some(line.place(key));
+        let Some((key, value)) = line.key_and_value() else { continue };
+        if (key == "image" && kafka_signs::is_server_chart_or_image(value))
+            || key.ends_with("_ADVERTISED_LISTENERS")
+        {
+            return Some(line.range_of(key));
         }
     }
     None

@@ -302,7 +302,7 @@ fn add_container<'m>(
 
     for variable in &process.environment {
         let (name, Some(value)) = (variable.name.as_str(), &variable.value) else { continue };
-        let cleaned_name = invisible::meant(name).map(|(cleaned_name, _)| cleaned_name);
+        let cleaned_name = invisible::intended_word(name).map(|(cleaned_name, _)| cleaned_name);
         let visible_name = cleaned_name.as_deref().unwrap_or(name);
         let span = value.span();
         // A variable such as `KAFKA_CLUSTER_ID` that holds the cluster id is compared as `cluster.id`.

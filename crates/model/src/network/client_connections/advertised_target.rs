@@ -9,14 +9,11 @@ use kraftlint_knowledge::kafka::listener::Listener;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AdvertisedTarget {
     /// To the broker, or the files do not say.
-    // RENAME BrokerOrUnknown
-    There,
+    BrokerOrUnknown,
     /// To the client's own container or machine.
-    // RENAME Caller
-    Itself,
+    Caller,
     /// To another node.
-    // RENAME OtherNode
-    Other,
+    OtherNode,
     /// The client's machine or container cannot resolve the name.
     UnknownName,
     /// The broker only has the name on networks that the client's container is not on.
@@ -33,23 +30,27 @@ pub(super) fn follow(
     advertised: &Listener<'_>,
 ) -> AdvertisedTarget {
     let (Some(host), Some(port)) = (advertised.host(), advertised.port()) else {
-        return AdvertisedTarget::There;
+        return AdvertisedTarget::BrokerOrUnknown;
     };
     // Kafka replaces an empty host and port 0 at startup, so the address that clients get is unknown.
     if address::is_wildcard(host) || port == 0 {
-        return AdvertisedTarget::There;
+        return AdvertisedTarget::BrokerOrUnknown;
     }
     match from {
         CallerLocation::Container(caller) => follow_from_container(model, caller, node, host, port),
-        CallerLocation::Host if address::is_loopback(host) => match model.through_to_broker(node, port) {
-            HostPortTarget::To(_, target) => check_port(node, target),
-            _ => AdvertisedTarget::There,
-        },
-        CallerLocation::Elsewhere if address::is_loopback(host) => AdvertisedTarget::Itself,
+        CallerLocation::Host if address::is_loopback(host) => {
+            match model.host_port_target_for_broker(node, port) {
+                HostPortTarget::Mapped(_, target) => check_port(node, target),
+                _ => AdvertisedTarget::BrokerOrUnknown,
+            }
+        }
+        CallerLocation::Elsewhere if address::is_loopback(host) => AdvertisedTarget::Caller,
         CallerLocation::Host | CallerLocation::Elsewhere if is_name_of_container(model, node, host) => {
             AdvertisedTarget::UnknownName
         }
-        CallerLocation::Host | CallerLocation::Elsewhere | CallerLocation::Unknown => AdvertisedTarget::There,
+        CallerLocation::Host | CallerLocation::Elsewhere | CallerLocation::Unknown => {
+            AdvertisedTarget::BrokerOrUnknown
+        }
     }
 }
 
@@ -62,13 +63,13 @@ fn follow_from_container(
     port: u16,
 ) -> AdvertisedTarget {
     match model.resolve_from(Some(caller), host) {
-        ResolvedHost::Own if node.process == Some(caller) => check_port(node, port),
-        ResolvedHost::Own => AdvertisedTarget::Itself,
+        ResolvedHost::OwnStack if node.process == Some(caller) => check_port(node, port),
+        ResolvedHost::OwnStack => AdvertisedTarget::Caller,
         ResolvedHost::Node(other) if model.missing_namespace(caller, other, host).is_some() => {
             AdvertisedTarget::UnknownName
         }
         ResolvedHost::Node(other) if other == node => check_port(node, port),
-        ResolvedHost::Node(_) => AdvertisedTarget::Other,
+        ResolvedHost::Node(_) => AdvertisedTarget::OtherNode,
         ResolvedHost::Outside(_) if is_out_of_reach(model, caller, node, host) => {
             AdvertisedTarget::OutOfReach
         }
@@ -79,10 +80,10 @@ fn follow_from_container(
             if is_undefined_name && !is_one_of_several_machines(model, caller, node, &name) {
                 AdvertisedTarget::UnknownName
             } else {
-                AdvertisedTarget::There
+                AdvertisedTarget::BrokerOrUnknown
             }
         }
-        ResolvedHost::OtherService | ResolvedHost::Unknown => AdvertisedTarget::There,
+        ResolvedHost::OtherService | ResolvedHost::Unknown => AdvertisedTarget::BrokerOrUnknown,
     }
 }
 
@@ -91,7 +92,7 @@ fn follow_from_container(
 /// A name with a dot may also belong to the machine. If the services are in different files, another file may put both on one network.
 fn is_out_of_reach(model: &Model, caller: ProcessRef, node: &Node, host: &str) -> bool {
     !host.contains('.')
-        && model.out_of_reach(caller, host) == Some(node)
+        && model.unreachable_node_named(caller, host) == Some(node)
         && model.process(caller).is_some_and(|process| {
             process.file == node.anchor.file && process.instance.extra_hosts.is_empty()
         })
@@ -103,16 +104,20 @@ fn is_one_of_several_machines(model: &Model, caller: ProcessRef, node: &Node, na
     let hosts = || voters.iter().filter_map(|voter| voter.host());
     hosts().any(|host| host.eq_ignore_ascii_case(name))
         && hosts().any(|host| !host.eq_ignore_ascii_case(name))
-        && hosts().all(|host| model.process_at(caller.deployment, host).is_none())
+        && hosts().all(|host| model.process_with_host_name(caller.deployment, host).is_none())
 }
 
 /// Returns `NoListener` if the node certainly does not listen on `port`.
 fn check_port(node: &Node, port: u16) -> AdvertisedTarget {
-    let Some((_, listeners)) = node.listeners() else { return AdvertisedTarget::There };
+    let Some((_, listeners)) = node.listeners() else { return AdvertisedTarget::BrokerOrUnknown };
     let is_open = listeners
         .iter()
         .any(|listener| listener.port().is_none_or(|bound_port| bound_port == 0 || bound_port == port));
-    if is_open || listeners.may_have_more { AdvertisedTarget::There } else { AdvertisedTarget::NoListener }
+    if is_open || listeners.may_have_more {
+        AdvertisedTarget::BrokerOrUnknown
+    } else {
+        AdvertisedTarget::NoListener
+    }
 }
 
 /// Whether `host` is a name of the node that only resolves on container networks, unless the user adds it to a machine's hosts file.

@@ -18,7 +18,7 @@ impl AnsweringListener<'_> {
     ///
     /// Any host other than loopback means the node's network address. A listener with an unknown bind address is assumed to accept both.
     pub fn accepts(&self, host: &str) -> bool {
-        let Some(bound) = self.listener.host.known() else { return true };
+        let Some(bound) = self.listener.host.known_str() else { return true };
         is_wildcard(bound) || is_loopback(bound) == is_loopback(host)
     }
 }
@@ -93,14 +93,14 @@ impl WantedRole {
     /// What answers at a port of the node's host, seen from outside.
     pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> AddressTarget<'m> {
         let host_port = match self {
-            WantedRole::Broker => model.through_to_broker(node, port),
-            WantedRole::Controller => model.through_to_controller(node, port),
+            WantedRole::Broker => model.host_port_target_for_broker(node, port),
+            WantedRole::Controller => model.host_port_target_for_controller(node, port),
         };
         match host_port {
             HostPortTarget::Direct => self.on_port(node, port),
-            HostPortTarget::To(_, container_port) => self.on_port(node, container_port),
+            HostPortTarget::Mapped(_, container_port) => self.on_port(node, container_port),
             // This service does not publish the port, although a proxy in front of it may.
-            HostPortTarget::No => AddressTarget::NoListener(node),
+            HostPortTarget::Unpublished => AddressTarget::NoListener(node),
             HostPortTarget::Unknown => AddressTarget::Unknown,
         }
     }

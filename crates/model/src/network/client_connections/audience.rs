@@ -9,8 +9,7 @@ use kraftlint_reading::hash::HashMap;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ListenerAudience {
     /// Only the broker's own container, as with a listener for its health check.
-    // RENAME OwnContainer
-    Itself,
+    OwnContainer,
     /// Brokers and clients on the networks of the broker's project.
     Containers,
     /// Brokers or clients elsewhere, or the files do not say.
@@ -18,11 +17,13 @@ pub enum ListenerAudience {
 }
 
 /// The audience of each listener name in the cluster. A client that reaches one broker uses the same listener on all brokers.
-// RENAME audiences_by_listener
-pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, ListenerAudience> {
+pub fn audiences_by_listener<'m>(
+    model: &'m Model,
+    cluster: &'m Cluster,
+) -> HashMap<&'m str, ListenerAudience> {
     let mut from_callers: HashMap<&str, ListenerAudience> = HashMap::default();
-    for connection in super::of_cluster(model, cluster) {
-        if let Some(answer) = connection.answer() {
+    for connection in super::connections_to_cluster(model, cluster) {
+        if let Some(answer) = connection.answering_broker() {
             widen(
                 &mut from_callers,
                 answer.listener.name,
@@ -45,7 +46,7 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
                 name,
                 audience_of_address(model, broker, &advertised, has_container_callers),
             );
-            if broker.is_between_brokers(name) {
+            if broker.is_inter_broker_listener(name) {
                 widen(&mut audiences, name, between_brokers);
             }
         }
@@ -67,7 +68,7 @@ fn widen<'m>(
 fn audience_of_caller(model: &Model, connection: &ClientConnection<'_>, broker: &Node) -> ListenerAudience {
     let CallerLocation::Container(at) = connection.location else { return ListenerAudience::Outside };
     if broker.process == Some(at) {
-        return ListenerAudience::Itself;
+        return ListenerAudience::OwnContainer;
     }
 
     // Any other name leads through the host.
@@ -82,7 +83,7 @@ fn inter_broker_audience(brokers: &[&Node], cluster: &Cluster) -> ListenerAudien
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
     match brokers {
         _ if !cluster.is_complete => ListenerAudience::Outside,
-        [_] => ListenerAudience::Itself,
+        [_] => ListenerAudience::OwnContainer,
         [first, rest @ ..] if rest.iter().all(|node| deployment(node) == deployment(first)) => {
             ListenerAudience::Containers
         }
@@ -104,7 +105,7 @@ fn audience_of_address(
         return ListenerAudience::Outside;
     }
     if !may_be_published(model, broker, advertised) {
-        return ListenerAudience::Itself;
+        return ListenerAudience::OwnContainer;
     }
 
     // Ports are often published out of habit, so a published port only implies outside clients if the listener has no other use.
@@ -112,7 +113,7 @@ fn audience_of_address(
         other.listener.host().is_some_and(|host| !is_container_name(model, broker, host))
             && may_be_published(model, broker, other)
     };
-    let is_only_for_brokers = broker.is_between_brokers(advertised.listener.name)
+    let is_only_for_brokers = broker.is_inter_broker_listener(advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
     if has_container_callers || is_only_for_brokers {
         ListenerAudience::Containers
@@ -123,7 +124,7 @@ fn audience_of_address(
 
 /// Whether `host` is a container name. With an empty host, a broker advertises the id of its container.
 fn is_container_name(model: &Model, broker: &Node, host: &str) -> bool {
-    let is_name = || matches!(model.resolve(broker, host), ResolvedHost::Own | ResolvedHost::Node(_));
+    let is_name = || matches!(model.resolve(broker, host), ResolvedHost::OwnStack | ResolvedHost::Node(_));
     host.is_empty() || (!address::is_loopback(host) && is_name())
 }
 
@@ -133,6 +134,6 @@ fn may_be_published(model: &Model, broker: &Node, advertised: &AdvertisedListene
         return true;
     };
     !matches!(process.networking(), Networking::Own | Networking::Bridge(_))
-        || process.instance.ports_incomplete
+        || process.instance.may_have_more_ports
         || process.instance.ports.iter().any(|entry| entry.target.covers(port))
 }

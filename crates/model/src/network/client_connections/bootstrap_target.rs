@@ -35,10 +35,10 @@ pub(super) fn find_target<'m>(
         return (AddressTarget::Nobody, location);
     }
 
-    let address = server.address.and_then(|address| Some((address.host.known()?, address.port()?)));
+    let address = server.address.and_then(|address| Some((address.host.known_str()?, address.port()?)));
     let Some((host, port)) = address else { return (AddressTarget::Unknown, location) };
     // A placeholder or the address of a hosted Kafka service cannot be followed.
-    if placeholder::has_placeholder(entry) || hosted::service(entry).is_some() {
+    if placeholder::has_placeholder(entry) || hosted::service_at(entry).is_some() {
         return (AddressTarget::Unknown, location);
     }
 
@@ -52,7 +52,7 @@ pub(super) fn find_target<'m>(
         }
         ResolvedHost::Node(node) => (on_port(node, port), location),
         ResolvedHost::Outside(host) => search.follow_outside_host(client, from, &host, location),
-        ResolvedHost::Own => match from {
+        ResolvedHost::OwnStack => match from {
             None => search.follow_localhost_on_unknown_host(client),
             Some(at) if container.is_some() => (search.follow_localhost_in_container(at), location),
             Some(at) if model.is_on_host(at) => {
@@ -79,7 +79,7 @@ pub(super) fn adjust_for_script<'m>(
     is_on_host: bool,
 ) -> Option<(AddressTarget<'m>, CallerLocation)> {
     let (AddressTarget::Broker(answer) | AddressTarget::Controller(answer)) = target else { return None };
-    let host = address::host_port(asked)?.host.as_str();
+    let host = address::parse_host_port(asked)?.host.as_str();
 
     if !is_on_host || answer.node.stack != NetworkStack::Container {
         return Some((target, CallerLocation::Unknown));

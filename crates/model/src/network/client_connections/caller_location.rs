@@ -47,8 +47,8 @@ pub(super) fn location_of_localhost_caller(
     // If the listener itself has this port, the address also works in the broker's container.
     let may_run_in_broker = answer.listener.port() == Some(port)
         && client.is_none_or(|client| may_be_in_broker(model, client, answer.node));
-    let may_run_in_own_image =
-        client.is_some_and(|client| model.is_built_into_image(&client.folder) && !model.is_script(client));
+    let may_run_in_own_image = client
+        .is_some_and(|client| model.is_built_into_image(&client.folder) && !model.is_run_by_script(client));
 
     if may_run_in_broker || may_run_in_own_image { CallerLocation::Unknown } else { CallerLocation::Host }
 }
@@ -59,7 +59,7 @@ pub(super) fn location_of_localhost_caller(
 fn may_be_in_broker(model: &Model, client: &Client, broker: &Node) -> bool {
     let process = broker.process.and_then(|at| model.process(at));
     let mut mounts = process.into_iter().flat_map(|process| &process.mounts);
-    if mounts.any(|mount| mount.beside().is_some_and(|file| is_file_of(client, file))) {
+    if mounts.any(|mount| mount.source_in_project().is_some_and(|file| is_file_of(client, file))) {
         return true;
     }
     client.kind.scope().is_some()

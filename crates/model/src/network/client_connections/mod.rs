@@ -30,7 +30,7 @@ pub use advertised_target::AdvertisedTarget;
 pub use answer::{AddressTarget, AnsweringListener, WantedRole, on_port};
 pub use caller_location::CallerLocation;
 pub use peers::answer_to_probe;
-pub use ways_in::WayIn;
+pub use ways_in::ExposedPort;
 
 /// Kafka's standard security keys, such as `security.protocol`, without a prefix.
 const UNPREFIXED_KEYS: LoginKeys = LoginKeys::Kafka(&[""]);
@@ -85,13 +85,13 @@ impl<'m> ClientConnection<'m> {
         }
         let has_all_settings =
             client.has_all_security_settings && !program.is_some_and(Neighbour::may_set_protocol);
-        let guessed = UNPREFIXED_KEYS.credentials("", &client.login, has_all_settings);
+        let guessed = UNPREFIXED_KEYS.credentials("", &client.auth_settings, has_all_settings);
         ConnectionCredentials { is_guessed: true, ..guessed }
     }
 
     /// The credentials that a known program uses for this connection. They are unknown if KL815 or KL817 reports a problem with them.
     fn credentials_of_program(&self, program: &'m Neighbour) -> Option<ConnectionCredentials<'m>> {
-        if program.has_unused_login(self.key) || self.is_dropped_by(program) {
+        if program.has_unused_credentials(self.key) || self.is_dropped_by(program) {
             return Some(ConnectionCredentials::UNKNOWN);
         }
         program.credentials(self.key)
@@ -137,7 +137,7 @@ impl<'m> ClientConnection<'m> {
         };
         for program in candidate_programs(model, cluster) {
             let Some(link) = program.connections().find(has_address) else { continue };
-            if program.has_unused_login(link.servers.name.as_str()) {
+            if program.has_unused_credentials(link.servers.name.as_str()) {
                 return Some(ConnectionCredentials::UNKNOWN);
             }
             return Some(program.credentials_of(&link));
@@ -146,8 +146,7 @@ impl<'m> ClientConnection<'m> {
     }
 
     /// The broker and its listener that answer, if a broker does.
-    // RENAME answering_broker
-    pub fn answer(&self) -> Option<AnsweringListener<'m>> {
+    pub fn answering_broker(&self) -> Option<AnsweringListener<'m>> {
         match self.target {
             AddressTarget::Broker(answer) => Some(answer),
             _ => None,
@@ -166,15 +165,14 @@ impl<'m> ClientConnection<'m> {
             && let Some(process) = self.client.and_then(|client| model.process(client.process?))
             && process.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
         {
-            return AdvertisedTarget::There;
+            return AdvertisedTarget::BrokerOrUnknown;
         }
         advertised_target::follow(model, self.location, broker, advertised)
     }
 }
 
 /// Returns every connection to a cluster, both from its clients and from the tools that containers and scripts run.
-// RENAME connections_to_cluster
-pub fn of_cluster<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
+pub fn connections_to_cluster<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
     let mut connections = Vec::new();
     add_clients(model, cluster, &mut connections);
     add_tools(model, cluster, &mut connections);
@@ -183,8 +181,7 @@ pub fn of_cluster<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConne
 }
 
 /// The connections of one setting of a client.
-// RENAME connections_of_setting
-pub fn of_setting<'m>(
+pub fn connections_of_setting<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
     at: impl Into<BootstrapRef>,
@@ -220,12 +217,12 @@ fn add_clients<'m>(model: &'m Model, cluster: &'m Cluster, connections: &mut Vec
             let is_for_other_cluster =
                 cluster.outgoing_bootstraps.binary_search_by_key(&at, |(other, _)| *other).is_ok();
             if !is_for_other_cluster {
-                connections.extend(of_setting(model, cluster, at));
+                connections.extend(connections_of_setting(model, cluster, at));
             }
         }
     }
     for &at in &cluster.foreign_bootstraps {
-        connections.extend(of_setting(model, cluster, at));
+        connections.extend(connections_of_setting(model, cluster, at));
     }
 }
 
@@ -290,7 +287,11 @@ fn connections_of_tool<'m>(
     caller.connect_to(model, cluster, &tool.call.servers).filter_map(move |connection| match tool.runner {
         ToolRunner::Container(_) => {
             // A tool that asks the node in its own container is left out unless a broker answers.
-            if tool.asks_own_node && connection.answer().is_none() { None } else { Some(connection) }
+            if tool.connects_to_own_node && connection.answering_broker().is_none() {
+                None
+            } else {
+                Some(connection)
+            }
         }
         ToolRunner::Script { is_on_host, .. } => {
             let (target, location) = bootstrap_target::adjust_for_script(

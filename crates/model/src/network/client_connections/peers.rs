@@ -13,7 +13,7 @@ pub fn answer_to_probe<'m>(
 ) -> Option<AnsweringListener<'m>> {
     match model.resolve(node, host) {
         ResolvedHost::Node(other) => WantedRole::Broker.on_port(other, port).answer(),
-        ResolvedHost::Own => WantedRole::Broker.on_port(node, port).answer(),
+        ResolvedHost::OwnStack => WantedRole::Broker.on_port(node, port).answer(),
         ResolvedHost::Outside(host) => {
             let mut claimants = model.cluster_nodes_claiming(cluster, &host).into_iter();
             claimants.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
@@ -24,8 +24,7 @@ pub fn answer_to_probe<'m>(
 
 impl Model {
     /// Whether `host` names a pod of the node's own StatefulSet with an ordinal that does not exist.
-    // RENAME names_missing_pod
-    pub fn is_missing_copy(&self, node: &Node, host: &str) -> bool {
+    pub fn names_missing_pod(&self, node: &Node, host: &str) -> bool {
         let Some(set) = self.pod(node).and_then(|pod| pod.stateful_set.as_ref()) else { return false };
         let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
 

@@ -66,7 +66,7 @@ impl<'m> TargetSearch<'m> {
         // If the two services are in different files, another file may put both on one network.
         let is_in_same_file = |node: &&Node| process.is_some_and(|process| process.file == node.anchor.file);
         let unreachable = model
-            .out_of_reach(from, host)
+            .unreachable_node_named(from, host)
             .filter(is_in_same_file)
             .or_else(|| self.unreachable_in_other_project(from, host))
             .or_else(|| self.unreachable_from_host_network(from, host));
@@ -88,7 +88,7 @@ impl<'m> TargetSearch<'m> {
         if claimants.len() > 1
             && let Some(client) = client
         {
-            let nearness = |node: &&Node| path::common(&client.folder, &node.folder).len();
+            let nearness = |node: &&Node| path::common_folder(&client.folder, &node.folder).len();
             let nearest = claimants.iter().map(nearness).max();
             claimants.retain(|node| Some(nearness(node)) == nearest);
         }
@@ -115,7 +115,7 @@ impl<'m> TargetSearch<'m> {
                 self.may_report_unclaimed(client)
                     && !self.nodes().any(|node| self.may_be_alias_of_machine(node, host))
             }
-            None => from.is_some_and(|at| self.model.is_unknown_to(at, host)),
+            None => from.is_some_and(|at| self.model.cannot_resolve(at, host)),
         }
     }
 
@@ -131,7 +131,7 @@ impl<'m> TargetSearch<'m> {
                 return true;
             }
             // A name with dots may also belong to a machine, which then has to publish the port.
-            model.process_at(at.deployment, host) == Some(at) && self.is_unpublished(node)
+            model.process_with_host_name(at.deployment, host) == Some(at) && self.is_unpublished(node)
         };
         model.cluster_nodes_claiming(self.cluster, host).into_iter().find(|node| {
             let Some(at) = node.process else { return false };
@@ -150,20 +150,20 @@ impl<'m> TargetSearch<'m> {
         if !model.is_on_host(from) || !model.process(from)?.instance.extra_hosts.is_empty() {
             return None;
         }
-        let node = model.node_of(model.process_at(from.deployment, host)?)?;
+        let node = model.node_of(model.process_with_host_name(from.deployment, host)?)?;
         self.is_unpublished(node).then_some(node)
     }
 
     /// Returns `true` if the node's container certainly does not publish the port.
     fn is_unpublished(&self, node: &Node) -> bool {
-        matches!(self.model.through_to_broker(node, self.port), HostPortTarget::No)
+        matches!(self.model.host_port_target_for_broker(node, self.port), HostPortTarget::Unpublished)
     }
 
     /// For a caller outside containers, assumes that an unclaimed IP address is the host of the only broker, if that answers on the port.
     fn only_broker_at_ip(&self, from: Option<ProcessRef>, host: &str) -> Option<AddressTarget<'m>> {
         let mut brokers = self.nodes().filter(|node| node.is_broker());
         let (broker, None) = (brokers.next()?, brokers.next()) else { return None };
-        let is_machine_unknown = matches!(broker.stack, NetworkStack::Container | NetworkStack::SomeHost);
+        let is_machine_unknown = matches!(broker.stack, NetworkStack::Container | NetworkStack::UnknownHost);
         if from.is_some() || !address::is_ip(host) || !is_machine_unknown {
             return None;
         }
@@ -233,7 +233,7 @@ impl<'m> TargetSearch<'m> {
     /// Whether the cluster has brokers, and each of them advertises a known address that other machines can use.
     fn are_all_brokers_located(&self) -> bool {
         let mut brokers = self.nodes().filter(|node| node.is_broker()).peekable();
-        brokers.peek().is_some() && brokers.all(Node::says_where_it_is)
+        brokers.peek().is_some() && brokers.all(Node::advertises_reachable_address)
     }
 
     /// What answers on the port of the node's host, seen from outside.

@@ -90,7 +90,7 @@ fn opens_kafka_port(firewall: &Firewall, node: &Node) -> bool {
 fn is_remote(node: &Node, peer: &Node) -> bool {
     match (&node.host, &peer.host) {
         (Some(own), Some(other)) => own.machine != other.machine,
-        (None, None) => node.is_on_other_machine_than(peer) || node.is_for_each_voter(),
+        (None, None) => node.is_on_other_machine_than(peer) || node.is_template_for_all_voters(),
         _ => false,
     }
 }

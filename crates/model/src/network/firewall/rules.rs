@@ -50,11 +50,9 @@ pub enum FirewallAction {
     /// Blocks the connection with an explicit rule.
     Deny,
     /// Blocks the connection by the default policy.
-    // RENAME DenyByDefault
-    DenyRest,
+    DenyByDefault,
     /// Was meant to allow the connection, but has no effect. Such a rule comes just before `DenyByDefault`, and explains the block.
-    // RENAME Ineffective
-    Lost(IneffectiveRuleReason),
+    Ineffective(IneffectiveRuleReason),
 }
 
 /// Why a rule does not open its port.

@@ -27,7 +27,7 @@ impl<'m> ClusterLinks<'m> {
     pub fn new(model: &'m Model, cluster: &'m Cluster) -> ClusterLinks<'m> {
         let members = LinkMembers::new(model, cluster);
         ClusterLinks {
-            listed: listed_links(&members, link_address::readable),
+            listed: listed_links(&members, link_address::readable_quorum_entries),
             initial: listed_links(&members, |node| initial_voters::entries(node).unwrap_or_default()),
             to_controllers: links_to_controllers(&members),
             to_brokers: links_to_brokers(&members),
@@ -35,8 +35,7 @@ impl<'m> ClusterLinks<'m> {
     }
 
     /// The links that end at a controller.
-    // RENAME quorum_links
-    pub fn of_quorum(&self) -> impl Iterator<Item = &NodeLink<'m>> + Clone {
+    pub fn quorum_links(&self) -> impl Iterator<Item = &NodeLink<'m>> + Clone {
         self.listed.iter().chain(&self.to_controllers)
     }
 
@@ -121,7 +120,7 @@ fn links_to_brokers<'m>(members: &LinkMembers<'m>) -> Vec<NodeLink<'m>> {
 /// Returns the address that the node advertises for its inter-broker listener.
 fn broker_address(node: &Node) -> Option<LinkAddress<'_>> {
     let mut listeners = node.advertised_listeners().into_iter();
-    let advertised = listeners.find(|entry| node.is_between_brokers(entry.listener.name))?;
+    let advertised = listeners.find(|entry| node.is_inter_broker_listener(entry.listener.name))?;
     Some(LinkAddress::advertised(AddressSource::Broker, advertised.setting, advertised.listener))
 }
 

@@ -48,7 +48,7 @@ pub fn entries_in<'m>(
         // The entry has the form `ID@HOST:PORT:DIRECTORY_ID`.
         let (_, rest) = controller.entry.split_once(b'@')?;
         let (host_and_port, _) = rest.rsplit_once(b':')?;
-        let address = address::host_port(host_and_port)?;
+        let address = address::parse_host_port(host_and_port)?;
         entries.push(LinkAddress {
             source: AddressSource::Voter,
             setting,

@@ -74,8 +74,8 @@ impl<'m> ListedController<'_, 'm> {
 
         match members.model.resolve(from, host) {
             ResolvedHost::Node(node) => Some(node),
-            ResolvedHost::Own if !address::is_loopback(host) => Some(from),
-            ResolvedHost::Own => {
+            ResolvedHost::OwnStack if !address::is_loopback(host) => Some(from),
+            ResolvedHost::OwnStack => {
                 let candidates = [from].into_iter().chain(members.at_port(asked.port()?).iter().copied());
                 self.pick_on_machine(candidates.filter(|node| members.model.may_share_host(from, node)))
             }
@@ -124,7 +124,8 @@ impl<'m> ListedController<'_, 'm> {
             return candidates.iter().copied().min_by_key(|node| std::cmp::Reverse(rank(&self.trace(node))));
         }
 
-        let are_all_in_files = members.controllers.len() >= self.list.len() || best.is_for_each_voter();
+        let are_all_in_files =
+            members.controllers.len() >= self.list.len() || best.is_template_for_all_voters();
         (are_all_in_files || !matches!(self.trace(best), LinkOutcome::Blocked(_))).then_some(best)
     }
 

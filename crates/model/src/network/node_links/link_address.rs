@@ -47,7 +47,7 @@ impl<'m> LinkAddress<'m> {
 
     /// The host, if it is known.
     pub fn host(&self) -> Option<&'m str> {
-        self.address.host.known()
+        self.address.host.known_str()
     }
 
     /// The port, if it is known.
@@ -57,16 +57,14 @@ impl<'m> LinkAddress<'m> {
 }
 
 /// Where a node looks for controllers. `None` if it has no list, or an entry cannot be read.
-// RENAME complete_quorum_list
-pub fn all(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
-    let addresses = readable(node);
+pub fn complete_quorum_list(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
+    let addresses = readable_quorum_entries(node);
     let entry_count = list::non_empty_elements(addresses.first()?.setting.value.slice()).count();
     (addresses.len() == entry_count).then_some(addresses)
 }
 
 /// The readable entries in the node's static voters, or else in its `controller.quorum.bootstrap.servers`.
-// RENAME readable_quorum_entries
-pub fn readable(node: &Node) -> Vec<LinkAddress<'_>> {
+pub fn readable_quorum_entries(node: &Node) -> Vec<LinkAddress<'_>> {
     let mut addresses = Vec::new();
     if let Some((setting, voters)) = node.voters()
         && node.has_static_voters() != Some(false)

@@ -92,7 +92,7 @@ impl<'m> LinkMembers<'m> {
     /// Whether the first controller lists more controllers on other machines than the nodes in the files can account for.
     fn lists_unseen_machines(&self) -> bool {
         let Some(node) = self.controllers.first() else { return false };
-        let mut unseen = link_address::readable(node);
+        let mut unseen = link_address::readable_quorum_entries(node);
         unseen.retain(|entry| entry.id.is_none() || self.with_id(entry.id).is_empty());
         unseen.retain(|entry| entry.host().is_some_and(|host| self.is_other_machine(node, host)));
         unseen.len() > self.with_id(None).len()
@@ -104,14 +104,15 @@ impl<'m> LinkMembers<'m> {
         if !address::is_single_label_host(&host) {
             let is_service = matches!(
                 self.model.resolve(node, first_label(&host)),
-                ResolvedHost::Node(_) | ResolvedHost::Own
+                ResolvedHost::Node(_) | ResolvedHost::OwnStack
             );
             return !is_service && !self.model.claims(node, &host);
         }
 
         // A plain name may be a missing service, unless a node of another project has it.
         let mut owners = self.model.nodes_claiming(&host).iter().filter_map(|at| self.model.node(*at));
-        owners.any(|owner| owner.project() != node.project()) && !self.model.is_of_other_setup(node, &host)
+        owners.any(|owner| owner.project() != node.project())
+            && !self.model.names_only_unrelated_containers(node, &host)
     }
 
     /// Returns an outcome if the addresses of the voter `node` suggest that it is not on the machine `host`.

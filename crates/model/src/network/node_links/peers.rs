@@ -19,7 +19,8 @@ pub struct PeerIndex<'m> {
 impl<'m> PeerIndex<'m> {
     /// Indexes the running nodes of the cluster that `wanted` accepts.
     pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> PeerIndex<'m> {
-        let mut nodes = model.placed_nodes(cluster).filter(|node| wanted(node) && model.runs(node));
+        let mut nodes =
+            model.nodes_showing_location(cluster).filter(|node| wanted(node) && model.has_replicas(node));
         let first = nodes.by_ref().take(MAX_COMPARED).collect();
 
         let mut by_port: HashMap<u16, Vec<&Node>> = HashMap::default();
@@ -57,9 +58,8 @@ impl<'m> PeerIndex<'m> {
 
 impl Model {
     /// Returns `false` for a node whose service is scaled to zero.
-    // RENAME has_replicas
-    pub fn runs(&self, node: &Node) -> bool {
+    pub fn has_replicas(&self, node: &Node) -> bool {
         let replicas = self.process_of(node).and_then(|process| process.workload().count.as_ref());
-        replicas.is_none_or(|count| count.known().is_none_or(|count| count.trim() != "0"))
+        replicas.is_none_or(|count| count.known_str().is_none_or(|count| count.trim() != "0"))
     }
 }

@@ -40,7 +40,7 @@ pub(super) fn published_target(
     else {
         return PublishedTarget::Unknown;
     };
-    if !matches!(host_port, HostPortTarget::No) {
+    if !matches!(host_port, HostPortTarget::Unpublished) {
         return PublishedTarget::Machine;
     }
 
@@ -85,16 +85,16 @@ pub(super) fn follow_host_port<'m>(
     source: AddressSource,
 ) -> HostPortTarget<'m> {
     if source != AddressSource::Broker {
-        return model.through_to_controller(to, port);
+        return model.host_port_target_for_controller(to, port);
     }
     let mut wanted = to.broker_listeners().unwrap_or_default();
-    wanted.retain(|listener| to.is_between_brokers(listener.name));
-    model.through_to_listeners(to, port, &wanted)
+    wanted.retain(|listener| to.is_inter_broker_listener(listener.name));
+    model.host_port_target_for_listeners(to, port, &wanted)
 }
 
 /// Whether the node advertises `host` with a port that it publishes.
 fn advertises_with_published_port(model: &Model, node: &Node, host: &str) -> bool {
-    advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
+    advertised_ports(node, host).into_iter().any(|port| model.is_reachable_on_host_port(node, port))
 }
 
 /// Whether Docker may assign this address to a container.
@@ -114,20 +114,22 @@ pub(super) fn enter_container<'m>(
     follow_inside: impl FnOnce(&'m PortMapping, u16) -> LinkOutcome<'m>,
 ) -> LinkOutcome<'m> {
     let barrier = match host_port {
-        HostPortTarget::To(first, _) => {
+        HostPortTarget::Mapped(first, _) => {
             let mapping =
                 tcp_ports(model, to).find(|mapping| mapping.publishes(port) && is_open_at(mapping, host));
             if let Some(mapping) = mapping {
-                return mapping.target_of(port).map_or(LinkOutcome::Unknown(UnknownRoute::Ports), |target| {
-                    follow_inside(mapping, target)
-                });
+                return mapping
+                    .container_port_for(port)
+                    .map_or(LinkOutcome::Unknown(UnknownRoute::Ports), |target| {
+                        follow_inside(mapping, target)
+                    });
             }
-            if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
+            if model.process_of(to).is_some_and(|process| process.instance.may_have_more_ports) {
                 return LinkOutcome::Unknown(UnknownRoute::Ports);
             }
             LinkBarrier::PublishedElsewhere(first)
         }
-        HostPortTarget::No => LinkBarrier::Unpublished,
+        HostPortTarget::Unpublished => LinkBarrier::Unpublished,
         HostPortTarget::Direct | HostPortTarget::Unknown => return LinkOutcome::Unknown(UnknownRoute::Ports),
     };
 
@@ -193,7 +195,9 @@ pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
         .process_of(to)
         .is_some_and(|process| model.resolve(from, process.name.as_str()) == ResolvedHost::Node(to));
     let is_published_by_target = |mapping: &PortMapping| {
-        mapping.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
+        mapping
+            .published
+            .is_some_and(|range| range.start != 0 && model.is_reachable_on_host_port(to, range.start))
     };
     from_project.folder == to_project.folder
         && resolves_target

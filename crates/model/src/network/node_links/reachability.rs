@@ -57,7 +57,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     fn follow_host(&self, host: &str) -> LinkOutcome<'m> {
         match self.model.resolve(self.from, host) {
             ResolvedHost::Node(node) => self.follow_name_of(node),
-            ResolvedHost::Own => self.follow_name_of(self.from),
+            ResolvedHost::OwnStack => self.follow_name_of(self.from),
             ResolvedHost::Outside(host) => self.follow_outside_host(&host),
             ResolvedHost::Unknown if published::is_own_machine(self.model, self.from, host) => {
                 self.follow_through_machine(Some(published::DOCKER_HOST_NAME))
@@ -91,7 +91,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             return self.follow_without_mapping();
         }
         match self.model.host_port_target(self.to, self.port) {
-            HostPortTarget::To(mapping, target) if self.from.stack != NetworkStack::Container => {
+            HostPortTarget::Mapped(mapping, target) if self.from.stack != NetworkStack::Container => {
                 self.follow_inside(Some((mapping, target)))
             }
             _ => LinkOutcome::Blocked(LinkBarrier::Localhost),
@@ -112,7 +112,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     /// Follows a `host` that belongs to no container that the caller can see.
     fn follow_outside_host(&self, host: &str) -> LinkOutcome<'m> {
         let LinkTracer { members, model, from, to, .. } = *self;
-        if from.process.is_some_and(|at| model.out_of_reach(at, host) == Some(to)) {
+        if from.process.is_some_and(|at| model.unreachable_node_named(at, host) == Some(to)) {
             return LinkOutcome::Blocked(LinkBarrier::NoSharedNetwork);
         }
 
@@ -148,7 +148,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
 
     /// Follows a connection that arrives at the target's machine, at `host` if that is known.
     fn follow_through_machine(&self, host: Option<&str>) -> LinkOutcome<'m> {
-        if matches!(self.to.stack, NetworkStack::Of(_) | NetworkStack::Unknown) {
+        if matches!(self.to.stack, NetworkStack::SharedWith(_) | NetworkStack::Unknown) {
             return LinkOutcome::Unknown(UnknownRoute::Forwarded);
         }
         if self.is_behind_published_ports() {

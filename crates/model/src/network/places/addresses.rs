@@ -25,7 +25,7 @@ impl Model {
         }
 
         self.nodes_of(from.deployment).find(|node| {
-            let HostPortTarget::To(mapping, container_port) = self.host_port_target(node, port) else {
+            let HostPortTarget::Mapped(mapping, container_port) = self.host_port_target(node, port) else {
                 return false;
             };
             !is_loopback_only(mapping)

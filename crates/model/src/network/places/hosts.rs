@@ -43,7 +43,7 @@ impl Model {
         };
         let is_shared =
             |name: &str| match deployment.networks.iter().find(|network| network.name.as_str() == name) {
-                Some(network) => network.shared,
+                Some(network) => network.is_shared,
                 // A fragment may use a network that the including file declares.
                 None => deployment.is_fragment && name != "default",
             };
@@ -122,7 +122,7 @@ impl Model {
         if at_a.deployment == at_b.deployment {
             let (workload_a, workload_b) = (process_a.workload(), process_b.workload());
             return workload_a.runs_with(workload_b)
-                || self.compose.stages.are_switched_on_together(at_a.deployment, workload_a, workload_b);
+                || self.compose.stages.are_enabled_together(at_a.deployment, workload_a, workload_b);
         }
 
         // Two projects in one folder that take the same service and id from the same line are alternatives. In KRaft mode, the
@@ -158,7 +158,7 @@ impl Model {
     /// The network stack that a node uses, and the service that it belongs to.
     fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m NetworkStack, Option<ProcessRef>)> {
         match &node.stack {
-            NetworkStack::Of(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
+            NetworkStack::SharedWith(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
             stack => Some((stack, node.process)),
         }
     }
@@ -175,7 +175,7 @@ impl Node {
 }
 
 fn uses_host_stack(node: &Node) -> bool {
-    matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
+    matches!(node.stack, NetworkStack::UnknownHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
 }
 
 /// The known ports of the node's listeners, except 0, for which the system chooses a free port.
@@ -189,7 +189,8 @@ fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
     if a.id() != b.id() && a.quorum_spans_hosts() && b.quorum_spans_hosts() {
         return true;
     }
-    by_name::for_two_hosts(&a.name, &b.name) && !(has_only_local_addresses(a) && has_only_local_addresses(b))
+    by_name::is_same_file_on_two_hosts(&a.name, &b.name)
+        && !(has_only_local_addresses(a) && has_only_local_addresses(b))
 }
 
 /// Whether all listeners and voters of the node have loopback or wildcard addresses, which do not identify a host.
@@ -197,15 +198,16 @@ fn has_only_local_addresses(node: &Node) -> bool {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, list)| list.iter());
     let voters = node.voters().into_iter().flat_map(|(_, list)| list.iter());
     let mut hosts = listeners.map(|listener| listener.host).chain(voters.map(|voter| voter.address.host));
-    hosts
-        .all(|host| host.known().is_some_and(|host| address::is_loopback(host) || address::is_wildcard(host)))
+    hosts.all(|host| {
+        host.known_str().is_some_and(|host| address::is_loopback(host) || address::is_wildcard(host))
+    })
 }
 
 /// Computes [`Node::machine`], which is cached because this reads the whole voter list.
 fn machine_key(node: &Node) -> Option<String> {
     match &node.stack {
         NetworkStack::Host(name) => Some(name.clone()),
-        NetworkStack::SomeHost => {
+        NetworkStack::UnknownHost => {
             machine_by_loopback_quorum(node).or_else(|| machine_by_shared_address(node))
         }
         _ => None,

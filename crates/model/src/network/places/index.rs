@@ -106,7 +106,8 @@ fn hosts_in_path(node: &Node) -> impl Iterator<Item = &str> {
 
 /// The host in a broker's own voter entry, if the broker is not in a container and only advertises an address such as `localhost`.
 fn hosts_as_voter(node: &Node) -> impl Iterator<Item = &str> {
-    let lacks_own_address = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
+    let lacks_own_address =
+        node.process.is_none() && node.is_broker() && !node.advertises_reachable_address();
     let voters = if lacks_own_address { node.voters() } else { None };
     let voters = voters.into_iter().flat_map(|(_, all)| all.iter());
     voters.filter(|voter| voter.id.is_some() && voter.id == node.id()).filter_map(|voter| voter.host())

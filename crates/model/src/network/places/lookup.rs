@@ -38,8 +38,7 @@ impl Model {
     }
 
     /// The only process of a deployment that has the host name `host`. If the pods of one workload share it, returns the first pod.
-    // RENAME process_with_host_name
-    pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
+    pub fn process_with_host_name(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
         let names = self.host_names.deployments.get(deployment)?;
         let (first, others) = names.with_host_name(&address::to_lower_case(host)).split_first()?;
         let instance = |process| Some(&self.process(ProcessRef { deployment, process })?.instance);

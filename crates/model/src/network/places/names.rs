@@ -20,8 +20,7 @@ use kraftlint_reading::text::Holes as _;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ResolvedHost<'m, 'h> {
     /// The node's own network stack.
-    // RENAME OwnStack
-    Own,
+    OwnStack,
     /// A node, addressed by a name of its container or pod.
     Node(&'m Node),
     /// A service that is not a node.
@@ -36,7 +35,7 @@ impl Model {
     /// What `host` refers to from node `from`.
     pub fn resolve<'h>(&self, from: &Node, host: &'h str) -> ResolvedHost<'_, 'h> {
         match self.resolve_from(from.process, host) {
-            ResolvedHost::Node(node) if node == from => ResolvedHost::Own,
+            ResolvedHost::Node(node) if node == from => ResolvedHost::OwnStack,
             other => other,
         }
     }
@@ -48,7 +47,7 @@ impl Model {
             return ResolvedHost::Unknown;
         }
         if address::is_loopback(host) {
-            return ResolvedHost::Own;
+            return ResolvedHost::OwnStack;
         }
         let host = address::to_lower_case(host);
         let Some(at) = from else { return ResolvedHost::Outside(host) };
@@ -58,7 +57,7 @@ impl Model {
             return self.resolve_extra_host(at.deployment, host, target);
         }
         if is_own_hostname(process, &host) {
-            return self.node_of(at).map_or(ResolvedHost::Own, ResolvedHost::Node);
+            return self.node_of(at).map_or(ResolvedHost::OwnStack, ResolvedHost::Node);
         }
         if process.has_own_addresses()
             && let Some(resolved) = self.resolve_on_networks(at, process, &host)
@@ -80,9 +79,9 @@ impl Model {
             return ResolvedHost::Unknown;
         }
         if address::is_loopback(&target) {
-            return ResolvedHost::Own;
+            return ResolvedHost::OwnStack;
         }
-        if let Some(other) = self.process_at(deployment, &target) {
+        if let Some(other) = self.process_with_host_name(deployment, &target) {
             return self.node_of(other).map_or(ResolvedHost::OtherService, ResolvedHost::Node);
         }
         // A peer on another machine may claim either the name or the address.
@@ -141,8 +140,7 @@ impl Model {
     /// Whether the voter `host` only names containers of unrelated projects.
     ///
     /// A voter list that names several containers of the node's own project cannot refer to another project with one of these names.
-    // RENAME names_only_unrelated_containers
-    pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
+    pub fn names_only_unrelated_containers(&self, node: &Node, host: &str) -> bool {
         if host.contains('.') {
             return false;
         }
@@ -155,9 +153,9 @@ impl Model {
         }
 
         let mut voters_in_project = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
-        voters_in_project.retain(|name| self.process_at(project, name).is_some());
+        voters_in_project.retain(|name| self.process_with_host_name(project, name).is_some());
         let repeats_voter_name = |at: ProcessRef| {
-            voters_in_project.iter().any(|name| self.process_at(at.deployment, name).is_some())
+            voters_in_project.iter().any(|name| self.process_with_host_name(at.deployment, name).is_some())
         };
         voters_in_project.len() > 1
             && claimants.iter().all(|other| {
@@ -166,8 +164,7 @@ impl Model {
     }
 
     /// The node of the same project that is called `host`, if `from` cannot resolve that name because they share no network.
-    // RENAME unreachable_node_named
-    pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
+    pub fn unreachable_node_named(&self, from: ProcessRef, host: &str) -> Option<&Node> {
         let caller = self.process(from)?;
         let named_services =
             self.host_names.deployments.get(from.deployment)?.with_host_name(&address::to_lower_case(host));
@@ -187,8 +184,7 @@ impl Model {
     }
 
     /// Whether the container `from` certainly cannot resolve `host`. A name with a dot may belong to any machine.
-    // RENAME cannot_resolve
-    pub fn is_unknown_to(&self, from: ProcessRef, host: &str) -> bool {
+    pub fn cannot_resolve(&self, from: ProcessRef, host: &str) -> bool {
         let are_all_names_known = !host.contains(['.', ':'])
             && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.is_fragment)
             && self.has_own_container(from)
@@ -223,7 +219,8 @@ impl Model {
         let is_in_unrelated_project = |node: &Node| match node.process.map(|at| at.deployment) {
             Some(other) if other == deployment => false,
             Some(other) => {
-                self.process_at(other, host).is_none() || !self.is_variant(deployment, other, host)
+                self.process_with_host_name(other, host).is_none()
+                    || !self.is_variant(deployment, other, host)
             }
             None => true,
         };

@@ -104,7 +104,7 @@ pub(super) fn names_by_network(
 
     let folder = |owner: &NameOwner| folder_of(deployments, owner.deployment);
     for owners in networks.values_mut().flat_map(HashMap::values_mut) {
-        owners.order_by(|a, b| path::by_folder(folder(a), folder(b)));
+        owners.order_by(|a, b| path::compare_by_folder(folder(a), folder(b)));
     }
     networks
 }

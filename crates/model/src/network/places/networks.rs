@@ -40,13 +40,16 @@ impl Model {
         let folder = |owner: &NameOwner| folder_of(&self.deployments, owner.deployment);
         // Projects that are deployed apart, or in stages that cannot reach each other, share no names.
         let is_visible = |owner: &&NameOwner| {
-            self.deployments.get(owner.deployment).is_some_and(|other| !other.is_apart_from(caller))
+            self.deployments
+                .get(owner.deployment)
+                .is_some_and(|other| !other.has_other_generator_than(caller))
                 && self.compose.stages.may_reach(from.deployment, owner.deployment)
         };
 
         for ancestor in path::upwards(&caller.folder) {
             // The owners are sorted by folder, so those in or below `ancestor` are adjacent.
-            let first = owners.partition_point(|owner| path::by_folder(folder(owner), ancestor).is_lt());
+            let first =
+                owners.partition_point(|owner| path::compare_by_folder(folder(owner), ancestor).is_lt());
             let mut candidates = owners
                 .iter()
                 .skip(first)

@@ -16,31 +16,28 @@ impl Model {
     /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a `wanted` listener.
     ///
     /// An empty list means any listener.
-    // RENAME host_port_target_for_listeners
-    pub fn through_to_listeners(
+    pub fn host_port_target_for_listeners(
         &self,
         node: &Node,
         port: u16,
         wanted: &[Listener<'_>],
     ) -> HostPortTarget<'_> {
         self.host_port_target_unless(node, port, &|process| {
-            process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
+            process.instance.may_have_more_ports || has_unknown_host_port(process, &ports_of(wanted))
         })
     }
 
     /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a broker listener.
-    // RENAME host_port_target_for_broker
-    pub fn through_to_broker(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
-        self.through_to_listeners(node, port, &node.broker_listeners().unwrap_or_default())
+    pub fn host_port_target_for_broker(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
+        self.host_port_target_for_listeners(node, port, &node.broker_listeners().unwrap_or_default())
     }
 
     /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a controller listener.
-    // RENAME host_port_target_for_controller
-    pub fn through_to_controller(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
+    pub fn host_port_target_for_controller(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.host_port_target_unless(node, port, &|process| {
             // A mapping such as `${PORT}:${PORT}` does not count if `PORT` is the port of an advertised listener.
             let may_have_more_ports =
-                process.instance.ports_incomplete && self.client_port_variable(node).is_none();
+                process.instance.may_have_more_ports && self.client_port_variable(node).is_none();
             may_have_more_ports || has_unknown_host_port(process, &controller_ports(node, port))
         })
     }
@@ -89,7 +86,7 @@ fn may_forward_port(process: &Process, port: u16) -> bool {
     let may_use_port = |entry: &PortMapping| {
         entry.publishes(port) || (entry.published_unknown && (entry.target.covers(port) || is_proxy()))
     };
-    process.instance.ports_incomplete || process.instance.ports.iter().any(may_use_port)
+    process.instance.may_have_more_ports || process.instance.ports.iter().any(may_use_port)
 }
 
 /// The ports of the listeners, or an empty list if any of them is unknown.

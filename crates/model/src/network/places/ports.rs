@@ -14,26 +14,23 @@ pub enum HostPortTarget<'m> {
     /// The node uses the host's own ports.
     Direct,
     /// The mapping leads to this port of the node's container.
-    // RENAME Mapped
-    To(&'m PortMapping, u16),
+    Mapped(&'m PortMapping, u16),
     /// The node's service does not publish the port.
-    // RENAME Unpublished
-    No,
+    Unpublished,
     /// The files do not show where the port leads.
     Unknown,
 }
 
 impl Model {
     /// Whether the files show that `port` on the host of `node` leads into that node.
-    // RENAME is_reachable_on_host_port
-    pub fn is_machine_port(&self, node: &Node, port: u16) -> bool {
-        matches!(self.host_port_target(node, port), HostPortTarget::Direct | HostPortTarget::To(..))
+    pub fn is_reachable_on_host_port(&self, node: &Node, port: u16) -> bool {
+        matches!(self.host_port_target(node, port), HostPortTarget::Direct | HostPortTarget::Mapped(..))
     }
 
     /// Where `port` on the host of `node` leads. If several entries publish the port, one that is open to other hosts is preferred.
     pub fn host_port_target(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.host_port_target_unless(node, port, &|process| {
-            process.instance.ports_incomplete
+            process.instance.may_have_more_ports
                 || process.instance.ports.iter().any(|mapping| mapping.published_unknown)
         })
     }
@@ -47,10 +44,10 @@ impl Model {
     ) -> HostPortTarget<'_> {
         match node.stack {
             NetworkStack::Container => {}
-            NetworkStack::HostOfProject(_) | NetworkStack::SomeHost | NetworkStack::Host(_) => {
+            NetworkStack::HostOfProject(_) | NetworkStack::UnknownHost | NetworkStack::Host(_) => {
                 return HostPortTarget::Direct;
             }
-            NetworkStack::Of(_) | NetworkStack::Unknown => return HostPortTarget::Unknown,
+            NetworkStack::SharedWith(_) | NetworkStack::Unknown => return HostPortTarget::Unknown,
         }
         let Some((at, process)) = node.process.and_then(|at| Some((at, self.process(at)?))) else {
             return HostPortTarget::Unknown;
@@ -64,7 +61,11 @@ impl Model {
             .find(|mapping| mapping.publishes(port) && !is_loopback_only(mapping))
             .or_else(|| tcp_mappings().find(|mapping| mapping.publishes(port)));
         let Some(mapping) = mapping else {
-            return if has_unknown_mapping(process) { HostPortTarget::Unknown } else { HostPortTarget::No };
+            return if has_unknown_mapping(process) {
+                HostPortTarget::Unknown
+            } else {
+                HostPortTarget::Unpublished
+            };
         };
 
         // If a range of host ports is mapped to a single container port, Docker picks one port of the range.
@@ -72,7 +73,9 @@ impl Model {
         if is_range && mapping.target.start == mapping.target.end {
             return HostPortTarget::Unknown;
         }
-        mapping.target_of(port).map_or(HostPortTarget::Unknown, |target| HostPortTarget::To(mapping, target))
+        mapping
+            .container_port_for(port)
+            .map_or(HostPortTarget::Unknown, |target| HostPortTarget::Mapped(mapping, target))
     }
 
     /// Whether any service of the project may publish the host port `port`.
@@ -111,7 +114,9 @@ impl Model {
     /// only matters if the node uses this address.
     fn may_be_reached_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
         let Some(fixed_address) = process.instance.address_on(network) else { return false };
-        let Some((node, fixed_address)) = self.node_of(at).zip(fixed_address.known()) else { return true };
+        let Some((node, fixed_address)) = self.node_of(at).zip(fixed_address.known_str()) else {
+            return true;
+        };
 
         let advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
         let mut hosts = Vec::from_iter(advertised.map(|listener| listener.host()));

@@ -22,7 +22,7 @@ pub(super) struct NamedService {
 
 impl NamedService {
     fn new(endpoint: &Endpoint, process: Option<usize>) -> Option<NamedService> {
-        let name = address::to_lower_case(endpoint.host.known()?).into();
+        let name = address::to_lower_case(endpoint.host.known_str()?).into();
         Some(NamedService { name, process, network: endpoint.network.as_deref().map(Box::from) })
     }
 }
@@ -71,7 +71,7 @@ impl ServiceNames {
             }
             names.add_endpoints(process.endpoints(), Some(index));
         }
-        names.add_endpoints(&deployment.other_endpoints, None);
+        names.add_endpoints(&deployment.unresolved_endpoints, None);
 
         names.by_name = (0..count).collect();
         names.by_name.order_by_key(|at| deployment.processes.get(*at).map(|process| process.name.as_str()));
@@ -93,7 +93,7 @@ impl ServiceNames {
     }
 
     fn add_published_ports(&mut self, process: &Process) {
-        self.published_incomplete |= process.instance.ports_incomplete;
+        self.published_incomplete |= process.instance.may_have_more_ports;
         for port in &process.instance.ports {
             match port.published {
                 Some(range) if range.start == range.end => self.published.push(range.start),

@@ -45,7 +45,7 @@ impl Model {
 
     /// Whether two complete clusters in one folder cannot run together, because their nodes need the same host port or container name.
     fn competes_for_host(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
-        let named = self.process_at(other, host).and_then(|at| self.node_of(at));
+        let named = self.process_with_host_name(other, host).and_then(|at| self.node_of(at));
         let Some((ours, theirs)) = self.nodes_of(project).next().zip(named) else { return false };
         if ours.folder != theirs.folder
             || !self.has_all_voters(project, ours)
@@ -69,7 +69,7 @@ impl Model {
     fn may_be_name_of_machine(&self, node: &Node, host: &str) -> bool {
         let Some((_, advertised)) = node.advertised() else { return false };
         let mut named = advertised.iter().filter(|listener| listener.host() == Some(host));
-        named.any(|listener| listener.port().is_none_or(|port| self.is_machine_port(node, port)))
+        named.any(|listener| listener.port().is_none_or(|port| self.is_reachable_on_host_port(node, port)))
             && !advertised.iter().any(|listener| listener.host().is_some_and(address::is_loopback))
     }
 
@@ -93,7 +93,7 @@ enum ExclusiveResource<'m> {
 
 /// Returns the container name and the fixed host ports of a process.
 fn exclusive_resources(process: &Process) -> Vec<ExclusiveResource<'_>> {
-    let name = process.instance.container_name().and_then(|name| name.known());
+    let name = process.instance.container_name().and_then(|name| name.known_str());
     let mut resources = Vec::from_iter(name.map(ExclusiveResource::ContainerName));
     for port in process.instance.ports.iter().filter(|port| !port.host_ip_unknown) {
         // Docker chooses a free port for 0 or a range.

@@ -8,8 +8,7 @@ use crate::comments::template::is_jinja;
 use crate::source::{File, Role, path, role_of};
 
 /// Returns the delimiters for a new comment in `file`, or `None` for JSON, which has no comments.
-// RENAME signs_for_new_comment
-pub fn signs_for(file: &File) -> Option<CommentSigns> {
+pub fn signs_for_new_comment(file: &File) -> Option<CommentSigns> {
     if is_jinja(file) { Some(JINJA) } else { signs_of_language(file) }
 }
 
@@ -29,7 +28,10 @@ pub(super) fn signs_of_language(file: &File) -> Option<CommentSigns> {
         _ => {}
     }
 
-    if by_name::is_source(name) || by_name::runner_of(name) == Some(CommandRunner::Jenkins) || is_jaas(file) {
+    if by_name::is_source_code(name)
+        || by_name::command_runner(name) == Some(CommandRunner::Jenkins)
+        || is_jaas(file)
+    {
         return Some(SLASHES);
     }
 
@@ -54,7 +56,7 @@ pub(super) fn comment_syntax(file: &File) -> CommentSyntax {
             CommentSyntax { at_line_start: &[], multiline_quotes: &["\"\"\"", "'''", "`"], ..C }
         }
         // In a file such as `kafka.conf`, Kafka and systemd treat a `#` after a value as part of the value.
-        _ if by_name::has_plain_extension(name) => {
+        _ if by_name::has_generic_extension(name) => {
             CommentSyntax { at_word_start: &[], at_line_start: &["#", ";", "//"], ..CONFIG }
         }
         _ => *CommentSyntax::for_file_name(name),
@@ -72,7 +74,7 @@ pub(super) fn rendered_name(file: &File) -> &str {
 
 /// Returns `true` for the formats that kraftlint has a parser for: YAML, property files, scripts and env files.
 pub(super) fn has_parser(file: &File) -> bool {
-    role_of(rendered_name(file)).is_some_and(|role| role != Role::Lookalike) || by_name::is_shell(file)
+    role_of(rendered_name(file)).is_some_and(|role| role != Role::Lookalike) || by_name::is_shell_script(file)
 }
 
 /// Returns `true` if `file` looks like a JAAS configuration.

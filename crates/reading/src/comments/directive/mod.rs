@@ -5,8 +5,8 @@ mod placement;
 
 use std::ops::Range;
 
-pub use language::signs_for;
-pub use placement::{fits, is_in_literal_block};
+pub use language::signs_for_new_comment;
+pub use placement::{can_insert_comment, is_in_literal_block};
 
 use super::scanner::scan;
 use crate::comment_signs::{self, REM};
@@ -31,7 +31,7 @@ pub fn find(id: FileId, file: &File) -> Vec<Span> {
 }
 
 fn is_single_line_directive(comment: &str) -> bool {
-    !comment.contains('\n') && comment_signs::split(comment).is_some()
+    !comment.contains('\n') && comment_signs::split_directive(comment).is_some()
 }
 
 /// Yields the range of each line without its surrounding whitespace.

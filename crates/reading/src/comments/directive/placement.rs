@@ -4,7 +4,7 @@ use super::language::{comment_syntax, has_parser, rendered_name, signs_of_langua
 use crate::by_name;
 use crate::comment_signs::{MARKUP, is_hcl};
 use crate::comments::scanner::without_comments;
-use crate::source::{File, Role, Span, role_of, without_mark};
+use crate::source::{File, Role, Span, role_of, without_byte_order_mark};
 
 /// The starts of lines that only take effect at the top of a file, such as a shebang or an XML declaration.
 const FILE_HEADERS: [&str; 7] = ["#!", "<?", "#cloud-config", "# syntax=", "# escape=", "#jinja2:", "# -*-"];
@@ -12,10 +12,9 @@ const FILE_HEADERS: [&str; 7] = ["#!", "<?", "#cloud-config", "# syntax=", "# es
 /// Returns `true` if inserting a comment at the byte `offset` would not change the meaning of `file`. If in doubt, returns `false`.
 ///
 /// Quoted strings in YAML, scripts and property files are not detected here. The parsers of those formats find no comment in a string.
-// RENAME can_insert_comment
-pub fn fits(file: &File, offset: usize) -> bool {
+pub fn can_insert_comment(file: &File, offset: usize) -> bool {
     let Some((before, after)) = file.as_str().split_at_checked(offset) else { return false };
-    let is_at_top = without_mark(before).trim().is_empty();
+    let is_at_top = without_byte_order_mark(before).trim().is_empty();
     if is_at_top && FILE_HEADERS.iter().any(|header| after.starts_with(header)) {
         return false;
     }

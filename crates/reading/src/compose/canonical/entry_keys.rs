@@ -13,8 +13,7 @@ use crate::yaml::{NodeId, ScalarType};
 /// Returns the entries of the list in `layer` that a later entry overrides before Compose validates either.
 ///
 /// The later entry is in the same list or, if `extends` brought in the layer, in the list of an extending service.
-// RENAME overridden_entries
-pub(in crate::compose) fn replaced(
+pub(in crate::compose) fn overridden_entries(
     loader: &mut ProjectLoader<'_, '_>,
     service: &RawService,
     layer: &FieldLayer,
@@ -24,9 +23,9 @@ pub(in crate::compose) fn replaced(
     let mut overridden = HashSet::default();
 
     for current in layers_merged_before_validation(service, layer).into_iter().rev() {
-        let values = loader.values(current.at.file, current.at.scope);
-        for &item in values.tree().items(current.at.node).iter().rev() {
-            let Some(item_key) = key(&values, field, item) else { continue };
+        let values = loader.interpolated_file(current.value.file, current.value.scope);
+        for &item in values.tree().items(current.value.node).iter().rev() {
+            let Some(item_key) = list_entry_key(&values, field, item) else { continue };
             let is_overridden = !later_keys.insert(item_key);
             if is_overridden && std::ptr::eq(current, layer) {
                 overridden.insert(item);
@@ -40,7 +39,8 @@ pub(in crate::compose) fn replaced(
 fn layers_merged_before_validation<'s>(service: &'s RawService, layer: &FieldLayer) -> Vec<&'s FieldLayer> {
     let mut layers = Vec::new();
     for later in service.layers.iter().skip_while(|earlier| !std::ptr::eq(*earlier, layer)) {
-        if later.field == layer.field && later.drops.is_none() && later.document == layer.document {
+        if later.field == layer.field && later.reset_layer_count.is_none() && later.document == layer.document
+        {
             layers.push(later);
             if !later.is_base {
                 break;
@@ -53,8 +53,11 @@ fn layers_merged_before_validation<'s>(service: &'s RawService, layer: &FieldLay
 /// Returns the key of a list entry in a field whose entries have a long form, such as `/data` for the volume `./kafka:/data`.
 ///
 /// Of several entries with the same key, the last one wins, and Compose does not validate the others.
-// RENAME list_entry_key
-pub(in crate::compose) fn key(values: &InterpolatedFile, field: &str, item: NodeId) -> Option<String> {
+pub(in crate::compose) fn list_entry_key(
+    values: &InterpolatedFile,
+    field: &str,
+    item: NodeId,
+) -> Option<String> {
     if values.tree().is_mapping(item) {
         long_form_key(values, field, item)
     } else {
@@ -63,11 +66,11 @@ pub(in crate::compose) fn key(values: &InterpolatedFile, field: &str, item: Node
 }
 
 fn short_form_key(values: &InterpolatedFile, field: &str, item: NodeId) -> Option<String> {
-    let is_port_number = field == "ports" && values.plain(item) == Some(ScalarType::Integer);
+    let is_port_number = field == "ports" && values.scalar_type(item) == Some(ScalarType::Integer);
     let text = if is_port_number { values.text(item)? } else { values.string(item)? };
 
     match field {
-        "volumes" => mount_syntax::short_key(&text, &values.scope.folder),
+        "volumes" => mount_syntax::short_form_merge_key(&text, &values.scope.folder),
         // A device is `source[:target[:permissions]]`, and its target defaults to its source.
         "devices" => Some(text.as_str().split(':').nth(1).unwrap_or(text.as_str()).to_owned()),
         "secrets" => Some(format!("/run/secrets/{text}")),
@@ -106,8 +109,10 @@ fn long_port_key(values: &InterpolatedFile, port: NodeId) -> Option<String> {
         }
     }
 
-    let ParsedPort::Ports(ports, is_number) = port_syntax::entry(values, port) else { return None };
-    Some(port_syntax::key(ports.first()?, is_number))
+    let ParsedPort::Ports(ports, is_number) = port_syntax::parse_port_entry(values, port) else {
+        return None;
+    };
+    Some(port_syntax::port_merge_key(ports.first()?, is_number))
 }
 
 /// Returns the key of an `env_file` entry whose path is `written` relative to `folder` (compose-go `paths/resolve.go`).

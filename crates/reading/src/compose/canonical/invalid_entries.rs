@@ -76,7 +76,7 @@ fn check_mount_target(values: &InterpolatedFile, field: &str, mount: NodeId) -> 
         }
         Kind::String if field == "volumes" => {
             let text = values.string(mount)?;
-            let message = mount_syntax::short(&text, &values.scope.folder).err()?;
+            let message = mount_syntax::parse_short_form(&text, &values.scope.folder).err()?;
             Some((mount, message))
         }
         _ => None,

@@ -89,7 +89,7 @@ fn is_exempt_from_type_check(dotted_path: &str, earlier: MergeOperand<'_>, later
 fn have_different_drivers(earlier: MergeOperand<'_>, later: MergeOperand<'_>) -> bool {
     let driver = |logging: MergeOperand<'_>| {
         let entry = logging.values.tree().get(logging.node, "driver")?;
-        Some(logging.values.deep(entry.value))
+        Some(logging.values.comparison_key(entry.value))
     };
     match (driver(earlier), driver(later)) {
         (Some(earlier_driver), Some(later_driver)) => earlier_driver != later_driver,

@@ -10,7 +10,7 @@ mod merge_conflicts;
 mod short_forms;
 mod value_kind;
 
-pub(super) use entry_keys::{env_file_key, key, replaced};
+pub(super) use entry_keys::{env_file_key, list_entry_key, overridden_entries};
 pub(super) use merge_conflicts::{MergeOperand, find_extension_conflict, find_merge_conflict};
 
 use super::merged_files::{FieldLayer, RawService};
@@ -30,11 +30,11 @@ pub(super) fn find_violation(
     node: NodeId,
     overridden: Option<&HashSet<NodeId>>,
 ) -> Option<SchemaViolation> {
-    if values.file.has_template {
+    if values.file.is_template {
         return None;
     }
     find_structural_violation(values, field, node, overridden)
-        .or_else(|| schema::cast_fault(values, field, node))
+        .or_else(|| schema::check_service_field_casts(values, field, node))
 }
 
 /// Like [`find_violation`], but without the conversion of strings, for values that the schema validation has already converted.
@@ -44,7 +44,7 @@ pub(super) fn find_structural_violation(
     node: NodeId,
     overridden: Option<&HashSet<NodeId>>,
 ) -> Option<SchemaViolation> {
-    if values.file.has_template {
+    if values.file.is_template {
         return None;
     }
     invalid_entries::find_entry_without_key(values, field, node)
@@ -59,7 +59,7 @@ pub(super) fn find_bind_without_source(
     field: &str,
     node: NodeId,
 ) -> Option<SchemaViolation> {
-    if field != "volumes" || values.file.has_template {
+    if field != "volumes" || values.file.is_template {
         return None;
     }
 
@@ -83,6 +83,6 @@ pub(super) fn check_unless_overridden(
     check: impl Fn(Option<&HashSet<NodeId>>) -> Option<SchemaViolation>,
 ) -> Option<SchemaViolation> {
     let violation = check(None)?;
-    let overridden = replaced(loader, service, layer);
+    let overridden = overridden_entries(loader, service, layer);
     if overridden.is_empty() { Some(violation) } else { check(Some(&overridden)) }
 }

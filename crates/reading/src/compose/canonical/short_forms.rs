@@ -96,7 +96,7 @@ impl FieldValue<'_> {
             match kind_of(self.values, port) {
                 Kind::Mapping | Kind::Unknown => {}
                 Kind::String | Kind::Integer => {
-                    if let ParsedPort::Refused(message) = port_syntax::entry(self.values, port) {
+                    if let ParsedPort::Refused(message) = port_syntax::parse_port_entry(self.values, port) {
                         return Some((port, message));
                     }
                 }

@@ -32,7 +32,7 @@ pub(super) fn kind_of(values: &InterpolatedFile, node: NodeId) -> ComposeValueKi
 }
 
 fn scalar_kind(values: &InterpolatedFile, node: NodeId) -> ComposeValueKind {
-    match values.plain(node) {
+    match values.scalar_type(node) {
         Some(ScalarType::Null) => ComposeValueKind::Null,
         Some(ScalarType::String) if has_unknown_part(values, node) => ComposeValueKind::Unknown,
         Some(ScalarType::String | ScalarType::Merge) => ComposeValueKind::String,
@@ -44,7 +44,7 @@ fn scalar_kind(values: &InterpolatedFile, node: NodeId) -> ComposeValueKind {
 
 fn has_unknown_part(values: &InterpolatedFile, string: NodeId) -> bool {
     // The first test saves interpolating the many strings that have no variables.
-    !values.is_fixed(string) && values.string(string).is_some_and(|text| text.slice().has_hole())
+    !values.is_literal(string) && values.string(string).is_some_and(|text| text.slice().has_hole())
 }
 
 /// Returns `true` if the value has one of the `allowed` types, or if its type is unknown.

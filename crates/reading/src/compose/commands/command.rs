@@ -25,18 +25,15 @@ const VERBS_WITHOUT_CONTAINERS: &str = "\
 #[derive(Debug, Clone, Default)]
 pub struct ComposeCommand {
     /// How certain it is that the command starts its files.
-    // RENAME evidence
-    pub basis: StartEvidence,
+    pub evidence: StartEvidence,
     /// The path of the file that contains the command.
     pub file: String,
     /// The make target or CI job that contains the command.
     pub routine: String,
     /// The location of the verb, such as `up`. It is `None` for a command that was only found by a text search.
-    // RENAME verb_span
-    pub place: Option<Span>,
+    pub verb_span: Option<Span>,
     /// The folders in which the command may run, the likeliest first.
-    // RENAME working_directories
-    pub folders: Vec<String>,
+    pub working_directories: Vec<String>,
     /// The compose files from `-f` or `COMPOSE_FILE`.
     pub files: Vec<String>,
     /// The profiles from `--profile` or `COMPOSE_PROFILES`.
@@ -71,8 +68,7 @@ pub struct ComposeCommand {
     pub(in crate::compose) env_files: Vec<String>,
     /// The folder in which relative paths start, as set by `--project-directory`.
     pub(in crate::compose) project_directory: Option<String>,
-    // RENAME created_containers
-    pub(in crate::compose) creates: CreatedContainers,
+    pub(in crate::compose) created_containers: CreatedContainers,
     /// Whether `files` came from `COMPOSE_FILE` rather than from `-f`.
     pub(super) has_files_from_variable: bool,
 }
@@ -87,8 +83,7 @@ pub struct PlainAssignment {
     /// The value of the variable.
     pub value: String,
     /// The byte ranges of the name and of the value. `None` means the first `name=value` in the file.
-    // RENAME name_and_value_ranges
-    pub places: Option<[Range<usize>; 2]>,
+    pub name_and_value_ranges: Option<[Range<usize>; 2]>,
 }
 
 impl ComposeCommand {
@@ -96,28 +91,27 @@ impl ComposeCommand {
     ///
     /// `evidence` only applies to the verbs that start a project. Others, such as `logs`, merely mention their files.
     pub fn new(line: &CommandLine<'_>, words: &[&str], evidence: StartEvidence) -> ComposeCommand {
-        let (verb, arguments) = match words.get(line.verb..) {
+        let (verb, arguments) = match words.get(line.verb_index..) {
             Some([verb, arguments @ ..]) => (*verb, arguments.get(..MAX_ARGUMENTS).unwrap_or(arguments)),
             _ => ("", [].as_slice()),
         };
         let starts_project = matches!(verb, "up" | "create" | "deploy");
 
         ComposeCommand {
-            basis: if starts_project { evidence } else { StartEvidence::Mentioned },
+            evidence: if starts_project { evidence } else { StartEvidence::Mentioned },
             files: line.files().map(str::to_owned).collect(),
             env_files: line.values("--env-file").map(str::to_owned).collect(),
             profiles: line.values("--profile").map(str::to_owned).collect(),
             services: named_services(verb, arguments),
             project_directory: line.values("--project-directory").last().map(str::to_owned),
-            creates: created_containers(verb, arguments),
+            created_containers: created_containers(verb, arguments),
             is_stack: line.is_stack,
             ..ComposeCommand::default()
         }
     }
 
     /// Replaces the compose file that is read from standard input, as in `-c -`, with the `file` that is piped in.
-    // RENAME replace_stdin_with
-    pub fn read_from_input(&mut self, file: &str) {
+    pub fn replace_stdin_with(&mut self, file: &str) {
         let Some(position) = self.files.iter().position(|path| matches!(path.as_str(), "-" | "/dev/stdin"))
         else {
             return;
@@ -132,8 +126,7 @@ impl ComposeCommand {
 
     /// Applies `COMPOSE_FILE`, `COMPOSE_ENV_FILES` or `COMPOSE_PROFILES`, unless the command already has such files or profiles.
     /// Other variables are ignored.
-    // RENAME apply_compose_variable
-    pub fn set(&mut self, name: &str, value: &str) {
+    pub fn apply_compose_variable(&mut self, name: &str, value: &str) {
         match name {
             "COMPOSE_FILE" if self.files.is_empty() => {
                 self.files = split_list(value, &[':', ';']);

@@ -4,7 +4,7 @@ use super::command::ComposeCommand;
 use super::text_search::find_commands;
 use crate::by_name;
 use crate::compose::command_line::is_compose_program;
-use crate::compose::recognise::OVERRIDE;
+use crate::compose::recognise::OVERRIDE_FILES;
 use crate::compose::start::StartEvidence;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
@@ -20,21 +20,17 @@ const MAX_WORDS_TO_DESTINATION: usize = 4;
 pub(in crate::compose) struct StartConventions {
     pub(in crate::compose) commands: Vec<ComposeCommand>,
     /// The variables that a project lacks, but that a script, a guide or another env file sets.
-    // RENAME assigned_variables
-    pub(in crate::compose) given: HashSet<String>,
+    pub(in crate::compose) assigned_variables: HashSet<String>,
     /// The variables that a project lacks, but that a sample env file sets.
-    // RENAME sample_variables
-    pub(in crate::compose) in_samples: HashSet<String>,
+    pub(in crate::compose) sample_variables: HashSet<String>,
     /// The files that set `COMPOSE_FILE` or create an override file, so that a command may read more files than it names.
-    // RENAME files_selecting_compose_files
-    pub(in crate::compose) choosers: Vec<String>,
+    pub(in crate::compose) files_selecting_compose_files: Vec<String>,
 }
 
 /// Returns the `parsed_commands` together with those that a text search finds, and records which `unset_variables` are set somewhere.
 ///
 /// The `service_env_files` are not searched, because their variables only exist inside containers.
-// RENAME find_start_conventions
-pub(in crate::compose) fn find(
+pub(in crate::compose) fn find_start_conventions(
     files: &dyn Files,
     sources: &Sources,
     parsed_commands: &[ComposeCommand],
@@ -86,13 +82,13 @@ impl<'a> ConventionSearch<'a> {
 
         let text = String::from_utf8_lossy(bytes);
         if self.selects_compose_files(file, bytes, &text) {
-            self.conventions.choosers.push(file.to_owned());
+            self.conventions.files_selecting_compose_files.push(file.to_owned());
         }
 
         for mut command in find_commands(file, &text) {
             // In a file that was parsed, only the parser decides which commands run.
             if self.parsed_files.contains(file) {
-                command.basis = StartEvidence::Mentioned;
+                command.evidence = StartEvidence::Mentioned;
             }
             self.conventions.commands.push(command);
         }
@@ -108,8 +104,11 @@ impl<'a> ConventionSearch<'a> {
         }
 
         let is_sample = by_name::is_sample(file) && is_non_default_env_file(file_name);
-        let variables =
-            if is_sample { &mut self.conventions.in_samples } else { &mut self.conventions.given };
+        let variables = if is_sample {
+            &mut self.conventions.sample_variables
+        } else {
+            &mut self.conventions.assigned_variables
+        };
         variables.extend(
             assigned_names(bytes).filter(|name| self.unset_variables.contains(*name)).map(str::to_owned),
         );
@@ -151,7 +150,8 @@ fn creates_override_file(line: &str) -> bool {
     let mut words = line.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@', '`', ';']));
     let writes_file =
         words.any(|word| matches!(word, "cp" | "ln" | "mv" | "scp" | "tee" | "copy" | "Copy-Item" | ">"));
-    writes_file && words.take(MAX_WORDS_TO_DESTINATION).any(|word| OVERRIDE.contains(&path::file_name(word)))
+    writes_file
+        && words.take(MAX_WORDS_TO_DESTINATION).any(|word| OVERRIDE_FILES.contains(&path::file_name(word)))
 }
 
 /// Returns the name in each `NAME=value` whose value is not empty.

@@ -6,6 +6,6 @@ mod placeholders;
 mod text_search;
 
 pub use command::{ComposeCommand, PlainAssignment};
-pub(super) use conventions::{StartConventions, find};
-pub(super) use placeholders::with_holes;
+pub(super) use conventions::{StartConventions, find_start_conventions};
+pub(super) use placeholders::replace_placeholders_with_holes;
 pub use text_search::sets_project_directory;

@@ -6,8 +6,7 @@ use crate::text::HOLE;
 const BRACKETS: [(&str, &str); 5] = [("${{", "}}"), ("{{", "}}"), ("${", "}"), ("$(", ")"), ("<", ">")];
 
 /// Returns the line with a hole for each `$NAME`, `${NAME}`, `$(NAME)`, `{{ name }}`, `${{ name }}` and `<name>`.
-// RENAME replace_placeholders_with_holes
-pub(in crate::compose) fn with_holes(line: &str) -> String {
+pub(in crate::compose) fn replace_placeholders_with_holes(line: &str) -> String {
     let mut result = String::new();
     let mut rest = line;
     while let Some(first) = rest.chars().next() {

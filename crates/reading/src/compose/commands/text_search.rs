@@ -3,9 +3,9 @@
 //! The text is not interpreted as a script. Only the words of each line are read.
 
 use super::command::{ComposeCommand, PlainAssignment};
-use super::placeholders::with_holes;
+use super::placeholders::replace_placeholders_with_holes;
 use crate::by_name;
-use crate::compose::command_line::{CommandLine, is_compose_program, stack_deploy_line};
+use crate::compose::command_line::{CommandLine, is_compose_program, parse_stack_deploy};
 use crate::compose::start::StartEvidence;
 use crate::source::path;
 use crate::text::Holes as _;
@@ -90,7 +90,7 @@ impl CommandScanner<'_> {
                 command.files.clone_from(&self.exported_files);
             }
 
-            command.folders = self.possible_working_directories();
+            command.working_directories = self.possible_working_directories();
             command.file = self.file.to_owned();
             self.commands.push(command);
             index = next_index;
@@ -136,7 +136,10 @@ fn starts_with_command(line: &str) -> bool {
 /// Replaces placeholders with holes and backslashes with slashes. Also removes the opening quote in `COMPOSE_FILE="a.yml"`, so that
 /// the assignment stays one word.
 fn normalise_line(line: &str) -> String {
-    with_holes(line).replace('\\', "/").replace("FILE=\"", "FILE=").replace("FILE='", "FILE=")
+    replace_placeholders_with_holes(line)
+        .replace('\\', "/")
+        .replace("FILE=\"", "FILE=")
+        .replace("FILE='", "FILE=")
 }
 
 /// Splits a line at blanks, quotes and brackets, so that `["docker", "compose"]` has the same words as `docker compose`.
@@ -156,13 +159,13 @@ fn runs_on_remote_machine(line: &str) -> bool {
 fn parse_command_at(file: &str, words: &[&str], index: usize) -> Option<(ComposeCommand, usize)> {
     let (preceding_words, rest) = words.split_at_checked(index)?;
     if let Some((_, file_list)) = rest.first()?.split_once("COMPOSE_FILE=") {
-        let mut command = ComposeCommand { basis: StartEvidence::Mentioned, ..ComposeCommand::default() };
-        command.set("COMPOSE_FILE", file_list);
+        let mut command = ComposeCommand { evidence: StartEvidence::Mentioned, ..ComposeCommand::default() };
+        command.apply_compose_variable("COMPOSE_FILE", file_list);
         return Some((command, index + 1));
     }
 
     let (line, evidence) = match rest {
-        ["stack", "deploy" | "up", ..] => (stack_deploy_line(rest)?, StartEvidence::Described),
+        ["stack", "deploy" | "up", ..] => (parse_stack_deploy(rest)?, StartEvidence::Described),
         [program, ..] if is_compose_program(program) => {
             (CommandLine::from_options(rest, 1), StartEvidence::Described)
         }
@@ -180,18 +183,18 @@ fn parse_command_at(file: &str, words: &[&str], index: usize) -> Option<(Compose
         StartEvidence::Mentioned => command.files.len() > 1,
         _ => !command.files.is_empty() || !command.env_files.is_empty(),
     };
-    let starts_project = command.basis != StartEvidence::Mentioned;
+    let starts_project = command.evidence != StartEvidence::Mentioned;
     if !names_files && !starts_project {
         return None;
     }
-    Some((command, index + line.verb))
+    Some((command, index + line.verb_index))
 }
 
 /// Applies the assignments directly before a command, such as `STAGE=prod` in `STAGE=prod docker compose up`.
 fn apply_leading_assignments(command: &mut ComposeCommand, file: &str, preceding_words: &[&str]) {
     for word in preceding_words.iter().rev().skip_while(|word| **word == "docker") {
         let Some((name, value)) = word.split_once('=') else { break };
-        command.set(name, value);
+        command.apply_compose_variable(name, value);
 
         // In a guide, a value other than a stage or a number is usually a placeholder.
         let is_real_value =
@@ -201,7 +204,7 @@ fn apply_leading_assignments(command: &mut ComposeCommand, file: &str, preceding
                 file: file.to_owned(),
                 name: name.to_owned(),
                 value: value.to_owned(),
-                places: None,
+                name_and_value_ranges: None,
             });
         }
     }

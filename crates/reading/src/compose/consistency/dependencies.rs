@@ -10,7 +10,7 @@ use crate::text::{Slice, Text};
 pub(super) fn dependency_names(service: &ComposeService) -> impl Iterator<Item = Slice<'_>> {
     let depends_on = service.depends_on.iter().map(|dependency| dependency.service.slice());
     let links = service.links.iter().map(|(linked_service, _)| linked_service.slice());
-    let needs = service.needs.iter().map(Text::slice);
+    let needs = service.shared_services.iter().map(Text::slice);
     depends_on.chain(links).chain(network_owner(service)).chain(needs)
 }
 
@@ -86,7 +86,7 @@ fn edges_by_service(services: &[ServiceWithReferences]) -> Vec<Vec<Edge<'_>>> {
     let mut edges = Vec::with_capacity(services.len());
     for references in services {
         let service_edges = dependency_names(&references.service).filter_map(|reference| {
-            let target = *index_by_name.get(reference.known()?)?;
+            let target = *index_by_name.get(reference.known_str()?)?;
             Some(Edge { target, reference })
         });
         edges.push(service_edges.collect());

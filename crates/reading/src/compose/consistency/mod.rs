@@ -3,7 +3,7 @@
 mod dependencies;
 mod undeclared;
 
-pub(super) use undeclared::{UndeclaredItem, UndeclaredUse, declared, lacks};
+pub(super) use undeclared::{UndeclaredItem, UndeclaredUse, declared_resources, find_undeclared_uses};
 
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::project::ComposeService;
@@ -45,7 +45,7 @@ fn check_network_mode(references: &ServiceWithReferences, problems: &mut Compose
     let service = &references.service;
     if let Some(mode) = &service.network_mode
         && let Some(network) = references.networks.first()
-        && mode.known().is_some_and(|mode| !mode.is_empty())
+        && mode.known_str().is_some_and(|mode| !mode.is_empty())
     {
         problems.refuse(network.span(), Some(service.name.as_str()), MODE_WITH_NETWORKS);
     }
@@ -63,12 +63,12 @@ fn check_container_name<'s>(
         problems.refuse(container_name.span(), Some(service.name.as_str()), NAME_WITH_REPLICAS);
     }
 
-    if let Some(name) = container_name.known()
+    if let Some(name) = container_name.known_str()
         && !used_names.insert(name)
     {
         let span = container_name.span();
         let service = service.name.as_str().to_owned();
-        problems.add(span, ComposeProblem::ContainerNameTwice { span, name: name.to_owned(), service });
+        problems.add(span, ComposeProblem::DuplicateContainerName { span, name: name.to_owned(), service });
     }
 }
 
@@ -81,5 +81,5 @@ fn check_replicas(service: &ComposeService, problems: &mut ComposeProblems) {
 }
 
 fn replica_count(service: &ComposeService) -> Option<i64> {
-    service.replicas.as_ref()?.known()?.parse().ok()
+    service.replicas.as_ref()?.known_str()?.parse().ok()
 }

@@ -3,7 +3,7 @@
 //! These uses are not reported here, because another file may complete the project.
 
 use super::dependencies::{dependency_names, network_owner};
-use crate::compose::merged_files::{MergedFiles, RawTop};
+use crate::compose::merged_files::{MergedFiles, RawResource};
 use crate::compose::named::NamedItems;
 use crate::compose::project::ComposeService;
 use crate::compose::service::ServiceWithReferences;
@@ -41,15 +41,20 @@ pub(in crate::compose) struct UndeclaredUse {
     /// The message to report if no other file provides the item.
     pub(in crate::compose) message: String,
     /// The location of the service's name if the use is in another file, as it is for a field inherited through `extends`.
-    // RENAME extending_service
-    pub(in crate::compose) extending: Option<Span>,
+    pub(in crate::compose) extending_service: Option<Span>,
 }
 
 impl UndeclaredUse {
     fn new(service: &ComposeService, item: UndeclaredItem, span: Span, message: String) -> UndeclaredUse {
         let name_span = service.name.span();
         let extending = if name_span.file == span.file { None } else { Some(name_span) };
-        UndeclaredUse { item, span, service: service.name.as_str().to_owned(), message, extending }
+        UndeclaredUse {
+            item,
+            span,
+            service: service.name.as_str().to_owned(),
+            message,
+            extending_service: extending,
+        }
     }
 }
 
@@ -57,9 +62,8 @@ impl UndeclaredUse {
 type ItemVariant = fn(String) -> UndeclaredItem;
 
 /// Returns the networks, volumes, configs, secrets and models that a project declares, and so can provide to other files.
-// RENAME declared_resources
-pub(in crate::compose) fn declared(merged: &MergedFiles) -> Vec<UndeclaredItem> {
-    let sections: [(&NamedItems<RawTop>, ItemVariant); 5] = [
+pub(in crate::compose) fn declared_resources(merged: &MergedFiles) -> Vec<UndeclaredItem> {
+    let sections: [(&NamedItems<RawResource>, ItemVariant); 5] = [
         (&merged.networks, UndeclaredItem::Network),
         (&merged.volumes, UndeclaredItem::Volume),
         (&merged.configs, UndeclaredItem::Config),
@@ -75,15 +79,14 @@ pub(in crate::compose) fn declared(merged: &MergedFiles) -> Vec<UndeclaredItem> 
 }
 
 /// Returns each use of an undeclared item by an enabled service. Compose does not check disabled services.
-// RENAME find_undeclared_uses
-pub(in crate::compose) fn lacks(
+pub(in crate::compose) fn find_undeclared_uses(
     merged: &MergedFiles,
     services: &[ServiceWithReferences],
 ) -> Vec<UndeclaredUse> {
     let declarations = Declarations::new(merged, services);
 
     let mut uses = Vec::new();
-    for references in services.iter().filter(|references| references.is_on) {
+    for references in services.iter().filter(|references| references.is_enabled) {
         uses.extend(missing_image(references));
         declarations.check_networks(references, &mut uses);
         declarations.check_resources(references, &mut uses);
@@ -97,7 +100,7 @@ fn missing_image(references: &ServiceWithReferences) -> Option<UndeclaredUse> {
     let service = &references.service;
     let has_image = service.image.as_ref().is_some_and(|image| !image.as_str().is_empty());
     // A service with a `provider` needs no image, and a base that could not be read may have one.
-    if has_image || service.build.is_some() || references.provider || references.is_cut {
+    if has_image || service.build.is_some() || references.has_provider || references.has_missing_base {
         return None;
     }
 
@@ -124,17 +127,18 @@ impl<'p> Declarations<'p> {
             merged,
             is_enabled_by_service: indexed
                 .iter()
-                .map(|references| (references.service.name.as_str(), references.is_on))
+                .map(|references| (references.service.name.as_str(), references.is_enabled))
                 .collect(),
             services_with_build: with_build.map(|references| references.service.name.as_str()).collect(),
-            has_default_network: merged.networks.has("default") || services.iter().any(is_on_default_network),
+            has_default_network: merged.networks.contains("default")
+                || services.iter().any(is_on_default_network),
         }
     }
 
     fn check_networks(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
         for network in &references.networks {
-            let Some(name) = network.known() else { continue };
-            if self.merged.networks.has(name) || (name == "default" && self.has_default_network) {
+            let Some(name) = network.known_str() else { continue };
+            if self.merged.networks.contains(name) || (name == "default" && self.has_default_network) {
                 continue;
             }
 
@@ -145,7 +149,7 @@ impl<'p> Declarations<'p> {
     }
 
     fn check_resources(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
-        let sections: [(&str, &[Text], &NamedItems<RawTop>, ItemVariant); 4] = [
+        let sections: [(&str, &[Text], &NamedItems<RawResource>, ItemVariant); 4] = [
             ("volume", &references.volumes, &self.merged.volumes, UndeclaredItem::Volume),
             ("config", &references.configs, &self.merged.configs, UndeclaredItem::Config),
             ("secret", &references.secrets, &self.merged.secrets, UndeclaredItem::Secret),
@@ -154,8 +158,8 @@ impl<'p> Declarations<'p> {
 
         for (kind, used_names, section, variant) in sections {
             for used_name in used_names {
-                if let Some(name) = used_name.known()
-                    && !section.has(name)
+                if let Some(name) = used_name.known_str()
+                    && !section.contains(name)
                 {
                     let message = format!("the {kind} `{name}` is not declared");
                     uses.push(UndeclaredUse::new(
@@ -171,8 +175,8 @@ impl<'p> Declarations<'p> {
 
     /// Checks that each service whose image is used as a build context exists and is built.
     fn check_build_contexts(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
-        for context in &references.contexts {
-            let Some(name) = context.known() else { continue };
+        for context in &references.build_contexts {
+            let Some(name) = context.known_str() else { continue };
             let message = if !self.is_enabled_by_service.contains_key(name) {
                 format!("the service `{name}` does not exist")
             } else if !self.services_with_build.contains(name) {
@@ -188,7 +192,7 @@ impl<'p> Declarations<'p> {
 
     fn check_dependencies(&self, service: &ComposeService, uses: &mut Vec<UndeclaredUse>) {
         for dependency in dependency_names(service) {
-            let Some(name) = dependency.known() else { continue };
+            let Some(name) = dependency.known_str() else { continue };
             let message = match self.is_enabled_by_service.get(name) {
                 None => format!("the service `{name}` does not exist"),
                 Some(false) if !is_optional_dependency(service, name) => {
@@ -204,12 +208,12 @@ impl<'p> Declarations<'p> {
 }
 
 fn refers_to_service(references: &ServiceWithReferences) -> bool {
-    !references.contexts.is_empty() || dependency_names(&references.service).next().is_some()
+    !references.build_contexts.is_empty() || dependency_names(&references.service).next().is_some()
 }
 
 /// Returns `true` if the service is attached to the network `default`, which Compose then declares (`loader/normalize.go`).
 fn is_on_default_network(references: &ServiceWithReferences) -> bool {
-    if references.provider || references.service.network_mode.is_some() {
+    if references.has_provider || references.service.network_mode.is_some() {
         return false;
     }
     references.networks.is_empty() || references.networks.iter().any(|network| network.as_str() == "default")

@@ -26,7 +26,7 @@ pub(super) struct ComposeDocument<'v> {
 impl ComposeDocument<'_> {
     /// Returns `true` if violations of the schema are reported. A template is exempt, because Compose only sees its rendered form.
     pub(super) fn is_validated(self) -> bool {
-        self.role == DocumentRole::Project && !self.values.file.has_template
+        self.role == DocumentRole::Project && !self.values.file.is_template
     }
 
     /// Combines a node of this document with its file and scope.

@@ -22,14 +22,14 @@ pub(super) fn read_jobs(
         if let Some((node, message)) = check_job(values, name, job) {
             loader.problems.refuse(values.span(node), None, message);
         }
-        loader.jobs.insert(name.to_owned());
+        loader.job_names.insert(name.to_owned());
     }
 }
 
 /// Returns the first violation in a job.
 fn check_job(values: &InterpolatedFile, name: &str, job: MappingEntry) -> Option<SchemaViolation> {
     let tree = values.tree();
-    if !schema::is_name(name) {
+    if !schema::is_valid_name(name) {
         return Some((job.key, format!("`{name}` is not a valid job name")));
     }
     if !tree.is_mapping(job.value) {
@@ -43,7 +43,8 @@ fn check_job(values: &InterpolatedFile, name: &str, job: MappingEntry) -> Option
     // Each job is validated on its own, as if no other file set or overrode its fields.
     let has_earlier_value = |_: &[&str]| false;
     let is_last_layer = true;
-    let schema_violation = schema::resource(values, "job", job.value, &has_earlier_value, is_last_layer);
+    let schema_violation =
+        schema::check_resource(values, "job", job.value, &has_earlier_value, is_last_layer);
 
     let (node, message) = schema_violation.or(field_violation)?;
     Some((node, format!("job `{name}`: {message}")))

@@ -22,8 +22,7 @@ use crate::yaml::NodeId;
 
 impl ProjectLoader<'_, '_> {
     /// Merges `files` in order, so that later files override earlier ones.
-    // RENAME merge_files
-    pub(super) fn model(&mut self, files: &[FileId], scope: u32) -> MergedFiles {
+    pub(super) fn merge_files(&mut self, files: &[FileId], scope: u32) -> MergedFiles {
         let mut merged = MergedFiles::default();
         for file in files {
             self.merge_file(*file, scope, &mut merged);
@@ -49,26 +48,27 @@ impl ProjectLoader<'_, '_> {
 
     /// Returns `true` if the current file is one of the project's own, rather than one that `include` brought in.
     fn is_reading_main_file(&self) -> bool {
-        self.including.is_empty()
+        self.include_stack.is_empty()
     }
 
     /// Returns `true` if the project has no top-level keys, and no problem explains why.
     fn should_report_empty_project(&self) -> bool {
-        if !self.top.is_empty() || !self.is_reading_main_file() {
+        if !self.top_level_keys.is_empty() || !self.is_reading_main_file() {
             return false;
         }
 
         let problems = &self.problems.list;
-        let is_rejected = problems.iter().any(|problem| problem.refusal(self.store.sources).is_some());
+        let is_rejected = problems.iter().any(|problem| problem.refusal(self.file_cache.sources).is_some());
         // An included file that was not read may have the services.
-        let has_unread_input = problems.iter().any(|problem| matches!(problem, ComposeProblem::NotSeen(_)));
+        let has_unread_input =
+            problems.iter().any(|problem| matches!(problem, ComposeProblem::UnreadInput(_)));
         !is_rejected && !has_unread_input
     }
 
     fn merge_file(&mut self, file: FileId, scope: u32, merged: &mut MergedFiles) {
-        self.store.note(file, "compose file");
-        let values = self.values(file, scope);
-        file_checks::report_syntax_errors(self.store.sources, &values.file, &mut self.problems);
+        self.file_cache.record_use(file, "compose file");
+        let values = self.interpolated_file(file, scope);
+        file_checks::report_syntax_errors(self.file_cache.sources, &values.file, &mut self.problems);
 
         let roots = values.tree().documents();
         for &root in roots {
@@ -95,14 +95,14 @@ impl ProjectLoader<'_, '_> {
         resets::validate_and_apply(self, merged, &tag_resets, MergeStage::Document);
         self.resolve_extends(&mut content, &tag_resets);
         self.assign_document_number(&mut content);
-        merged.over(content);
+        merged.merge_later(content);
     }
 
     /// Forgets the top-level keys of earlier documents that `document` removes with `!reset`.
     fn forget_removed_top_level_keys(&mut self, document: ComposeDocument<'_>) {
         let values = document.values;
-        for key in values.file.removed(document.root).filter_map(|(key, _)| values.tree().str(key)) {
-            self.top.remove(key);
+        for key in values.file.reset_entries_of(document.root).filter_map(|(key, _)| values.tree().str(key)) {
+            self.top_level_keys.remove(key);
             self.extensions.remove(key);
         }
     }
@@ -110,7 +110,7 @@ impl ProjectLoader<'_, '_> {
     /// Records the top-level `x-` values, and reports those that cannot be merged with the values of earlier documents.
     fn merge_top_level_extensions(&mut self, document: ComposeDocument<'_>) {
         let values = document.values;
-        if values.file.has_template {
+        if values.file.is_template {
             return;
         }
 
@@ -133,7 +133,7 @@ impl ProjectLoader<'_, '_> {
     }
 
     fn check_extension_merge(&mut self, key: &str, earlier: ScopedNode, later: MergeOperand<'_>) {
-        let earlier_values = self.values(earlier.file, earlier.scope);
+        let earlier_values = self.interpolated_file(earlier.file, earlier.scope);
         let earlier = MergeOperand::unexpanded(&earlier_values, earlier.node);
         if let Some((node, message)) = canonical::find_extension_conflict(key, earlier, later) {
             self.problems.refuse(later.values.span(node), None, message);
@@ -149,24 +149,24 @@ impl ProjectLoader<'_, '_> {
                 // `version` is dropped, and `include` is replaced by the sections that it brings in.
                 "version" | "include" => false,
                 // An included file only contributes its sections.
-                _ => self.is_reading_main_file() || key == "jobs" || TopLevelSection::named(key).is_some(),
+                _ => self.is_reading_main_file() || key == "jobs" || TopLevelSection::from_key(key).is_some(),
             };
             if is_kept {
-                self.top.insert(key.to_owned());
+                self.top_level_keys.insert(key.to_owned());
             }
         }
     }
 
     /// Marks the layers in `content` with the number of the current document.
     fn assign_document_number(&mut self, content: &mut MergedFiles) {
-        self.numbered += 1;
-        for layer in content.services.each().flat_map(|service| &mut service.layers) {
+        self.document_count += 1;
+        for layer in content.services.values_mut().flat_map(|service| &mut service.layers) {
             // A layer from an included file already has the number of its own document.
             if layer.document == 0 {
-                layer.document = self.numbered;
+                layer.document = self.document_count;
             }
             if self.is_reading_main_file() {
-                layer.main = self.numbered;
+                layer.main_document = self.document_count;
             }
         }
     }

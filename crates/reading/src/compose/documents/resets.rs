@@ -16,7 +16,7 @@ pub(super) fn validate_and_apply(
 ) {
     let affected = AffectedItems::new(resets, TopLevelSection::Services);
     for (name, raw_service) in merged.services.iter().filter(|(name, _)| affected.contains(name)) {
-        service::look(loader, merged, name, raw_service, stage);
+        service::check_at_stage(loader, merged, name, raw_service, stage);
     }
 
     for (section, kind, items) in merged.resources() {
@@ -26,7 +26,7 @@ pub(super) fn validate_and_apply(
         }
     }
 
-    merged.apply(resets);
+    merged.apply_resets(resets);
 }
 
 /// The items of one top-level section that tags remove, in whole or in part.

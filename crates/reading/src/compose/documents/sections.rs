@@ -2,7 +2,7 @@
 
 use super::document::{ComposeDocument, DocumentRole};
 use super::{jobs, resets, services};
-use crate::compose::merged_files::{MergedFiles, RawTop, TagReset, TopLevelSection};
+use crate::compose::merged_files::{MergedFiles, RawResource, TagReset, TopLevelSection};
 use crate::compose::project_loader::{MergeStage, ProjectLoader};
 use crate::compose::{file_checks, schema};
 use crate::yaml::{MappingEntry, NodeId, ScalarType};
@@ -19,7 +19,7 @@ pub(super) fn read_document(
     }
 
     file_checks::report_interpolation_problems(values, root, &mut loader.problems);
-    if role == DocumentRole::Project && values.file.has_unbounded {
+    if role == DocumentRole::Project && values.file.has_infinity_or_nan {
         file_checks::report_non_finite_numbers(values, root, &mut loader.problems);
     }
 
@@ -41,14 +41,14 @@ impl SectionReader<'_, '_, '_> {
     fn read_top_level(&mut self) {
         let ComposeDocument { values, root, role, .. } = self.document;
         let tree = values.tree();
-        for (key, _) in values.file.removed(root) {
-            self.resets.extend(tree.str(key).and_then(TopLevelSection::named).map(TagReset::Section));
+        for (key, _) in values.file.reset_entries_of(root) {
+            self.resets.extend(tree.str(key).and_then(TopLevelSection::from_key).map(TagReset::Section));
         }
 
         let mut include = None;
         for entry in tree.entries(root) {
             let Some(key) = tree.str(entry.key) else { continue };
-            if let Some(section) = TopLevelSection::named(key) {
+            if let Some(section) = TopLevelSection::from_key(key) {
                 self.read_section(section, key, entry);
             } else if key == "include" {
                 include = Some(entry.value);
@@ -69,8 +69,10 @@ impl SectionReader<'_, '_, '_> {
         let values = self.document.values;
         match key {
             "version" | "name" => {
-                let is_string =
-                    matches!(values.plain(entry.value), Some(ScalarType::String | ScalarType::Timestamp));
+                let is_string = matches!(
+                    values.scalar_type(entry.value),
+                    Some(ScalarType::String | ScalarType::Timestamp)
+                );
                 if !is_string && !self.keeps_earlier_value(key, entry.value) {
                     self.reject(entry.value, format!("`{key}` is not a string"));
                 }
@@ -89,7 +91,7 @@ impl SectionReader<'_, '_, '_> {
 
     /// Returns `true` if `value` is null and an earlier document has the top-level `key`, whose value then stays.
     fn keeps_earlier_value(&self, key: &str, value: NodeId) -> bool {
-        self.document.values.is_null(value) && self.loader.top.contains(key)
+        self.document.values.is_null(value) && self.loader.top_level_keys.contains(key)
     }
 
     fn read_section(&mut self, section: TopLevelSection, key: &str, entry: MappingEntry) {
@@ -110,7 +112,7 @@ impl SectionReader<'_, '_, '_> {
             return;
         }
 
-        for (name, _) in values.file.removed(entry.value) {
+        for (name, _) in values.file.reset_entries_of(entry.value) {
             self.resets.extend(tree.str(name).map(|name| TagReset::Item(section, name.into())));
         }
         for item in tree.entries(entry.value) {
@@ -129,12 +131,12 @@ impl SectionReader<'_, '_, '_> {
         if section == TopLevelSection::Services {
             let service =
                 services::read_service(document, name, item, &mut self.resets, &mut self.loader.problems);
-            self.content.services.entry(name, || service);
+            self.content.services.get_or_insert_with(name, || service);
         } else {
             self.validate_resource(section, section_key, name, item);
             let new_resource =
-                || RawTop { key: document.scoped(item.key), layers: vec![document.scoped(item.value)] };
-            self.content.top(section).entry(name, new_resource);
+                || RawResource { key: document.scoped(item.key), layers: vec![document.scoped(item.value)] };
+            self.content.resources_mut(section).get_or_insert_with(name, new_resource);
         }
     }
 
@@ -147,7 +149,7 @@ impl SectionReader<'_, '_, '_> {
         resource: MappingEntry,
     ) {
         let values = self.document.values;
-        if values.file.has_template {
+        if values.file.is_template {
             return;
         }
 
@@ -158,7 +160,7 @@ impl SectionReader<'_, '_, '_> {
             self.reject(resource.key, format!("`{section_key}.{name}` is not a mapping"));
         }
 
-        if is_extended && let Some((node, message)) = schema::resource_cast_fault(values, resource.value) {
+        if is_extended && let Some((node, message)) = schema::check_resource_casts(values, resource.value) {
             self.reject(node, format!("{section_key} `{name}`: {message}"));
         }
     }
@@ -170,13 +172,13 @@ impl SectionReader<'_, '_, '_> {
 
         // Only the tags inside the document's services apply to included files (`loader/include.go`, `importResource`).
         let resets_inside_services = self.resets.iter().filter(|reset| match reset {
-            TagReset::Field(name, _) | TagReset::Entry(name, _) => self.content.services.has(name),
+            TagReset::Field(name, _) | TagReset::Entry(name, _) => self.content.services.contains(name),
             TagReset::Section(_) | TagReset::Item(..) => false,
         });
         let resets_inside_services: Vec<TagReset> = resets_inside_services.cloned().collect();
         resets::validate_and_apply(self.loader, &mut included, &resets_inside_services, MergeStage::Included);
 
-        included.over(std::mem::take(&mut self.content));
+        included.merge_later(std::mem::take(&mut self.content));
         self.content = included;
     }
 

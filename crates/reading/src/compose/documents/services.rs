@@ -4,7 +4,7 @@ use super::document::{ComposeDocument, DocumentRole};
 use crate::compose::field::Field;
 use crate::compose::merged_files::{FieldLayer, RawService, TagReset};
 use crate::compose::problem::ComposeProblems;
-use crate::compose::tags::{tags_below_merge, tags_of_entries};
+use crate::compose::tags::{collect_entry_tags, collect_merged_tags};
 use crate::compose::{extends, schema};
 use crate::yaml::{MappingEntry, NodeId, YamlKind, YamlTree};
 
@@ -20,13 +20,13 @@ pub(super) fn read_service(
     let mut service = RawService::new(document.scoped(entry.key));
     let mut reject = |message: String| problems.refuse(values.span(entry.key), Some(name), message);
 
-    if document.is_validated() && !schema::is_name(name) {
+    if document.is_validated() && !schema::is_valid_name(name) {
         reject(format!("`{name}` is not a valid service name"));
     }
     if document.is_validated() && is_outdented_field(values.tree(), name, entry.value) {
         reject(format!("`{name}` is read as a service: indent it under the service it belongs to"));
         // This prevents a second finding about the missing image.
-        service.is_cut = true;
+        service.may_lack_fields = true;
         return service;
     }
 
@@ -66,11 +66,11 @@ fn read_fields(
             continue;
         };
 
-        if values.file.has_tags {
+        if values.file.has_merge_tags {
             if values.is_override(entry.value) {
                 resets.push(TagReset::Field(service_name.into(), field));
             }
-            tags_of_entries(values, service_name, field, entry.value, document.scope, resets);
+            collect_entry_tags(values, service_name, field, entry.value, document.scope, resets);
         }
 
         // An empty `develop:` does not override its old name `x-develop`.
@@ -92,10 +92,10 @@ fn collect_removed_fields(
     resets: &mut Vec<TagReset>,
 ) {
     let values = document.values;
-    if values.file.has_tags {
-        tags_below_merge(values, service_name, mapping, document.scope, resets);
+    if values.file.has_merge_tags {
+        collect_merged_tags(values, service_name, mapping, document.scope, resets);
     }
-    for (key, _) in values.file.removed(mapping) {
+    for (key, _) in values.file.reset_entries_of(mapping) {
         if let Some(field) = values.tree().str(key).and_then(Field::named) {
             resets.push(TagReset::Field(service_name.into(), field));
         }
@@ -107,12 +107,12 @@ fn new_layer(document: ComposeDocument<'_>, field: Field, entry: MappingEntry) -
     FieldLayer {
         field,
         key: entry.key,
-        at: document.scoped(entry.value),
+        value: document.scoped(entry.value),
         is_null: document.values.is_null(entry.value),
-        drops: None,
+        reset_layer_count: None,
         is_base: false,
         document: 0,
-        main: 0,
+        main_document: 0,
     }
 }
 

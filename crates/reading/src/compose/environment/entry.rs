@@ -27,7 +27,13 @@ pub(super) fn parse_entry(
         Some(value) => Some(value.to_text()),
         None => inherited_value(&values.scope.variables, name.as_str(), name.span()),
     };
-    Some(Variable { name: name.to_text(), value, from_file: false, listed: true, overrides: Vec::new() })
+    Some(Variable {
+        name: name.to_text(),
+        value,
+        is_from_env_file: false,
+        is_list_entry: true,
+        overrides: Vec::new(),
+    })
 }
 
 /// Returns the value that an entry without one, such as `- NAME` at `span`, takes from the project's `variables`.
@@ -36,8 +42,8 @@ pub(super) fn inherited_value(variables: &ComposeVariables, name: &str, span: Sp
         VariableValue::Unset => None,
         VariableValue::Unknown => Some(Text::hole(span)),
         VariableValue::Set(value) => {
-            let mut text = Text::at(span);
-            text.push_use(value.slice(), VariableReference { span, name: name.into() });
+            let mut text = Text::empty_at(span);
+            text.push_variable_value(value.slice(), VariableReference { span, name: name.into() });
             Some(text)
         }
     }

@@ -6,7 +6,7 @@ use super::entry::parse_entry;
 use super::list::read_list;
 use super::mapping::EnvironmentMapping;
 use crate::compose::field::Field;
-use crate::compose::layers::{has_own, refuse_null};
+use crate::compose::layers::{extending_service_has_value, refuse_null};
 use crate::compose::merged_files::{FieldLayer, RawService};
 use crate::compose::project_loader::{MergeStage, ProjectLoader, TOO_LARGE};
 use crate::compose::values::InterpolatedFile;
@@ -24,7 +24,8 @@ pub(super) fn read_inline_environment(
     service_name: &str,
     service: &RawService,
 ) -> (VariableTable, Option<InputGap>) {
-    let mut value_layers = service.of(Field::Environment).filter(|layer| layer.drops.is_none());
+    let mut value_layers =
+        service.layers_of(Field::Environment).filter(|layer| layer.reset_layer_count.is_none());
     let mut reader = InlineReader {
         service_name,
         service,
@@ -35,7 +36,7 @@ pub(super) fn read_inline_environment(
         gap: None,
     };
 
-    for (index, layer) in service.of(Field::Environment).enumerate() {
+    for (index, layer) in service.layers_of(Field::Environment).enumerate() {
         reader.read_layer(loader, index, layer);
     }
     (reader.table, reader.gap)
@@ -57,15 +58,15 @@ struct InlineReader<'s> {
 impl InlineReader<'_> {
     /// Reads the layer that has `index` among those of `environment`.
     fn read_layer(&mut self, loader: &mut ProjectLoader<'_, '_>, index: usize, layer: &FieldLayer) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        self.table.place += 1;
-        if layer.drops.is_some() {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        self.table.current_layer += 1;
+        if layer.reset_layer_count.is_some() {
             self.remove_reset_variable(&values, layer);
             return;
         }
 
-        let node = layer.at.node;
-        if !loader.spend(&values, node) {
+        let node = layer.value.node;
+        if !loader.spend_entries(&values, node) {
             self.gap = Some(InputGap::new(values.span(node), GapCause::OverLimit, TOO_LARGE));
             return;
         }
@@ -114,7 +115,7 @@ impl InlineReader<'_> {
         index: usize,
         layer: &FieldLayer,
     ) {
-        let mapping = EnvironmentMapping { values, node: layer.at.node, service_name: self.service_name };
+        let mapping = EnvironmentMapping { values, node: layer.value.node, service_name: self.service_name };
         let project_scope = loader.scope(PROJECT_SCOPE);
         if !self.is_merged {
             mapping.read_unmerged(&project_scope.variables, &mut loader.problems, &mut self.table);
@@ -142,8 +143,8 @@ impl InlineReader<'_> {
         values: &InterpolatedFile,
         layer: &FieldLayer,
     ) {
-        let text = values.string(layer.at.node);
-        let becomes_list = self.has_earlier_value || has_own(self.service, layer);
+        let text = values.string(layer.value.node);
+        let becomes_list = self.has_earlier_value || extending_service_has_value(self.service, layer);
 
         if becomes_list {
             if let Some(text) = text
@@ -153,14 +154,14 @@ impl InlineReader<'_> {
             }
         } else if text.is_none_or(|text| !text.slice().has_hole()) {
             let message = "`environment` is neither a mapping nor a list";
-            loader.problems.refuse(values.span(layer.at.node), Some(self.service_name), message);
+            loader.problems.refuse(values.span(layer.value.node), Some(self.service_name), message);
         }
     }
 }
 
 /// Returns `true` if `layer` removes an entry while only one earlier layer has a value, so that nothing has been merged yet.
 fn resets_single_layer(layer: &FieldLayer) -> bool {
-    layer.drops == Some(1)
+    layer.reset_layer_count == Some(1)
 }
 
 /// Returns the keys that tags remove from the layer at `index` while it is still a mapping.
@@ -169,12 +170,14 @@ fn keys_reset_before_merge(
     service: &RawService,
     index: usize,
 ) -> HashSet<String> {
-    let following_resets =
-        service.of(Field::Environment).skip(index + 1).take_while(|layer| layer.drops.is_some());
+    let following_resets = service
+        .layers_of(Field::Environment)
+        .skip(index + 1)
+        .take_while(|layer| layer.reset_layer_count.is_some());
 
     let mut keys = HashSet::default();
     for reset in following_resets.filter(|layer| resets_single_layer(layer)) {
-        let values = loader.values(reset.at.file, reset.at.scope);
+        let values = loader.interpolated_file(reset.value.file, reset.value.scope);
         keys.extend(values.tree().str(reset.key).map(str::to_owned));
     }
     keys
@@ -192,14 +195,14 @@ struct MergePoint {
 impl MergePoint {
     /// Finds the merge point of the layer that has `index` among those of `environment`.
     fn new(loader: &ProjectLoader<'_, '_>, service: &RawService, index: usize) -> MergePoint {
-        let variables_of = |layer: &FieldLayer| Rc::clone(&loader.scope(layer.at.scope).variables);
+        let variables_of = |layer: &FieldLayer| Rc::clone(&loader.scope(layer.value.scope).variables);
         let layer_variables =
-            service.of(Field::Environment).nth(index).map_or_else(Rc::default, variables_of);
+            service.layers_of(Field::Environment).nth(index).map_or_else(Rc::default, variables_of);
 
         let mut is_first_in_scope = true;
         let mut innermost: Option<Rc<ComposeVariables>> = None;
-        for (other_index, other) in service.of(Field::Environment).enumerate() {
-            if other_index == index || other.drops.is_some() {
+        for (other_index, other) in service.layers_of(Field::Environment).enumerate() {
+            if other_index == index || other.reset_layer_count.is_some() {
                 continue;
             }
 
@@ -207,7 +210,7 @@ impl MergePoint {
             if other_index < index && ComposeVariables::is_inside(&other_variables, &layer_variables) {
                 is_first_in_scope = false;
             }
-            let shared = ComposeVariables::common(&layer_variables, &other_variables);
+            let shared = ComposeVariables::common_scope(&layer_variables, &other_variables);
             if innermost.as_ref().is_none_or(|innermost| !ComposeVariables::is_inside(innermost, &shared)) {
                 innermost = Some(shared);
             }

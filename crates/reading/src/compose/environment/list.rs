@@ -28,7 +28,7 @@ pub(super) fn read_list(
     for &item in items {
         let Some(text) = values.string(item) else {
             let span = values.span(item);
-            if values.file.has_template {
+            if values.file.is_template {
                 *gap = Some(InputGap::new(span, GapCause::Placeholder, "an entry is a template"));
                 continue;
             }
@@ -42,7 +42,7 @@ pub(super) fn read_list(
 
         // Compose only checks the name once all files are merged.
         let name = variable.name.as_str();
-        if ends_with_space(name) && !loader.is_draft() {
+        if ends_with_space(name) && !loader.is_partly_merged() {
             loader.problems.refuse(
                 variable.name.span(),
                 Some(service),
@@ -63,7 +63,10 @@ pub(super) fn read_list(
 fn variable_from_single_pair(values: &InterpolatedFile, item: NodeId) -> Option<Variable> {
     let entries = values.tree().entries(item);
     let [pair] = entries.as_slice() else { return None };
-    Some(Variable { listed: true, ..Variable::new(values.tree().text(pair.key)?, values.text(pair.value)) })
+    Some(Variable {
+        is_list_entry: true,
+        ..Variable::new(values.tree().text(pair.key)?, values.text(pair.value))
+    })
 }
 
 /// Returns the variable that `- NAME = value` was meant to set.

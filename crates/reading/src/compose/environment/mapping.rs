@@ -38,14 +38,14 @@ impl EnvironmentMapping<'_> {
 
         for entry in entries {
             let Some(name) = tree.text(entry.key) else { continue };
-            if name.as_str().starts_with("x-") && tree.plain(entry.value).is_some() {
+            if name.as_str().starts_with("x-") && tree.scalar_type(entry.value).is_some() {
                 let value =
                     self.values.text(entry.value).map_or_else(String::new, |text| text.as_str().to_owned());
                 extensions.push((name, value));
                 continue;
             }
 
-            if tree.plain(entry.key) != Some(ScalarType::String) || name.as_str().is_empty() {
+            if tree.scalar_type(entry.key) != Some(ScalarType::String) || name.as_str().is_empty() {
                 problems.refuse(
                     name.place(),
                     Some(self.service_name),
@@ -70,11 +70,11 @@ impl EnvironmentMapping<'_> {
         problems: &mut ComposeProblems,
     ) -> Option<Text> {
         let values = self.values;
-        match values.plain(value) {
+        match values.scalar_type(value) {
             Some(ScalarType::Null) => inherited_value(variables, name.as_str(), name.span()),
             Some(scalar_type) => {
                 let is_non_finite = scalar_type == ScalarType::Float
-                    && values.tree().str(value).is_some_and(scalar::is_unbounded);
+                    && values.tree().str(value).is_some_and(scalar::is_infinity_or_nan);
                 if is_non_finite {
                     let message = format!("Compose cannot convert the number in `{name}`");
                     problems.refuse(values.span(value), Some(self.service_name), message);
@@ -107,7 +107,7 @@ impl EnvironmentMapping<'_> {
             let variable = entry.into_variable(variables);
             let name = &variable.name;
             // Compose only checks the name once all files are merged.
-            if ends_with_space(name.as_str()) && !loader.is_draft() {
+            if ends_with_space(name.as_str()) && !loader.is_partly_merged() {
                 let message = format!("there is a space after the name `{name}`");
                 loader.problems.refuse(name.span(), Some(self.service_name), message);
             }
@@ -127,7 +127,7 @@ impl EnvironmentMapping<'_> {
             };
             may_repeat_names |= key.as_str().contains('=') || tree.is_sequence(entry.value);
 
-            match tree.plain(entry.value) {
+            match tree.scalar_type(entry.value) {
                 Some(ScalarType::Null) => list.push(ConvertedEntry { key, value: None }),
                 Some(_) => list.push(ConvertedEntry { key, value: self.values.text(entry.value) }),
                 // `A: [1, 2]` becomes `A=1` and `A=2`.
@@ -153,7 +153,7 @@ impl EnvironmentMapping<'_> {
         if self.values.is_template(node) {
             Text::hole(span)
         } else {
-            Text::decoded(self.values.printed(node), span)
+            Text::decoded(self.values.format_like_go(node), span)
         }
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn read(
     loads_env_files: bool,
 ) -> (Vec<Variable>, Option<InputGap>, Vec<OtherOption>) {
     let (inline_variables, mut gap) = inline::read_inline_environment(loader, service_name, service);
-    let env_files = service_env_files::files(loader, service_name, service);
+    let env_files = service_env_files::merged_env_files(loader, service_name, service);
     if !loads_env_files || env_files.is_empty() {
         return (inline_variables.into_list(), gap, Vec::new());
     }
@@ -35,7 +35,7 @@ pub(super) fn read(
     let env_file_options = env_files.iter().map(ServiceEnvFile::as_option).collect();
     let mut merged = VariableTable::default();
     for env_file in env_files {
-        service_env_files::one_file(loader, env_file, &inline_variables, &mut merged, &mut gap);
+        service_env_files::apply_env_file(loader, env_file, &inline_variables, &mut merged, &mut gap);
     }
     for variable in inline_variables.into_list() {
         merged.set(variable);
@@ -54,7 +54,7 @@ pub(super) fn read(
 /// Returns a problem if a value from an env file is still in quotes. `docker stack deploy` passes `A="1"` on with its quotes.
 fn check_quotes_from_raw_env_file(variable: &Variable, service_name: &str) -> Option<ComposeProblem> {
     let value = variable.value.as_ref()?;
-    if !variable.from_file || !entry::is_quoted(value.as_str()) {
+    if !variable.is_from_env_file || !entry::is_quoted(value.as_str()) {
         return None;
     }
     Some(ComposeProblem::QuotedValue {

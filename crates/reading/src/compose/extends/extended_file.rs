@@ -22,9 +22,9 @@ pub(super) fn load_extended_file(
 ) -> Option<usize> {
     let outer = loader.scope(extending_scope);
     let file = loader.open_referenced_file(file_path, &outer.folder, FileReference::Extends)?;
-    let folder = path::parent(loader.store.sources.name(file)).to_owned();
+    let folder = path::parent(loader.file_cache.sources.name(file)).to_owned();
     let scope = loader.add_scope(folder, Rc::clone(&outer.variables));
-    if let Some(index) = loader.extended.get(&(file, scope)) {
+    if let Some(index) = loader.extended_model_indexes.get(&(file, scope)) {
         return Some(*index);
     }
 
@@ -34,7 +34,7 @@ pub(super) fn load_extended_file(
     if !last_resets.is_empty() {
         loader.extended_resets.insert(index, Rc::new(last_resets));
     }
-    loader.extended.insert((file, scope), index);
+    loader.extended_model_indexes.insert((file, scope), index);
     Some(index)
 }
 
@@ -44,9 +44,9 @@ fn merge_documents(
     file: FileId,
     scope: u32,
 ) -> (MergedFiles, Vec<TagReset>) {
-    loader.store.note(file, "compose file");
-    let values = loader.values(file, scope);
-    file_checks::report_syntax_errors(loader.store.sources, &values.file, &mut loader.problems);
+    loader.file_cache.record_use(file, "compose file");
+    let values = loader.interpolated_file(file, scope);
+    file_checks::report_syntax_errors(loader.file_cache.sources, &values.file, &mut loader.problems);
 
     let mut merged = MergedFiles::default();
     let mut last_resets = Vec::new();
@@ -56,8 +56,8 @@ fn merge_documents(
         }
         let (document, resets) = loader.read_extended_document(&values, root, scope);
         check_canonical_form(loader, &document);
-        merged.apply(&resets);
-        merged.over(document);
+        merged.apply_resets(&resets);
+        merged.merge_later(document);
         last_resets = resets;
     }
     (merged, last_resets)
@@ -66,12 +66,12 @@ fn merge_documents(
 /// Reports values that have no canonical form. Compose checks this for all services of the file, even those that are not extended.
 fn check_canonical_form(loader: &mut ProjectLoader<'_, '_>, document: &MergedFiles) {
     for (name, service) in document.services.iter() {
-        for layer in service.layers.iter().filter(|layer| layer.drops.is_none()) {
-            let values = loader.values(layer.at.file, layer.at.scope);
+        for layer in service.layers.iter().filter(|layer| layer.reset_layer_count.is_none()) {
+            let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let field = layer.field.name();
             let violation = canonical::check_unless_overridden(loader, service, layer, |overridden| {
-                canonical::find_violation(&values, field, layer.at.node, overridden)
-                    .or_else(|| canonical::find_bind_without_source(&values, field, layer.at.node))
+                canonical::find_violation(&values, field, layer.value.node, overridden)
+                    .or_else(|| canonical::find_bind_without_source(&values, field, layer.value.node))
             });
 
             if let Some((node, message)) = violation {
@@ -84,8 +84,8 @@ fn check_canonical_form(loader: &mut ProjectLoader<'_, '_>, document: &MergedFil
 /// Reports the keys of the service `name` that are not fields. In an extended file, Compose only rejects them in a service that is
 /// extended.
 pub(super) fn report_unknown_keys(loader: &mut ProjectLoader<'_, '_>, service_key: ScopedNode, name: &str) {
-    let values = loader.values(service_key.file, service_key.scope);
-    if values.file.has_template {
+    let values = loader.interpolated_file(service_key.file, service_key.scope);
+    if values.file.is_template {
         return;
     }
 

@@ -13,7 +13,7 @@ use target::ExtendsTarget;
 
 use super::field::Field;
 use super::merged_files::{
-    ExtendsState, FieldLayer, MergedFiles, RawService, ScopedNode, TagReset, apply_one,
+    ExtendsState, FieldLayer, MergedFiles, RawService, ScopedNode, TagReset, apply_reset_to_layers,
 };
 use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;
@@ -53,12 +53,12 @@ struct Inheritance {
 impl ProjectLoader<'_, '_> {
     /// Resolves `extends` in each service of a `document`, whose tags remove the inherited values in `resets`.
     pub(super) fn resolve_extends(&mut self, document: &mut MergedFiles, resets: &[TagReset]) {
-        if !document.services.iter().any(|(_, service)| service.has(Field::Extends)) {
+        if !document.services.iter().any(|(_, service)| service.has_field(Field::Extends)) {
             return;
         }
 
         // The document is moved into the loader, so that its services are indexed like those of extended files.
-        let service_count = document.services.places();
+        let service_count = document.services.slot_count();
         let model = self.models.len();
         self.models.push(std::mem::take(document));
 
@@ -74,22 +74,24 @@ impl ProjectLoader<'_, '_> {
     }
 
     fn indexed_service(&self, index: ServiceIndex) -> Option<&RawService> {
-        self.models.get(index.model)?.services.at(index.position)
+        self.models.get(index.model)?.services.get_by_index(index.position)
     }
 
     fn indexed_service_mut(&mut self, index: ServiceIndex) -> Option<&mut RawService> {
-        self.models.get_mut(index.model)?.services.at_mut(index.position)
+        self.models.get_mut(index.model)?.services.get_by_index_mut(index.position)
     }
 
     /// Returns the last value of the service's `extends` field.
     fn extends_value(&self, index: ServiceIndex) -> Option<ScopedNode> {
-        Some(self.indexed_service(index)?.of(Field::Extends).last()?.at)
+        Some(self.indexed_service(index)?.layers_of(Field::Extends).last()?.value)
     }
 
     /// Replaces the `extends` field of a service with the layers of its base. `depth` counts the `extends` that led to the service.
     fn extend_service(&mut self, index: ServiceIndex, depth: u32, resets: &ResetsByService<'_>) {
         match self.indexed_service_mut(index) {
-            Some(service) if service.state == ExtendsState::New => service.state = ExtendsState::Busy,
+            Some(service) if service.extends_state == ExtendsState::Unresolved => {
+                service.extends_state = ExtendsState::Resolving
+            }
             _ => return,
         }
 
@@ -99,22 +101,22 @@ impl ProjectLoader<'_, '_> {
 
         if let Some(inheritance) = inheritance {
             let own_layers = std::mem::replace(&mut service.layers, inheritance.layers);
-            service.over(&own_layers);
-            service.links = inheritance.chain_length;
-            service.is_cut = inheritance.has_missing_base;
+            service.append_layers(&own_layers);
+            service.extends_depth = inheritance.chain_length;
+            service.may_lack_fields = inheritance.has_missing_base;
             service.unread_base = inheritance.unread_base;
         } else {
-            service.is_cut = service.has(Field::Extends);
+            service.may_lack_fields = service.has_field(Field::Extends);
             service.unread_base = file_span;
         }
         service.layers.retain(|layer| layer.field != Field::Extends);
-        service.state = ExtendsState::Done;
+        service.extends_state = ExtendsState::Resolved;
     }
 
     /// Returns the location of the path in the service's `extends.file`.
     fn extends_file_span(&mut self, index: ServiceIndex) -> Option<Span> {
         let extends = self.extends_value(index)?;
-        let values = self.values(extends.file, extends.scope);
+        let values = self.interpolated_file(extends.file, extends.scope);
         let file = values.tree().get(extends.node, "file")?;
         Some(values.string(file.value)?.span())
     }
@@ -127,7 +129,7 @@ impl ProjectLoader<'_, '_> {
         resets: &ResetsByService<'_>,
     ) -> Option<Inheritance> {
         let extends = self.extends_value(index)?;
-        let values = self.values(extends.file, extends.scope);
+        let values = self.interpolated_file(extends.file, extends.scope);
         let span = values.span(extends.node);
         let target = ExtendsTarget::read(&values, extends.node, &mut self.problems)?;
         if depth >= MAX_CHAIN_LENGTH {
@@ -149,7 +151,7 @@ impl ProjectLoader<'_, '_> {
             self.extend_service(base, depth + 1, &group_by_service(&file_resets));
         }
 
-        let is_in_extended_file = self.extended.values().any(|model| *model == base.model);
+        let is_in_extended_file = self.extended_model_indexes.values().any(|model| *model == base.model);
         if is_in_extended_file {
             let base_key = self.indexed_service(base)?.key;
             extended_file::report_unknown_keys(self, base_key, target.service.as_str());
@@ -170,7 +172,7 @@ impl ProjectLoader<'_, '_> {
         model: usize,
     ) -> Option<ServiceIndex> {
         let span = values.span(extends);
-        let Some(name) = base_name.known() else {
+        let Some(name) = base_name.known_str() else {
             let reason = "the name of the service in `extends` is unknown";
             self.problems.add_gap(Some(InputGap::new(span, GapCause::Placeholder, reason)));
             return None;
@@ -188,18 +190,18 @@ impl ProjectLoader<'_, '_> {
 
         let index = ServiceIndex { model, position };
         let base = self.indexed_service(index)?;
-        if base.state == ExtendsState::Busy {
+        if base.extends_state == ExtendsState::Resolving {
             self.problems.refuse(span, None, "this service extends itself, directly or through others");
             return None;
         }
-        self.bases.insert((base.key.file, name.to_owned()));
+        self.extended_services.insert((base.key.file, name.to_owned()));
         Some(index)
     }
 
     /// Copies the layers of a `base` whose own `extends` is resolved. A chain that is too long is reported at `extends_span`.
     fn inherit_from(&mut self, base: ServiceIndex, extends_span: Span) -> Option<Inheritance> {
         let base = self.indexed_service(base)?;
-        let chain_length = base.links + 1;
+        let chain_length = base.extends_depth + 1;
         if chain_length > MAX_CHAIN_LENGTH {
             self.report_chain_too_long(extends_span);
             return None;
@@ -209,12 +211,12 @@ impl ProjectLoader<'_, '_> {
         let layers = base
             .layers
             .iter()
-            .map(|layer| FieldLayer { is_base: true, document: 0, main: 0, ..*layer })
+            .map(|layer| FieldLayer { is_base: true, document: 0, main_document: 0, ..*layer })
             .collect();
         Some(Inheritance {
             layers,
             chain_length,
-            has_missing_base: base.is_cut,
+            has_missing_base: base.may_lack_fields,
             unread_base: base.unread_base,
         })
     }
@@ -227,10 +229,10 @@ impl ProjectLoader<'_, '_> {
         resets: &ResetsByService<'_>,
     ) {
         let Some(key) = self.indexed_service(index).map(|service| service.key) else { return };
-        let values = self.values(key.file, key.scope);
+        let values = self.interpolated_file(key.file, key.scope);
         let name = values.tree().str(key.node).unwrap_or("");
         for reset in resets.get(name).into_iter().flatten() {
-            apply_one(inherited, reset);
+            apply_reset_to_layers(inherited, reset);
         }
     }
 

@@ -44,7 +44,7 @@ fn read_file_path(
 ) -> Option<Text> {
     let node = values.tree().get(extends, "file")?.value;
     let path = values.string(node);
-    if path.is_none() && !values.is_null(node) && !values.file.has_template {
+    if path.is_none() && !values.is_null(node) && !values.file.is_template {
         problems.refuse(values.span(node), None, "`file` is not a string");
     }
     path

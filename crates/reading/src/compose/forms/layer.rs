@@ -14,7 +14,7 @@ pub(super) struct LoadedLayer<'s> {
 
 impl<'s> LoadedLayer<'s> {
     pub(super) fn new(loader: &mut ProjectLoader<'_, '_>, layer: &'s FieldLayer) -> LoadedLayer<'s> {
-        LoadedLayer { layer, values: loader.values(layer.at.file, layer.at.scope) }
+        LoadedLayer { layer, values: loader.interpolated_file(layer.value.file, layer.value.scope) }
     }
 
     /// Loads those of `layers` that give `field` a value, leaving out the ones that only remove an entry.
@@ -23,17 +23,18 @@ impl<'s> LoadedLayer<'s> {
         layers: &'s [FieldLayer],
         field: Field,
     ) -> Vec<LoadedLayer<'s>> {
-        let of_field = layers.iter().filter(|layer| layer.field == field && layer.drops.is_none());
+        let of_field =
+            layers.iter().filter(|layer| layer.field == field && layer.reset_layer_count.is_none());
         of_field.map(|layer| LoadedLayer::new(loader, layer)).collect()
     }
 
     /// Returns the node of the field's value.
     pub(super) fn node(&self) -> NodeId {
-        self.layer.at.node
+        self.layer.value.node
     }
 
     /// Returns `true` if the layer has a value other than null at `path`, which starts with the name of the field.
     pub(super) fn has_value_at(&self, path: &[&str]) -> bool {
-        self.values.has(self.node(), path.get(1..).unwrap_or_default())
+        self.values.has_value_at(self.node(), path.get(1..).unwrap_or_default())
     }
 }

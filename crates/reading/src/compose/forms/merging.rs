@@ -26,7 +26,7 @@ pub(super) fn merge_outcome(
 ) -> MergeOutcome {
     let field = current.layer.field;
     let has_earlier_value = earlier.iter().any(|layer| !layer.values.is_null(layer.node()));
-    let is_merged = layers::has_next(service, current.layer) || !earlier.is_empty();
+    let is_merged = layers::extending_service_has_field(service, current.layer) || !earlier.is_empty();
 
     // Null keeps an earlier value, except in `logging`.
     let keeps_earlier_value = has_earlier_value && is_ignorable_null(current);
@@ -72,7 +72,7 @@ fn is_converted_by_merge(current: &LoadedLayer<'_>) -> bool {
 
 /// Returns `true` for a scalar in a base service that the value of the extending service replaces or absorbs.
 fn is_replaced_by_extending_service(service: &RawService, current: &LoadedLayer<'_>) -> bool {
-    if !layers::has_own(service, current.layer) {
+    if !layers::extending_service_has_value(service, current.layer) {
         return false;
     }
     if is_ignorable_null(current) {
@@ -100,12 +100,12 @@ fn find_conflict(
 
     earlier.iter().find_map(|previous| {
         let is_current_as_written = if current.layer.is_base {
-            layers::stays_short(service, current.layer)
+            layers::is_merged_in_short_form(service, current.layer)
         } else {
             // An included file is expanded before it is merged with a layer from outside that include.
             ComposeVariables::is_inside(&previous.values.scope.variables, &current.values.scope.variables)
         };
-        let is_previous_as_written = layers::stays_short(service, previous.layer);
+        let is_previous_as_written = layers::is_merged_in_short_form(service, previous.layer);
 
         canonical::find_merge_conflict(
             MergeOperand {
@@ -138,7 +138,7 @@ pub(super) fn without_other_logging_drivers<'s>(
 
 fn logging_driver(logging: &LoadedLayer<'_>) -> Option<String> {
     let entry = logging.values.tree().get(logging.node(), "driver")?;
-    Some(logging.values.deep(entry.value))
+    Some(logging.values.comparison_key(entry.value))
 }
 
 /// Returns `true` for the fields whose layers are merged as lists of strings (`mergeToSequence` and `mergeKeyValueSequence`).

@@ -24,13 +24,16 @@ pub(super) fn check(loader: &mut ProjectLoader<'_, '_>, name: &str, service: &Ra
     check_extensions(loader, name, service);
 
     for (index, layer) in service.layers.iter().enumerate() {
-        if is_validated_by_reader(layer.field) || layer.field == Field::Extension || layer.drops.is_some() {
+        if is_validated_by_reader(layer.field)
+            || layer.field == Field::Extension
+            || layer.reset_layer_count.is_some()
+        {
             continue;
         }
 
         let current = LoadedLayer::new(loader, layer);
-        let is_only_layer = service.of(layer.field).nth(1).is_none();
-        if current.values.file.has_template || (is_only_layer && is_short_form_list(&current)) {
+        let is_only_layer = service.layers_of(layer.field).nth(1).is_none();
+        if current.values.file.is_template || (is_only_layer && is_short_form_list(&current)) {
             continue;
         }
 
@@ -71,7 +74,7 @@ fn check_layer(
         LoadedLayer::all_of_field(loader, service.layers.get(index + 1..).unwrap_or_default(), layer.field);
     let earlier = merging::without_other_logging_drivers(current, earlier);
     let validator =
-        LayerValidator { service, current, earlier, later, may_get_more_layers: loader.is_draft() };
+        LayerValidator { service, current, earlier, later, may_get_more_layers: loader.is_partly_merged() };
 
     if let Some(node) = validator.find_invalid_storage_option() {
         loader.problems.refuse(values.span(node), Some(name), "an option is not a string");
@@ -104,24 +107,24 @@ fn is_short_form_list(current: &LoadedLayer<'_>) -> bool {
     let tree = current.values.tree();
     matches!(current.layer.field, Field::Ports | Field::Volumes)
         && tree.is_sequence(current.node())
-        && tree.items(current.node()).iter().all(|item| tree.plain(*item) == Some(ScalarType::String))
+        && tree.items(current.node()).iter().all(|item| tree.scalar_type(*item) == Some(ScalarType::String))
 }
 
 /// Reports values that cannot be merged with the previous value of the same `x-` key.
 fn check_extensions(loader: &mut ProjectLoader<'_, '_>, name: &str, service: &RawService) {
     let mut previous_by_key: HashMap<String, &FieldLayer> = HashMap::default();
-    for layer in service.of(Field::Extension) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in service.layers_of(Field::Extension) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if layer.is_null {
             continue;
         }
         let Some(key) = values.tree().str(layer.key) else { continue };
         let Some(previous) = previous_by_key.insert(key.to_owned(), layer) else { continue };
 
-        let previous_values = loader.values(previous.at.file, previous.at.scope);
-        let earlier = MergeOperand::unexpanded(&previous_values, previous.at.node);
-        let later = MergeOperand::unexpanded(&values, layer.at.node);
-        if !values.file.has_template
+        let previous_values = loader.interpolated_file(previous.value.file, previous.value.scope);
+        let earlier = MergeOperand::unexpanded(&previous_values, previous.value.node);
+        let later = MergeOperand::unexpanded(&values, layer.value.node);
+        if !values.file.is_template
             && let Some((node, message)) = canonical::find_extension_conflict(key, earlier, later)
         {
             loader.problems.refuse(values.span(node), Some(name), message);

@@ -25,14 +25,14 @@ impl LayerValidator<'_> {
 
         // A base from another file is expanded before validation, so the schema sees `depends_on: [a, a]` as a valid mapping.
         let is_name_list = matches!(field, "depends_on" | "networks") && values.tree().is_sequence(node);
-        if is_name_list && layers::is_long(self.service, self.current.layer) {
+        if is_name_list && layers::is_base_in_other_file(self.service, self.current.layer) {
             return canonical::find_violation(values, field, node, overridden);
         }
 
         let is_set_elsewhere = |path: &[&str], key: &str| self.is_set_by_other_layer(path, key);
         let may_be_overridden = |path: &[&str], entry| self.may_be_overridden(path, entry);
         let has_earlier_value = |path: &[&str]| self.earlier.iter().any(|layer| layer.has_value_at(path));
-        let violation = schema::field(
+        let violation = schema::check_service_field(
             values,
             field,
             node,
@@ -81,12 +81,16 @@ impl LayerValidator<'_> {
 
     fn has_later_entry_with_same_key(&self, entry: NodeId) -> bool {
         let field = self.field_name();
-        let Some(entry_key) = canonical::key(&self.current.values, field, entry) else { return false };
+        let Some(entry_key) = canonical::list_entry_key(&self.current.values, field, entry) else {
+            return false;
+        };
 
         self.later.iter().any(|LoadedLayer { layer, values }| {
             // A single string counts as a list with one entry.
-            let items = values.tree().listed(&layer.at.node);
-            items.iter().any(|item| canonical::key(values, field, *item).as_ref() == Some(&entry_key))
+            let items = values.tree().items_or_self(&layer.value.node);
+            items
+                .iter()
+                .any(|item| canonical::list_entry_key(values, field, *item).as_ref() == Some(&entry_key))
         })
     }
 
@@ -111,7 +115,7 @@ fn lists_name(layer: &LoadedLayer<'_>, name: &str) -> bool {
 }
 
 fn is_invalid_option_value(values: &InterpolatedFile, value: NodeId) -> bool {
-    match values.plain(value) {
+    match values.scalar_type(value) {
         Some(scalar_type) => {
             matches!(scalar_type, ScalarType::Bool | ScalarType::Float | ScalarType::Timestamp)
         }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::providers::{ProviderIndex, amends};
+use super::providers::{ProviderIndex, amends_services};
 use crate::compose::consistency::UndeclaredItem;
 use crate::compose::load::LoadedProject;
 use crate::hash::HashSet;
@@ -26,7 +26,7 @@ impl<'p> ProjectGroups<'p> {
         ProjectGroups {
             projects,
             parents: (0..projects.len()).collect(),
-            claims_by_root: projects.iter().map(claims).collect(),
+            claims_by_root: projects.iter().map(exclusive_claims).collect(),
             is_provider: vec![false; projects.len()],
         }
     }
@@ -42,7 +42,7 @@ impl<'p> ProjectGroups<'p> {
         is_eligible: impl Fn(usize) -> bool,
     ) {
         let mut items_by_provider: BTreeMap<usize, HashSet<&UndeclaredItem>> = BTreeMap::new();
-        for undeclared in &fragment.lacks {
+        for undeclared in &fragment.undeclared_uses {
             for provider in providers.providers_of(&undeclared.item) {
                 if provider != fragment_index && is_eligible(provider) {
                     items_by_provider.entry(provider).or_default().insert(&undeclared.item);
@@ -84,7 +84,7 @@ impl<'p> ProjectGroups<'p> {
         for group in &mut groups {
             group.order_by_key(|index| {
                 let is_provider = self.is_provider.get(*index).copied().unwrap_or(false);
-                (!is_provider, self.projects.get(*index).is_some_and(amends))
+                (!is_provider, self.projects.get(*index).is_some_and(amends_services))
             });
         }
         groups
@@ -130,15 +130,14 @@ impl<'p> ProjectGroups<'p> {
 /// Returns the names of a project's complete services, and the container names and host ports of those services.
 ///
 /// Two files that share such a claim are treated as alternatives, rather than as parts of one project.
-// RENAME exclusive_claims
-pub(in crate::compose) fn claims(loaded: &LoadedProject) -> HashSet<String> {
-    let mut claimed: HashSet<String> = loaded.complete.iter().cloned().collect();
+pub(in crate::compose) fn exclusive_claims(loaded: &LoadedProject) -> HashSet<String> {
+    let mut claimed: HashSet<String> = loaded.services_with_image.iter().cloned().collect();
     for service in &loaded.project.services {
-        if !loaded.complete.iter().any(|name| name == service.name.as_str()) {
+        if !loaded.services_with_image.iter().any(|name| name == service.name.as_str()) {
             continue;
         }
 
-        if let Some(container_name) = service.container_name.as_ref().and_then(|name| name.known()) {
+        if let Some(container_name) = service.container_name.as_ref().and_then(|name| name.known_str()) {
             claimed.insert(format!("container {container_name}"));
         }
         for port in &service.ports {

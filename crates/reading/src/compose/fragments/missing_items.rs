@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use super::providers::{amends, provided_items};
+use super::providers::{amends_services, provided_items};
 use crate::by_name::COMPOSE_FILES;
 use crate::compose::consistency::{UndeclaredItem, UndeclaredUse};
 use crate::compose::finder::ProjectFinder;
 use crate::compose::includer::{IncluderLookup, Includers};
 use crate::compose::load::LoadedProject;
 use crate::compose::problem::ComposeProblem;
-use crate::compose::recognise::OVERRIDE;
+use crate::compose::recognise::OVERRIDE_FILES;
 use crate::gap::{GapCause, InputGap};
 use crate::hash::{HashMap, HashSet};
 use crate::source::{ReadError, Sources, path};
@@ -22,7 +22,7 @@ impl ProjectFinder<'_> {
         &mut self,
         mut projects: Vec<LoadedProject>,
     ) -> Vec<LoadedProject> {
-        if projects.iter().all(|project| project.lacks.is_empty() || project.is_chosen()) {
+        if projects.iter().all(|project| project.undeclared_uses.is_empty() || project.has_explicit_files()) {
             return projects;
         }
         self.skip_unused_overrides(&mut projects);
@@ -35,7 +35,7 @@ impl ProjectFinder<'_> {
         let mut availabilities = Vec::new();
         for project in &projects {
             availabilities.push(Vec::from_iter(
-                project.lacks.iter().map(|undeclared| search.availability(project, undeclared)),
+                project.undeclared_uses.iter().map(|undeclared| search.availability(project, undeclared)),
             ));
         }
 
@@ -47,12 +47,12 @@ impl ProjectFinder<'_> {
 
     /// Removes the projects that only amend services of explicitly named files. Compose does not add an override to such files.
     fn skip_unused_overrides(&mut self, projects: &mut Vec<LoadedProject>) {
-        let chosen_projects = projects.iter().filter(|project| project.is_chosen());
+        let chosen_projects = projects.iter().filter(|project| project.has_explicit_files());
         let chosen_services: HashSet<String> =
-            chosen_projects.flat_map(|project| project.complete.iter().cloned()).collect();
+            chosen_projects.flat_map(|project| project.services_with_image.iter().cloned()).collect();
 
         projects.retain(|loaded| {
-            if loaded.is_chosen() || !only_amends(loaded, &chosen_services) {
+            if loaded.has_explicit_files() || !only_amends(loaded, &chosen_services) {
                 return true;
             }
             let reason = "an override file that Compose does not read here";
@@ -65,7 +65,7 @@ impl ProjectFinder<'_> {
 /// Returns `true` if the project has services, and each of them is incomplete and has one of the `service_names`.
 fn only_amends(loaded: &LoadedProject, service_names: &HashSet<String>) -> bool {
     let services = &loaded.project.services;
-    loaded.complete.is_empty()
+    loaded.services_with_image.is_empty()
         && !services.is_empty()
         && services.iter().all(|service| service_names.contains(service.name.as_str()))
 }
@@ -84,11 +84,11 @@ enum Availability {
 /// `availabilities` has an entry for each undeclared use of the project, in the same order.
 fn keep_only_missing_uses(loaded: &mut LoadedProject, availabilities: Vec<Availability>) {
     let project = &mut loaded.project;
-    project.fragment =
+    project.is_fragment =
         availabilities.iter().any(|availability| !matches!(availability, Availability::Missing));
 
     let mut availabilities = availabilities.into_iter();
-    loaded.lacks.retain(|undeclared| match availabilities.next() {
+    loaded.undeclared_uses.retain(|undeclared| match availabilities.next() {
         Some(Availability::Missing) | None => true,
         Some(Availability::MayBeProvided) => false,
         Some(Availability::DependsOnUnreadFile(file)) => {
@@ -104,7 +104,11 @@ fn unread_includer_problem(undeclared: &UndeclaredUse, file: &str) -> ComposePro
         undeclared.message,
         ReadError::Outside
     );
-    ComposeProblem::NotSeen(InputGap::new(undeclared.span, GapCause::UnreadIncluder(file.to_owned()), reason))
+    ComposeProblem::UnreadInput(InputGap::new(
+        undeclared.span,
+        GapCause::UnreadIncluder(file.to_owned()),
+        reason,
+    ))
 }
 
 /// Looks for undeclared items in the loaded projects, and in the compose files of parent folders.
@@ -117,7 +121,7 @@ struct ItemSearch<'p> {
 impl ItemSearch<'_> {
     fn availability(&mut self, loaded: &LoadedProject, undeclared: &UndeclaredUse) -> Availability {
         // If the user or a `.env` names the files, Compose reads no others.
-        if loaded.is_chosen() {
+        if loaded.has_explicit_files() {
             return Availability::Missing;
         }
         if self.may_be_merged_with_provider(loaded, &undeclared.item) {
@@ -136,7 +140,7 @@ impl ItemSearch<'_> {
     fn may_be_merged_with_provider(&self, loaded: &LoadedProject, item: &UndeclaredItem) -> bool {
         // An override, or a fragment that has to be named with `-f`, may be used with a file outside the repository.
         let has_default_name = self.has_file_named(loaded, &COMPOSE_FILES);
-        let is_override = self.has_file_named(loaded, &OVERRIDE) || amends(loaded);
+        let is_override = self.has_file_named(loaded, &OVERRIDE_FILES) || amends_services(loaded);
         if is_override || (!has_default_name && item.implies_fragment()) {
             return true;
         }
@@ -144,7 +148,7 @@ impl ItemSearch<'_> {
         let Some(locations) = self.providers.get(item) else { return false };
         // A project is listed as the provider of its own service if that service is, for example, disabled by its profiles.
         let provides_item_itself =
-            matches!(item, UndeclaredItem::Service(name) if loaded.complete.contains(name));
+            matches!(item, UndeclaredItem::Service(name) if loaded.services_with_image.contains(name));
         let own_count = usize::from(provides_item_itself);
 
         let folder = &loaded.project.folder;
@@ -192,8 +196,11 @@ impl ProviderLocations<'_> {
 
 /// Returns the locations of the providers of each item that some project lacks.
 fn locate_providers(projects: &[LoadedProject]) -> HashMap<UndeclaredItem, ProviderLocations<'_>> {
-    let lacked_items: HashSet<&UndeclaredItem> =
-        projects.iter().flat_map(|loaded| &loaded.lacks).map(|undeclared| &undeclared.item).collect();
+    let lacked_items: HashSet<&UndeclaredItem> = projects
+        .iter()
+        .flat_map(|loaded| &loaded.undeclared_uses)
+        .map(|undeclared| &undeclared.item)
+        .collect();
 
     let mut providers: HashMap<UndeclaredItem, ProviderLocations<'_>> = HashMap::default();
     for loaded in projects {

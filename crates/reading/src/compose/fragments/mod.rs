@@ -8,8 +8,8 @@ mod groups;
 mod missing_items;
 mod providers;
 
-pub(super) use groups::claims;
-pub(super) use providers::{amends, is_fragment};
+pub(super) use groups::exclusive_claims;
+pub(super) use providers::{amends_services, is_fragment};
 
 use groups::ProjectGroups;
 use providers::ProviderIndex;
@@ -26,8 +26,7 @@ const FIRST_PROJECT: usize = 0;
 
 impl ProjectFinder<'_> {
     /// Joins the fragments among the `projects` of one folder with the projects that complete them.
-    // RENAME join_within_folder
-    pub(super) fn join(&mut self, projects: Vec<LoadedProject>) -> Vec<LoadedProject> {
+    pub(super) fn join_within_folder(&mut self, projects: Vec<LoadedProject>) -> Vec<LoadedProject> {
         if !may_join(&projects) {
             return projects;
         }
@@ -64,13 +63,13 @@ impl ProjectFinder<'_> {
         let providers = ProviderIndex::new(&projects);
         let mut groups = ProjectGroups::new(&projects);
         for (index, project) in projects.iter().enumerate() {
-            if project.is_chosen() || missing_services_and_images(project).next().is_none() {
+            if project.has_explicit_files() || missing_services_and_images(project).next().is_none() {
                 continue;
             }
 
             let is_above_or_below = |other_index: usize| {
                 projects.get(other_index).is_some_and(|other| {
-                    !other.is_chosen() && are_nested(&other.project.folder, &project.project.folder)
+                    !other.has_explicit_files() && are_nested(&other.project.folder, &project.project.folder)
                 })
             };
             groups.join_with_providers(index, project, &providers, is_above_or_below);
@@ -115,8 +114,9 @@ impl ProjectFinder<'_> {
 
         // It is only a guess that a file which amends services belongs on top of this base.
         for member in members {
-            let guessed_files = if amends(member) { &member.project.files } else { &member.starts.guessed };
-            joined.starts.guessed.extend(guessed_files);
+            let guessed_files =
+                if amends_services(member) { &member.project.files } else { &member.starts.guessed_files };
+            joined.starts.guessed_files.extend(guessed_files);
         }
         joined
     }
@@ -124,18 +124,18 @@ impl ProjectFinder<'_> {
 
 /// Returns `true` if there are several projects, and one of them lacks something that another might provide.
 pub(super) fn may_join(projects: &[LoadedProject]) -> bool {
-    projects.len() > 1 && projects.iter().any(|project| !project.lacks.is_empty())
+    projects.len() > 1 && projects.iter().any(|project| !project.undeclared_uses.is_empty())
 }
 
 /// Returns an item for each service of `project` that has neither an image nor a build.
 fn missing_images(project: &LoadedProject) -> impl Iterator<Item = &UndeclaredItem> {
-    let items = project.lacks.iter().map(|undeclared| &undeclared.item);
+    let items = project.undeclared_uses.iter().map(|undeclared| &undeclared.item);
     items.filter(|item| matches!(item, UndeclaredItem::Image(_)))
 }
 
 /// Returns the missing items that point to a particular project. The names of volumes and networks are too common for that.
 fn missing_services_and_images(project: &LoadedProject) -> impl Iterator<Item = &UndeclaredItem> {
-    let items = project.lacks.iter().map(|undeclared| &undeclared.item);
+    let items = project.undeclared_uses.iter().map(|undeclared| &undeclared.item);
     items.filter(|item| matches!(item, UndeclaredItem::Image(_) | UndeclaredItem::Service(_)))
 }
 
@@ -151,15 +151,15 @@ fn find_base_in_sibling_folder(
     let is_only_provider =
         missing_images(overlay).all(|image| providers.providers_of(image).eq([base_index]));
     let base = projects.get(base_index)?;
-    if !is_only_provider || base.is_chosen() {
+    if !is_only_provider || base.has_explicit_files() {
         return None;
     }
 
     let (base_folder, overlay_folder) = (&base.project.folder, &overlay.project.folder);
     let are_siblings = path::parent(base_folder) == path::parent(overlay_folder);
     // In a monorepo, unrelated projects have services of the same name, such as `app`, so a folder name must confirm the guess.
-    let names_suggest_overlay = by_name::is_for_base(path::file_name(base_folder))
-        || by_name::is_for_overlays(path::file_name(overlay_folder));
+    let names_suggest_overlay = by_name::is_base_name(path::file_name(base_folder))
+        || by_name::is_overlay_folder(path::file_name(overlay_folder));
     (are_siblings && names_suggest_overlay).then_some(base_index)
 }
 

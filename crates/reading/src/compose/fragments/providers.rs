@@ -6,19 +6,18 @@ use crate::hash::HashMap;
 
 /// Returns `true` if the project lacks an image or a network, which shows that its files are not meant to be used alone.
 pub(in crate::compose) fn is_fragment(project: &LoadedProject) -> bool {
-    project.lacks.iter().any(|undeclared| undeclared.item.implies_fragment())
+    project.undeclared_uses.iter().any(|undeclared| undeclared.item.implies_fragment())
 }
 
 /// Returns `true` if the project has a service without an image or a build, so it belongs on top of a file that defines the service.
-// RENAME amends_services
-pub(in crate::compose) fn amends(project: &LoadedProject) -> bool {
-    project.lacks.iter().any(|undeclared| matches!(undeclared.item, UndeclaredItem::Image(_)))
+pub(in crate::compose) fn amends_services(project: &LoadedProject) -> bool {
+    project.undeclared_uses.iter().any(|undeclared| matches!(undeclared.item, UndeclaredItem::Image(_)))
 }
 
 /// Returns what a project can provide to others: its complete services with their images, and its declared resources.
 pub(super) fn provided_items(project: &LoadedProject) -> impl Iterator<Item = UndeclaredItem> {
     let services = project
-        .complete
+        .services_with_image
         .iter()
         .flat_map(|name| [UndeclaredItem::Image(name.clone()), UndeclaredItem::Service(name.clone())]);
     services.chain(project.declared.iter().cloned())

@@ -29,7 +29,7 @@ pub(super) fn load_include_entry(
     entry: NodeId,
     including_scope: u32,
 ) -> Option<MergedFiles> {
-    if let Some((node, message)) = schema::include(values, entry) {
+    if let Some((node, message)) = schema::check_include(values, entry) {
         loader.problems.refuse(values.span(node), None, message);
         return None;
     }
@@ -39,11 +39,11 @@ pub(super) fn load_include_entry(
     let first_file = files.first().copied();
 
     let span = values.span(entry);
-    if first_file.is_some_and(|file| loader.including.contains(&file)) {
+    if first_file.is_some_and(|file| loader.include_stack.contains(&file)) {
         loader.problems.refuse(span, None, "this file includes itself");
         return None;
     }
-    if loader.including.len() >= MAX_INCLUDE_DEPTH {
+    if loader.include_stack.len() >= MAX_INCLUDE_DEPTH {
         loader.problems.add_gap(Some(InputGap::new(span, GapCause::TooManyFiles, NESTED_TOO_DEEP)));
         return None;
     }
@@ -54,9 +54,9 @@ pub(super) fn load_include_entry(
     // Compose ignores an entry without files, but only after it has read the entry's env files.
     let first_file = first_file?;
     let scope = loader.add_scope(folders.base_of_relative_paths, Rc::new(variables));
-    loader.including.push(first_file);
-    let included = loader.model(&files, scope);
-    loader.including.pop();
+    loader.include_stack.push(first_file);
+    let included = loader.merge_files(&files, scope);
+    loader.include_stack.pop();
 
     validate_included_files(loader, &included, scope);
     Some(included)
@@ -105,14 +105,14 @@ impl IncludeFolders {
             setting.and_then(|setting| values.text(setting.value)).filter(|text| !text.as_str().is_empty());
         let project_directory = match (&written, first_file) {
             (Some(written), _) => loader.resolve_referenced_path(including_folder, written)?,
-            (None, Some(file)) => path::parent(loader.store.sources.name(file)).to_owned(),
+            (None, Some(file)) => path::parent(loader.file_cache.sources.name(file)).to_owned(),
             (None, None) => String::new(),
         };
 
         // Compose takes a relative `project_directory` that is not a folder for a file, and starts paths at its parent
         // (`localResourceLoader.Dir`).
         let is_relative = written.is_some_and(|written| !path::is_absolute(written.as_str()));
-        let base_of_relative_paths = if is_relative && !loader.store.is_folder(&project_directory) {
+        let base_of_relative_paths = if is_relative && !loader.file_cache.is_folder(&project_directory) {
             path::parent(&project_directory).to_owned()
         } else {
             project_directory.clone()
@@ -156,17 +156,24 @@ fn read_env_file(
     named_at: Option<Span>,
     variables: &mut ComposeVariables,
 ) {
-    let result =
-        project_env_files::read_one(loader.store, &mut loader.problems, loader.view, &path, variables);
+    let result = project_env_files::read_project_env_file(
+        loader.file_cache,
+        &mut loader.problems,
+        loader.view,
+        &path,
+        variables,
+    );
     let Err(reason) = result else { return };
 
     match (reason, named_at) {
         (ReadError::Missing | ReadError::Directory, None) => return,
         (ReadError::Missing, Some(span)) => {
-            loader.problems.add(span, ComposeProblem::MissingReference { span, path, what: "include" });
+            loader
+                .problems
+                .add(span, ComposeProblem::MissingReference { span, path, referring_key: "include" });
         }
         (reason, _) => {
-            loader.problems.list.push(ComposeProblem::Unreadable { asked: named_at, path, reason })
+            loader.problems.list.push(ComposeProblem::Unreadable { referenced_at: named_at, path, reason })
         }
     }
     variables.set_incomplete();
@@ -174,7 +181,7 @@ fn read_env_file(
 
 /// Returns the strings in a value that is either one string or a list of them.
 fn strings(values: &InterpolatedFile, node: NodeId) -> Vec<Text> {
-    values.tree().listed(&node).iter().filter_map(|item| values.string(*item)).collect()
+    values.tree().items_or_self(&node).iter().filter_map(|item| values.string(*item)).collect()
 }
 
 fn strings_below(values: &InterpolatedFile, mapping: NodeId, key: &str) -> Vec<Text> {

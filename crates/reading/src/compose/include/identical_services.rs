@@ -18,7 +18,7 @@ pub(super) fn remove_identical_services(
 ) {
     let mut identical_names = Vec::new();
     for (name, service) in included.services.iter() {
-        if !including_document.services.has(name)
+        if !including_document.services.contains(name)
             && let Some(earlier) = earlier_includes.services.get(name)
             && are_services_identical(loader, earlier, service)
         {
@@ -42,17 +42,18 @@ fn are_services_identical(loader: &mut ProjectLoader<'_, '_>, left: &RawService,
 }
 
 fn are_layers_identical(loader: &mut ProjectLoader<'_, '_>, left: &FieldLayer, right: &FieldLayer) -> bool {
-    let origin = |layer: &FieldLayer| (layer.field, layer.at.file, layer.at.node, layer.drops);
+    let origin =
+        |layer: &FieldLayer| (layer.field, layer.value.file, layer.value.node, layer.reset_layer_count);
     if origin(left) != origin(right) {
         return false;
     }
-    if left.at.scope == right.at.scope {
+    if left.value.scope == right.value.scope {
         return true;
     }
 
-    let left_values = loader.values(left.at.file, left.at.scope);
-    let right_values = loader.values(right.at.file, right.at.scope);
-    let node = left.at.node;
+    let left_values = loader.interpolated_file(left.value.file, left.value.scope);
+    let right_values = loader.interpolated_file(right.value.file, right.value.scope);
+    let node = left.value.node;
     if left_values.scope.folder != right_values.scope.folder
         && may_have_relative_paths(&left_values, left.field, node)
     {

@@ -39,7 +39,7 @@ impl ProjectLoader<'_, '_> {
         }
 
         for &item in values.tree().items(include) {
-            if self.includes >= MAX_INCLUDES {
+            if self.include_count >= MAX_INCLUDES {
                 self.problems.add_gap(Some(InputGap::new(
                     values.span(item),
                     GapCause::TooManyFiles,
@@ -47,12 +47,12 @@ impl ProjectLoader<'_, '_> {
                 )));
                 break;
             }
-            self.includes += 1;
+            self.include_count += 1;
 
             let Some(mut included) = entry::load_include_entry(self, values, item, scope) else { continue };
             validation::validate_overlapping_services(self, &included, &merged, including_document);
             identical_services::remove_identical_services(self, &mut included, &merged, including_document);
-            merged.under(&included);
+            merged.merge_earlier(&included);
         }
         merged
     }

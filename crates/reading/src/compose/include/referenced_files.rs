@@ -34,7 +34,7 @@ impl ProjectLoader<'_, '_> {
         let span = written.span();
         let key = reference.key();
 
-        let Some(location) = written.known() else {
+        let Some(location) = written.known_str() else {
             self.report_unread_file(
                 span,
                 GapCause::Placeholder,
@@ -48,20 +48,20 @@ impl ProjectLoader<'_, '_> {
         }
 
         let path = self.resolve_referenced_path(folder, written)?;
-        match self.store.open(&path) {
+        match self.file_cache.open(&path) {
             Ok(file) => {
-                self.referred.push((file, reference == FileReference::Include));
+                self.referenced_files.push((file, reference == FileReference::Include));
                 return Some(file);
             }
             Err(ReadError::Missing) => {
-                self.problems.add(span, ComposeProblem::MissingReference { span, path, what: key })
+                self.problems.add(span, ComposeProblem::MissingReference { span, path, referring_key: key })
             }
             Err(ReadError::Directory) => {
                 self.problems.refuse(span, None, format!("`{key}` names a directory"))
             }
             Err(reason) => {
                 let message = format!("the file {path} in `{key}` could not be read: {reason}");
-                self.report_unread_file(span, GapCause::of_unreadable(&reason), message);
+                self.report_unread_file(span, GapCause::from_read_error(&reason), message);
             }
         }
         None
@@ -69,8 +69,8 @@ impl ProjectLoader<'_, '_> {
 
     /// Resolves a path that is `written` relative to `folder`. Returns `None` if a part of the path is unknown.
     pub(super) fn resolve_referenced_path(&mut self, folder: &str, written: &Text) -> Option<String> {
-        let joined = path::join(folder, written.known()?);
-        Some(windows_paths::follow(self, written, joined, windows_paths::PathUse::Reference))
+        let joined = path::join(folder, written.known_str()?);
+        Some(windows_paths::resolve_backslashes(self, written, joined, windows_paths::PathUse::Reference))
     }
 
     fn report_unread_file(&mut self, span: Span, cause: GapCause, message: String) {

@@ -18,7 +18,7 @@ pub(super) fn validate_included_files(
         }
         for (name, resource) in items.iter() {
             resources::check(loader, kind, name, resource, MergeStage::Included);
-            resources::two_names(loader, kind, name, resource, scope);
+            resources::check_conflicting_names(loader, kind, name, resource, scope);
         }
     }
 
@@ -36,18 +36,18 @@ pub(super) fn validate_overlapping_services(
     for (name, included_service) in included.services.iter() {
         let earlier_service = earlier_includes.services.get(name);
         if let Some(earlier_service) = earlier_service {
-            service::look(loader, earlier_includes, name, earlier_service, MergeStage::Included);
+            service::check_at_stage(loader, earlier_includes, name, earlier_service, MergeStage::Included);
         }
-        if earlier_service.is_some() || including_document.services.has(name) {
-            service::look(loader, included, name, included_service, MergeStage::Included);
+        if earlier_service.is_some() || including_document.services.contains(name) {
+            service::check_at_stage(loader, included, name, included_service, MergeStage::Included);
         }
     }
 }
 
 fn report_null_services(loader: &mut ProjectLoader<'_, '_>, included: &MergedFiles) {
     for (name, service) in included.services.iter().filter(|(_, service)| service.is_null) {
-        let values = loader.values(service.key.file, service.key.scope);
-        if !values.file.has_template {
+        let values = loader.interpolated_file(service.key.file, service.key.scope);
+        if !values.file.is_template {
             let message = format!("the service `{name}` is not a mapping");
             loader.problems.refuse(values.span(service.key.node), Some(name), message);
         }
@@ -61,7 +61,7 @@ fn report_null_services(loader: &mut ProjectLoader<'_, '_>, included: &MergedFil
 fn report_configs_from_environment(loader: &mut ProjectLoader<'_, '_>, included: &MergedFiles, scope: u32) {
     for (name, config) in included.configs.iter() {
         for layer in config.layers.iter().filter(|layer| layer.scope == scope) {
-            let values = loader.values(layer.file, layer.scope);
+            let values = loader.interpolated_file(layer.file, layer.scope);
             if loader.view == ProjectView::Compose
                 && let Some(entry) = values.tree().get(layer.node, "environment")
                 && let Some(variable) = values.string(entry.value)

@@ -3,8 +3,10 @@
 //! A list of names means the same as a mapping without settings (compose-go `transform/canonical.go`).
 
 use crate::compose::field::Field;
-use crate::compose::layers::is_long;
-use crate::compose::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated, unique_key};
+use crate::compose::layers::is_base_in_other_file;
+use crate::compose::lists::{
+    refuse_bad_names, refuse_non_string, refuse_repeated, should_skip_list_layer, unique_key,
+};
 use crate::compose::merged_files::RawService;
 use crate::compose::project::NetworkAttachment;
 use crate::compose::project_loader::ProjectLoader;
@@ -14,20 +16,19 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// Returns the networks in a service's `networks` and, in the same order, their names with the location where each first appears.
-// RENAME read_network_attachments
-pub(in crate::compose) fn networks(
+pub(in crate::compose) fn read_network_attachments(
     loader: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
 ) -> (Vec<NetworkAttachment>, Vec<Text>) {
-    if !service.has(Field::Networks) {
+    if !service.has_field(Field::Networks) {
         return (Vec::new(), Vec::new());
     }
 
     let mut merged = MergedAttachments::default();
     let mut layers_read = 0;
-    for layer in service.of(Field::Networks) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in service.layers_of(Field::Networks) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if layer.is_reset() {
             merged.pending_resets.extend(values.tree().str(layer.key).map(str::to_owned));
             continue;
@@ -36,15 +37,18 @@ pub(in crate::compose) fn networks(
             merged.apply_pending_resets();
             merged.rebuild_indexes();
         }
-        if is_skipped(loader, &values, service, layer, service_name, layers_read) {
+        if should_skip_list_layer(loader, &values, service, layer, service_name, layers_read) {
             continue;
         }
         layers_read += 1;
 
-        let entries = read_entries(loader, &values, layer.at.node, service_name);
+        let entries = read_entries(loader, &values, layer.value.node, service_name);
         let names = entries.iter().map(|entry| &entry.name);
-        let is_only_layer = service.of(Field::Networks).nth(1).is_none();
-        if values.tree().is_sequence(layer.at.node) && is_only_layer && !is_long(service, layer) {
+        let is_only_layer = service.layers_of(Field::Networks).nth(1).is_none();
+        if values.tree().is_sequence(layer.value.node)
+            && is_only_layer
+            && !is_base_in_other_file(service, layer)
+        {
             refuse_repeated(loader, names.clone(), service_name, Field::Networks);
         }
         refuse_bad_names(loader, service, layer, names, service_name);

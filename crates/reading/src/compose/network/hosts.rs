@@ -4,7 +4,7 @@
 //! each name to an address or a list of addresses.
 
 use crate::compose::field::Field;
-use crate::compose::lists::{is_skipped, refuse_non_string};
+use crate::compose::lists::{refuse_non_string, should_skip_list_layer};
 use crate::compose::merged_files::{FieldLayer, RawService};
 use crate::compose::project_loader::ProjectLoader;
 use crate::compose::schema;
@@ -17,8 +17,7 @@ use crate::yaml::{MappingEntry, NodeId, ScalarType};
 const NO_ADDRESS: &str = "a host in `extra_hosts` has no address";
 
 /// Returns the `extra_hosts` of a service as pairs of a host name and an address.
-// RENAME read_extra_hosts
-pub(in crate::compose) fn extra_hosts(
+pub(in crate::compose) fn read_extra_hosts(
     loader: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
@@ -39,9 +38,9 @@ pub(in crate::compose) fn extra_hosts(
     if reader.has_several_layers
         && reader.layers_read > 0
         && reader.merges_to_null
-        && let Some(last) = service.of(Field::ExtraHosts).last()
+        && let Some(last) = service.layers_of(Field::ExtraHosts).last()
     {
-        let span = reader.loader.values(last.at.file, last.at.scope).span(last.key);
+        let span = reader.loader.interpolated_file(last.value.file, last.value.scope).span(last.key);
         reader.refuse(span, "`extra_hosts` is empty in several places");
     }
     reader.hosts
@@ -63,13 +62,13 @@ struct ExtraHostsReader<'s, 'r, 'a> {
 
 impl ExtraHostsReader<'_, '_, '_> {
     fn read_layer(&mut self, service: &RawService, layer: &FieldLayer) {
-        let values = self.loader.values(layer.at.file, layer.at.scope);
-        if is_skipped(self.loader, &values, service, layer, self.service_name, self.layers_read) {
+        let values = self.loader.interpolated_file(layer.value.file, layer.value.scope);
+        if should_skip_list_layer(self.loader, &values, service, layer, self.service_name, self.layers_read) {
             return;
         }
         self.layers_read += 1;
 
-        let (tree, node) = (values.tree(), layer.at.node);
+        let (tree, node) = (values.tree(), layer.value.node);
         let is_later_layer = self.layers_read > 1;
         let entries = tree.entries(node);
         // On top of an earlier layer, `extra_hosts: "db:10.0.0.1"` is a list of one item.
@@ -91,7 +90,7 @@ impl ExtraHostsReader<'_, '_, '_> {
     /// Reads `db: 10.0.0.1` or `db: [10.0.0.1, 10.0.0.2]`.
     fn read_mapping_entry(&mut self, values: &InterpolatedFile, entry: &MappingEntry) {
         let Some(host) = values.tree().text(entry.key) else { return };
-        if !self.loader.is_draft() {
+        if !self.loader.is_partly_merged() {
             if !self.has_several_layers && !schema::is_host_name(host.as_str()) {
                 self.refuse(host.span(), format!("`{host}` is not a valid host name"));
             }
@@ -100,7 +99,7 @@ impl ExtraHostsReader<'_, '_, '_> {
             }
         }
 
-        for &node in values.tree().listed(&entry.value) {
+        for &node in values.tree().items_or_self(&entry.value) {
             // Merging converts all values to strings.
             let address = if self.has_several_layers { values.text(node) } else { values.string(node) };
             if let Some(address) = address
@@ -114,7 +113,7 @@ impl ExtraHostsReader<'_, '_, '_> {
     /// Reads `db=10.0.0.1,10.0.0.2` or `db:10.0.0.1`.
     fn read_list_item(&mut self, values: &InterpolatedFile, item: NodeId) {
         // Compose converts a YAML timestamp to a string.
-        let is_timestamp = values.plain(item) == Some(ScalarType::Timestamp);
+        let is_timestamp = values.scalar_type(item) == Some(ScalarType::Timestamp);
         let text = if is_timestamp { values.text(item) } else { values.string(item) };
         let Some(text) = text else {
             refuse_non_string(self.loader, values, item, self.service_name, Field::ExtraHosts);
@@ -124,7 +123,7 @@ impl ExtraHostsReader<'_, '_, '_> {
             return;
         }
 
-        let is_fully_merged = !self.loader.is_draft();
+        let is_fully_merged = !self.loader.is_partly_merged();
         let written = text.slice();
         let Some((host, addresses)) = written.split_once(b'=').or_else(|| written.split_once(b':')) else {
             if is_fully_merged && !written.has_hole() {

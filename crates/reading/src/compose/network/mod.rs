@@ -6,6 +6,6 @@ mod attachments;
 mod hosts;
 mod top_level;
 
-pub(super) use attachments::networks;
-pub(super) use hosts::extra_hosts;
+pub(super) use attachments::read_network_attachments;
+pub(super) use hosts::read_extra_hosts;
 pub(super) use top_level::read_top_level_networks;

@@ -1,6 +1,6 @@
 //! Reads the networks that a project declares in its top-level `networks` section.
 
-use crate::compose::merged_files::{MergedFiles, RawTop};
+use crate::compose::merged_files::{MergedFiles, RawResource};
 use crate::compose::project::ComposeNetwork;
 use crate::compose::project_loader::ProjectLoader;
 use crate::compose::resources::is_external_value;
@@ -19,12 +19,12 @@ pub(in crate::compose) fn read_top_level_networks(
     model.networks.iter().filter_map(|(_, network)| read_network(loader, network)).collect()
 }
 
-fn read_network(loader: &mut ProjectLoader<'_, '_>, network: &RawTop) -> Option<ComposeNetwork> {
-    let name = loader.values(network.key.file, network.key.scope).tree().text(network.key.node)?;
+fn read_network(loader: &mut ProjectLoader<'_, '_>, network: &RawResource) -> Option<ComposeNetwork> {
+    let name = loader.interpolated_file(network.key.file, network.key.scope).tree().text(network.key.node)?;
 
     let mut settings = NetworkSettings { maps_ports: Some(true), ..NetworkSettings::default() };
     for layer in &network.layers {
-        settings.merge(&loader.values(layer.file, layer.scope), layer.node);
+        settings.merge(&loader.interpolated_file(layer.file, layer.scope), layer.node);
     }
 
     let NetworkSettings { is_external, mut fixed_name, maps_ports, is_overlay, subnets } = settings;
@@ -32,7 +32,14 @@ fn read_network(loader: &mut ProjectLoader<'_, '_>, network: &RawTop) -> Option<
     if is_external && fixed_name.is_none() {
         fixed_name = Some(name.clone());
     }
-    Some(ComposeNetwork { name, shared: fixed_name.is_some(), fixed_name, maps_ports, is_overlay, subnets })
+    Some(ComposeNetwork {
+        name,
+        is_shared: fixed_name.is_some(),
+        fixed_name,
+        maps_ports,
+        is_overlay,
+        subnets,
+    })
 }
 
 /// The settings of a network while its definitions are merged. See [`ComposeNetwork`] for their meaning.
@@ -68,11 +75,11 @@ impl NetworkSettings {
         }
 
         if let Some(driver) = text_of(definition, "driver") {
-            self.maps_ports = driver.known().map(|driver| PORT_MAPPING_DRIVERS.contains(&driver));
-            self.is_overlay = driver.known() == Some("overlay");
+            self.maps_ports = driver.known_str().map(|driver| PORT_MAPPING_DRIVERS.contains(&driver));
+            self.is_overlay = driver.known_str() == Some("overlay");
         }
         if let Some(internal) = text_of(definition, "internal")
-            && scalar::boolean(internal.as_str()) != Some(false)
+            && scalar::parse_bool(internal.as_str()) != Some(false)
         {
             self.maps_ports = Some(false);
         }

@@ -39,7 +39,7 @@ pub(super) fn type_after_cast(cursor: &SchemaCursor<'_>, node: NodeId) -> Result
     if values.is_template(node) {
         return Ok(JsonType::Unknown);
     }
-    let Some(scalar_type) = values.plain(node) else {
+    let Some(scalar_type) = values.scalar_type(node) else {
         let tree = values.tree();
         return Ok(match tree.resolve(node).map(|id| tree.kind(id)) {
             Some(YamlKind::Mapping(_)) => JsonType::Object,
@@ -124,7 +124,7 @@ fn string_type(
     target: Option<CastTarget>,
 ) -> Result<JsonType, SchemaViolation> {
     // Most strings need neither a cast nor interpolation.
-    if target.is_none() && cursor.values.is_fixed(node) {
+    if target.is_none() && cursor.values.is_literal(node) {
         return Ok(JsonType::String);
     }
     let Some(text) = known_text(cursor, node) else { return Ok(JsonType::Unknown) };
@@ -141,16 +141,16 @@ fn string_type(
 /// Returns the type of `text` after the cast to `target`, or the reason why the cast fails, such as "not a boolean".
 fn cast_string(cursor: &SchemaCursor<'_>, text: &str, target: CastTarget) -> Result<JsonType, &'static str> {
     match target {
-        CastTarget::Bool if scalar::boolean(text).is_some() => Ok(JsonType::Boolean),
+        CastTarget::Bool if scalar::parse_bool(text).is_some() => Ok(JsonType::Boolean),
         CastTarget::Bool => Err("not a boolean"),
-        CastTarget::Int | CastTarget::Count | CastTarget::Limit => match scalar::atoi(text) {
+        CastTarget::Int | CastTarget::Count | CastTarget::Limit => match scalar::parse_decimal(text) {
             Some(..0) if target == CastTarget::Count && cursor.is_final_value() => Err("negative"),
             Some(_) => Ok(JsonType::Integer),
             None => Err("not a whole number"),
         },
         CastTarget::Umask if is_in_range::<u32>(text) => Ok(JsonType::Integer),
         CastTarget::Umask | CastTarget::Whole | CastTarget::Weight => Err("not a whole number"),
-        CastTarget::Devices if text == "all" || scalar::atoi(text).is_some() => Ok(JsonType::String),
+        CastTarget::Devices if text == "all" || scalar::parse_decimal(text).is_some() => Ok(JsonType::String),
         CastTarget::Devices => Err("neither a whole number nor `all`"),
         CastTarget::Host if strings::is_host_with_address(text) => Ok(JsonType::String),
         CastTarget::Host => Err("not a host name with an address"),
@@ -159,7 +159,7 @@ fn cast_string(cursor: &SchemaCursor<'_>, text: &str, target: CastTarget) -> Res
         CastTarget::Duration => Err("not a duration such as `10s`"),
         CastTarget::Mode if i64::from_str_radix(text, 8).is_ok() => Ok(JsonType::String),
         CastTarget::Mode => Err("not a file mode such as `0440`"),
-        CastTarget::Bytes if size::docker(text).is_some() => Ok(JsonType::String),
+        CastTarget::Bytes if size::parse_docker_size(text).is_some() => Ok(JsonType::String),
         CastTarget::Bytes => Err("not a size such as `512m`"),
         CastTarget::Text | CastTarget::NotEmpty | CastTarget::Word => Ok(JsonType::String),
     }

@@ -19,7 +19,7 @@ use cursor::{OtherLayers, SchemaCursor, SchemaOwner};
 use smallvec::SmallVec;
 use table::CastTime;
 
-pub(super) use strings::{is_host_name, is_name};
+pub(super) use strings::{is_host_name, is_valid_name};
 
 /// An invalid node, and the message that says what is wrong with it.
 pub(super) type SchemaViolation = (NodeId, String);
@@ -27,8 +27,7 @@ pub(super) type SchemaViolation = (NodeId, String);
 /// Returns the first violation in one layer of the service field `name`.
 ///
 /// The last four parameters are the fields of [`OtherLayers`], which describes them.
-// RENAME check_service_field
-pub(super) fn field(
+pub(super) fn check_service_field(
     values: &InterpolatedFile,
     name: &str,
     node: NodeId,
@@ -45,8 +44,11 @@ pub(super) fn field(
 }
 
 /// Returns the first string in the service field `name` that Compose fails to cast while it loads the file.
-// RENAME check_service_field_casts
-pub(super) fn cast_fault(values: &InterpolatedFile, name: &str, node: NodeId) -> Option<SchemaViolation> {
+pub(super) fn check_service_field_casts(
+    values: &InterpolatedFile,
+    name: &str,
+    node: NodeId,
+) -> Option<SchemaViolation> {
     let mut cursor = SchemaCursor::new(values, SchemaOwner::Service, OtherLayers::none(), CastTime::AtOnce);
     cursor.enter_key(name);
     if cursor.field_casts.iter().all(|row| row.moment == CastTime::Late) {
@@ -58,8 +60,7 @@ pub(super) fn cast_fault(values: &InterpolatedFile, name: &str, node: NodeId) ->
 /// Returns the first violation in one layer of a top-level item. `kind` names its schema, such as `network`.
 ///
 /// `has_earlier_value` says whether an earlier layer has a value at a path.
-// RENAME check_resource
-pub(super) fn resource(
+pub(super) fn check_resource(
     values: &InterpolatedFile,
     kind: &str,
     node: NodeId,
@@ -85,8 +86,7 @@ pub(super) fn resource(
 /// Returns the first string in a top-level item that Compose fails to cast while it loads the file, such as `external: maybe`.
 ///
 /// Compose checks nothing else about the top-level items of an extended file.
-// RENAME check_resource_casts
-pub(super) fn resource_cast_fault(values: &InterpolatedFile, node: NodeId) -> Option<SchemaViolation> {
+pub(super) fn check_resource_casts(values: &InterpolatedFile, node: NodeId) -> Option<SchemaViolation> {
     for entry in values.tree().entries(node) {
         let Some(key) = values.tree().str(entry.key) else { continue };
         let mut cursor =
@@ -102,15 +102,15 @@ pub(super) fn resource_cast_fault(values: &InterpolatedFile, node: NodeId) -> Op
 }
 
 /// Returns the first violation in an entry of `include`, whose paths must be strings (`loader/include.go`, `loadIncludeConfig`).
-// RENAME check_include
-pub(super) fn include(values: &InterpolatedFile, item: NodeId) -> Option<SchemaViolation> {
+pub(super) fn check_include(values: &InterpolatedFile, item: NodeId) -> Option<SchemaViolation> {
     let tree = values.tree();
     if tree.is_sequence(item) {
         return Some((item, "an entry of `include` is neither a string nor a mapping".to_owned()));
     }
 
     let is_valid_path = |node: NodeId| {
-        matches!(values.plain(node), Some(ScalarType::String | ScalarType::Null)) || values.is_template(node)
+        matches!(values.scalar_type(node), Some(ScalarType::String | ScalarType::Null))
+            || values.is_template(node)
     };
     for key in ["path", "env_file"] {
         let Some(entry) = tree.get(item, key) else { continue };

@@ -35,8 +35,7 @@ pub(in crate::compose) fn is_host_name(host: &str) -> bool {
 }
 
 /// Returns `true` for a valid name of a service or network (`schema/compose-spec.json`).
-// RENAME is_valid_name
-pub(in crate::compose) fn is_name(text: &str) -> bool {
+pub(in crate::compose) fn is_valid_name(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-'))
 }
 

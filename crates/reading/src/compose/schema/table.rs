@@ -7,7 +7,7 @@
 
 use std::cmp::Ordering;
 
-use super::strings::{is_name, is_pull_policy};
+use super::strings::{is_pull_policy, is_valid_name};
 
 /// The step in a path that stands for any item of a list.
 pub(super) const LIST_ITEM: &str = "[]";
@@ -246,7 +246,7 @@ impl SchemaPattern {
             SchemaPattern::Extension => text.starts_with("x-"),
             SchemaPattern::NotEmpty => !text.is_empty(),
             SchemaPattern::Lowercase => !text.is_empty() && text.bytes().all(|b| b.is_ascii_lowercase()),
-            SchemaPattern::Name => is_name(text),
+            SchemaPattern::Name => is_valid_name(text),
             SchemaPattern::PullPolicy => is_pull_policy(text),
             SchemaPattern::ContainerName => true,
         }

@@ -33,7 +33,7 @@ pub(super) fn check_node(cursor: &mut SchemaCursor<'_>, schema: Schema, node: No
 fn check_items_are_strings(cursor: &SchemaCursor<'_>, node: NodeId) -> Outcome {
     let values = cursor.values;
     for &item in values.tree().items(node) {
-        if values.plain(item) != Some(ScalarType::String) && !values.is_template(item) {
+        if values.scalar_type(item) != Some(ScalarType::String) && !values.is_template(item) {
             return Err((item, format!("an entry of `{}` is not a string", cursor.display_path())));
         }
     }
@@ -229,7 +229,7 @@ impl UniqueItems {
     /// Records an item of the list at the cursor, and fails if it repeats an earlier one. Only known scalars are compared.
     fn check(&mut self, cursor: &SchemaCursor<'_>, item: NodeId) -> Outcome {
         let Some(text) = casts::known_text(cursor, item) else { return Ok(()) };
-        let is_string = cursor.values.plain(item) == Some(ScalarType::String);
+        let is_string = cursor.values.scalar_type(item) == Some(ScalarType::String);
         let number = if self.compares_numbers { strings::parse_rational(text.as_str()) } else { None };
 
         let repeats_text = !self.scalars.insert((is_string, text.as_str().to_owned()));

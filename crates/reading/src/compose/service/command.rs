@@ -24,21 +24,21 @@ pub(super) fn read(
     let mut command = None;
     let mut remaining = value_layers(raw, field).peekable();
     while let Some(layer) = remaining.next() {
-        let values = loader.values(layer.at.file, layer.at.scope);
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         // The value of an extended service is ignored if the extending service has the field, too.
-        if layers::has_next(raw, layer) {
+        if layers::extending_service_has_field(raw, layer) {
             continue;
         }
 
-        let is_final = remaining.peek().is_none() && !loader.is_draft();
-        command = match read_layer(loader, &values, layer.at.node, service_name, field) {
+        let is_final = remaining.peek().is_none() && !loader.is_partly_merged();
+        command = match read_layer(loader, &values, layer.value.node, service_name, field) {
             Ok(words) => words,
             Err(error) => {
                 // Compose never splits a command that is overridden.
-                if is_final && !values.file.has_template {
+                if is_final && !values.file.is_template {
                     report_split_error(loader, service_name, error);
                 }
-                Some(unknown_command(values.span(layer.at.node)))
+                Some(unknown_command(values.span(layer.value.node)))
             }
         };
     }
@@ -57,7 +57,7 @@ fn read_layer(
     if values.is_null(node) {
         return Ok(None);
     }
-    if !loader.spend(values, node) {
+    if !loader.spend_entries(values, node) {
         return Ok(Some(unknown_command(span)));
     }
 
@@ -76,11 +76,11 @@ fn read_layer(
     }
 
     // Compose silently drops a date such as `command: 2024-01-01` (`types/command.go`).
-    if values.plain(node) == Some(ScalarType::Timestamp) {
+    if values.scalar_type(node) == Some(ScalarType::Timestamp) {
         return Ok(None);
     }
     let Some(text) = values.string(node) else {
-        if !values.file.has_template {
+        if !values.file.is_template {
             let message = format!("`{}` is neither a string nor a list", field.name());
             loader.problems.refuse(span, Some(service_name), message);
         }

@@ -15,10 +15,10 @@ pub(super) fn replicas(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> 
     for field in [Field::Scale, Field::Deploy] {
         let mut replicas = None;
         for layer in value_layers(raw, field) {
-            let values = loader.values(layer.at.file, layer.at.scope);
+            let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let node = match field {
-                Field::Deploy => values.tree().get(layer.at.node, "replicas").map(|entry| entry.value),
-                _ => Some(layer.at.node),
+                Field::Deploy => values.tree().get(layer.value.node, "replicas").map(|entry| entry.value),
+                _ => Some(layer.value.node),
             };
             if let Some(node) = node
                 && !values.is_null(node)
@@ -48,8 +48,8 @@ pub(super) fn memory_limit(loader: &mut ProjectLoader<'_, '_>, raw: &RawService)
 /// Returns the span of one of the [`SWARM_ONLY_KEYS`], if the service has any.
 pub(super) fn swarm_only_key(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Span> {
     value_layers(raw, Field::Deploy).find_map(|layer| {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        let entry = SWARM_ONLY_KEYS.iter().find_map(|key| values.tree().get(layer.at.node, key))?;
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        let entry = SWARM_ONLY_KEYS.iter().find_map(|key| values.tree().get(layer.value.node, key))?;
         Some(values.span(entry.key))
     })
 }
@@ -59,5 +59,5 @@ pub(super) fn swarm_only_key(loader: &mut ProjectLoader<'_, '_>, raw: &RawServic
 /// With `endpoint_mode: dnsrr`, the name resolves to the containers instead.
 pub(in crate::compose) fn has_load_balancer(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
     last_nested_scalar(loader, raw, Field::Deploy, &["endpoint_mode"])
-        .is_none_or(|mode| mode.known() == Some("vip"))
+        .is_none_or(|mode| mode.known_str() == Some("vip"))
 }

@@ -10,7 +10,7 @@ use crate::yaml::{NodeId, ScalarType};
 
 /// Returns the layers that give `field` a value, without those that only remove an entry with `!reset`.
 pub(super) fn value_layers(raw: &RawService, field: Field) -> impl Iterator<Item = &FieldLayer> {
-    raw.of(field).filter(|layer| layer.drops.is_none())
+    raw.layers_of(field).filter(|layer| layer.reset_layer_count.is_none())
 }
 
 /// Returns the last value of a string field such as `image`. Null keeps the earlier value.
@@ -24,10 +24,10 @@ pub(super) fn last_string(
 ) -> Option<Text> {
     let mut result = None;
     for layer in value_layers(raw, field) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        let node = layer.at.node;
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        let node = layer.value.node;
         // The extending service overrides any scalar of its base, whatever its type.
-        if layers::has_own(raw, layer) && values.text(node).is_some() {
+        if layers::extending_service_has_value(raw, layer) && values.text(node).is_some() {
             continue;
         }
         if let Some(text) = values.string(node) {
@@ -41,11 +41,12 @@ pub(super) fn last_string(
             continue;
         }
         // The schema accepts a date as a string. Only the decoder rejects it, and that only sees the final value.
-        if values.plain(node) == Some(ScalarType::Timestamp) && is_overridden_by_last_layer(raw, layer) {
+        if values.scalar_type(node) == Some(ScalarType::Timestamp) && is_overridden_by_last_layer(raw, layer)
+        {
             continue;
         }
 
-        if !lists::is_unknown(&values, node) && !values.file.has_template {
+        if !lists::is_unknown_value(&values, node) && !values.file.is_template {
             let message = format!("`{}` is not a string", field.name());
             loader.problems.refuse(values.span(node), Some(service_name), message);
         }
@@ -55,7 +56,7 @@ pub(super) fn last_string(
 }
 
 fn is_overridden_by_last_layer(raw: &RawService, layer: &FieldLayer) -> bool {
-    raw.of(layer.field).last().is_some_and(|last| !std::ptr::eq(last, layer) && !last.is_null)
+    raw.layers_of(layer.field).last().is_some_and(|last| !std::ptr::eq(last, layer) && !last.is_null)
 }
 
 /// Returns the items of a list of strings such as `profiles`, merged from all layers without duplicates.
@@ -69,14 +70,14 @@ pub(super) fn merged_strings(
     let mut position_by_key: HashMap<String, usize> = HashMap::default();
     let mut layers_read = 0;
     for layer in value_layers(raw, field) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        if lists::is_skipped(loader, &values, raw, layer, service_name, layers_read) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        if lists::should_skip_list_layer(loader, &values, raw, layer, service_name, layers_read) {
             continue;
         }
         layers_read += 1;
 
         let earlier: HashSet<String> = strings.iter().map(|text| text.as_str().to_owned()).collect();
-        for item in values.tree().items(layer.at.node) {
+        for item in values.tree().items(layer.value.node) {
             let Some(text) = values.string(*item) else {
                 lists::refuse_non_string(loader, &values, *item, service_name, field);
                 continue;
@@ -103,8 +104,8 @@ pub(super) fn last_scalar(
     raw: &RawService,
     field_name: &str,
 ) -> Option<Text> {
-    let layer = raw.named(field_name).rfind(|layer| !layer.is_null)?;
-    loader.values(layer.at.file, layer.at.scope).text(layer.at.node)
+    let layer = raw.value_layers_by_name(field_name).rfind(|layer| !layer.is_null)?;
+    loader.interpolated_file(layer.value.file, layer.value.scope).text(layer.value.node)
 }
 
 /// Returns the last scalar that a layer of `field` has at the path `keys`.
@@ -116,9 +117,9 @@ pub(super) fn last_nested_scalar(
 ) -> Option<Text> {
     let mut result = None;
     for layer in value_layers(raw, field) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let child = |parent: NodeId, key: &&str| values.tree().get(parent, key).map(|entry| entry.value);
-        let node = keys.iter().try_fold(layer.at.node, child);
+        let node = keys.iter().try_fold(layer.value.node, child);
         result = node.and_then(|node| values.text(node)).or(result);
     }
     result

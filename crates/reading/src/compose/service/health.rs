@@ -17,16 +17,16 @@ const NO_TEST: &str = "NONE";
 pub(super) fn test_command(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<CommandWords> {
     let mut command = None;
     for layer in value_layers(raw, Field::Healthcheck) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        if sets_disable(&values, layer.at.node) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        if sets_disable(&values, layer.value.node) {
             return None;
         }
-        let Some(test) = values.tree().get(layer.at.node, "test") else { continue };
-        if !loader.spend(&values, test.value) {
+        let Some(test) = values.tree().get(layer.value.node, "test") else { continue };
+        if !loader.spend_entries(&values, test.value) {
             return None;
         }
 
-        let items = values.tree().listed(&test.value);
+        let items = values.tree().items_or_self(&test.value);
         let mut words = Vec::with_capacity(items.len());
         words.extend(items.iter().filter_map(|item| values.text(*item)));
         command = Some(CommandWords { words, span: values.span(test.value) });
@@ -36,7 +36,7 @@ pub(super) fn test_command(loader: &mut ProjectLoader<'_, '_>, raw: &RawService)
 
 /// Returns the timing and the retries of the health check, or `None` if the service has no `healthcheck`.
 pub(super) fn limits(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
-    if !raw.has(Field::Healthcheck) {
+    if !raw.has_field(Field::Healthcheck) {
         return None;
     }
     let mut get = |key| last_nested_scalar(loader, raw, Field::Healthcheck, &[key]);
@@ -51,20 +51,20 @@ pub(super) fn limits(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Op
 /// Returns `true` if any layer has `disable: true` or `test: NONE`.
 pub(super) fn is_disabled(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
     value_layers(raw, Field::Healthcheck).any(|layer| {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        sets_disable(&values, layer.at.node) || has_no_test_marker(&values, layer.at.node)
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        sets_disable(&values, layer.value.node) || has_no_test_marker(&values, layer.value.node)
     })
 }
 
 /// Returns `true` if `disable` is any scalar other than false, including one whose value is unknown.
 fn sets_disable(values: &InterpolatedFile, healthcheck: NodeId) -> bool {
     let disable = values.tree().get(healthcheck, "disable").and_then(|entry| values.text(entry.value));
-    disable.is_some_and(|text| scalar::boolean(text.as_str()) != Some(false))
+    disable.is_some_and(|text| scalar::parse_bool(text.as_str()) != Some(false))
 }
 
 /// Returns `true` for `test: NONE` and `test: [NONE]`.
 fn has_no_test_marker(values: &InterpolatedFile, healthcheck: NodeId) -> bool {
     let Some(test) = values.tree().get(healthcheck, "test") else { return false };
-    let first_word = values.tree().listed(&test.value).first().and_then(|item| values.text(*item));
+    let first_word = values.tree().items_or_self(&test.value).first().and_then(|item| values.text(*item));
     first_word.is_some_and(|word| word.as_str() == NO_TEST)
 }

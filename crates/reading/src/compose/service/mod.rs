@@ -25,8 +25,7 @@ pub(super) use deploy::has_load_balancer;
 pub(super) struct ServiceWithReferences {
     pub(super) service: ComposeService,
     /// The services whose images are used as build contexts.
-    // RENAME build_contexts
-    pub(super) contexts: Vec<Text>,
+    pub(super) build_contexts: Vec<Text>,
     /// The named volumes that the service mounts.
     pub(super) volumes: Vec<Text>,
     pub(super) configs: Vec<Text>,
@@ -35,21 +34,17 @@ pub(super) struct ServiceWithReferences {
     pub(super) networks: Vec<Text>,
     pub(super) models: Vec<Text>,
     /// Whether the service has a `provider`, and so needs no image.
-    // RENAME has_provider
-    pub(super) provider: bool,
+    pub(super) has_provider: bool,
     /// Whether the service extends one that is not available, so that it is unclear which fields it lacks.
-    // RENAME has_missing_base
-    pub(super) is_cut: bool,
+    pub(super) has_missing_base: bool,
     /// Whether the selected profiles enable the service.
-    // RENAME is_enabled
-    pub(super) is_on: bool,
+    pub(super) is_enabled: bool,
     /// The span and message for each combination of settings that Compose rejects in an enabled service.
     pub(super) clashes: Vec<(Span, String)>,
 }
 
 /// Reports the problems that Compose finds in a partly merged service at `stage`. Env files are not read.
-// RENAME check_at_stage
-pub(super) fn look(
+pub(super) fn check_at_stage(
     loader: &mut ProjectLoader<'_, '_>,
     merged: &MergedFiles,
     name: &str,
@@ -68,9 +63,9 @@ pub(super) fn read(
     name: &str,
     raw: &RawService,
 ) -> Option<ServiceWithReferences> {
-    let values = loader.values(raw.key.file, raw.key.scope);
+    let values = loader.interpolated_file(raw.key.file, raw.key.scope);
     let name_text = values.tree().text(raw.key.node)?;
-    if raw.is_null && !values.file.has_template {
+    if raw.is_null && !values.file.is_template {
         loader.problems.refuse(
             name_text.span(),
             Some(name),
@@ -85,24 +80,24 @@ pub(super) fn read(
     forms::check(loader, name, raw, &reported);
     check_container_name(loader, name, raw);
 
-    let secrets = references::secrets(loader, raw);
-    let models = references::models(loader, raw);
-    let mut clashes = clashes::find(loader, raw);
-    clashes.extend(mounts::mounted_twice(&service.mounts));
-    if loader.jobs.contains(name) {
+    let secrets = references::read_secret_names(loader, raw);
+    let models = references::read_model_names(loader, raw);
+    let mut clashes = clashes::find_conflicts(loader, raw);
+    clashes.extend(mounts::find_duplicate_target(&service.mounts));
+    if loader.job_names.contains(name) {
         clashes.push((service.name.span(), format!("`{name}` is also the name of a job")));
     }
 
     Some(ServiceWithReferences {
-        contexts: references::contexts(loader, raw),
+        build_contexts: references::read_build_context_services(loader, raw),
         volumes: resources.volumes,
         configs: resources.configs,
         secrets,
         networks: resources.networks,
         models,
-        provider: raw.has(Field::Provider),
-        is_cut: raw.is_cut,
-        is_on: loader.is_on(&service.profiles),
+        has_provider: raw.has_field(Field::Provider),
+        has_missing_base: raw.may_lack_fields,
+        is_enabled: loader.is_enabled(&service.profiles),
         clashes,
         service,
     })
@@ -131,9 +126,9 @@ fn read_fields(
     let mut mounts = read_mounts(loader, merged, name, raw, &mut resources);
 
     let network_mode = fields::last_string(loader, name, raw, Field::NetworkMode);
-    let (mut networks, network_names) = network::networks(loader, name, raw);
+    let (mut networks, network_names) = network::read_network_attachments(loader, name, raw);
     resources.networks = network_names;
-    if networks.is_empty() && network_mode.is_none() && !raw.has(Field::Provider) {
+    if networks.is_empty() && network_mode.is_none() && !raw.has_field(Field::Provider) {
         networks = vec![NetworkAttachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
     }
 
@@ -147,7 +142,7 @@ fn read_fields(
         image: fields::last_string(loader, name, raw, Field::Image),
         build: build::read(loader, raw).map(Box::new),
         environment: environment.variables,
-        environment_incomplete: environment.gap,
+        environment_gap: environment.gap,
         ports,
         ports_incomplete: ports_incomplete || raw.unread_base.is_some(),
         ports_key,
@@ -155,27 +150,27 @@ fn read_fields(
         networks,
         hostname: fields::last_string(loader, name, raw, Field::Hostname),
         container_name: fields::last_string(loader, name, raw, Field::ContainerName),
-        extra_hosts: network::extra_hosts(loader, name, raw),
+        extra_hosts: network::read_extra_hosts(loader, name, raw),
         links: fields::merged_strings(loader, name, raw, Field::Links).into_iter().map(split_link).collect(),
         mounts,
         command: command::read(loader, name, raw, Field::Command),
         entrypoint: command::read(loader, name, raw, Field::Entrypoint),
         profiles,
         replicas: deploy::replicas(loader, raw),
-        depends_on: references::depends_on(loader, name, raw),
+        depends_on: references::read_depends_on(loader, name, raw),
         health_test: health::test_command(loader, raw),
         health_limits: health::limits(loader, raw),
-        health_is_off: health::is_disabled(loader, raw),
+        is_health_check_disabled: health::is_disabled(loader, raw),
         restart: deploy::restart_policy(loader, raw),
         user: fields::last_scalar(loader, raw, "user"),
         read_only: fields::last_scalar(loader, raw, "read_only"),
-        memory: deploy::memory_limit(loader, raw),
-        is_prepared: raw.named("pre_start").next().is_some(),
+        memory_limit: deploy::memory_limit(loader, raw),
+        has_pre_start_steps: raw.value_layers_by_name("pre_start").next().is_some(),
         switches: read_switches(loader, raw),
         other_options: environment.env_files,
-        swarm: deploy::swarm_only_key(loader, raw),
-        needs: references::needs(loader, raw),
-        template: false,
+        swarm_only_setting: deploy::swarm_only_key(loader, raw),
+        shared_services: references::read_shared_services(loader, raw),
+        is_template: false,
         name: name_text,
     };
     (service, resources)
@@ -196,7 +191,7 @@ fn read_environment(
     profiles: &[Text],
 ) -> Environment {
     // A disabled service does not need its env files (`types/project.go`, `WithServicesEnvironmentResolved`).
-    let needs_files = loader.is_on(profiles) && !loader.is_draft();
+    let needs_files = loader.is_enabled(profiles) && !loader.is_partly_merged();
     let (variables, mut gap, env_files) = environment::read(loader, name, raw, needs_files);
     if let Some(span) = raw.unread_base {
         gap.get_or_insert(InputGap::new(
@@ -240,15 +235,15 @@ fn split_link(link: Text) -> (Text, Option<Text>) {
 /// Reads the facts about `group_add`, `secrets` and `tmpfs` that affect which files the container can access.
 fn read_switches(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> ContainerSwitches {
     let mut switches = ContainerSwitches {
-        has_more_groups: raw.named("group_add").any(|layer| !layer.is_null),
+        has_extra_groups: raw.value_layers_by_name("group_add").any(|layer| !layer.is_null),
         ..ContainerSwitches::default()
     };
-    for layer in raw.of(Field::Secrets).chain(raw.of(Field::Tmpfs)) {
-        let values = loader.values(layer.at.file, layer.at.scope);
+    for layer in raw.layers_of(Field::Secrets).chain(raw.layers_of(Field::Tmpfs)) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         // The value may also be a single entry instead of a list, as in `tmpfs: /data`.
-        for item in values.tree().items(layer.at.node).iter().chain([&layer.at.node]) {
-            switches.places_secrets |= values.tree().get(*item, "target").is_some();
-            switches.gives_tmpfs |=
+        for item in values.tree().items(layer.value.node).iter().chain([&layer.value.node]) {
+            switches.has_secret_with_target |= values.tree().get(*item, "target").is_some();
+            switches.has_tmpfs_access_options |=
                 layer.field == Field::Tmpfs && values.string(*item).is_some_and(may_set_owner_or_mode);
         }
     }
@@ -257,24 +252,24 @@ fn read_switches(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Contai
 
 /// Returns `true` for a `tmpfs` entry such as `/data:uid=1000`, or one with unknown parts.
 fn may_set_owner_or_mode(tmpfs: Text) -> bool {
-    tmpfs.known().is_none_or(|entry| entry.contains("uid=") || entry.contains("mode="))
+    tmpfs.known_str().is_none_or(|entry| entry.contains("uid=") || entry.contains("mode="))
 }
 
 /// Returns the spans that Compose rejects, ignoring the first `earlier_count` problems.
 fn rejected_spans_since(loader: &ProjectLoader<'_, '_>, earlier_count: usize) -> Vec<Span> {
     let new_problems = loader.problems.list.iter().skip(earlier_count);
-    new_problems.filter_map(|problem| problem.refusal(loader.store.sources)?.1).collect()
+    new_problems.filter_map(|problem| problem.refusal(loader.file_cache.sources)?.1).collect()
 }
 
 /// Reports each invalid `container_name`. That of an extended service is only checked if no other layer sets the field.
 fn check_container_name(loader: &mut ProjectLoader<'_, '_>, service_name: &str, raw: &RawService) {
-    for layer in raw.of(Field::ContainerName) {
-        if layer.is_base && raw.of(Field::ContainerName).count() != 1 {
+    for layer in raw.layers_of(Field::ContainerName) {
+        if layer.is_base && raw.layers_of(Field::ContainerName).count() != 1 {
             continue;
         }
-        let values = loader.values(layer.at.file, layer.at.scope);
-        if let Some(text) = values.string(layer.at.node)
-            && let Some(container_name) = text.known()
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        if let Some(text) = values.string(layer.value.node)
+            && let Some(container_name) = text.known_str()
             && !is_valid_container_name(container_name)
         {
             let message = format!("`{container_name}` is not a valid container name");

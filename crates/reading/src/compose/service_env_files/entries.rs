@@ -32,7 +32,7 @@ impl ServiceEnvFile {
         Some(ServiceEnvFile {
             path: values.string(get("path")?)?,
             folder: values.scope.folder.clone(),
-            is_required: text("required").is_none_or(|text| scalar::boolean(text.as_str()) != Some(false)),
+            is_required: text("required").is_none_or(|text| scalar::parse_bool(text.as_str()) != Some(false)),
             format: text("format").filter(|format| !format.as_str().is_empty()),
         })
     }
@@ -47,17 +47,16 @@ impl ServiceEnvFile {
 }
 
 /// Returns the `env_file` entries of a service from all layers, in the order in which Compose reads the files.
-// RENAME merged_env_files
-pub(in crate::compose) fn files(
+pub(in crate::compose) fn merged_env_files(
     loader: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
 ) -> Vec<ServiceEnvFile> {
     let mut list = EnvFileList::default();
     let mut layers_read = 0;
-    for layer in service.of(Field::EnvFile).filter(|layer| layer.drops.is_none()) {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        let node = layer.at.node;
+    for layer in service.layers_of(Field::EnvFile).filter(|layer| layer.reset_layer_count.is_none()) {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        let node = layer.value.node;
         if values.is_null(node) {
             if layers_read == 0 {
                 layers::refuse_null(&values, service, layer, service_name, &mut loader.problems);
@@ -66,7 +65,7 @@ pub(in crate::compose) fn files(
         }
         layers_read += 1;
 
-        let is_merged = layers_read > 1 || layers::has_own(service, layer);
+        let is_merged = layers_read > 1 || layers::extending_service_has_value(service, layer);
         if is_merged && values.tree().is_mapping(node) {
             list.add_mapping(&values, node);
             continue;
@@ -77,7 +76,7 @@ pub(in crate::compose) fn files(
         }
 
         let has_resolved_paths = has_resolved_paths(service, layer);
-        for item in values.tree().listed(&node) {
+        for item in values.tree().items_or_self(&node) {
             let Some(entry) = read_item(loader, &values, *item, service_name) else { continue };
             let key = if has_resolved_paths {
                 path::join(&entry.folder, entry.path.as_str())
@@ -92,8 +91,8 @@ pub(in crate::compose) fn files(
 
 /// Returns `true` if Compose joins the paths of a layer to their folder before merging it (`paths/resolve.go`).
 fn has_resolved_paths(service: &RawService, layer: &FieldLayer) -> bool {
-    let is_in_project_scope = layer.at.scope == super::PROJECT_SCOPE;
-    !is_in_project_scope || (layer.is_base && !layers::stays_short(service, layer))
+    let is_in_project_scope = layer.value.scope == super::PROJECT_SCOPE;
+    !is_in_project_scope || (layer.is_base && !layers::is_merged_in_short_form(service, layer))
 }
 
 /// Parses one item of `env_file`, and reports it if it has no path. A path below `$PWD` is resolved if that file exists.
@@ -104,7 +103,7 @@ fn read_item(
     service_name: &str,
 ) -> Option<ServiceEnvFile> {
     // Compose's decoder ignores an unquoted date.
-    if values.plain(item) == Some(ScalarType::Timestamp) {
+    if values.scalar_type(item) == Some(ScalarType::Timestamp) {
         return None;
     }
     let Some(mut entry) = ServiceEnvFile::parse(values, item) else {
@@ -112,8 +111,8 @@ fn read_item(
         return None;
     };
 
-    if let Some(path) = values.below_working_directory(&entry.path)
-        && loader.store.is_there(&path)
+    if let Some(path) = values.resolve_pwd_path(&entry.path)
+        && loader.file_cache.exists(&path)
     {
         entry.path = Text::decoded(path, entry.path.span());
         entry.folder = String::new();
@@ -142,7 +141,11 @@ impl EnvFileList {
     /// Appends the path `key=value` for each entry of a mapping, as merging does (`override/merge.go`, `convertIntoSequence`).
     fn add_mapping(&mut self, values: &InterpolatedFile, mapping: NodeId) {
         for entry in values.tree().entries(mapping) {
-            let pair = format!("{}={}", values.tree().str(entry.key).unwrap_or(""), values.deep(entry.value));
+            let pair = format!(
+                "{}={}",
+                values.tree().str(entry.key).unwrap_or(""),
+                values.comparison_key(entry.value)
+            );
             let path = Text::decoded(pair, values.span(entry.value));
             self.entries.push(ServiceEnvFile::from_path(values, path));
         }

@@ -18,7 +18,7 @@ use crate::source::{FileId, ReadError, Span, path};
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-pub(super) use entries::{ServiceEnvFile, files};
+pub(super) use entries::{ServiceEnvFile, merged_env_files};
 
 /// The index of the project's own scope, as opposed to that of an included or extended file.
 const PROJECT_SCOPE: u32 = 0;
@@ -51,8 +51,7 @@ impl FileKey {
 ///
 /// `inline` has the variables of the service's `environment`, to which the file may refer. If the file cannot be read
 /// completely, `gap` is set to the reason.
-// RENAME apply_env_file
-pub(super) fn one_file(
+pub(super) fn apply_env_file(
     loader: &mut ProjectLoader<'_, '_>,
     mut entry: ServiceEnvFile,
     inline: &VariableTable,
@@ -67,7 +66,7 @@ pub(super) fn one_file(
     let Some(file) = open_env_file(loader, &entry, span, gap) else { return };
     let Some(is_raw) = is_raw_format(loader, &entry, gap) else { return };
 
-    let dotenv = loader.store.dotenv(file.id, is_raw);
+    let dotenv = loader.file_cache.dotenv(file.id, is_raw);
     loader.problems.add_dotenv(&dotenv);
     if dotenv.is_refused() && loader.view == ProjectView::Rules {
         let why = format!("env file {} could only be read in part", file.path);
@@ -82,13 +81,19 @@ pub(super) fn one_file(
     };
     let after_file = |name: &str| lookup(from_files, name);
     let (resolved, limit_gap) =
-        dotenv::resolve_within_limit(&dotenv, &before_file, &after_file, loader.view.unset());
+        dotenv::resolve_within_limit(&dotenv, &before_file, &after_file, loader.view.unset_replacement());
     loader.problems.add_gap(limit_gap);
-    loader.problems.add_interpolation(&resolved.problems, &file.path, None, scope.variables.has_file);
+    loader.problems.add_interpolation(&resolved.problems, &file.path, None, scope.variables.has_env_file);
 
     for (name, value) in resolved.variables {
         if value.is_some() {
-            from_files.set(Variable { name, value, from_file: true, listed: false, overrides: Vec::new() });
+            from_files.set(Variable {
+                name,
+                value,
+                is_from_env_file: true,
+                is_list_entry: false,
+                overrides: Vec::new(),
+            });
         }
     }
 }
@@ -105,11 +110,11 @@ fn lookup<'t>(table: &'t VariableTable, name: &str) -> VariableValue<'t> {
 /// That is assumed for an unknown path such as `${HOST}.env`, and for a generic name such as `node.env`, to which each host
 /// copies its own file.
 fn host_env_file_for<'l>(loader: &'l ProjectLoader<'_, '_>, entry: &ServiceEnvFile) -> Option<&'l String> {
-    let host_file = loader.of_host.last()?;
-    let Some(written) = entry.path.known() else { return Some(host_file) };
+    let host_file = loader.host_env_files.last()?;
+    let Some(written) = entry.path.known_str() else { return Some(host_file) };
 
     let is_copy = matches!(path::file_name(written), ".env" | "node.env" | "host.env")
-        && !loader.of_host.contains(&path::join(&entry.folder, written));
+        && !loader.host_env_files.contains(&path::join(&entry.folder, written));
     if is_copy { Some(host_file) } else { None }
 }
 
@@ -125,9 +130,9 @@ fn open_env_file(
     span: Span,
     gap: &mut Option<InputGap>,
 ) -> Option<OpenedFile> {
-    let Some(written) = entry.path.known() else {
+    let Some(written) = entry.path.known_str() else {
         let unknown_name = InputGap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
-        loader.problems.add(span, ComposeProblem::NotSeen(unknown_name.clone()));
+        loader.problems.add(span, ComposeProblem::UnreadInput(unknown_name.clone()));
         *gap = Some(unknown_name);
         return None;
     };
@@ -138,7 +143,7 @@ fn open_env_file(
     let (path, opened) = open(loader, &entry.folder, &entry.path);
     match opened {
         Ok(id) => {
-            loader.store.note(id, FileKey::EnvFile.noun());
+            loader.file_cache.record_use(id, FileKey::EnvFile.noun());
             Some(OpenedFile { id, path })
         }
         Err(ReadError::Missing) if !entry.is_required => None,
@@ -158,7 +163,7 @@ fn is_raw_format(
     gap: &mut Option<InputGap>,
 ) -> Option<bool> {
     let Some(format) = &entry.format else { return Some(loader.has_raw_env_files) };
-    match format.known() {
+    match format.known_str() {
         Some("raw") => Some(true),
         Some(invalid) => {
             loader.problems.refuse(
@@ -179,22 +184,22 @@ fn is_raw_format(
 /// Checks that the files in `label_file` exist and are valid (`types/project.go`, `resolveLabels`). The labels are not used.
 pub(super) fn check_label_files(loader: &mut ProjectLoader<'_, '_>, service: &RawService) {
     let mut labels = ComposeVariables::default();
-    for layer in service.named("label_file") {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        read_label_files(loader, &values, layer.at.node, &mut labels);
+    for layer in service.value_layers_by_name("label_file") {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        read_label_files(loader, &values, layer.value.node, &mut labels);
     }
 }
 
 /// Checks that the env files and label files of `pre_start` hooks exist and are valid (`types/project.go`). Their values are not used.
 pub(super) fn check_hook_files(loader: &mut ProjectLoader<'_, '_>, service: &RawService) {
-    for layer in service.named("pre_start") {
-        let values = loader.values(layer.at.file, layer.at.scope);
-        for hook in values.tree().items(layer.at.node) {
+    for layer in service.value_layers_by_name("pre_start") {
+        let values = loader.interpolated_file(layer.value.file, layer.value.scope);
+        for hook in values.tree().items(layer.value.node) {
             let get = |key: &str| values.tree().get(*hook, key).map(|entry| entry.value);
             let mut variables = VariableTable::default();
-            for item in get("env_file").iter().flat_map(|node| values.tree().listed(node)) {
+            for item in get("env_file").iter().flat_map(|node| values.tree().items_or_self(node)) {
                 if let Some(entry) = ServiceEnvFile::parse(&values, *item) {
-                    one_file(loader, entry, &VariableTable::default(), &mut variables, &mut None);
+                    apply_env_file(loader, entry, &VariableTable::default(), &mut variables, &mut None);
                 }
             }
             if let Some(node) = get("label_file") {
@@ -211,9 +216,9 @@ fn read_label_files(
     node: NodeId,
     labels: &mut ComposeVariables,
 ) {
-    for item in values.tree().listed(&node) {
+    for item in values.tree().items_or_self(&node) {
         let Some(written) = values.string(*item) else { continue };
-        if written.known().is_none() {
+        if written.known_str().is_none() {
             continue;
         }
         let (path, opened) = open(loader, &values.scope.folder, &written);
@@ -225,16 +230,16 @@ fn read_label_files(
             }
         };
 
-        loader.store.note(id, FileKey::LabelFile.noun());
-        let dotenv = loader.store.dotenv(id, false);
+        loader.file_cache.record_use(id, FileKey::LabelFile.noun());
+        let dotenv = loader.file_cache.dotenv(id, false);
         loader.problems.add_dotenv(&dotenv);
         let resolved = dotenv::resolve(
             &dotenv,
             &|name| labels.lookup(name),
             &|_| VariableValue::Unset,
-            loader.view.unset(),
+            loader.view.unset_replacement(),
         );
-        let has_env_file = loader.scope(PROJECT_SCOPE).variables.has_file;
+        let has_env_file = loader.scope(PROJECT_SCOPE).variables.has_env_file;
         loader.problems.add_interpolation(&resolved.problems, &path, None, has_env_file);
 
         for (name, value) in resolved.variables {
@@ -256,9 +261,10 @@ fn open(
     if written.starts_with('~') {
         return (written.to_owned(), Err(ReadError::Outside));
     }
-    let path = windows_paths::follow(loader, text, path::join(folder, written), PathUse::Reference);
+    let path =
+        windows_paths::resolve_backslashes(loader, text, path::join(folder, written), PathUse::Reference);
     // An empty path stays empty in Compose, and matches no file.
-    let opened = if written.is_empty() { Err(ReadError::Missing) } else { loader.store.open(&path) };
+    let opened = if written.is_empty() { Err(ReadError::Missing) } else { loader.file_cache.open(&path) };
     (path, opened)
 }
 
@@ -274,19 +280,19 @@ fn report_unreadable(
         (FileKey::EnvFile, ReadError::Missing) => GapCause::MissingEnvFile(path.clone()),
         (FileKey::EnvFile, ReadError::Outside) if !path::is_absolute(&path) => GapCause::OutsideEnvFile,
         (FileKey::EnvFile, _) => GapCause::UnreadEnvFile,
-        (FileKey::LabelFile, _) => GapCause::of_unreadable(reason),
+        (FileKey::LabelFile, _) => GapCause::from_read_error(reason),
     };
     let noun = key.noun();
     let gap = InputGap::new(span, cause, format!("{noun} {path} could not be read: {reason}"));
 
     let problem = match reason {
-        ReadError::Missing => ComposeProblem::MissingReference { span, path, what: key.as_str() },
+        ReadError::Missing => ComposeProblem::MissingReference { span, path, referring_key: key.as_str() },
         ReadError::Directory => ComposeProblem::Invalid {
             span,
             message: format!("the {noun} {path} is a directory"),
             service: None,
         },
-        _ => ComposeProblem::NotSeen(gap.clone()),
+        _ => ComposeProblem::UnreadInput(gap.clone()),
     };
     loader.problems.add(span, problem);
     gap

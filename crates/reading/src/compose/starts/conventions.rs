@@ -22,12 +22,23 @@ pub(super) fn collect(
 
     // If the user or a `.env` has chosen the files of every stack, scripts are not searched for missing variables.
     let mut unset = HashSet::default();
-    if !stacks.iter().all(LoadedProject::is_chosen) {
+    if !stacks.iter().all(LoadedProject::has_explicit_files) {
         unset.extend(stacks.iter().flat_map(|stack| unset_variables(&stack.project)).cloned());
     }
-    let env_files =
-        finder.store.used.iter().filter(|(_, usage)| *usage == "env file").map(|(file, _)| *file).collect();
-    commands::find(finder.files, finder.store.sources, &knowledge.commands, &unset, &env_files)
+    let env_files = finder
+        .store
+        .file_uses
+        .iter()
+        .filter(|(_, usage)| *usage == "env file")
+        .map(|(file, _)| *file)
+        .collect();
+    commands::find_start_conventions(
+        finder.files,
+        finder.store.sources,
+        &knowledge.commands,
+        &unset,
+        &env_files,
+    )
 }
 
 /// Returns `true` if a command could choose among files, variables, profiles or env files.
@@ -37,7 +48,7 @@ fn may_have_several_starts(
     knowledge: &StartKnowledge,
 ) -> bool {
     // What the user has named explicitly leaves no choice.
-    let discovered = || stacks.iter().filter(|stack| !stack.has_basis(StartEvidence::User));
+    let discovered = || stacks.iter().filter(|stack| !stack.has_start_with_evidence(StartEvidence::User));
     let has_several_files = discovered().flat_map(|stack| &stack.project.files).nth(1).is_some();
 
     has_several_files

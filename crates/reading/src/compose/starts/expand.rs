@@ -7,7 +7,7 @@ use super::merge::MergedStarts;
 use super::outline::{unset_variable_name, unset_variables};
 use super::single_file::{self, SingleFiles, has_trial_overlay};
 use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, conventions, search, swarm};
-use crate::budget::{Budget, BudgetLimit, beyond};
+use crate::budget::{Budget, BudgetLimit, over_limit_gap};
 use crate::by_name;
 use crate::compose::commands::StartConventions;
 use crate::compose::finder::ProjectFinder;
@@ -25,8 +25,7 @@ const TOO_MANY_STARTS: &str = "this file is used by too many different `docker c
 
 impl ProjectFinder<'_> {
     /// Replaces the `stacks` with a project for each way to start them.
-    // RENAME expand_into_starts
-    pub(in crate::compose) fn start_all(
+    pub(in crate::compose) fn expand_into_starts(
         &mut self,
         stacks: Vec<LoadedProject>,
         knowledge: &StartKnowledge,
@@ -51,7 +50,7 @@ impl ProjectFinder<'_> {
 /// Returns `true` unless the stack is complete, and consists of files that Compose finds by itself.
 fn may_have_overlay(stack: &LoadedProject, sources: &Sources) -> bool {
     let mut names = stack.project.files.iter().map(|file| path::file_name(sources.name(*file)));
-    !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
+    !stack.undeclared_uses.is_empty() || !stack.starts.guessed_files.is_empty() || !names.all(is_default_file)
 }
 
 /// Stops reporting variables as unset if a script, a guide or a sample env file sets them.
@@ -61,8 +60,8 @@ fn accept_supplied_variables(project: &mut ComposeProject, conventions: &StartCo
         let ComposeProblem::Unset { name, .. } = problem else { return true };
         // A cluster id in `.env.example` does not make up for a real `.env` that lacks it.
         let is_missing_cluster_id = has_env_file && name.ends_with("CLUSTER_ID");
-        let is_supplied = conventions.given.contains(name)
-            || (conventions.in_samples.contains(name) && !is_missing_cluster_id);
+        let is_supplied = conventions.assigned_variables.contains(name)
+            || (conventions.sample_variables.contains(name) && !is_missing_cluster_id);
         !is_supplied
     });
 }
@@ -86,7 +85,7 @@ fn expand_family(
     }
 
     let single_files = single_file::read_all(finder, &family, knowledge);
-    match budget.part(|| search::find_starts(finder, knowledge, budget, &family, &single_files)) {
+    match budget.run_part(|| search::find_starts(finder, knowledge, budget, &family, &single_files)) {
         Ok((groups, _)) => load_projects(finder, groups, &family, &single_files),
         Err(limit) => {
             let mut stacks = family.into_projects();
@@ -101,8 +100,8 @@ fn expand_family(
 /// Returns `true` if the stack may also be started without some of its overlays.
 fn has_optional_overlays(stack: &LoadedProject, sources: &Sources) -> bool {
     let files = &stack.project.files;
-    if stack.starts.basis() == StartEvidence::Dotenv {
-        return files.iter().skip(1).any(|file| by_name::is_for_trials(sources.name(*file)));
+    if stack.starts.strongest_evidence() == StartEvidence::Dotenv {
+        return files.iter().skip(1).any(|file| by_name::is_for_non_production(sources.name(*file)));
     }
     files.len() > 1 && stack.starts.all.is_empty() && may_have_overlay(stack, sources)
 }
@@ -111,7 +110,7 @@ fn has_optional_overlays(stack: &LoadedProject, sources: &Sources) -> bool {
 fn starts_unchanged(start: &ComposeStart, project: &ComposeProject) -> bool {
     start.files == project.files
         && start.folder == project.folder
-        && !start.has_values()
+        && !start.has_env_files_or_variables()
         && !start.skips_dotenv
         && !start.has_raw_env_files
         && start.unknown_variables.is_empty()
@@ -127,9 +126,9 @@ fn mark_as_unchecked(project: &mut ComposeProject, limit: BudgetLimit, knowledge
     {
         let gap = InputGap {
             cause: GapCause::TooManyStarts,
-            ..beyond(limit, Span::new(*file, 0..0), TOO_MANY_STARTS)
+            ..over_limit_gap(limit, Span::new(*file, 0..0), TOO_MANY_STARTS)
         };
-        project.problems.push(ComposeProblem::NotSeen(gap));
+        project.problems.push(ComposeProblem::UnreadInput(gap));
     }
     project.services.clear();
 }
@@ -158,8 +157,8 @@ fn load_projects(
         let MergedStarts { combined, starts, loaded, .. } = group;
         let mut loaded = loaded.unwrap_or_else(|| finder.load(&combined.spec()));
         loaded.starts = ComposeStarts {
-            guessed: guessed_files(&combined, &starts, single_files),
-            independent: combined
+            guessed_files: guessed_files(&combined, &starts, single_files),
+            independent_files: combined
                 .files
                 .iter()
                 .copied()
@@ -179,7 +178,7 @@ fn load_projects(
     }
 
     for file in single_files.keys() {
-        finder.store.forget(*file);
+        finder.store.drop_tree(*file);
     }
     projects
 }
@@ -187,7 +186,7 @@ fn load_projects(
 /// Returns the first file of each stack that is complete, or in whose folder all of several projects are started.
 fn independent_base_files(family: &FileFamily, groups: &[MergedStarts]) -> HashSet<FileId> {
     let is_independent = |stack: &&LoadedProject| {
-        stack.lacks.is_empty()
+        stack.undeclared_uses.is_empty()
             || (groups.len() > 1 && groups.iter().all(|group| group.combined.folder == stack.project.folder))
     };
     family
@@ -199,7 +198,7 @@ fn independent_base_files(family: &FileFamily, groups: &[MergedStarts]) -> HashS
 
 /// Puts the files of a purely guessed group back into the order of their stack, which merging the starts may have changed.
 fn restore_stack_order(group: &mut MergedStarts, family: &FileFamily) {
-    if group.starts.iter().all(|start| start.basis.is_guess())
+    if group.starts.iter().all(|start| start.evidence.is_guess())
         && let Some(stack) =
             family.projects().find(|stack| is_reordered(&stack.project.files, &group.combined.files))
     {
@@ -218,7 +217,7 @@ fn guessed_files(
     starts: &[ComposeStart],
     single_files: &SingleFiles,
 ) -> Vec<FileId> {
-    let commands = Vec::from_iter(starts.iter().filter(|start| !start.basis.is_guess()));
+    let commands = Vec::from_iter(starts.iter().filter(|start| !start.evidence.is_guess()));
     if commands.iter().any(|start| start.files == combined.files) {
         return Vec::new();
     }

@@ -76,7 +76,7 @@ pub(super) fn group(
         let loose_overlays = overlays_by_base.remove(&index).unwrap_or_default();
         let family = families.entry(related.find(index)).or_default();
         family.may_run_without_overlays |=
-            folder_patterns.iter().any(|pattern| text::fits(pattern, &loaded.project.folder));
+            folder_patterns.iter().any(|pattern| text::matches_with_holes(pattern, &loaded.project.folder));
         family.stacks.push(FamilyStack { loaded, loose_overlays });
     }
     for (index, start) in commands.starts {
@@ -106,8 +106,10 @@ fn assign_commands<'c>(
 
     for command in &conventions.commands {
         let starts = resolver.resolve(command);
-        if starts.is_empty() && command.files.is_empty() && command.basis.is_proved() {
-            assigned.folder_patterns.extend(command.folders.first().filter(|folder| folder.has_hole()));
+        if starts.is_empty() && command.files.is_empty() && command.evidence.is_proved() {
+            assigned
+                .folder_patterns
+                .extend(command.working_directories.first().filter(|folder| folder.has_hole()));
         }
         for start in starts {
             let used = lookup.stacks_used_by(&start);
@@ -116,7 +118,7 @@ fn assign_commands<'c>(
             if used
                 .iter()
                 .filter_map(|index| stacks.get(*index))
-                .any(|stack| stack.has_basis(StartEvidence::User))
+                .any(|stack| stack.has_start_with_evidence(StartEvidence::User))
             {
                 continue;
             }
@@ -142,21 +144,23 @@ impl<'s> StackLookup<'s> {
             StackLookup { stacks, by_file: HashMap::default(), by_included_file: HashMap::default() };
         for (index, stack) in stacks.iter().enumerate().rev() {
             lookup.by_file.extend(stack.project.files.iter().map(|file| (*file, index)));
-            lookup.by_included_file.extend(stack.included().map(|file| (file, index)));
+            lookup.by_included_file.extend(stack.included_files().map(|file| (file, index)));
         }
         lookup
     }
 
     /// Returns the indexes of the stacks whose files `start` uses.
     fn stacks_used_by(&self, start: &ComposeStart) -> Vec<usize> {
-        let mut indexes = if start.home.is_some() {
+        let mut indexes = if start.working_directory.is_some() {
             // The `.env` in the working directory names the files, and they were read as one stack.
-            Vec::from_iter(self.stacks.iter().position(|stack| stack.project.home == start.home))
+            Vec::from_iter(
+                self.stacks.iter().position(|stack| stack.project.start_folder == start.working_directory),
+            )
         } else {
             start.files.iter().filter_map(|file| self.by_file.get(file).copied()).collect()
         };
         // A command may also start a file that is otherwise only reached through `include`.
-        if indexes.is_empty() && start.basis.is_proved() {
+        if indexes.is_empty() && start.evidence.is_proved() {
             indexes.extend(start.files.first().and_then(|file| self.by_included_file.get(file)));
         }
         indexes

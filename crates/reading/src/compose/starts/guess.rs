@@ -87,7 +87,7 @@ impl<'g> Guesser<'g> {
     ) -> Vec<ComposeStart> {
         let mut starts = Vec::new();
         for choice in overlays.alternatives() {
-            if !budget.spend(shared.len()) {
+            if !budget.spend_steps(shared.len()) {
                 break;
             }
             let has_unnamed_file = choice.files.iter().any(|file| self.is_unnamed(file));
@@ -121,11 +121,11 @@ impl<'g> Guesser<'g> {
                 continue;
             }
 
-            let mut start = ComposeStart { basis: StartEvidence::Stacked, ..command.clone() };
+            let mut start = ComposeStart { evidence: StartEvidence::Stacked, ..command.clone() };
             start.files.extend(unnamed.iter().map(|file| file.id));
             // A command that shows all of its files is not the one that runs the extended start.
             if !command.may_lack_files {
-                (start.routine, start.place) = (None, None);
+                (start.routine, start.verb_span) = (None, None);
             }
             starts.push(start);
         }
@@ -142,7 +142,7 @@ impl<'g> Guesser<'g> {
         family: &FileFamily,
     ) -> Option<ComposeStart> {
         let only_mentions_base = |start: &&ComposeStart| {
-            start.basis == StartEvidence::Mentioned && start.files.first() == Some(&self.base)
+            start.evidence == StartEvidence::Mentioned && start.files.first() == Some(&self.base)
         };
         let evidence = if family.may_run_without_overlays {
             StartEvidence::Described
@@ -162,12 +162,12 @@ impl<'g> Guesser<'g> {
         let mut files = Vec::from_iter(chosen.iter().map(|file| file.id));
         files.order_by_key(|file| self.position_by_file.get(file).copied());
         ComposeStart {
-            basis: evidence,
+            evidence,
             files,
             folder: self.project.folder.clone(),
-            home: self.project.home.clone(),
+            working_directory: self.project.start_folder.clone(),
             routine: self.open_command.and_then(|command| command.routine.clone()),
-            place: self.open_command.and_then(|command| command.place),
+            verb_span: self.open_command.and_then(|command| command.verb_span),
             ..ComposeStart::default()
         }
     }

@@ -73,7 +73,8 @@ fn nodes_by_folder_and_name<'s>(
     knowledge: &StartKnowledge,
 ) -> HashMap<(&'s str, &'s str), StackService<'s>> {
     let mut nodes = HashMap::default();
-    for (index, stack) in stacks.iter().enumerate().filter(|(_, stack)| !stack.has_basis(StartEvidence::User))
+    for (index, stack) in
+        stacks.iter().enumerate().filter(|(_, stack)| !stack.has_start_with_evidence(StartEvidence::User))
     {
         let folder = stack.project.folder.as_str();
         for service in &stack.project.services {
@@ -108,5 +109,5 @@ fn image_repository(service: &ComposeService) -> Option<&str> {
 }
 
 fn is_named_after_stage(file: FileId, sources: &Sources) -> bool {
-    start::stage_in(path::file_name(sources.name(file))).is_some()
+    start::stage_in_name(path::file_name(sources.name(file))).is_some()
 }

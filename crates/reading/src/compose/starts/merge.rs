@@ -24,7 +24,7 @@ pub(super) fn merge_compatible(
             group.is_base_alone(),
             group.outline.nodes.is_empty(),
             Reverse(group.combined.files.len()),
-            group.combined.has_values(),
+            group.combined.has_env_files_or_variables(),
         )
     });
 
@@ -40,7 +40,7 @@ pub(super) fn merge_compatible(
         }
     }
     merged.order_by_key(|group| {
-        (group.is_base_alone(), group.combined.has_values(), group.combined.files.len())
+        (group.is_base_alone(), group.combined.has_env_files_or_variables(), group.combined.files.len())
     });
     merged
 }
@@ -58,7 +58,7 @@ pub(super) struct MergedStarts {
 impl MergedStarts {
     /// Returns `true` if the evidence of every start is one of `kinds`.
     pub(super) fn has_only_evidence(&self, kinds: &[StartEvidence]) -> bool {
-        self.starts.iter().all(|start| kinds.contains(&start.basis))
+        self.starts.iter().all(|start| kinds.contains(&start.evidence))
     }
 
     pub(super) fn is_base_alone(&self) -> bool {
@@ -70,7 +70,7 @@ impl MergedStarts {
     }
 
     fn is_proved(&self) -> bool {
-        self.starts.iter().any(|start| start.basis.is_proved())
+        self.starts.iter().any(|start| start.evidence.is_proved())
     }
 
     /// Returns `true` if this group starts with the same file as `base`, and leaves the cluster settings of its nodes unchanged.
@@ -175,7 +175,7 @@ fn files_only_in<'f>(
 
 /// Returns the folder whose `.env` names the files of `start`, or else the project directory.
 pub(super) fn working_directory(start: &ComposeStart) -> &str {
-    start.home.as_ref().unwrap_or(&start.folder)
+    start.working_directory.as_ref().unwrap_or(&start.folder)
 }
 
 /// Describes the env files and variables of `start`, and how they are read, as strings for comparison.

@@ -32,8 +32,7 @@ pub struct StartKnowledge {
     /// Returns `true` if a service, or the part of it in one file, looks like a broker or a controller.
     pub is_node: fn(&ComposeService) -> bool,
     /// Classifies an environment variable of a service by its name.
-    // RENAME variable_purpose
-    pub purpose: fn(&str) -> VariablePurpose,
+    pub variable_purpose: fn(&str) -> VariablePurpose,
 }
 
 impl StartKnowledge {
@@ -42,13 +41,17 @@ impl StartKnowledge {
         service
             .environment
             .iter()
-            .any(|variable| (self.purpose)(variable.name.as_str()) == VariablePurpose::Role)
+            .any(|variable| (self.variable_purpose)(variable.name.as_str()) == VariablePurpose::Role)
     }
 }
 
 impl Default for StartKnowledge {
     fn default() -> StartKnowledge {
-        StartKnowledge { commands: Vec::new(), is_node: |_| false, purpose: |_| VariablePurpose::Other }
+        StartKnowledge {
+            commands: Vec::new(),
+            is_node: |_| false,
+            variable_purpose: |_| VariablePurpose::Other,
+        }
     }
 }
 

@@ -46,7 +46,7 @@ impl StartOutline {
         for service in &project.services {
             let entry = |variable| (variable_key(service, variable), variable_value(variable).to_owned());
             let is_size_limit = |variable: &&Variable| {
-                (knowledge.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit
+                (knowledge.variable_purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit
             };
             outline.size_limits.extend(service.environment.iter().filter(is_size_limit).map(entry));
 
@@ -81,7 +81,7 @@ impl StartOutline {
     fn add_cluster_settings(&mut self, node: &ComposeService, knowledge: &StartKnowledge) {
         let settings = self.cluster_settings.entry(node.name.to_string()).or_default();
         for variable in &node.environment {
-            let purpose = (knowledge.purpose)(variable.name.as_str());
+            let purpose = (knowledge.variable_purpose)(variable.name.as_str());
             if purpose == VariablePurpose::Other {
                 continue;
             }
@@ -104,7 +104,7 @@ impl StartOutline {
 
         // A mounted properties file or a command can set anything.
         settings.extend(node.mounts.iter().filter(|mount| is_properties_file(mount)).map(mount_source));
-        settings.extend(node.words().map(Text::as_str));
+        settings.extend(node.command_words().map(Text::as_str));
     }
 }
 
@@ -143,7 +143,7 @@ pub(super) fn mount_source(mount: &Mount) -> &str {
 
 fn may_have_roles(node: &ComposeService, knowledge: &StartKnowledge) -> bool {
     knowledge.has_role_variable(node)
-        || node.environment_incomplete.is_some()
+        || node.environment_gap.is_some()
         || node.has_command()
         || node.mounts.iter().any(is_properties_file)
 }
@@ -186,11 +186,20 @@ fn serialise_node(project: &ComposeProject, node: &ComposeService) -> String {
 
 /// Returns the values that define a node's container, apart from its variables and mounts.
 fn container_texts(node: &ComposeService) -> Vec<&Text> {
-    let ComposeService { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
+    let ComposeService {
+        image,
+        hostname,
+        container_name,
+        network_mode,
+        replicas,
+        user,
+        memory_limit: memory,
+        ..
+    } = node;
     let mut texts = Vec::from_iter(
         [image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten(),
     );
-    texts.extend(node.words().chain(&node.profiles).chain(node.ports.iter().map(|port| &port.text)));
+    texts.extend(node.command_words().chain(&node.profiles).chain(node.ports.iter().map(|port| &port.text)));
     texts.extend(node.networks.iter().flat_map(|network| network.aliases.iter().chain(&network.address)));
     texts.extend(node.extra_hosts.iter().flat_map(|(name, address)| [name, address]));
     if let Some(build) = &node.build {

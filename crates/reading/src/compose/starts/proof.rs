@@ -30,8 +30,8 @@ pub(super) fn weigh_commands(
 pub(super) fn drop_bases_in_prose(commands: &mut Vec<ComposeStart>) {
     let mut always_has_overlay = HashMap::default();
     for start in commands.iter() {
-        if start.basis == StartEvidence::Command
-            && start.creates != CreatedContainers::Nothing
+        if start.evidence == StartEvidence::Command
+            && start.created_containers != CreatedContainers::Nothing
             && let [base, overlays @ ..] = start.files.as_slice()
         {
             *always_has_overlay.entry(*base).or_insert(true) &= !overlays.is_empty();
@@ -65,14 +65,14 @@ fn weigh_partial_start(
     let names_node = files.iter().flat_map(|file| &file.nodes).any(is_named);
     let has_own_values = !start.env_files.is_empty()
         || start.variables.iter().any(|(name, _)| !shared_variables.contains(&name.span()));
-    let may_depend_on_node = start.creates == CreatedContainers::WithDependencies
+    let may_depend_on_node = start.created_containers == CreatedContainers::WithDependencies
         && files.iter().flat_map(|file| &file.dependents).any(is_named);
 
     if !names_node || has_own_values {
-        start.basis = StartEvidence::Mentioned;
+        start.evidence = StartEvidence::Mentioned;
     }
     if !names_node && !may_depend_on_node {
-        start.creates = CreatedContainers::Nothing;
+        start.created_containers = CreatedContainers::Nothing;
     }
 }
 
@@ -98,8 +98,8 @@ impl<'c> CommandCoverage<'c> {
         let mut proved_by_base = HashMap::default();
         let mut started_files = HashSet::<FileId>::default();
         for start in commands {
-            if start.basis.is_proved()
-                && start.creates != CreatedContainers::Nothing
+            if start.evidence.is_proved()
+                && start.created_containers != CreatedContainers::Nothing
                 && let Some(base) = start.files.first()
             {
                 started_files.extend(&start.files);
@@ -128,12 +128,12 @@ impl<'c> CommandCoverage<'c> {
 
     /// Returns `start` with its final evidence, or `None` if it adds nothing.
     fn weigh(&self, mut start: ComposeStart) -> Option<ComposeStart> {
-        if start.creates == CreatedContainers::Nothing {
-            return self.complete_mention(ComposeStart { basis: StartEvidence::Mentioned, ..start });
+        if start.created_containers == CreatedContainers::Nothing {
+            return self.complete_mention(ComposeStart { evidence: StartEvidence::Mentioned, ..start });
         }
         // A command that may get an unseen `COMPOSE_FILE` could be the one that starts the remaining files.
-        if start.may_lack_files && start.basis.is_proved() {
-            start.basis = if self.has_unstarted_node_file {
+        if start.may_lack_files && start.evidence.is_proved() {
+            start.evidence = if self.has_unstarted_node_file {
                 StartEvidence::BaseAlone
             } else {
                 StartEvidence::Described

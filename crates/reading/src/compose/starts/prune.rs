@@ -15,10 +15,10 @@ pub(super) fn drop_partly_understood(groups: &mut Vec<MergedStarts>, family: &Fi
     let projects =
         Vec::from_iter(family.projects().chain(groups.iter().filter_map(|group| group.loaded.as_ref())));
     let is_part_of_fuller_project = |part: &LoadedProject| {
-        !part.lacks.is_empty() && projects.iter().any(|other| is_fuller_superset(other, part))
+        !part.undeclared_uses.is_empty() && projects.iter().any(|other| is_fuller_superset(other, part))
     };
     let keep = Vec::from_iter(groups.iter().map(|group| {
-        group.combined.basis == StartEvidence::Dotenv
+        group.combined.evidence == StartEvidence::Dotenv
             || !group.loaded.as_ref().is_some_and(is_part_of_fuller_project)
     }));
     retain_marked(groups, keep);
@@ -26,7 +26,7 @@ pub(super) fn drop_partly_understood(groups: &mut Vec<MergedStarts>, family: &Fi
 
 /// Returns `true` if `superset` has all files of `part`, and lacks fewer declarations.
 fn is_fuller_superset(superset: &LoadedProject, part: &LoadedProject) -> bool {
-    superset.lacks.len() < part.lacks.len()
+    superset.undeclared_uses.len() < part.undeclared_uses.len()
         && part.project.files.iter().all(|file| superset.project.files.contains(file))
 }
 
@@ -36,14 +36,14 @@ pub(super) fn drop_repeated_includes(
     family: &FileFamily,
     knowledge: &StartKnowledge,
 ) {
-    for includer in family.projects().filter(|stack| stack.included().next().is_some()) {
-        let included: HashSet<FileId> = includer.included().collect();
+    for includer in family.projects().filter(|stack| stack.included_files().next().is_some()) {
+        let included: HashSet<FileId> = includer.included_files().collect();
         let includer_settings = StartOutline::new(&includer.project, knowledge).cluster_settings;
         groups.retain(|group| {
             if !group.combined.files.first().is_some_and(|file| included.contains(file)) {
                 return true;
             }
-            let is_complete = group.loaded.as_ref().is_some_and(|loaded| loaded.lacks.is_empty());
+            let is_complete = group.loaded.as_ref().is_some_and(|loaded| loaded.undeclared_uses.is_empty());
             is_complete
                 && group
                     .outline
@@ -61,7 +61,7 @@ pub(super) fn drop_unfinished(groups: &mut Vec<MergedStarts>) {
     };
     let with_values: HashMap<&[FileId], &MergedStarts> = groups
         .iter()
-        .filter(|group| group.combined.has_values())
+        .filter(|group| group.combined.has_env_files_or_variables())
         .map(|group| (group.combined.files.as_slice(), group))
         .collect();
 
@@ -78,14 +78,14 @@ pub(super) fn drop_unfinished(groups: &mut Vec<MergedStarts>) {
 /// Returns `true` if `group` has no source of variables at all, and leaves one unset that `other` does not.
 fn lacks_variables_of(group: &MergedStarts, other: &MergedStarts) -> bool {
     let has_dotenv = group.loaded.as_ref().is_some_and(|loaded| !loaded.project.env_files.is_empty());
-    !group.combined.has_values()
+    !group.combined.has_env_files_or_variables()
         && !has_dotenv
         && !group.outline.unset_variables.is_subset(&other.outline.unset_variables)
 }
 
 /// Returns `true` for a base that is only guessed to run alone, but lacks declarations, or needs more files to form a cluster.
 fn is_incomplete_base(group: &MergedStarts, groups: &[MergedStarts]) -> bool {
-    let lacks_declarations = group.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty());
+    let lacks_declarations = group.loaded.as_ref().is_some_and(|loaded| !loaded.undeclared_uses.is_empty());
     if is_assumed_base(group) {
         return lacks_declarations || groups.iter().any(|other| is_completed_by(group, other));
     }

@@ -97,7 +97,7 @@ impl Search<'_, '_> {
         self.add_unused_files();
 
         // Merging compares each group with each other one.
-        if !self.budget.spend(self.groups.len().pow(2)) {
+        if !self.budget.spend_steps(self.groups.len().pow(2)) {
             return Vec::new();
         }
         merge::merge_compatible(self.groups, self.single_files)
@@ -113,7 +113,7 @@ impl Search<'_, '_> {
         let bytes: usize =
             start.files.iter().map(|file| self.finder.store.sources.file(*file).bytes().len()).sum();
         // The first group is free, because it costs no more than any other project.
-        if !self.groups.is_empty() && !self.budget.keep(bytes * MEMORY_PER_BYTE) {
+        if !self.groups.is_empty() && !self.budget.spend_bytes(bytes * MEMORY_PER_BYTE) {
             return;
         }
 
@@ -138,22 +138,22 @@ impl Search<'_, '_> {
         let mut files_with_values = HashSet::default();
 
         for mut start in self.weighed_commands() {
-            if start.basis == StartEvidence::Mentioned {
+            if start.evidence == StartEvidence::Mentioned {
                 start.variables.clear();
                 if !needs_variables {
                     start.env_files.clear();
                 }
                 let has_new_file =
                     start.files.len() > 1 && start.files.iter().any(|file| !named_files.contains(file));
-                let has_first_values =
-                    start.has_values() && !start.files.iter().any(|file| files_with_values.contains(file));
+                let has_first_values = start.has_env_files_or_variables()
+                    && !start.files.iter().any(|file| files_with_values.contains(file));
                 if !has_new_file && !has_first_values {
                     continue;
                 }
             }
 
             named_files.extend(start.files.iter().copied());
-            if start.has_values() {
+            if start.has_env_files_or_variables() {
                 files_with_values.extend(start.files.iter().copied());
             }
             self.add(start);
@@ -169,8 +169,9 @@ impl Search<'_, '_> {
         if !self.finder.options.run.is_compared {
             proof::drop_bases_in_prose(&mut starts);
         }
-        starts
-            .order_by_key(|start| (start.basis == StartEvidence::Mentioned, usize::MAX - start.files.len()));
+        starts.order_by_key(|start| {
+            (start.evidence == StartEvidence::Mentioned, usize::MAX - start.files.len())
+        });
         starts
     }
 
@@ -212,9 +213,9 @@ impl Search<'_, '_> {
             return;
         }
         // A command that may get further files does not show which of them run.
-        regular_commands.retain(|start| start.basis != StartEvidence::BaseAlone);
+        regular_commands.retain(|start| start.evidence != StartEvidence::BaseAlone);
         // The file in a folder such as `base/` is not meant to run without an overlay for its nodes.
-        let is_in_base_folder = by_name::is_for_base(path::file_name(&project.folder));
+        let is_in_base_folder = by_name::is_base_name(path::file_name(&project.folder));
         if is_in_base_folder && ComposeOverlays::classify(&regular_files).changing_nodes.is_empty() {
             return;
         }
@@ -222,11 +223,11 @@ impl Search<'_, '_> {
         for mut start in self.guess(project, &regular_files, &regular_commands).for_unnamed_files {
             let existing =
                 self.index_by_inputs.get(&StartInputs::new(&start)).and_then(|index| self.groups.get(*index));
-            if existing.is_some_and(|group| group.combined.basis != StartEvidence::BaseAlone) {
+            if existing.is_some_and(|group| group.combined.evidence != StartEvidence::BaseAlone) {
                 continue;
             }
-            if base.is_for_production() && start.basis == StartEvidence::Stacked {
-                start.basis = StartEvidence::StageName;
+            if base.is_for_production() && start.evidence == StartEvidence::Stacked {
+                start.evidence = StartEvidence::StageName;
             }
             self.add(ComposeStart { is_assumed: true, ..start });
         }
@@ -246,7 +247,7 @@ impl Search<'_, '_> {
         let used: HashSet<FileId> =
             self.groups.iter().flat_map(|group| &group.combined.files).copied().collect();
         for stack in self.family.projects() {
-            let mut start = ComposeStart::of(&stack.project, StartEvidence::Stacked);
+            let mut start = ComposeStart::from_project(&stack.project, StartEvidence::Stacked);
             start.files.retain(|file| !used.contains(file));
             if let Some(first) = start.files.first() {
                 start.folder = path::parent(self.finder.store.sources.name(*first)).to_owned();

@@ -8,7 +8,7 @@ use crate::compose::finder::ProjectFinder;
 use crate::compose::load::LoadedProject;
 use crate::compose::options::ProjectSpec;
 use crate::compose::project::ComposeService;
-use crate::compose::recognise::OVERRIDE;
+use crate::compose::recognise::OVERRIDE_FILES;
 use crate::compose::{fragments, start};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
@@ -30,7 +30,7 @@ pub(super) fn read_all(
     let command_files = family.commands.iter().flat_map(|start| &start.files);
     let files = distinct(stack_files.chain(command_files).copied());
     let folders = files.iter().map(|file| path::parent(finder.store.sources.name(*file)));
-    let common_folder = folders.reduce(path::common).unwrap_or_default().to_owned();
+    let common_folder = folders.reduce(path::common_folder).unwrap_or_default().to_owned();
 
     let mut single_files = SingleFiles::default();
     for file in files {
@@ -91,17 +91,17 @@ impl SingleComposeFile {
         knowledge: &StartKnowledge,
         commands: &[ComposeStart],
     ) -> SingleComposeFile {
-        let mut stage = start::stage_in(relative_path);
-        if stage.is_none() && OVERRIDE.contains(&path::file_name(relative_path)) {
+        let mut stage = start::stage_in_name(relative_path);
+        if stage.is_none() && OVERRIDE_FILES.contains(&path::file_name(relative_path)) {
             stage = Some(OVERRIDE_STAGE.to_owned());
         }
-        let is_trial = by_name::is_for_trials(relative_path)
+        let is_trial = by_name::is_for_non_production(relative_path)
             || (stage.is_none() && is_only_started_in_tests(id, commands));
 
         let services = &loaded.project.services;
         let name = |service: &ComposeService| service.name.to_string();
         let has_dependencies =
-            |service: &&ComposeService| !service.depends_on.is_empty() || !service.needs.is_empty();
+            |service: &&ComposeService| !service.depends_on.is_empty() || !service.shared_services.is_empty();
         SingleComposeFile {
             id,
             stage,
@@ -109,9 +109,9 @@ impl SingleComposeFile {
             services: services.iter().map(name).collect(),
             nodes: services.iter().filter(|service| (knowledge.is_node)(service)).map(name).collect(),
             dependents: services.iter().filter(has_dependencies).map(name).collect(),
-            claims: fragments::claims(loaded),
-            has_service_without_image: fragments::amends(loaded),
-            is_complete: loaded.lacks.is_empty(),
+            claims: fragments::exclusive_claims(loaded),
+            has_service_without_image: fragments::amends_services(loaded),
+            is_complete: loaded.undeclared_uses.is_empty(),
             settings: collect_settings(services, knowledge),
         }
     }
@@ -121,7 +121,7 @@ impl SingleComposeFile {
     }
 
     pub(super) fn is_for_production(&self) -> bool {
-        self.stage.as_deref().is_some_and(by_name::is_live)
+        self.stage.as_deref().is_some_and(by_name::is_production_stage)
     }
 }
 
@@ -131,7 +131,7 @@ fn collect_settings(services: &[ComposeService], knowledge: &StartKnowledge) -> 
         settings.extend(service.environment.iter().map(|variable| ServiceSetting {
             key: variable_key(service, variable),
             value: variable_value(variable).to_owned(),
-            is_size_limit: (knowledge.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit,
+            is_size_limit: (knowledge.variable_purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit,
         }));
         settings.extend(service.mounts.iter().map(|mount| ServiceSetting {
             key: ServiceSettingKey { service: service.name.to_string(), name: mount.target.to_string() },
@@ -146,5 +146,5 @@ fn collect_settings(services: &[ComposeService], knowledge: &StartKnowledge) -> 
 fn is_only_started_in_tests(file: FileId, commands: &[ComposeStart]) -> bool {
     let with_file = || commands.iter().filter(|start| start.files.contains(&file));
     with_file().any(|start| start.is_in_test)
-        && with_file().all(|start| start.basis == StartEvidence::Mentioned)
+        && with_file().all(|start| start.evidence == StartEvidence::Mentioned)
 }

@@ -15,7 +15,8 @@ pub(super) fn unify_env_handling(family: &mut FileFamily, sources: &Sources) {
     let skipping_dotenv = file_lists_where(family, |start| start.skips_dotenv);
     let reading_dotenv = file_lists_where(family, |start| !start.skips_dotenv && !is_weak_text_match(start));
     let started_by_swarm = file_lists_where(family, is_parsed_stack_deploy);
-    let started_by_compose = file_lists_where(family, |start| !start.is_stack && start.basis.is_proved());
+    let started_by_compose =
+        file_lists_where(family, |start| !start.is_stack_deploy && start.evidence.is_proved());
 
     let mentions_env_file =
         |file: &FileId| memchr::memmem::find(sources.file(*file).bytes(), b"env_file").is_some();
@@ -29,19 +30,20 @@ pub(super) fn unify_env_handling(family: &mut FileFamily, sources: &Sources) {
 }
 
 fn is_parsed_stack_deploy(start: &ComposeStart) -> bool {
-    start.is_stack && start.place.is_some()
+    start.is_stack_deploy && start.verb_span.is_some()
 }
 
 /// Returns `true` for a result of the text search that says nothing about `.env`: a mere mention, as in a comment, or a
 /// `docker stack deploy`, which may repeat a parsed one.
 fn is_weak_text_match(start: &ComposeStart) -> bool {
-    start.place.is_none() && (start.is_stack || start.basis == StartEvidence::Mentioned)
+    start.verb_span.is_none() && (start.is_stack_deploy || start.evidence == StartEvidence::Mentioned)
 }
 
 /// Returns the list of files of each start that creates containers and satisfies `predicate`.
 fn file_lists_where(family: &FileFamily, predicate: fn(&ComposeStart) -> bool) -> HashSet<Vec<FileId>> {
     let chosen_by_dotenv = family.projects().flat_map(|stack| &stack.starts.all);
     let starts = family.commands.iter().chain(chosen_by_dotenv);
-    let matching = starts.filter(|start| start.creates != CreatedContainers::Nothing && predicate(start));
+    let matching =
+        starts.filter(|start| start.created_containers != CreatedContainers::Nothing && predicate(start));
     matching.map(|start| start.files.clone()).collect()
 }

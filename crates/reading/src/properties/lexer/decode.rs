@@ -45,7 +45,7 @@ impl PropertiesLexer<'_> {
             self.span(offset_if_empty..offset_if_empty)
         };
 
-        let mut text = Text::at(place);
+        let mut text = Text::empty_at(place);
         let mut index = indices.start;
         while index < indices.end
             && let Some(offset) = self.offset_of(index)
@@ -84,7 +84,7 @@ impl PropertiesLexer<'_> {
         let add_properties_layer =
             |encoding: ValueEncoding| ValueEncoding { properties: Some(part), ..encoding };
         if let Some(slice) = self.input.slice() {
-            text.push_slice(slice.range(start..end), add_properties_layer);
+            text.push_with_encoding(slice.range(start..end), add_properties_layer);
         } else {
             let string = str::from_utf8(self.bytes.get(start..end).unwrap_or_default()).unwrap_or_default();
             text.push_literal(string, self.span(start..end), add_properties_layer(ValueEncoding::default()));
@@ -120,7 +120,7 @@ impl PropertiesLexer<'_> {
             if part == PropertyPart::Value {
                 text.push_decoded(invisible::replacement(character), span);
             }
-        } else if is_single_value && written.contains(stand_in::is) {
+        } else if is_single_value && written.contains(stand_in::is_stand_in) {
             // The byte is not valid UTF-8. The tool that passes the variable on may replace it, so Java's character is unknown.
             text.push_decoded(written, span);
         } else {
@@ -241,7 +241,7 @@ impl PropertiesLexer<'_> {
 
 /// Returns the character that `written` starts with, if it is invisible. A byte that is not valid UTF-8 is read as Latin-1.
 fn invisible_character(written: &str) -> Option<char> {
-    let character = stand_in::letter(written.chars().next()?);
+    let character = stand_in::char_for_display(written.chars().next()?);
     invisible::name(character).map(|_| character)
 }
 

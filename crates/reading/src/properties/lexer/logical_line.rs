@@ -113,7 +113,7 @@ impl PropertiesLexer<'_> {
             && self.input.slice().is_some()
         {
             let span = self.span(backslash as usize..backslash as usize + 1);
-            self.parsed.problems.push(PropertiesProblem::OpenEnd { span, key: String::new() });
+            self.parsed.problems.push(PropertiesProblem::TrailingBackslash { span, key: String::new() });
         }
     }
 }

@@ -142,7 +142,8 @@ impl<'a> PropertiesLexer<'a> {
     /// Fills in the key of the problems from `first_problem` on, which was not available when they were found.
     fn set_key_of_problems(&mut self, first_problem: usize, name: &str) {
         for problem in self.parsed.problems.iter_mut().skip(first_problem) {
-            if let PropertiesProblem::OpenEnd { key, .. } | PropertiesProblem::Invisible { key, .. } = problem
+            if let PropertiesProblem::TrailingBackslash { key, .. }
+            | PropertiesProblem::Invisible { key, .. } = problem
             {
                 name.clone_into(key);
             }

@@ -92,7 +92,7 @@ impl DiskFiles {
 
     /// Returns `true` if `name` is treated as missing, because only the files of the next commit are wanted.
     pub(super) fn is_hidden_as_untracked(&self, name: &str) -> bool {
-        self.untracked.as_ref().is_some_and(|untracked| untracked.hides(name))
+        self.untracked.as_ref().is_some_and(|untracked| untracked.is_treated_as_missing(name))
     }
 
     /// Returns `true` if `name` is on a Windows share that contains none of the roots.

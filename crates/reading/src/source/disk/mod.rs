@@ -19,7 +19,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 use access::AllowedFile;
 use files_by_name::FilesByName;
 use listing::FolderListing;
-pub use size::has_more_entries;
+pub use size::has_more_entries_than;
 
 use super::failures::{ReadFailures, UnreadablePaths};
 use super::files::DiscoveredFiles;
@@ -204,14 +204,12 @@ impl Files for DiskFiles {
 }
 
 /// Returns the files and folders of `disk` that could not be read so far.
-// RENAME unreadable_paths_on
-pub fn unreadable_on(disk: &DiskFiles) -> UnreadablePaths {
+pub fn unreadable_paths_on(disk: &DiskFiles) -> UnreadablePaths {
     disk.failures.snapshot()
 }
 
 /// Makes `disk` add each file that it reads to `opened`.
-// RENAME recording_reads_in
-pub fn recording_in(disk: DiskFiles, opened: &OpenedPaths) -> DiskFiles {
+pub fn recording_reads_in(disk: DiskFiles, opened: &OpenedPaths) -> DiskFiles {
     DiskFiles { opened: opened.clone(), ..disk }
 }
 

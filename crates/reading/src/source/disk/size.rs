@@ -10,8 +10,7 @@ use crate::source::names::{path_exists, system_path};
 use crate::source::{fs, path};
 
 /// Returns `true` if discovery would visit more than `limit` files and folders below `folder`.
-// RENAME has_more_entries_than
-pub fn has_more_entries(disk: &DiskFiles, folder: &str, limit: usize) -> bool {
+pub fn has_more_entries_than(disk: &DiskFiles, folder: &str, limit: usize) -> bool {
     if tracked_file_count(folder).is_some_and(|count| count > limit) {
         return true;
     }

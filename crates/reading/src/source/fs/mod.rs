@@ -36,8 +36,7 @@ pub(super) fn read_regular(path: &Path) -> Vec<u8> {
 }
 
 /// Returns a key that is equal for all paths that lead to the same file, or `None` if the file cannot be accessed.
-// RENAME file_identity
-pub fn identity(path: &str) -> Option<String> {
+pub fn file_identity(path: &str) -> Option<String> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::MetadataExt as _;

@@ -6,8 +6,7 @@ use crate::source::git_command::{run_git, to_trimmed_text};
 const MAIN_BRANCH_NAMES: [&str; 5] = ["origin/HEAD", "origin/main", "origin/master", "main", "master"];
 
 /// Returns the name of the main branch of the repository around `folder`, if `HEAD` has commits that this branch lacks.
-// RENAME main_branch_behind_head
-pub fn main_branch_without_head(folder: &str) -> Option<String> {
+pub fn main_branch_behind_head(folder: &str) -> Option<String> {
     let ask_git = |arguments: &[&str]| run_git(folder, arguments).ok().map(|output| to_trimmed_text(&output));
     let branch = MAIN_BRANCH_NAMES
         .iter()

@@ -19,8 +19,10 @@ pub mod sparse;
 mod tree;
 mod work_tree;
 
-pub use files::{GitFiles, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in};
-pub use main_branch::main_branch_without_head;
-pub use next_commit::untracked_around;
-pub use range::{newer_commit_of_main, start_of_range};
+pub use files::{
+    GitFiles, commit_hash, is_changed_behind_filter, is_in_git, is_unchanged, missing_objects_in,
+};
+pub use main_branch::main_branch_behind_head;
+pub use next_commit::untracked_files_around;
+pub use range::{merge_base_of_range, newly_merged_main_commit};
 pub use tree::MissingGitObject;

@@ -10,8 +10,10 @@ use crate::source::{UntrackedFiles, path};
 ///
 /// # Errors
 /// The reason in one line: git is missing or fails, or there is no work tree.
-// RENAME untracked_files_around
-pub fn untracked_around(folder: &str, index_of_hook: Option<PathBuf>) -> Result<UntrackedFiles, String> {
+pub fn untracked_files_around(
+    folder: &str,
+    index_of_hook: Option<PathBuf>,
+) -> Result<UntrackedFiles, String> {
     let top = top_of_work_tree(folder)?;
     // A hook starts in the repository of the commit, even if `folder` is in one of its submodules.
     let (top, index_file) = match top_of_work_tree(".") {

@@ -8,8 +8,7 @@ use crate::source::git_command::{run_git, to_trimmed_text};
 ///
 /// # Errors
 /// A clause that explains why the checked-out files cannot show what the range changes.
-// RENAME merge_base_of_range
-pub fn start_of_range(from: &str, to: &str) -> Result<String, &'static str> {
+pub fn merge_base_of_range(from: &str, to: &str) -> Result<String, &'static str> {
     let head = resolve_commit(".", "HEAD");
     if head.is_none() || resolve_commit(".", to) != head {
         return Err("they do not end at HEAD; check out their last commit, and run the hook again");
@@ -25,8 +24,7 @@ pub fn start_of_range(from: &str, to: &str) -> Result<String, &'static str> {
 /// Returns the newest commit that `HEAD` shares with the main branch of `remote`, if a merge or a rebase has brought it in since `base`.
 ///
 /// Returns `None` if the main branch already contains `HEAD` itself, which is then being pushed to another branch.
-// RENAME newly_merged_main_commit
-pub fn newer_commit_of_main(remote: &str, base: &str) -> Option<String> {
+pub fn newly_merged_main_commit(remote: &str, base: &str) -> Option<String> {
     let names = ["HEAD", "main", "master"].map(|branch| format!("refs/remotes/{remote}/{branch}"));
     let main = names.iter().find_map(|name| resolve_commit(".", name))?;
     let merge_base = to_trimmed_text(&run_git(".", &["merge-base", &main, "HEAD"]).ok()?);

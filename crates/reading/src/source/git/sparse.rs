@@ -39,8 +39,7 @@ pub fn is_unchanged(git: &GitFiles, name: &str) -> bool {
 }
 
 /// Returns the files below `root` that the checkout leaves out, that differ from the commit, and that may configure Kafka.
-// RENAME changed_kafka_files
-pub fn changed(git: &GitFiles, root: &str) -> Vec<String> {
+pub fn changed_kafka_files(git: &GitFiles, root: &str) -> Vec<String> {
     let (Some(left_out), Some(folder)) = (&git.work_tree.skip_worktree_files, git.path_of(root)) else {
         return Vec::new();
     };
@@ -65,14 +64,12 @@ pub fn changed(git: &GitFiles, root: &str) -> Vec<String> {
 }
 
 /// Returns the left-out files that were needed so far, but could not be read, usually because this clone has not fetched them.
-// RENAME missing_objects
-pub fn lacking(git: &GitFiles) -> Vec<MissingGitObject> {
+pub fn missing_objects(git: &GitFiles) -> Vec<MissingGitObject> {
     git.work_tree.skip_worktree_files.iter().flat_map(|tree| git.missing_objects_of(tree)).collect()
 }
 
 /// Makes discovery in `git` also list the files that the checkout leaves out. Returns `None` in a partial clone, which lacks them.
-// RENAME as_full_checkout
-pub fn whole(mut git: GitFiles) -> Option<GitFiles> {
+pub fn as_full_checkout(mut git: GitFiles) -> Option<GitFiles> {
     if git.work_tree.is_partial_clone() {
         return None;
     }

@@ -7,7 +7,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use memchr::memmem::Finder;
 
 use super::rendering::Rendering;
-use crate::source::{FileContent, FileEncoding, MARK, stand_in};
+use crate::source::{DIRECTIVE_PREFIX, FileContent, FileEncoding, stand_in};
 
 /// One file that was read.
 #[derive(Debug)]
@@ -33,15 +33,14 @@ pub struct TemplateOptions {
     /// `lstrip_blocks` may be on.
     pub strips_indents: bool,
     /// `comment_start_string` or `comment_end_string` is set.
-    // RENAME has_custom_comment_delimiters
-    pub has_other_signs: bool,
+    pub has_custom_comment_delimiters: bool,
 }
 
 impl File {
     pub(super) fn new(name: Arc<str>, content: FileContent) -> File {
         let mut hidden = Vec::new();
         // In UTF-16 without a byte order mark, the NUL bytes keep secrets from being recognised, so the whole file is hidden.
-        if content.is_full_of_nuls() {
+        if content.looks_like_unmarked_utf16() {
             hidden.push(0..content.bytes().len());
         }
         File {
@@ -90,7 +89,8 @@ impl File {
     /// Returns `true` if the file mentions `kraftlint`. This quickly rules out directives in nearly every file.
     pub fn may_have_directive(&self) -> bool {
         // The colon is optional here, because a directive that lacks it is reported.
-        static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(MARK.trim_end_matches(':')));
+        static FINDER: LazyLock<Finder<'_>> =
+            LazyLock::new(|| Finder::new(DIRECTIVE_PREFIX.trim_end_matches(':')));
         FINDER.find(self.bytes()).is_some()
     }
 
@@ -107,7 +107,7 @@ impl File {
     /// Returns the offset at which the 0-based `line` starts, after any byte order mark, or the end of the file if there is no such line.
     pub fn line_start(&self, line: usize) -> usize {
         let start = self.lines().get(line).map_or(self.bytes().len(), |start| *start as usize);
-        start.max(self.content.mark_len())
+        start.max(self.content.byte_order_mark_len())
     }
 
     /// Returns the byte offset that output formats report for `offset`. A [`stand_in`] counts as the one byte that it is on disk.
@@ -115,7 +115,7 @@ impl File {
         if self.encoding() != FileEncoding::InvalidUtf8 {
             return offset;
         }
-        let stand_ins = self.text(0..offset as usize).matches(stand_in::is).count();
+        let stand_ins = self.text(0..offset as usize).matches(stand_in::is_stand_in).count();
         offset - u32::try_from(stand_ins * (stand_in::LEN - 1)).unwrap_or(0)
     }
 

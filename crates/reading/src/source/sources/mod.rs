@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use std::sync::{Arc, OnceLock};
 
 pub use file::{File, TemplateOptions};
-pub use rendered::trace;
+pub use rendered::record_extracted_file;
 pub use rendering::{RenderedOrigin, Rendering};
 
 use super::{FileContent, FileId, Span};
@@ -64,7 +64,7 @@ impl Sources {
         let merged = file.template.get_or_insert_default();
         merged.keeps_line_ends |= options.keeps_line_ends;
         merged.strips_indents |= options.strips_indents;
-        merged.has_other_signs |= options.has_other_signs;
+        merged.has_custom_comment_delimiters |= options.has_custom_comment_delimiters;
     }
 
     /// Returns `true` if `span` overlaps a range that is marked as a secret.
@@ -122,8 +122,7 @@ impl Sources {
 }
 
 /// Adds the file `id` of `donor` to `sources`, along with the ranges that are marked as secrets. Returns its id in `sources`.
-// RENAME adopt_file
-pub fn adopt(sources: &mut Sources, donor: &Sources, id: FileId) -> FileId {
+pub fn adopt_file(sources: &mut Sources, donor: &Sources, id: FileId) -> FileId {
     let file = donor.file(id);
     let new_id =
         sources.find(file.name()).unwrap_or_else(|| sources.share(file.name(), file.content().clone()));

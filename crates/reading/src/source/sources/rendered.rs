@@ -45,7 +45,7 @@ impl Sources {
     /// If the origin is unknown, the result is the empty span at the start of the template; see [`Sources::is_whole_file`].
     pub fn origin(&self, span: Span) -> Span {
         let Some(rendering) = self.file(span.file).rendering() else { return span };
-        let Some(RenderedOrigin { rendered, source, .. }) = rendering.at(span).copied() else {
+        let Some(RenderedOrigin { rendered, source, .. }) = rendering.origin_at(span).copied() else {
             return Span::new(rendering.template, 0..0);
         };
         if !rendered.contains(span) {
@@ -68,7 +68,7 @@ impl Sources {
 
         let origin_of_byte = |offset: u32| {
             let byte = Span { start: offset, end: offset + 1, ..span };
-            Some(rendering.at(byte)?.through.unwrap_or_else(|| self.origin(byte)))
+            Some(rendering.origin_at(byte)?.use_in_template.unwrap_or_else(|| self.origin(byte)))
         };
         let first = origin_of_byte(span.start)?;
         let last = origin_of_byte(span.end - 1)?;
@@ -84,8 +84,12 @@ impl Sources {
 /// Records that the file `part` was cut out of the file `whole`, so that [`Sources::origin`] maps its spans back.
 ///
 /// The `origins` must already be sorted.
-// RENAME record_extracted_file
-pub fn trace(sources: &mut Sources, part: FileId, whole: FileId, origins: Vec<RenderedOrigin>) {
+pub fn record_extracted_file(
+    sources: &mut Sources,
+    part: FileId,
+    whole: FileId,
+    origins: Vec<RenderedOrigin>,
+) {
     if let Some(file) = sources.file_mut(part) {
         file.rendering = Some(Box::new(Rendering { template: whole, variant: None, origins }));
     }

@@ -24,14 +24,12 @@ pub struct RenderedOrigin {
     /// The text that the user must edit to change this part, such as an entry in `values.yaml`.
     pub source: Span,
     /// The place in a template that inserts `source`, such as `{{ .Values.port }}`.
-    // RENAME use_in_template
-    pub through: Option<Span>,
+    pub use_in_template: Option<Span>,
 }
 
 impl Rendering {
     /// Returns the innermost origin that contains `span`, or else the one in which `span` starts.
-    // RENAME origin_at
-    pub fn at(&self, span: Span) -> Option<&RenderedOrigin> {
+    pub fn origin_at(&self, span: Span) -> Option<&RenderedOrigin> {
         let started_count = self.origins.partition_point(|origin| origin.rendered.start <= span.start);
         let started = self.origins.get(..started_count)?;
         let nearest_first = || started.iter().rev().take(MAX_ORIGINS_SEARCHED);

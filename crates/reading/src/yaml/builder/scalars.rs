@@ -38,8 +38,11 @@ impl TreeBuilder<'_, '_> {
         }
 
         let (storage, text) = self.store_text(value, range, style);
-        let untagged_type =
-            if style == YamlStyle::Plain { scalar_type::plain(value) } else { ScalarType::String };
+        let untagged_type = if style == YamlStyle::Plain {
+            scalar_type::plain_scalar_type(value)
+        } else {
+            ScalarType::String
+        };
         let id = self.push_node(
             range,
             NodeShape::Scalar { style, untagged_type, block_indent, storage, text },

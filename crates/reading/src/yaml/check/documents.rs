@@ -5,7 +5,7 @@ use std::ops::Range;
 use granit_parser::YamlVersion;
 
 use super::{first_line_span, refuse};
-use crate::source::{Span, without_mark};
+use crate::source::{Span, without_byte_order_mark};
 use crate::yaml::YamlTree;
 use crate::yaml::node::{IndexRange, NodeId};
 use crate::yaml::problem::YamlProblem;
@@ -64,7 +64,7 @@ pub(in crate::yaml) fn check_leading_end_marker(tree: &mut YamlTree) {
 
 /// Returns the offset and text of the first line that is neither blank nor a comment.
 fn first_content_line(source: &str) -> Option<(usize, &str)> {
-    let body = without_mark(source);
+    let body = without_byte_order_mark(source);
     let mut start = source.len() - body.len();
     for line in body.split_inclusive(['\r', '\n']) {
         let content = line.trim_start_matches([' ', '\t']).trim_end_matches(['\r', '\n']);

@@ -49,7 +49,7 @@ fn check_key_types(tree: &YamlTree, pairs: &[(NodeId, NodeId)], problems: &mut V
             continue;
         }
 
-        let type_name = match tree.plain(target) {
+        let type_name = match tree.scalar_type(target) {
             // An alias to a `<<` is not a merge key.
             Some(ScalarType::Merge) if target == key => {
                 if has_merge_key {
@@ -100,7 +100,8 @@ fn key_or_colon_span(tree: &YamlTree, key: NodeId) -> Span {
 /// by the word that it looks like, so that the rest of the file is checked as the author meant it.
 pub(in crate::yaml) fn remove_invisible_characters(tree: &mut YamlTree, pairs: IndexRange) {
     let keys = pairs.slice(&tree.pairs).iter().map(|(key, _)| *key);
-    let corrections: Vec<_> = keys.filter_map(|key| Some((key, invisible::meant(tree.str(key)?)?))).collect();
+    let corrections: Vec<_> =
+        keys.filter_map(|key| Some((key, invisible::intended_word(tree.str(key)?)?))).collect();
 
     for (key, (visible_name, character)) in corrections {
         let span = tree.span(key);

@@ -21,7 +21,7 @@ fn refuse(tree: &mut YamlTree, span: Span, message: impl Into<String>) {
 
 /// Returns the problem for a node at `span` that go-yaml parses but cannot decode.
 fn undecodable(tree: &YamlTree, span: Span, message: impl Into<String>) -> YamlProblem {
-    YamlProblem::NoValue { span: widen_if_empty(tree, span), message: message.into() }
+    YamlProblem::Undecodable { span: widen_if_empty(tree, span), message: message.into() }
 }
 
 /// Returns `span`, or the character before it if it is empty, so that a finding has something to underline.

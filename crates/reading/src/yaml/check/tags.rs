@@ -67,7 +67,7 @@ pub(in crate::yaml) fn check_tagged_scalars(tree: &mut YamlTree) {
 /// Returns the name of the type that `tag` requires, if `text` does not have that type.
 fn mismatched_type_name(tag: &str, text: &str) -> Option<&'static str> {
     // go-yaml resolves a tagged scalar as if it had no quotes.
-    let actual = scalar_type::plain(text);
+    let actual = scalar_type::plain_scalar_type(text);
     match tag {
         "!!bool" if actual != ScalarType::Bool => Some("boolean"),
         "!!int" if actual != ScalarType::Integer => Some("whole number"),

@@ -33,7 +33,7 @@ pub(super) fn to_text(
     expected: &str,
 ) -> Text {
     let encoding = style.encoding();
-    let mut text = Text::at(span);
+    let mut text = Text::empty_at(span);
     for_each_piece(source.as_bytes(), span.range(), style, block_indent, |piece| match piece {
         ScalarPiece::Literal(range) => {
             let literal = source.get(range.clone()).unwrap_or_default();

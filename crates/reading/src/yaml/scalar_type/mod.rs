@@ -28,8 +28,7 @@ pub enum ScalarType {
 
 /// Returns the type of a plain (unquoted) scalar without a tag.
 #[inline]
-// RENAME plain_scalar_type
-pub fn plain(text: &str) -> ScalarType {
+pub fn plain_scalar_type(text: &str) -> ScalarType {
     match text.bytes().next() {
         None => ScalarType::Null,
         Some(b'~' | b'n' | b'N' | b't' | b'T' | b'f' | b'F' | b'<') => match text {

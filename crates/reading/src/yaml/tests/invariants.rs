@@ -21,7 +21,7 @@ pub(super) fn assert_invariants(source: &str) {
 }
 
 fn assert_problem_has_span(source: &str, tree: &YamlTree, problem: &YamlProblem) {
-    let marked = source_at(source, tree.place(problem));
+    let marked = source_at(source, tree.problem_span(problem));
     // A duplicate key may itself be missing, and then has an empty span.
     let may_be_empty = matches!(problem, YamlProblem::DuplicateKey { .. });
     assert!(may_be_empty || !marked.is_empty(), "{problem:?} of {source:?} has no place");

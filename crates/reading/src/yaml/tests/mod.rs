@@ -51,7 +51,8 @@ fn node_at(tree: &YamlTree, path: &[&str]) -> NodeId {
 /// Renders the entries of the mapping at `path` as `key: value`, or as `key*alias: value` if an alias merged them.
 fn render_entries(tree: &YamlTree, path: &[&str]) -> String {
     let show = |entry: MappingEntry| {
-        let via = entry.via.map_or(String::new(), |id| format!("*{}", tree.alias_name(id).unwrap_or("?")));
+        let via =
+            entry.merged_by.map_or(String::new(), |id| format!("*{}", tree.alias_name(id).unwrap_or("?")));
         format!("{}{via}: {}", tree.str(entry.key).unwrap_or("?"), tree.str(entry.value).unwrap_or("?"))
     };
     tree.entries(node_at(tree, path)).into_iter().map(show).collect::<Vec<_>>().join(", ")
@@ -61,7 +62,7 @@ fn render_entries(tree: &YamlTree, path: &[&str]) -> String {
 fn render_problems(source: &str) -> Vec<String> {
     let tree = read(source);
     let show = |problem: &YamlProblem| {
-        let place = source_at(source, tree.place(problem));
+        let place = source_at(source, tree.problem_span(problem));
         match problem {
             YamlProblem::Syntax { inside, .. } => {
                 let inside = inside.map_or("-", |i| source_at(source, i));
@@ -72,7 +73,7 @@ fn render_problems(source: &str) -> Vec<String> {
             YamlProblem::CyclicAlias { target, .. } => {
                 format!("cyclic {place:?} {}", tree.span(*target).start)
             }
-            YamlProblem::NoValue { .. } | YamlProblem::Refused { .. } => format!("refused {place:?}"),
+            YamlProblem::Undecodable { .. } | YamlProblem::Refused { .. } => format!("refused {place:?}"),
         }
     };
     tree.problems().iter().map(show).collect()

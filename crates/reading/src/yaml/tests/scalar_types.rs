@@ -49,10 +49,10 @@ fn go_yaml_types() {
     ];
     for (kind, texts) in table {
         for text in *texts {
-            assert_eq!(plain(text), *kind, "{text}");
+            assert_eq!(plain_scalar_type(text), *kind, "{text}");
         }
     }
     let tree = read("a: !!str 1\nb: '1'\nc: !!int '1'\nd: !t 1\n");
-    let kinds = ["a", "b", "c", "d"].map(|k| tree.plain(node_at(&tree, &[k])).unwrap());
+    let kinds = ["a", "b", "c", "d"].map(|k| tree.scalar_type(node_at(&tree, &[k])).unwrap());
     assert_eq!(kinds, [String, String, Integer, String]);
 }

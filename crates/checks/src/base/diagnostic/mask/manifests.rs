@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::phrases::announces_block;
-use kraftlint_knowledge::neighbour::variables::{relaxed_name, may_hold_servers};
+use kraftlint_knowledge::neighbour::variables::{may_hold_servers, relaxed_name};
 
 /// Adds the values under `data` and `stringData` of each Secret in `text`.
 pub(super) fn secrets(text: &str, out: &mut Vec<Range<usize>>) {

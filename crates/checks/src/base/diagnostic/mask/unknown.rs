@@ -24,7 +24,10 @@ const ID: usize = 22;
 pub fn is_configuration(file: &File) -> bool {
     const KINDS: &str = "yml yaml json properties env conf config cfg ini toml service container";
     let has = |kinds: &str| extensions(file).any(|extension| kinds.split(' ').any(|kind| kind == extension));
-    has(KINDS) && !has("sh bash") && !by_name::is_source(real_name(file)) && !file.bytes().starts_with(b"#!")
+    has(KINDS)
+        && !has("sh bash")
+        && !by_name::is_source_code(real_name(file))
+        && !file.bytes().starts_with(b"#!")
 }
 
 fn extensions(file: &File) -> impl Iterator<Item = &str> {
@@ -35,8 +38,9 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
     let text = file.as_str();
     let mut words =
-        WordScanner { is_code: by_name::is_source(real_name(file)), ..WordScanner::default() }.read(text);
-    if jinja::is_template(real_name(file)) || text.contains("hostvars") {
+        WordScanner { is_code: by_name::is_source_code(real_name(file)), ..WordScanner::default() }
+            .read(text);
+    if jinja::has_jinja_extension(real_name(file)) || text.contains("hostvars") {
         words.retain(|word| !is_variable(text, word));
     }
     if text.contains(".Values.") {

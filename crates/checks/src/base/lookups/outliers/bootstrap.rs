@@ -36,7 +36,7 @@ fn entry<'m>(server: &BootstrapServer<'m>) -> AgreedEntry<'m> {
     let address = server.address.filter(|address| address.skipped_prefix.is_none());
     AgreedEntry {
         id: None,
-        host: address.and_then(|own| own.host.known()),
+        host: address.and_then(|own| own.host.known_str()),
         port: address.and_then(|own| own.port()),
     }
 }
@@ -51,7 +51,7 @@ fn changes<'m>(node: &'m Node, usual: &[NodeLink<'_>]) -> Option<Vec<IntendedPar
     let missing = Vec::from_iter(usual.iter().filter(|link| !own.iter().any(|server| is_same(server, link))));
 
     let whole = bootstrap_servers(node)?.value.slice().trim();
-    let meant = usual.first()?.address.setting.value.known()?.trim();
+    let meant = usual.first()?.address.setting.value.known_str()?.trim();
     // One port that does not work may be the slip of that controller.
     let is_no_witness = usual.iter().all(|link| link.barrier().is_some())
         || missing.iter().all(|link| link.barrier().is_some_and(|barrier| barrier.is_about_host()));

@@ -61,9 +61,9 @@ pub(crate) fn differences<'m>(
             differences.push(VoterListDifference::Extra(actual));
             continue;
         };
-        if actual.address.port.same(expected.address.port, false) == Equality::No {
+        if actual.address.port.compare(expected.address.port, false) == Equality::No {
             differences.push(VoterListDifference::Port { actual, expected });
-        } else if actual.address.host.same(expected.address.host, true) == Equality::No {
+        } else if actual.address.host.compare(expected.address.host, true) == Equality::No {
             differences.push(VoterListDifference::Host { actual, expected });
         }
     }

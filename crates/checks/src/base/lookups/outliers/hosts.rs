@@ -143,12 +143,12 @@ impl<'m> Column<'_, 'm> {
         common: &Majority<'m, &str>,
     ) -> Option<(String, String)> {
         let (model, host) = (self.peers.cx.model, listener.host.as_str());
-        let is_unknown = node.process.is_some_and(|at| model.is_unknown_to(at, host));
+        let is_unknown = node.process.is_some_and(|at| model.cannot_resolve(at, host));
         if !names_no_machine(host) && !is_unknown {
             return None;
         }
         // Containers each have their own localhost.
-        let needs_peers = self.key == LISTENERS || node.is_between_brokers(listener.name);
+        let needs_peers = self.key == LISTENERS || node.is_inter_broker_listener(listener.name);
         if address::is_loopback(common.value)
             && needs_peers
             && !model.may_share_host(node, common.nodes.first()?)
@@ -226,9 +226,9 @@ impl<'m> Column<'_, 'm> {
     fn address<'n>(&'n self, node: &'n Node, listener: &Listener<'_>, source: Source) -> Option<&'n str> {
         let process = self.peers.cx.process_of(node);
         let host = match source {
-            Source::Service => process?.name.known()?,
-            Source::ContainerName => process?.instance.container_name()?.known()?,
-            Source::Hostname => process?.instance.hostname()?.known()?,
+            Source::Service => process?.name.known_str()?,
+            Source::ContainerName => process?.instance.container_name()?.known_str()?,
+            Source::Hostname => process?.instance.hostname()?.known_str()?,
             Source::QuorumList => self.seats.address(node)?.0,
             Source::FileName => node.host.as_ref().map_or(path::file_name(&node.name), |host| &host.name),
             Source::FolderName => path::file_name(path::parent(&node.name)),

@@ -44,7 +44,7 @@ pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, seats: &VoterSeats<'m>) 
 
 fn has_unknown_id(node: &Node) -> bool {
     match node.id_setting() {
-        Some(setting) => setting.value.known().is_none(),
+        Some(setting) => setting.value.known_str().is_none(),
         None => !node.lookup("node.id").is_unset(),
     }
 }

@@ -30,7 +30,8 @@ impl<'m> NameSets<'m> {
 
         let mut by_key = HashMap::default();
         for key in KEYS.into_iter().filter(|key| node.settings.get(key).is_some()) {
-            let names = written_names(node, key).into_iter().map(|name| Some(name.known()?.to_uppercase()));
+            let names =
+                written_names(node, key).into_iter().map(|name| Some(name.known_str()?.to_uppercase()));
             by_key.insert(key, names.collect::<Option<_>>()?);
         }
         by_key.entry(LISTENERS).or_insert_with(|| listeners.names().map(str::to_owned).collect());
@@ -116,6 +117,10 @@ impl<'m> NameSets<'m> {
 
 /// Each entry of the setting, up to its first colon.
 pub(super) fn written_names<'m>(node: &'m Node, key: &str) -> Vec<Slice<'m>> {
-    let entries = node.settings.get(key).into_iter().flat_map(|setting| list::non_empty_elements(setting.value.slice()));
+    let entries = node
+        .settings
+        .get(key)
+        .into_iter()
+        .flat_map(|setting| list::non_empty_elements(setting.value.slice()));
     entries.map(|entry| entry.split_once(b':').map_or(entry, |(name, _)| name).trim()).collect()
 }

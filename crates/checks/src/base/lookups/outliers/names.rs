@@ -199,7 +199,7 @@ fn added<'m>(
     let entry = entry_like(one).filter(|entry| Some(entry) == entry_like(other).as_ref())?;
 
     let written = setting.value.slice().trim();
-    let mut entries = Vec::from_iter(written.known()?.split(','));
+    let mut entries = Vec::from_iter(written.known_str()?.split(','));
     entries.insert(usual.value.iter().position(|one| one == name)?.min(entries.len()), &entry);
     Some(IntendedPart::new(OutlierMistake::ListenerName, key, written, entries.join(",")))
 }

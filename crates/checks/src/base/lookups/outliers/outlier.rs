@@ -108,7 +108,7 @@ impl<'c, 'm> ComparableNodes<'c, 'm> {
 
     /// Is `host` a name of the node's container?
     pub(super) fn is_container_name(&self, node: &Node, host: &str) -> bool {
-        !address::is_loopback(host) && self.cx.model.resolve(node, host) == ResolvedHost::Own
+        !address::is_loopback(host) && self.cx.model.resolve(node, host) == ResolvedHost::OwnStack
     }
 
     /// The port inside of the node that an address leads to.
@@ -118,8 +118,8 @@ impl<'c, 'm> ComparableNodes<'c, 'm> {
         }
         match self.cx.model.host_port_target(node, port) {
             HostPortTarget::Direct => Some(port),
-            HostPortTarget::To(_, target) => Some(target),
-            HostPortTarget::No | HostPortTarget::Unknown => None,
+            HostPortTarget::Mapped(_, target) => Some(target),
+            HostPortTarget::Unpublished | HostPortTarget::Unknown => None,
         }
     }
 }

@@ -36,7 +36,8 @@ pub(super) fn find<'m>(
     let mut new_hosts = HashMap::default();
     for outlier in hosts {
         for change in outlier.changes.iter().filter(|change| change.key == ADVERTISED) {
-            new_hosts.insert((outlier.node.node_ref, change.written.map(Slice::bounds)), change.meant.as_str());
+            new_hosts
+                .insert((outlier.node.node_ref, change.written.map(Slice::bounds)), change.meant.as_str());
         }
     }
 
@@ -50,8 +51,10 @@ pub(super) fn find<'m>(
         }
 
         for advertised in node.advertised().iter().flat_map(|(_, all)| all.iter()) {
-            let host =
-                new_hosts.get(&(node.node_ref, Some(advertised.host.bounds()))).copied().or(advertised.host());
+            let host = new_hosts
+                .get(&(node.node_ref, Some(advertised.host.bounds())))
+                .copied()
+                .or(advertised.host());
             if let (Some(listener), Some(host), Some(port)) =
                 (opened.named(advertised.name), host, advertised.port())
             {

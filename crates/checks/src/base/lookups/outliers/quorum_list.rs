@@ -69,7 +69,7 @@ impl<'m> QuorumList<'m> {
 
     /// The addresses that more than half of the nodes have.
     pub(super) fn bootstrap_servers(peers: &ComparableNodes<'_, 'm>) -> QuorumList<'m> {
-        let lists = Vec::from_iter(peers.iter().filter_map(link_address::all));
+        let lists = Vec::from_iter(peers.iter().filter_map(link_address::complete_quorum_list));
         let mut votes = Groups::default();
         for one in
             lists.iter().flatten().filter(|one| one.source == link_address::AddressSource::BootstrapServer)

@@ -129,8 +129,8 @@ impl<'m> EntryEvidence<'m> {
         };
 
         match cx.model.host_port_target(owner, port) {
-            HostPortTarget::To(_, target) if is_machine => ports.contains(&Some(target)),
-            HostPortTarget::No if is_machine && is_published() => false,
+            HostPortTarget::Mapped(_, target) if is_machine => ports.contains(&Some(target)),
+            HostPortTarget::Unpublished if is_machine && is_published() => false,
             _ => ports.contains(&Some(port)),
         }
     }
@@ -139,7 +139,7 @@ impl<'m> EntryEvidence<'m> {
     pub(super) fn is_on_host(&self, cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
         let Some(owner) = self.owner(voter) else { return false };
         match leads_to(cx.model, from, voter) {
-            ResolvedHost::Own => from == owner,
+            ResolvedHost::OwnStack => from == owner,
             ResolvedHost::Node(node) => node == owner,
             ResolvedHost::Outside(host) => cx.model.claims(owner, &host),
             ResolvedHost::OtherService | ResolvedHost::Unknown => false,

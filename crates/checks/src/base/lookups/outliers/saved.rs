@@ -3,7 +3,7 @@
 use super::outlier::{ComparableNodes, IntendedPart, Outlier};
 use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::prelude::*;
-use kraftlint_model::snapshots::cluster_state::address_of;
+use kraftlint_model::snapshots::cluster_state::normalised_listeners;
 use kraftlint_reading::state::ClusterState;
 
 /// The id that all formatted directories of the node have.
@@ -13,7 +13,8 @@ pub(crate) fn id_on_disk(node: &Node) -> Option<i32> {
 }
 
 fn ids_on_disks(node: &Node) -> impl Iterator<Item = Option<i32>> {
-    let stored = node.meta_properties.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
+    let stored =
+        node.meta_properties.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
     stored.map(Text::number)
 }
 
@@ -43,14 +44,16 @@ impl<'m> Running<'m> {
     fn new(peers: &ComparableNodes<'_, '_>, state: &'m ClusterState) -> Running<'m> {
         let mut by_address: HashMap<String, Vec<NodeRef>> = HashMap::default();
         for node in peers.iter() {
-            if let Some(address) = node.address_in_files() {
+            if let Some(address) = node.normalised_listeners() {
                 by_address.entry(address).or_default().push(node.node_ref);
             }
         }
 
         let mut ids = HashMap::default();
         for (id, broker) in &state.brokers {
-            let Some(address) = broker.advertised().and_then(address_of) else { continue };
+            let Some(address) = broker.advertised_listeners().and_then(normalised_listeners) else {
+                continue;
+            };
             if let Some([only]) = by_address.get(&address).map(Vec::as_slice) {
                 ids.insert(*only, *id);
             }
@@ -67,8 +70,8 @@ impl<'m> Running<'m> {
             };
         }
 
-        let saved =
-            real_id.and_then(|id| self.state.brokers.get(&id)?.from_file.get(change.key)?.text.as_deref());
+        let saved = real_id
+            .and_then(|id| self.state.brokers.get(&id)?.static_settings.get(change.key)?.text.as_deref());
         let runs_with_it = saved.is_some() && saved == node.lookup(change.key).known();
         runs_with_it || change.mistake == OutlierMistake::Voters && self.has_voters_of(node, change)
     }

@@ -111,7 +111,7 @@ impl<'m> Comparison<'_, 'm> {
             return None;
         }
 
-        let meant = reference.setting.value.known()?.trim();
+        let meant = reference.setting.value.known_str()?.trim();
         let change =
             IntendedPart::new(OutlierMistake::Voters, VOTERS, list.setting.value.slice().trim(), meant);
         let ids = reference.node.voter_ids()?;
@@ -147,7 +147,7 @@ impl<'m> Comparison<'_, 'm> {
                     OutlierMistake::Voters,
                     VOTERS,
                     actual.entry,
-                    expected.entry.known()?,
+                    expected.entry.known_str()?,
                 ));
                 corrected.push(expected);
                 continue;
@@ -178,11 +178,13 @@ impl<'m> Comparison<'_, 'm> {
         }
 
         // Ids that were swapped would otherwise leave the entries in another order than the other nodes have.
-        let (written, meant) = (list.setting.value.slice().trim(), self.reference.setting.value.known());
+        let (written, meant) = (list.setting.value.slice().trim(), self.reference.setting.value.known_str());
         let is_reordered =
             !list.voters().map(|voter| voter.id).eq(self.reference.voters().map(|voter| voter.id));
         let is_all = corrected.len() > 1 && corrected.len() == differences.len();
-        if let Some(meant) = meant.filter(|_| is_reordered && is_all && written.uses().next().is_none()) {
+        if let Some(meant) =
+            meant.filter(|_| is_reordered && is_all && written.variable_references().next().is_none())
+        {
             changes = vec![IntendedPart::new(OutlierMistake::Voters, VOTERS, written, meant.trim())];
         }
 
@@ -230,7 +232,7 @@ impl<'m> Comparison<'_, 'm> {
         let Some((written, meant)) = actual.host().zip(expected.host()) else { return false };
         let is_no_witness = address::is_wildcard(meant)
             || address::is_loopback(meant) && !cx.model.may_share_host(node, self.reference.node)
-            || node.process.is_some_and(|at| cx.model.is_unknown_to(at, meant));
+            || node.process.is_some_and(|at| cx.model.cannot_resolve(at, meant));
         if is_no_witness || self.witnesses.is_on_host(cx, node, actual) {
             return false;
         }
@@ -242,7 +244,7 @@ impl<'m> Comparison<'_, 'm> {
 
         let leads_elsewhere = names_no_machine(written)
             || self.reference.voters().any(|other| other.host() == Some(written))
-            || node.process.is_some_and(|at| cx.model.is_unknown_to(at, written))
+            || node.process.is_some_and(|at| cx.model.cannot_resolve(at, written))
             || self.is_in_other_cluster(node, written);
         if leads_elsewhere {
             return true;

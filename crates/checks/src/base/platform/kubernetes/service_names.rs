@@ -33,7 +33,7 @@ pub(crate) fn other_namespace<'m, 't>(
     let name = host.as_str().trim_end_matches('.').trim_end_matches(".cluster.local").strip_suffix(".svc")?;
     let (rest, written) = host.range(0..name.len()).rsplit_once(b'.')?;
     let service = rest.as_str().rsplit('.').next()?;
-    let is_wrong =
-        written.known().is_some_and(|written| written != own) && names(cx, node).any(|name| name == service);
+    let is_wrong = written.known_str().is_some_and(|written| written != own)
+        && names(cx, node).any(|name| name == service);
     is_wrong.then_some((written, own))
 }

@@ -151,7 +151,9 @@ fn save_first(cluster: ClusterTransition<'_>, special: &SpecialNodes, restarts: 
     let restarted: HashSet<NodeRef> = restarts.iter().map(|new| new.node_ref).collect();
     let mut erased = Vec::new();
     for pair in cluster.pairs().filter(|pair| restarted.contains(&pair.new.node_ref)) {
-        if special.repaired.contains(&pair.new.node_ref) && is_erased_by_restart(&cluster.before.model, pair.old) {
+        if special.repaired.contains(&pair.new.node_ref)
+            && is_erased_by_restart(&cluster.before.model, pair.old)
+        {
             erased.push(pair.old);
         }
     }
@@ -166,8 +168,9 @@ fn save_first(cluster: ClusterTransition<'_>, special: &SpecialNodes, restarts: 
 
 /// The tools of a broker that should answer. A repaired one may only answer if it already runs with the later files.
 fn tools_for_check(cluster: ClusterTransition<'_>, special: &SpecialNodes) -> Option<KafkaTools> {
-    let healthy =
-        cluster.pairs().filter(|pair| pair.old.serves_clients() && !special.repaired.contains(&pair.new.node_ref));
+    let healthy = cluster
+        .pairs()
+        .filter(|pair| pair.old.serves_clients() && !special.repaired.contains(&pair.new.node_ref));
     tools_among(&cluster.before.model, healthy.map(|pair| pair.old))
         .or_else(|| tools_among(cluster.model, cluster.pairs().map(|pair| pair.new)))
 }

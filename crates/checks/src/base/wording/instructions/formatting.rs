@@ -35,7 +35,7 @@ impl NewNodeFormatting {
         if ConfigForm::in_revision(model, new) == ConfigForm::Ansible {
             return NewNodeFormatting::TakenCareOf;
         }
-        if new.built.is_some() || formats.iter().any(|format| runs_at_each_start(after, new, format)) {
+        if new.built_image.is_some() || formats.iter().any(|format| runs_at_each_start(after, new, format)) {
             return NewNodeFormatting::TakenCareOf;
         }
 
@@ -131,7 +131,7 @@ fn with_called<'m>(after: &'m Revision, new: &Node, caller: &'m ScriptFile) -> V
 fn scripts_near<'m>(after: &'m Revision, new: &Node) -> impl Iterator<Item = &'m ScriptFile> {
     let is_own = |file: FileId| {
         new.starts.iter().any(|start| start.span.file == file)
-            || after.model.concerns(after.report.sources.name(file), new)
+            || after.model.is_in_setup_of(after.report.sources.name(file), new)
     };
     Vec::from_iter(after.model.scripts.iter().filter(|script| is_own(script.file))).into_iter()
 }

@@ -167,7 +167,9 @@ impl RolloutInstructions<'_> {
                 deploy_stack(model, &self.after.report.sources, new)
             }
             ConfigForm::Compose
-                if model.stage_of(new.process).is_some_and(|stage| stage.evidence == StartEvidence::Plain) =>
+                if model
+                    .stage_of(new.process)
+                    .is_some_and(|stage| stage.evidence == StartEvidence::Plain) =>
             {
                 "if it runs with the default values of its variables, use the command that started it"
                     .to_owned()
@@ -237,7 +239,7 @@ impl RolloutInstructions<'_> {
             &NodeStarts::new(model, sources, nodes),
         );
         let mut words = vec![command, "up -d --no-deps".to_owned()];
-        if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
+        if nodes.iter().any(|node| node.built_image.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
         }
         if self.ignores(new, NotAppliedReason::Unnoticed) {
@@ -307,7 +309,7 @@ fn titles(nodes: &[&Node]) -> String {
 
 /// Where to run Compose for `node`; nothing for the working directory.
 pub(super) fn place_for_compose(model: &Model, node: &Node) -> String {
-    let site = model.project_name(node).and_then(|name| name.site.as_ref());
+    let site = model.project_name(node).and_then(|name| name.host_launch.as_ref());
     if let Some(site) = site.filter(|site| !site.working_directory.contains(HOLE)) {
         return format!(" in {} on its host", site.working_directory);
     }

@@ -137,13 +137,15 @@ impl<'i> RolloutInstructions<'i> {
 
     fn way_to_new(&self, log: &MovedLog<'i>) -> Option<Way<'i>> {
         let seen = self.before.model.dir_at(log.old, log.to.path);
-        if seen.is_same(&log.to) == Some(true) || !seen.may_be_persistent() && !log.to.may_be_persistent() {
+        if seen.holds_same_files(&log.to) == Some(true)
+            || !seen.may_be_persistent() && !log.to.may_be_persistent()
+        {
             return self.way_to_old(log);
         }
 
         let (model, sources) = (&self.after.model, &self.after.report.sources);
         let process = model.process_of(log.new)?;
-        let service = process.name.known().filter(|name| argument(name, "") == *name)?;
+        let service = process.name.known_str().filter(|name| argument(name, "") == *name)?;
         if !uses_compose(model, log.new) || has_fixed_address(process) {
             return None;
         }

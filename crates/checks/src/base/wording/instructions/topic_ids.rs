@@ -106,11 +106,14 @@ fn choose_procedure(cluster: ClusterTransition<'_>) -> String {
 
 /// A node may have partitions in further directories, which must move together with its metadata log.
 fn about_other_directories(cluster: ClusterTransition<'_>, moved: &[MovedLog<'_>]) -> Option<String> {
-    let logs: HashMap<NodeRef, &DataDir<'_>> = moved.iter().map(|log| (log.old.node_ref, &log.from)).collect();
+    let logs: HashMap<NodeRef, &DataDir<'_>> =
+        moved.iter().map(|log| (log.old.node_ref, &log.from)).collect();
     let (mut nodes, mut paths) = (Vec::new(), Vec::new());
     for pair in cluster.pairs() {
         let mut lost = cluster.changed_dirs(pair).lost;
-        lost.retain(|dir| dir.may_be_persistent() && logs.get(&pair.old.node_ref).is_none_or(|log| log.path != dir.path));
+        lost.retain(|dir| {
+            dir.may_be_persistent() && logs.get(&pair.old.node_ref).is_none_or(|log| log.path != dir.path)
+        });
         nodes.extend(lost.first().map(|_| pair.new));
         paths.extend(lost.iter().map(ToString::to_string));
     }

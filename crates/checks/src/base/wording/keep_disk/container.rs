@@ -64,7 +64,7 @@ fn reused(data: &KeptDirectories<'_>, old: &Mount, has_data: bool) -> &'static s
 
 fn new_volume(form: ConfigForm, process: &Process, target: &str) -> String {
     let is_plain = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    let name = format!("{}-data", process.name.known().filter(is_plain).unwrap_or("kafka"));
+    let name = format!("{}-data", process.name.known_str().filter(is_plain).unwrap_or("kafka"));
     match form {
         ConfigForm::Compose => format!(
             "add `{name}:{target}` to the `volumes` of the service, and `{name}:` to the top-level `volumes`"

@@ -121,7 +121,7 @@ impl<'a> KeptDirectories<'a> {
     /// Keeps each directory at its place on a volume that is now mounted at `target`.
     pub(super) fn follow(&self, process: &Process, old: &Mount, target: &str) -> Option<Advice> {
         let is_on_old = |dir: &str| process.mount_at(dir).is_some_and(|mount| mount.path() == old.path());
-        let new_path = |dir: &str| is_on_old(dir).then(|| path::join(target, old.below(dir)));
+        let new_path = |dir: &str| is_on_old(dir).then(|| path::join(target, old.relative_path(dir)));
         (old.path() != target).then(|| move_dirs(self.node, "", new_path))
     }
 

@@ -34,7 +34,7 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> DataLossTerms {
     const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
                                cluster, because stopping the node deletes its files.";
 
-    let is_removed = model.process_of(node).is_some_and(|process| process.switches.is_removed);
+    let is_removed = model.process_of(node).is_some_and(|process| process.switches.is_removed_on_exit);
     let mut mounts = model.data_dirs(node).into_iter().filter_map(|dir| dir.mount);
     let is_in_memory = mounts.any(|mount| mount.kind == MountKind::Tmpfs);
     let container = DataLossTerms {

@@ -49,7 +49,8 @@ fn new_claim(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod, name: &str
         "Add a claim of the size that you need to volumeClaimTemplates: \
          `{{metadata: {{name: {name}}}, {CLAIM_SPEC}}}`."
     );
-    let has_others = pod.fixed_spec.iter().filter_map(|set| set.templates.as_ref()).any(|all| !all.is_empty());
+    let has_others =
+        pod.fixed_spec.iter().filter_map(|set| set.templates.as_ref()).any(|all| !all.is_empty());
     if has_others && data.form == ConfigForm::Overlay {
         return vec![format!("{template} A patch replaces this list, so repeat its other entries.").into()];
     }
@@ -61,7 +62,7 @@ fn new_claim(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod, name: &str
         return vec![convert.into(), template.into()];
     }
 
-    let workload = cx.process_of(data.node).and_then(|process| process.name.known());
+    let workload = cx.process_of(data.node).and_then(|process| process.name.known_str());
     let claim = format!("{}-data", workload.unwrap_or("kafka"));
     let mut steps = vec![
         format!(

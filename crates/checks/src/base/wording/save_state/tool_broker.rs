@@ -154,7 +154,8 @@ impl ToolBroker<'_> {
     }
 
     fn kubectl(&self, preamble: &mut StatePreamble) -> String {
-        let of_resource = self.node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref());
+        let of_resource =
+            self.node.operator_member.as_ref().and_then(|member| member.object.namespace.as_ref());
         let name = of_resource.map(Text::as_str).or_else(|| namespace(self.model, self.node));
         if name.is_none() {
             let variable = preamble.variable("KAFKA_NAMESPACE");

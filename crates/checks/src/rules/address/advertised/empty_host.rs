@@ -19,7 +19,7 @@ impl<'m> Look<'_, 'm> {
         if node.stack != NetworkStack::Container || process.instance.hostname().is_some() {
             return None;
         }
-        if self.cx.model.is_beside_job(node) {
+        if self.cx.model.is_service_of_container_job(node) {
             return None;
         }
         // Clients outside cannot know a random host port.

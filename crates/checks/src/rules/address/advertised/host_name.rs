@@ -25,8 +25,12 @@ impl<'m> Look<'_, 'm> {
                 && !self.cx.model.is_in_workflow(node)
                 && !self.cx.model.is_in_doubt(node, DoubtAspect::Names, host)
         };
-        let host = listener.host().filter(|host| address::is_single_label_host(host) && (is_named || is_only(host)))?;
-        let HostPortTarget::To(published, _) = self.cx.model.host_port_target(node, port) else { return None };
+        let host = listener
+            .host()
+            .filter(|host| address::is_single_label_host(host) && (is_named || is_only(host)))?;
+        let HostPortTarget::Mapped(published, _) = self.cx.model.host_port_target(node, port) else {
+            return None;
+        };
         if self.callers.in_containers(node, listener.name).is_some() {
             return None;
         }
@@ -69,8 +73,8 @@ impl<'m> Look<'_, 'm> {
             || !self.cx.model.is_undefined_host(deployment, host)
             || advertised.setting.origin == SettingOrigin::Image
             || !matches!(
-                self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]),
-                HostPortTarget::No
+                self.cx.model.host_port_target_for_listeners(node, port, &[advertised.opened_listener]),
+                HostPortTarget::Unpublished
             )
             || self.cx.model.may_forward(deployment, port)
             || port != own

@@ -27,69 +27,70 @@ impl<'m> Look<'_, 'm> {
         let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
-        let (what, entry) = match self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]) {
-            HostPortTarget::To(p, _)
-                if !is_loopback_only(p)
-                    && matches!(
-                        self.blocked_peer(node, between),
-                        Some((_, LinkBarrier::PublishedElsewhere(_)))
-                    ) =>
-            {
-                return Some(published_elsewhere(node, advertised, p));
-            }
-            HostPortTarget::To(p, target) if target == own => {
-                // A loopback address needs the port on the host's loopback only.
-                let is_there = to_machine || p.host_ip.as_deref() == Some(host);
-                if is_there || host == "host.docker.internal" || !is_loopback_only(p) {
-                    return None;
+        let (what, entry) =
+            match self.cx.model.host_port_target_for_listeners(node, port, &[advertised.opened_listener]) {
+                HostPortTarget::Mapped(p, _)
+                    if !is_loopback_only(p)
+                        && matches!(
+                            self.blocked_peer(node, between),
+                            Some((_, LinkBarrier::PublishedElsewhere(_)))
+                        ) =>
+                {
+                    return Some(published_elsewhere(node, advertised, p));
                 }
-                (format!("port {port} is published on loopback only"), Some(p))
-            }
-            // Clients then use the other listener, which sends them to the same address.
-            HostPortTarget::To(_, target)
-                if node
-                    .advertised_listeners()
-                    .iter()
-                    .any(|other| is_twin(node, advertised, other, target)) =>
-            {
-                return None;
-            }
-            HostPortTarget::To(p, target) => (self.led_astray(node, port, target), Some(p)),
-            HostPortTarget::No if self.cx.model.is_forwarded(node, port) => return None,
-            HostPortTarget::No => {
-                let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
-                match elsewhere {
-                    Some(p) if p.published.is_some_and(|r| r.start == own) => {
-                        (format!("the listener is only published on host port {own}"), Some(p))
-                    }
-                    Some(p) => (
-                        format!(
-                            "container port {own} is published on host port {}",
-                            p.published.map_or(0, |r| r.start)
-                        ),
-                        Some(p),
-                    ),
-                    // Another service may forward this port. Programs inside the container use the listener's own port.
-                    None if self.cx.model.may_forward(node.process?.deployment, port) => return None,
-                    None if published.is_some()
-                        && to_machine
-                        && port == own
-                        && self.is_for_itself(node, advertised, port) =>
-                    {
+                HostPortTarget::Mapped(p, target) if target == own => {
+                    // A loopback address needs the port on the host's loopback only.
+                    let is_there = to_machine || p.host_ip.as_deref() == Some(host);
+                    if is_there || host == "host.docker.internal" || !is_loopback_only(p) {
                         return None;
                     }
-                    None if published.is_some() && is_machine => {
-                        (format!("container port {own} is published on a random host port"), published)
-                    }
-                    None if to_machine && port == own && !self.is_missed_on_host(node, port) => {
-                        return only_inner_published::judge(self.cx, node, advertised, port);
-                    }
-                    None if is_machine => (format!("port {port} is not published"), None),
-                    None => return None,
+                    (format!("port {port} is published on loopback only"), Some(p))
                 }
-            }
-            HostPortTarget::Direct | HostPortTarget::Unknown => return None,
-        };
+                // Clients then use the other listener, which sends them to the same address.
+                HostPortTarget::Mapped(_, target)
+                    if node
+                        .advertised_listeners()
+                        .iter()
+                        .any(|other| is_twin(node, advertised, other, target)) =>
+                {
+                    return None;
+                }
+                HostPortTarget::Mapped(p, target) => (self.led_astray(node, port, target), Some(p)),
+                HostPortTarget::Unpublished if self.cx.model.is_forwarded(node, port) => return None,
+                HostPortTarget::Unpublished => {
+                    let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
+                    match elsewhere {
+                        Some(p) if p.published.is_some_and(|r| r.start == own) => {
+                            (format!("the listener is only published on host port {own}"), Some(p))
+                        }
+                        Some(p) => (
+                            format!(
+                                "container port {own} is published on host port {}",
+                                p.published.map_or(0, |r| r.start)
+                            ),
+                            Some(p),
+                        ),
+                        // Another service may forward this port. Programs inside the container use the listener's own port.
+                        None if self.cx.model.may_forward(node.process?.deployment, port) => return None,
+                        None if published.is_some()
+                            && to_machine
+                            && port == own
+                            && self.is_for_itself(node, advertised, port) =>
+                        {
+                            return None;
+                        }
+                        None if published.is_some() && is_machine => {
+                            (format!("container port {own} is published on a random host port"), published)
+                        }
+                        None if to_machine && port == own && !self.is_missed_on_host(node, port) => {
+                            return only_inner_published::judge(self.cx, node, advertised, port);
+                        }
+                        None if is_machine => (format!("port {port} is not published"), None),
+                        None => return None,
+                    }
+                }
+                HostPortTarget::Direct | HostPortTarget::Unknown => return None,
+            };
         let mut ports =
             published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
         if host.contains(".ngrok.") || ports.any(|port| self.cx.model.is_forwarded(node, port)) {
@@ -192,7 +193,7 @@ impl<'m> Look<'_, 'm> {
 
     /// Does the broker talk to itself on this listener, while clients have another one?
     fn is_for_itself(&self, node: &Node, advertised: &AdvertisedListener<'_>, port: u16) -> bool {
-        node.is_between_brokers(advertised.listener.name)
+        node.is_inter_broker_listener(advertised.listener.name)
             && node.advertised_listeners().len() > 1
             && self.callers.on_host(port).is_none()
     }

@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
         for advertised in node.advertised_listeners() {
-            let between = node.is_between_brokers(advertised.listener.name);
+            let between = node.is_inter_broker_listener(advertised.listener.name);
             let mut found = look.listener(node, &advertised, between);
             if found.is_empty() {
                 found.extend(misspelt_host::judge(
@@ -49,7 +49,9 @@ fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
     let all = &cx.links.to_brokers;
     let direct = all
         .iter()
-        .filter(|link| matches!(link.outcome, LinkOutcome::Reaches(own, _) if own.port() == link.address.port()))
+        .filter(
+            |link| matches!(link.outcome, LinkOutcome::Reaches(own, _) if own.port() == link.address.port()),
+        )
         .count();
     let have_own_hosts = || distinct(all.iter().map(|link| link.address.host())).len() == all.len();
     direct < all.len() && 2 * direct >= all.len() && cx.cluster.nodes.len() > 2 && have_own_hosts()
@@ -127,7 +129,7 @@ impl<'m> Look<'_, 'm> {
         }
 
         match self.cx.model.resolve(node, host) {
-            ResolvedHost::Own => self
+            ResolvedHost::OwnStack => self
                 .own_name(node, advertised, between, (port, own))
                 .or_else(|| mixed_up::other_listener(self.cx, node, advertised))
                 .or_else(|| self.inner_name(node, advertised, between, port))
@@ -160,7 +162,7 @@ impl<'m> Look<'_, 'm> {
     fn known_as(&self, node: &'m Node, peer: &'m Node) -> Option<&'m str> {
         match self.cx.process_of(node) {
             Some(_) => {
-                let name = self.cx.model.default_host(node)?.known()?;
+                let name = self.cx.model.default_host(node)?.known_str()?;
                 (self.cx.model.resolve_from(peer.process, name) == ResolvedHost::Node(node)).then_some(name)
             }
             None => node.voters()?.1.get(node.id()?)?.host().filter(|host| !address::stays_on_machine(host)),

@@ -30,15 +30,16 @@ impl<'m> Look<'_, 'm> {
             Some((peer, LinkBarrier::WrongPort { through: None, .. })) => Some(peer),
             _ => None,
         };
-        let from_host = match self.cx.model.through_to_listeners(node, port, &[advertised.opened_listener]) {
-            HostPortTarget::To(p, target) if target == own => Some(p),
-            HostPortTarget::Unknown
-                if !(between && self.cx.model.platform(node.process).has_flat_network()) =>
-            {
-                return None;
-            }
-            _ => None,
-        };
+        let from_host =
+            match self.cx.model.host_port_target_for_listeners(node, port, &[advertised.opened_listener]) {
+                HostPortTarget::Mapped(p, target) if target == own => Some(p),
+                HostPortTarget::Unknown
+                    if !(between && self.cx.model.platform(node.process).has_flat_network()) =>
+                {
+                    return None;
+                }
+                _ => None,
+            };
         if peer.is_none() && from_host.is_some() {
             return None;
         }
@@ -79,7 +80,7 @@ pub(super) fn unopened_port(
 ) -> Option<Finding> {
     let (bound, host) = (advertised.opened_listener.host()?, advertised.listener.host()?);
     let is_own = || is_direct || address::is_loopback(host) || is_reached_directly(node, advertised);
-    let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
+    let is_same_host = bound.eq_ignore_ascii_case(host) || node.built_image.is_none() && is_own();
     if node.process.is_some() || !is_same_host || !matches!(on_port(node, port), AddressTarget::NoListener(_))
     {
         return None;
@@ -104,6 +105,6 @@ fn is_reached_directly(node: &Node, advertised: &AdvertisedListener<'_>) -> bool
         .filter(|v| v.host() == advertised.listener.host());
     let (Some(own), None) = (here.next(), here.next()) else { return false };
     own.id == node.id()
-        && node.is_between_brokers(advertised.listener.name)
+        && node.is_inter_broker_listener(advertised.listener.name)
         && node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == own.port())
 }

@@ -74,7 +74,7 @@ fn is_to_stray_voter(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> bool {
 /// One finding for each controller whose port is closed.
 fn closed_ports(cx: &FoundingContext<'_>) -> Sink {
     let mut by_controller: BTreeMap<NodeRef, &NodeLink<'_>> = BTreeMap::new();
-    for link in cx.links.of_quorum() {
+    for link in cx.links.quorum_links() {
         let is_closed = matches!(
             link.barrier(),
             Some(LinkBarrier::Firewall(_) | LinkBarrier::Unpublished | LinkBarrier::PublishedElsewhere(_))

@@ -37,7 +37,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     let is_one_project = in_one_project(cx, cx.cluster);
     let has_one_host = cx.links.listed_on(node).len() > 1
         && cx.links.listed_on(node).iter().all(|other| other.address.host() == Some(host.as_str()));
-    let is_beside_peers = host.known().is_some() && (is_one_project || has_one_host);
+    let is_beside_peers = host.known_str().is_some() && (is_one_project || has_one_host);
     let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
 
     let mapping = match link.barrier()? {
@@ -53,7 +53,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     };
     let replacement = mapping.map(|entry| for_other_hosts(cx, entry, host_port, container_port));
     let mut finding = match mapping.zip(replacement.as_ref()) {
-        Some((entry, _)) if entry.long.is_some() || entry.target.count() > 1 => {
+        Some((entry, _)) if entry.long_form.is_some() || entry.target.count() > 1 => {
             controller.wrongly_published(entry)
         }
         Some((entry, new)) => controller.wrongly_published(entry).replacing(entry.text.slice(), new),
@@ -80,7 +80,7 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
 
     // A name server may have the address of the container for a name.
     let is_name = !address::is_ip(host.as_str()) && !address::is_docker_host(host.as_str());
-    if is_name && host.known().is_some() && (is_one_project || cx.model.on_shared_network(node)) {
+    if is_name && host.known_str().is_some() && (is_one_project || cx.model.on_shared_network(node)) {
         finding = finding
             .severity(Severity::Warning)
             .assuming(format!("{host} is a machine, because no container has that name"));

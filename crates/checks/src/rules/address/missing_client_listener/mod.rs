@@ -7,7 +7,8 @@ pub(crate) mod odd_one;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let is_known = |node: &&Node| node.is_broker() && cx.model.runs(node) && has_known_listeners(node);
+    let is_known =
+        |node: &&Node| node.is_broker() && cx.model.has_replicas(node) && has_known_listeners(node);
     let brokers: Vec<&Node> = cx.members().filter(is_known).collect();
     // With one listener each, all of them are for the brokers themselves (KL232).
     if brokers.len() < 2 || brokers.iter().all(|node| node.broker_listeners().is_none_or(|all| all.len() < 2))
@@ -62,15 +63,17 @@ fn sign_of_use(
     advertised: &AdvertisedListener<'_>,
 ) -> Option<(Span, String)> {
     let mut clients = cx.connections().iter().filter(|connection| connection.call().is_none());
-    let client =
-        clients.find(|c| c.answer().is_some_and(|answer| answer.listener.name == advertised.listener.name));
+    let client = clients.find(|c| {
+        c.answering_broker().is_some_and(|answer| answer.listener.name == advertised.listener.name)
+    });
     client.map(|c| (c.address.span(), format!("{} connects to it", caller_of(c)))).or_else(|| {
         if node.process.is_none() {
             let is_remote = advertised
                 .listener
                 .host()
                 .is_some_and(|host| !host.is_empty() && !address::is_loopback(host));
-            return is_remote.then(|| (advertised.opened_listener.entry.span(), "open to other machines".to_owned()));
+            return is_remote
+                .then(|| (advertised.opened_listener.entry.span(), "open to other machines".to_owned()));
         }
         let (process, own) = (cx.model.process(node.process?)?, advertised.opened_listener.port()?);
         let port =

@@ -19,7 +19,7 @@ struct Aspect<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers = || cx.members().filter(|node| node.is_broker() && cx.model.runs(node));
+    let brokers = || cx.members().filter(|node| node.is_broker() && cx.model.has_replicas(node));
     // With one listener each, all of them are for the brokers themselves.
     let Some(first) = brokers().find(|node| node.broker_listeners().is_some_and(|all| all.len() > 1)) else {
         return;
@@ -123,8 +123,10 @@ impl Odd<'_> {
 }
 
 fn protocol<'m>((node, own): &Offer<'m>) -> Option<Aspect<'m>> {
-    let place =
-        node.settings.get("listener.security.protocol.map").map_or(own.opened_listener.entry, |map| map.place());
+    let place = node
+        .settings
+        .get("listener.security.protocol.map")
+        .map_or(own.opened_listener.entry, |map| map.place());
     Some(Aspect { values: vec![node.protocol_of(own.opened_listener.name)?.to_owned()], place })
 }
 
@@ -136,7 +138,7 @@ fn has_login((node, own): &Offer<'_>) -> bool {
 fn mechanisms<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
     let (node, own) = Some(offer).filter(|offer| has_login(offer))?;
     let setting = node.enabled_mechanisms(own.opened_listener.name)?;
-    setting.value.known().filter(|value| !jaas::has_unknown_structure(value))?;
+    setting.value.known_str().filter(|value| !jaas::has_unknown_structure(value))?;
     let mut values: Vec<String> =
         list::non_empty_elements(setting.value.slice()).map(|name| name.as_str().to_owned()).collect();
     values.order();
@@ -174,7 +176,7 @@ fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>>
         _ if address::stays_on_machine(host) => "the local machine",
         Some(process) if host.is_empty() && process.instance.hostname().is_none() => "containers",
         Some(process) => {
-            let host = if host.is_empty() { process.instance.hostname()?.known()? } else { host };
+            let host = if host.is_empty() { process.instance.hostname()?.known_str()? } else { host };
             if !host.contains('.') && process.has_host_name(host) { "containers" } else { MACHINES }
         }
         None => MACHINES,

@@ -102,8 +102,10 @@ fn has_same_port(
             || old.listener.host() == new.listener.host()
             || old.opened_listener.port() == new.opened_listener.port();
     }
-    let Some(port) = old.opened_listener.port() else { return old.opened_listener.name == new.opened_listener.name };
-    let outside = cx.before.model.way_in(pair.old, port).zip(cx.model.way_in(pair.new, port));
+    let Some(port) = old.opened_listener.port() else {
+        return old.opened_listener.name == new.opened_listener.name;
+    };
+    let outside = cx.before.model.exposed_port(pair.old, port).zip(cx.model.exposed_port(pair.new, port));
     new.opened_listener.port() == Some(port) && outside.is_none_or(|(was, is)| was.port == is.port)
 }
 
@@ -115,16 +117,20 @@ fn unpublished_port(
     new: &AdvertisedListener<'_>,
 ) -> Option<u16> {
     let (host, port) = (new.listener.host.as_str(), new.listener.port()?);
-    let HostPortTarget::To(earlier, _) = cx.before.model.host_port_target(pair.old, port) else { return None };
+    let HostPortTarget::Mapped(earlier, _) = cx.before.model.host_port_target(pair.old, port) else {
+        return None;
+    };
     let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.has_host_name(host);
     if old.listener.host.as_str() != host || is_of_container || cx.model.is_forwarded(pair.new, port) {
         return None;
     }
 
     let is_closed = match cx.model.host_port_target(pair.new, port) {
-        HostPortTarget::No => true,
-        HostPortTarget::To(entry, _) => {
-            is_loopback_only(entry) && !is_loopback_only(earlier) && !address::stays_on_machine(new.listener.host()?)
+        HostPortTarget::Unpublished => true,
+        HostPortTarget::Mapped(entry, _) => {
+            is_loopback_only(entry)
+                && !is_loopback_only(earlier)
+                && !address::stays_on_machine(new.listener.host()?)
         }
         HostPortTarget::Direct | HostPortTarget::Unknown => false,
     };
@@ -138,7 +144,8 @@ fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]
     }
 
     let setting = listeners.first()?.setting;
-    let is_open_list = list::non_empty_elements(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
+    let is_open_list =
+        list::non_empty_elements(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
     (!is_open_list).then(|| LocatedLoss::at(setting.place(), ListenerLoss::Listener))
 }
 

@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         pair.old.serves_clients() && pair.new.serves_clients() && is_meant_to_last(&cx.before.model, pair.old)
     });
 
-    let clients = client_connections::of_cluster(&cx.before.model, cx.old_cluster);
+    let clients = client_connections::connections_to_cluster(&cx.before.model, cx.old_cluster);
     let is_alone = cx.old_cluster.is_complete && cx.earlier().filter(|old| old.serves_clients()).count() == 1;
     let judge = Judge { cx, clients, is_alone };
 
@@ -75,7 +75,8 @@ impl<'m> Judge<'_, 'm> {
     /// A program of the earlier files that connects in the lost way. A command only runs for a moment.
     fn client_that_needs(&self, listener: &str, loss: &ListenerLoss<'_>) -> Option<&'m str> {
         let needs_it = |client: &&ClientConnection<'m>| {
-            if client.tool.is_some() || client.answer().is_none_or(|answer| answer.listener.name != listener)
+            if client.tool.is_some()
+                || client.answering_broker().is_none_or(|answer| answer.listener.name != listener)
             {
                 return false;
             }
@@ -110,7 +111,9 @@ fn leaves_no_way(NodePair { old, new }: NodePair<'_>, listener: &str, loss: &Lis
         ListenerLoss::Listener => {
             let earlier = old.advertised_listeners();
             let mut kept = new.advertised_listeners();
-            kept.retain(|one| earlier.iter().any(|other| other.opened_listener.name == one.opened_listener.name));
+            kept.retain(|one| {
+                earlier.iter().any(|other| other.opened_listener.name == one.opened_listener.name)
+            });
             if is_for_clients(listener) {
                 kept.retain(|one| !is_inter_broker(new, one.opened_listener.name));
             }

@@ -85,7 +85,7 @@ fn at_changed_line(cx: &Context<'_>, mut finding: Finding, changed: Slice<'_>, l
         place != changed.span() || cx.sources.line(changed.text().place()) == cx.sources.line(place);
     finding.to_change = starts_entry.then_some(place);
     finding = finding.related(place, label);
-    for usage in changed.uses().filter(|usage| !place.contains(usage.span)) {
+    for usage in changed.variable_references().filter(|usage| !place.contains(usage.span)) {
         finding = finding.related(usage.span, used_through(&usage.name));
     }
     finding

@@ -9,9 +9,10 @@ use kraftlint_model::storage::disks::DataDir;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old, new } = pair;
-    let (declared, process) = (dockerfile::volumes(new.built.as_ref()?), cx.process_of(new)?);
-    let is_covered =
-        |dir: &DataDir<'_>| dir.is_persistent() && matches!(new.backing_of(process, dir.path), DirectoryBacking::Image);
+    let (declared, process) = (dockerfile::volumes(new.built_image.as_ref()?), cx.process_of(new)?);
+    let is_covered = |dir: &DataDir<'_>| {
+        dir.is_persistent() && matches!(new.backing_of(process, dir.path), DirectoryBacking::Image)
+    };
     let dir = cx.changed_dirs(pair).lost.into_iter().find(is_covered)?;
 
     let (folder, mount) = (new.image_volume_at(dir.path)?, process.mount_at(dir.path)?);

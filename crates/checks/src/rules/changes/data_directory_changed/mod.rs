@@ -44,7 +44,8 @@ fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 
     let ChangedDirs { lost, added } = cx.changed_dirs(pair);
     let dirs = cx.model.data_dirs(pair.new);
-    let from = &lost.into_iter().find(DataDir::may_be_persistent).or_else(|| left_to_metadata(cx, pair, &dirs))?;
+    let from =
+        &lost.into_iter().find(DataDir::may_be_persistent).or_else(|| left_to_metadata(cx, pair, &dirs))?;
     let successor = match dirs.iter().find(|dir| dir.has_metadata) {
         Some(metadata_dir) if !from.has_partitions => Some(metadata_dir),
         _ => added.iter().find(|dir| dir.has_partitions),
@@ -156,7 +157,7 @@ fn other_folder_on_host<'m>(
     if was.name == is.name || [was, is].iter().any(|project| project.source != NameSource::HostFolder) {
         return None;
     }
-    Some((is.site.as_ref()?.place, &was.site.as_ref()?.folder))
+    Some((is.host_launch.as_ref()?.place, &was.host_launch.as_ref()?.folder))
 }
 
 fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
@@ -184,6 +185,6 @@ fn left_to_metadata<'m>(cx: &OneChange<'m>, pair: NodePair<'m>, dirs: &[DataDir<
     }
     let own = dirs.iter().find(|dir| !dir.has_partitions)?;
     let mut earlier = cx.before.model.data_dirs(pair.old).into_iter();
-    let was = earlier.find(|was| was.has_partitions && was.is_same(own) == Some(true))?;
+    let was = earlier.find(|was| was.has_partitions && was.holds_same_files(own) == Some(true))?;
     Some(DataDir { has_metadata: false, ..was })
 }

@@ -23,7 +23,9 @@ pub(super) fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> 
         if is_on_host && !later.is_guess() && was.options.env_files == is.options.env_files {
             continue;
         }
-        for mount in before.data_dirs(old).iter().filter(|dir| dir.may_be_persistent()).filter_map(|dir| dir.mount) {
+        for mount in
+            before.data_dirs(old).iter().filter(|dir| dir.may_be_persistent()).filter_map(|dir| dir.mount)
+        {
             let key = (service.clone(), mount.path().to_owned());
             if let (Some(from), Some(to)) = (was.disks.get(&key), is.disks.get(&key))
                 && from != to

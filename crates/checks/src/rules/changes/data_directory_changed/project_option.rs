@@ -52,7 +52,7 @@ fn volume_of_project<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
         let (Disk::Volume(_), MountSource::Volume(key)) = (&dir.disk, &dir.mount?.source) else {
             return None;
         };
-        key.known().filter(|_| project.volume(key).is_some_and(|volume| volume.fixed_name.is_none()))
+        key.known_str().filter(|_| project.volume(key).is_some_and(|volume| volume.fixed_name.is_none()))
     })
 }
 

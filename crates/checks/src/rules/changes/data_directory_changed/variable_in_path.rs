@@ -19,12 +19,12 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let differ = |was: &DataDir<'_>, is: &DataDir<'_>| match (&was.disk, &is.disk) {
         // `${DATA}/a` may be on any mount of the container, but it is never `${DATA}/b`.
         (Disk::Unknown, Disk::Unknown) => has_same_mounts && has_other_path(was, is),
-        _ => was.may_be_persistent() && was.is_same(is) == Some(false),
+        _ => was.may_be_persistent() && was.holds_same_files(is) == Some(false),
     };
     let is_lost =
         |was: &&DataDir<'_>| was.path.contains([HOLE, '$', '{']) && new_dirs.iter().all(|is| differ(was, is));
     let from = old_dirs.iter().find(is_lost)?;
-    let is_added = |is: &&DataDir<'_>| old_dirs.iter().all(|was| was.is_same(is) != Some(true));
+    let is_added = |is: &&DataDir<'_>| old_dirs.iter().all(|was| was.holds_same_files(is) != Some(true));
     let to = new_dirs.iter().find(is_added);
 
     let content = if from.has_partitions { "data" } else { "metadata log" };

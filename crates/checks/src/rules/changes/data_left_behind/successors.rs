@@ -71,7 +71,7 @@ impl<'c, 'm> Successors<'c, 'm> {
                 signs.insert(Sign::Template { file: sources.name(new.anchor.file) });
             }
             if let Some(process) = model.process_of(new)
-                && model.copies(new) != Some(1)
+                && model.instance_count(new) != Some(1)
             {
                 signs.insert(Sign::AllCopies { folder, workload: process.name.as_str() });
             }
@@ -139,8 +139,9 @@ fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
         return false;
     };
     let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
-    let has_values = starts.is_some_and(|starts| starts.all.iter().any(ComposeStart::has_values));
-    stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
+    let has_values =
+        starts.is_some_and(|starts| starts.all.iter().any(ComposeStart::has_env_files_or_variables));
+    stage.distinguishing_file.is_some_and(|file| project.files.contains(&file)) && !has_values
 }
 
 fn is_for_development(stage: &Stage) -> bool {
@@ -164,19 +165,19 @@ fn targets<'m>(model: &'m Model, node: &Node) -> Vec<Option<Target<'m>>> {
     let target = |hosts| Target {
         project: project.name.as_deref().unwrap_or_default(),
         hosts,
-        directory: project.site.as_ref().map(|site| site.folder.as_str()),
+        directory: project.host_launch.as_ref().map(|site| site.folder.as_str()),
     };
 
     let starts = model.compose.stages.starts.get(&process.deployment).map_or(&[][..], |starts| &starts.all);
     let mut targets = Vec::new();
-    for start in starts.iter().filter(|start| start.is_remote || start.is_stack) {
+    for start in starts.iter().filter(|start| start.is_remote || start.is_stack_deploy) {
         if is_repeated(start, starts) {
             continue;
         }
         let is_named = !start.hosts.is_empty() && !start.hosts.iter().any(|host| host.has_hole());
-        targets.push((is_named && !start.is_stack).then(|| target(&start.hosts)));
+        targets.push((is_named && !start.is_stack_deploy).then(|| target(&start.hosts)));
     }
-    if targets.is_empty() && project.site.is_none() {
+    if targets.is_empty() && project.host_launch.is_none() {
         targets.push(Some(target(&[])));
     }
     targets
@@ -185,8 +186,10 @@ fn targets<'m>(model: &'m Model, node: &Node) -> Vec<Option<Target<'m>>> {
 /// Whether the search in the text of a script has found a command that was also parsed.
 fn is_repeated(start: &ComposeStart, all: &[ComposeStart]) -> bool {
     let script = |start: &ComposeStart| start.routine.as_ref().map(|(file, _)| file.clone());
-    start.place.is_none()
-        && all.iter().any(|other| other.place.is_some() && other.is_remote && script(other) == script(start))
+    start.verb_span.is_none()
+        && all
+            .iter()
+            .any(|other| other.verb_span.is_some() && other.is_remote && script(other) == script(start))
 }
 
 /// Where the node's Compose project is started, if that is known and the same for all of its commands.

@@ -50,7 +50,8 @@ pub(super) fn first_look<'m>(
 /// Returns `None` if the node gets no new metadata directory that can have earlier data.
 pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: NodePair<'m>) -> Option<String> {
     let NodePair { old, new } = pair;
-    let dir = cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_be_persistent())?;
+    let dir =
+        cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_be_persistent())?;
     let read = match on_disk::read_ids_in(cx.before, old, &dir) {
         Some(command) => format!(". {command}"),
         None => format!(", {dir}."),

@@ -214,7 +214,9 @@ fn procedure(lead: &str, steps: Vec<Advice>) -> Advice {
 
 /// KL302 takes files with one id for versions of one node, so these are compared here.
 fn had_shared_dir(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
-    if cx.before.health.has_any(old.node_ref, &[Code::KL302]) || cx.health.has_any(new.node_ref, &[Code::KL302]) {
+    if cx.before.health.has_any(old.node_ref, &[Code::KL302])
+        || cx.health.has_any(new.node_ref, &[Code::KL302])
+    {
         return true;
     }
     let Some(twin) = cx.earlier().find(|other| *other != old && other.id() == old.id()) else { return false };

@@ -12,7 +12,7 @@ use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::platform::data_loss_on_restart::is_meant_to_last;
 use crate::base::prelude::*;
 use handshake::Handshake;
-use kraftlint_model::OwnLogin;
+use kraftlint_model::NodeCredentials;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let lasting: Vec<NodePair<'_>> =
@@ -98,9 +98,9 @@ fn refused(cx: &OneChange<'_>, refusal: &IncompatiblePair<'_>) -> Option<Finding
 }
 
 /// Points beside the password if it can, since a help is hidden if it shares a word with a labelled secret.
-fn name_of<'m>(login: &OwnLogin<'m>, node: &'m Node) -> Slice<'m> {
+fn name_of<'m>(login: &NodeCredentials<'m>, node: &'m Node) -> Slice<'m> {
     match login.key.and_then(|key| node.settings.get(key)) {
-        Some(setting) if setting.value.known().is_some() => setting.name.slice(),
+        Some(setting) if setting.value.known_str().is_some() => setting.name.slice(),
         _ => login.place,
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     // The value stays in the cluster, even if the change deletes the command.
     let mut by_key: BTreeMap<&str, Vec<&DynamicSetting>> = BTreeMap::new();
     for stored in cx.before.model.dynamic_settings() {
-        if cx.before.model.concerns(cx.before.report.sources.name(stored.key.file()), first) {
+        if cx.before.model.is_in_setup_of(cx.before.report.sources.name(stored.key.file()), first) {
             by_key.entry(stored.key.as_str()).or_default().push(stored);
         }
     }
@@ -40,7 +40,7 @@ fn overridden(cx: &OneChange<'_>, pair: NodePair<'_>, stored: &DynamicSetting) -
         return None;
     }
     let (setting, wanted) = (setting(pair.new, key)?, in_files(pair.new, key)?);
-    if in_files(pair.old, key)? == wanted || canonical(key, stored.value.as_ref()?.known()?) == wanted {
+    if in_files(pair.old, key)? == wanted || canonical(key, stored.value.as_ref()?.known_str()?) == wanted {
         return None;
     }
 
@@ -49,7 +49,7 @@ fn overridden(cx: &OneChange<'_>, pair: NodePair<'_>, stored: &DynamicSetting) -
     };
     let later = Vec::from_iter(cx.model.dynamic_settings().iter().filter(is_same_setting));
     if later.iter().any(|later| {
-        later.value.as_ref().and_then(Text::known).is_none_or(|own| canonical(key, own) == wanted)
+        later.value.as_ref().and_then(Text::known_str).is_none_or(|own| canonical(key, own) == wanted)
     }) {
         return None;
     }
@@ -79,5 +79,5 @@ fn overridden(cx: &OneChange<'_>, pair: NodePair<'_>, stored: &DynamicSetting) -
 
 fn is_for(stored: &DynamicSetting, node: &Node) -> bool {
     // An unknown id is usually that of a loop over all brokers.
-    stored.broker.as_ref().is_none_or(|id| id.known().is_none() || id.number() == node.id())
+    stored.broker.as_ref().is_none_or(|id| id.known_str().is_none() || id.number() == node.id())
 }

@@ -108,7 +108,7 @@ fn topic_default(
         .help("Kafka only reads it when it creates a topic.")
         .advise(advice(&tools_after(cx, pair.new), is));
 
-    let real = cx.state().and_then(|state| state.topics.get(topics)?.weakest());
+    let real = cx.state().and_then(|state| state.topics.get(topics)?.least_replicated_partition());
     Some(change.found(match real {
         Some(real) if key.ends_with(".factor") && usize::try_from(is) == Ok(real.replicas.len()) => {
             finding.severity(Severity::Info).related(real.replicas_span, "it already has that many replicas")

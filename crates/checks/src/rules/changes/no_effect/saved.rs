@@ -13,9 +13,9 @@ use kraftlint_reading::state::{ClusterState, StateValue};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(state) = cx.state() else { return };
-    let of_brokers = state.brokers.values().flat_map(|broker| broker.dynamic.keys());
+    let of_brokers = state.brokers.values().flat_map(|broker| broker.dynamic_settings.keys());
 
-    for key in distinct(of_brokers.chain(state.defaults.keys())) {
+    for key in distinct(of_brokers.chain(state.dynamic_defaults.keys())) {
         out.extend(once_per_value(cx.pairs(), |pair| hidden(cx, state, pair, key)));
     }
 }
@@ -30,7 +30,7 @@ pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: NodePair<'_>, ke
     if overriding(state, pair, key).is_some() {
         return None;
     }
-    if !state.shows_dynamic(pair.old.id(), key) {
+    if !state.would_show_dynamic_value(pair.old.id(), key) {
         return Some(finding);
     }
     Some(finding.severity(Severity::Info).advise("If the saved state is current, no other value is stored."))
@@ -46,7 +46,7 @@ fn overriding<'s>(
     NodePair { old, new }: NodePair<'_>,
     key: &str,
 ) -> Option<&'s StateValue> {
-    let (stored, wanted) = (state.dynamic(old.id(), key)?, in_files(new, key)?);
+    let (stored, wanted) = (state.dynamic_value(old.id(), key)?, in_files(new, key)?);
     let is_written = setting(old, key).or(setting(new, key)).is_some();
     let changes = match in_files(old, key) {
         Some(was) => was != wanted,
@@ -85,7 +85,10 @@ fn hidden(
                 .run_after("After this change,", let_files_win(state, pair.old.id(), pair.new, key)?),
         );
     // The files may keep less than the stored value does.
-    let finding =
-        if data_at_stake(key) == Some(DataAtStake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
+    let finding = if data_at_stake(key) == Some(DataAtStake::Retention) {
+        finding.advise(CHECK_RETENTION)
+    } else {
+        finding
+    };
     Some(NodeFinding { was: stored.span, finding })
 }

@@ -7,7 +7,7 @@ use crate::base::platform::bitnami_logins::{self, BitnamiLogins, OF_BROKERS, OF_
 use crate::base::prelude::*;
 use crate::rules::changes::advice::{tools_after, tools_before};
 use crate::rules::changes::together::once;
-use kraftlint_knowledge::script::{FormatCall, ScramUser, formatted_users};
+use kraftlint_knowledge::script::{FormatCall, ScramUser, scram_users_of_format};
 
 const SIDES: [CalledRole; 2] = [CalledRole::Brokers, CalledRole::Controllers];
 const OF_BITNAMI: [&BitnamiLogins; 3] = [&OF_BROKERS, &OF_CLIENTS, &OF_CONTROLLERS];
@@ -67,7 +67,7 @@ fn stored(cx: &OneChange<'_>) -> Vec<Credential> {
     let before = &cx.before.model;
     let mut all = Vec::from_iter(cx.old_cluster.scram_users.iter().map(Credential::of));
     for old in cx.earlier() {
-        all.extend(old.format_calls.iter().flat_map(formatted_users).map(|user| Credential::of(&user)));
+        all.extend(old.format_calls.iter().flat_map(scram_users_of_format).map(|user| Credential::of(&user)));
         all.extend(OF_BITNAMI.iter().flat_map(|logins| created_by_bitnami(before, old, logins)));
 
         // KL961 reports another password for the same login.
@@ -104,7 +104,7 @@ fn missing_login(
     let earlier = NodeCall::of(side, pair.old)?;
     let was_unknown = earlier.protocol.starts_with("SASL_") && earlier.mechanism().is_none();
     let has_peers = cx.later().any(|other| other.is_broker() && other != pair.new)
-        || cx.model.copies(pair.new) != Some(1);
+        || cx.model.instance_count(pair.new) != Some(1);
     let calls = side == CalledRole::Controllers || (pair.new.is_broker() && has_peers);
     (calls && !was_unknown).then_some(login)
 }
@@ -171,10 +171,10 @@ fn formats<'m>(node: &'m Node, cluster: &'m Cluster) -> &'m [FormatCall] {
 
 fn created_by_format(format: &FormatCall) -> Vec<Credential> {
     let mut all = Vec::new();
-    for user in formatted_users(format) {
+    for user in scram_users_of_format(format) {
         // A salted password can only be compared as it is written.
         let value = format.add_scram.iter().find(|value| value.span().contains(user.span));
-        let password = user.password.as_deref().or(value.and_then(Text::known));
+        let password = user.password.as_deref().or(value.and_then(Text::known_str));
         all.push(Credential::new(user.mechanism.as_deref(), user.name.as_deref(), password));
     }
     all

@@ -61,7 +61,7 @@ impl<'m> TopicCreation<'m> {
         for new in Self::missing_from(earlier, later) {
             let mut candidates = gone.get(new.written.name).cloned().unwrap_or_default();
             let is_in_same_file = |old: &&Self| old.written.file == new.written.file;
-            if new.topic.name.known().is_none() || candidates.iter().any(is_in_same_file) {
+            if new.topic.name.known_str().is_none() || candidates.iter().any(is_in_same_file) {
                 candidates.retain(is_in_same_file);
             }
             if let [old] = *candidates {
@@ -116,7 +116,8 @@ impl<'m> TopicCommands<'m> {
     }
 
     pub(super) fn shows_all_options(&self, topic: &Topic) -> bool {
-        !self.incomplete.contains(&topic.span) && topic.configs.iter().all(|(key, _)| key.known().is_some())
+        !self.incomplete.contains(&topic.span)
+            && topic.configs.iter().all(|(key, _)| key.known_str().is_some())
     }
 
     /// Returns `true` if the file that creates the topic also deletes it.

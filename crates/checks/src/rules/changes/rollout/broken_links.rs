@@ -32,7 +32,9 @@ impl BrokenLinks {
                 continue;
             };
             match link.address.source {
-                AddressSource::Voter => _ = broken.to_voters.entry(link.from.node_ref).or_default().insert(to.node_ref),
+                AddressSource::Voter => {
+                    _ = broken.to_voters.entry(link.from.node_ref).or_default().insert(to.node_ref)
+                }
                 AddressSource::Broker => _ = broken.to_brokers.insert(to.node_ref),
                 // A dynamic quorum has the addresses of its voters in its log.
                 AddressSource::BootstrapServer | AddressSource::Controller => {}

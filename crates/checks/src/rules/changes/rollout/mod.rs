@@ -33,5 +33,5 @@ pub enum Outage {
 
 /// How many processes a node stands for.
 fn copies(model: &Model, node: &Node) -> usize {
-    model.copies(node).map_or(1, |copies| copies as usize)
+    model.instance_count(node).map_or(1, |copies| copies as usize)
 }

@@ -43,10 +43,11 @@ impl<'m> ClusterTransition<'m> {
         let from = metadata_dir(&self.before.model, old)?;
         let to = metadata_dir(self.model, new)?;
         let has_disk = from.may_be_persistent() || to.may_be_persistent();
-        if !has_disk || from.is_same(&to) != Some(false) {
+        if !has_disk || from.holds_same_files(&to) != Some(false) {
             return None;
         }
-        let keeps_old_dir = self.model.data_dirs(new).iter().any(|dir| from.is_same(dir) == Some(true));
+        let keeps_old_dir =
+            self.model.data_dirs(new).iter().any(|dir| from.holds_same_files(dir) == Some(true));
         Some(MovedLog { old, new, from, to, keeps_old_dir })
     }
 
@@ -59,7 +60,7 @@ impl<'m> ClusterTransition<'m> {
 
     /// How many voters an earlier controller stands for.
     fn voters_for(self, old: &Node) -> usize {
-        if old.is_for_each_voter() { listed_voters(old) } else { copies(&self.before.model, old) }
+        if old.is_template_for_all_voters() { listed_voters(old) } else { copies(&self.before.model, old) }
     }
 
     /// Some of the voters may not be in the files.

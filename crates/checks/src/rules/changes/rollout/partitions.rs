@@ -39,7 +39,7 @@ impl<'m> ClusterTransition<'m> {
         for (name, topic) in &state.topics {
             let mut minimum = topic.min_in_sync().map_or(1, |minimum| minimum.value);
             let inherits =
-                topic.own.or(topic.in_effect).is_some_and(|settings| settings.min_in_sync.is_none());
+                topic.overrides.or(topic.in_effect).is_some_and(|settings| settings.min_in_sync.is_none());
             if inherits {
                 minimum = minimum.max(raised);
             }
@@ -63,7 +63,10 @@ impl<'m> ClusterTransition<'m> {
             else {
                 continue;
             };
-            if is.value > was.value && new.serves_clients() && state.dynamic(old.id(), MINIMUM).is_none() {
+            if is.value > was.value
+                && new.serves_clients()
+                && state.dynamic_value(old.id(), MINIMUM).is_none()
+            {
                 highest = highest.max(is.value);
             }
         }

@@ -7,13 +7,13 @@ use crate::base::prelude::*;
 use crate::rules::security::node_not_authorized::{guard, user_of};
 use crate::rules::security::node_without_certificate::has_no_key;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::{LoginResult, OwnLogin, RejectedLoginPart, SaslLogin};
+use kraftlint_model::{LoginResult, NodeCredentials, RejectedLoginPart, SaslLogin};
 
 /// A node as it calls the controllers, or the other brokers.
 pub(crate) struct CallingNode<'m> {
     model: &'m Model,
     pub(crate) call: NodeCall<'m>,
-    pub(crate) login: Option<OwnLogin<'m>>,
+    pub(crate) login: Option<NodeCredentials<'m>>,
 }
 
 /// Why a call fails.
@@ -146,7 +146,7 @@ impl<'m> CallingNode<'m> {
             let opened = listener.port()?;
             let leads_there = |port: &u16| {
                 *port == opened
-                    || matches!(server.model.host_port_target(node, *port), HostPortTarget::To(_, to) if to == opened)
+                    || matches!(server.model.host_port_target(node, *port), HostPortTarget::Mapped(_, to) if to == opened)
             };
             if ports.iter().any(leads_there) {
                 return Some(Ok(listener.name.to_owned()));
@@ -222,7 +222,8 @@ impl<'m> CallingNode<'m> {
 
     /// From 4.1 on, a static voter also tells the leader its listeners, and stops if the leader refuses them.
     fn refused_as_voter(&self, leader: &CallingNode<'_>) -> Option<CallFailure> {
-        let is_older = |peer: &CallingNode<'_>| peer.call.node.versions.is_subset_of(VersionSet::before((4, 1, 0)));
+        let is_older =
+            |peer: &CallingNode<'_>| peer.call.node.versions.is_subset_of(VersionSet::before((4, 1, 0)));
         let is_voter = self.call.side == CalledRole::Controllers && self.call.node.is_controller();
         if !is_voter || is_older(self) || is_older(leader) {
             return None;
@@ -267,7 +268,7 @@ impl<'m> CallingNode<'m> {
 /// The SASL mechanisms that a listener accepts, if they are known.
 pub(crate) fn mechanisms<'m>(node: &'m Node, listener: &str) -> Option<Vec<&'m str>> {
     match node.enabled_mechanisms(listener) {
-        Some(setting) => Some(setting.value.known()?.split(',').map(str::trim).collect()),
+        Some(setting) => Some(setting.value.known_str()?.split(',').map(str::trim).collect()),
         None => node.is_complete().then(|| vec!["GSSAPI"]),
     }
 }

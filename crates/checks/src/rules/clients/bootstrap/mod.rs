@@ -110,7 +110,10 @@ fn to_controller(connection: &ClientConnection<'_>, answer: AnsweringListener<'_
 /// `list`: the servers in one setting.
 fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Finding> {
     let is_wrong = |c: &&ClientConnection<'_>| {
-        matches!(c.target, AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_) | AddressTarget::Nobody)
+        matches!(
+            c.target,
+            AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_) | AddressTarget::Nobody
+        )
     };
     if !list.iter().all(is_wrong) {
         return None;
@@ -138,9 +141,10 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Find
     };
     // A name in the wrong namespace has its own finding, with better advice.
     let is_misplaced = || {
-        let host = address::host_port(first.address).map(|asked| asked.host);
+        let host = address::parse_host_port(first.address).map(|asked| asked.host);
         host.is_some_and(|host| {
-            cx.members().any(|node| node.has_unchanged_settings() && other_namespace(cx, node, host).is_some())
+            cx.members()
+                .any(|node| node.has_unchanged_settings() && other_namespace(cx, node, host).is_some())
         })
     };
     let may_exist = |at| {
@@ -205,7 +209,7 @@ fn name_of_other_project(
     // A program for several clusters, or a project with a shared network, may well mean the other broker.
     let is_closed = cx.model.deployment_of(at)?.networks.iter().all(|network| network.fixed_name.is_none());
     let has_one = connection.client.is_none_or(|client| client.bootstrap.len() == 1);
-    if !is_closed || !has_one || cx.model.process_at(at.deployment, host).is_some() {
+    if !is_closed || !has_one || cx.model.process_with_host_name(at.deployment, host).is_some() {
         return None;
     }
 
@@ -304,14 +308,15 @@ fn itself(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Find
     };
     let mut finding = Finding::at(Code::KL801, connection.address, message).key(connection.key).label(label);
     let variables = cx.model.process(at).into_iter().flat_map(|process| &process.environment);
-    let mut unread = variables
-        .filter(|v| connection.client.is_some_and(|c| c.uses_default_bootstrap) && may_hold_servers(v.name.as_str()));
+    let mut unread = variables.filter(|v| {
+        connection.client.is_some_and(|c| c.uses_default_bootstrap) && may_hold_servers(v.name.as_str())
+    });
     if let Some(variable) = unread.next() {
         finding = finding.related_text(&variable.name, "Spring only reads SPRING_KAFKA_BOOTSTRAP_SERVERS");
     }
     // A listener that this container can use, and the address of its broker: first of the one that has this port on the host.
     let port = asked.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
-    let is_meant = |node: &&Node| port.is_some_and(|port| cx.model.is_machine_port(node, port));
+    let is_meant = |node: &&Node| port.is_some_and(|port| cx.model.is_reachable_on_host_port(node, port));
     let meant = cx.model.nodes_of(at.deployment).chain(cx.members()).filter(is_meant);
     let advice = match for_container(cx, connection, at, meant.chain(cx.members())) {
         Some((entry, address)) => {
@@ -345,7 +350,8 @@ fn for_container<'m>(
         node.advertised_listeners().into_iter().find_map(|advertised| {
             let listener = advertised.listener;
             let (host, port) = (listener.host()?, listener.port()?);
-            let is_there = connection.advertised_target(cx.model, node, &listener) == AdvertisedTarget::There;
+            let is_there =
+                connection.advertised_target(cx.model, node, &listener) == AdvertisedTarget::BrokerOrUnknown;
             let is_reached = cx.model.resolve_from(Some(at), host) == ResolvedHost::Node(node);
             (is_there && is_reached).then(|| (listener.entry, format!("{host}:{port}")))
         })

@@ -5,8 +5,9 @@ use kraftlint_model::network::client_connections::AddressTarget;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();
-    let open = connections
-        .filter(|c| matches!(c.target, AddressTarget::Unknown) && (is_script(cx, c) || !cx.has_application()));
+    let open = connections.filter(|c| {
+        matches!(c.target, AddressTarget::Unknown) && (is_script(cx, c) || !cx.has_application())
+    });
 
     // Each script has its own line to change. For applications, which only get a hint, one example is enough.
     let mut told = HashSet::default();
@@ -29,7 +30,7 @@ fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Findi
     // A file for Kafka's own tools may be used in the broker's container.
     let client =
         connection.client.filter(|client| client.process.is_none() && client.kind.scope().is_none())?;
-    let asked = address::host_port(connection.address)?;
+    let asked = address::parse_host_port(connection.address)?;
     let port = asked.port()?;
     if !address::is_loopback(asked.host.as_str()) {
         return None;
@@ -37,14 +38,17 @@ fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Findi
 
     let is_closed = |node: &Node| {
         node.stack == NetworkStack::Container
-            && matches!(cx.model.through_to_broker(node, port), HostPortTarget::No)
+            && matches!(cx.model.host_port_target_for_broker(node, port), HostPortTarget::Unpublished)
             && node.process.is_some_and(|at| !cx.model.may_forward(at.deployment, port))
     };
     if cx.model.is_built_into_image(&client.folder) || !cx.members().all(is_closed) {
         return None;
     }
     let (node, inner) = cx.members().filter(|node| node.is_broker()).find_map(|node| {
-        Some((node, node.advertised_listeners().into_iter().find(|a| a.opened_listener.port() == Some(port))?))
+        Some((
+            node,
+            node.advertised_listeners().into_iter().find(|a| a.opened_listener.port() == Some(port))?,
+        ))
     })?;
     // KL226 reports an address on `localhost` that is advertised, but not published.
     let is_advertised =
@@ -78,7 +82,7 @@ fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Findi
 }
 
 fn is_for_host(cx: &OneCluster<'_>, node: &Node, advertised: &AdvertisedListener<'_>) -> bool {
-    let leads_there = |port| matches!(cx.model.host_port_target(node, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened_listener.port());
+    let leads_there = |port| matches!(cx.model.host_port_target(node, port), HostPortTarget::Mapped(_, target) if Some(target) == advertised.opened_listener.port());
     advertised.listener.host().is_some_and(address::is_loopback)
         && advertised.listener.port().is_some_and(leads_there)
 }

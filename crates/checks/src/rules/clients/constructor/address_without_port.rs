@@ -37,7 +37,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 found.facts.name
             }
         };
-        for (key, value) in client.bootstrap.iter().filter(|(key, _)| !variables::has_default_port(key.as_str())) {
+        for (key, value) in
+            client.bootstrap.iter().filter(|(key, _)| !variables::has_default_port(key.as_str()))
+        {
             out.extend(bare(&mention(&client.name), program, key, value));
         }
     }
@@ -58,8 +60,9 @@ fn several(neighbour: &Neighbour, servers: &Setting) -> Option<Finding> {
 fn bare(name: &str, program: &str, key: &Text, value: &Text) -> Option<Finding> {
     let is_host = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
     let mut entries = list::non_empty_elements(value.slice());
-    let entry = entries
-        .find(|entry| entry.known().is_some_and(|e| e.chars().all(is_host) && !placeholder::has_placeholder(e)))?;
+    let entry = entries.find(|entry| {
+        entry.known_str().is_some_and(|e| e.chars().all(is_host) && !placeholder::has_placeholder(e))
+    })?;
     let host = entry.as_str();
     Some(
         Finding::at(Code::KL804, entry, format!("{name} has a bootstrap server without a port: {host}"))

@@ -64,7 +64,7 @@ fn entries<'c>(at: &At<'c>, key: &str) -> Answer<'c> {
         if entry.is_empty() {
             continue;
         }
-        let found = address::host_port(entry).filter(|a| lax || a.skipped_prefix.is_none());
+        let found = address::parse_host_port(entry).filter(|a| lax || a.skipped_prefix.is_none());
         let Some(found) = found else {
             return Ok(Some(Fault::at(entry, format!("`{entry}` is not host:port"))));
         };

@@ -115,7 +115,7 @@ impl<'c> At<'c> {
     fn class(&self, name: &str, kind: &str) -> class::ClassLookup {
         // It only matters whether the release has the class.
         self.is_in(VersionSet::from_bits(catalog::class(name).map_or(0, |class| class.releases)));
-        class::find(name, kind, self.release)
+        class::look_up(name, kind, self.release)
     }
 
     /// The setting, if this release knows its key.

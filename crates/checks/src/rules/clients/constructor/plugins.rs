@@ -52,17 +52,17 @@ pub(super) const CHECKS: &[Check] = &[
 /// Checks a class. `used` means that the client creates an instance, not only loads the class.
 fn judge<'c>(at: &At<'c>, key: &str, name: Slice<'c>, kind: &str, used: bool) -> Answer<'c> {
     let what = match (at.class(name.as_str(), kind), used) {
-        (ClassLookup::Fits, _) | (ClassLookup::Other, false) => return Ok(None),
+        (ClassLookup::Usable, _) | (ClassLookup::Unsuitable, false) => return Ok(None),
         (ClassLookup::Unknown, _) => return Err(Unknown),
         // The class may exist: only plugins are in the list.
         (ClassLookup::NoPlugin, false) if !class::is_misspelt(name.as_str()) => return Err(Unknown),
-        (ClassLookup::Other, true) => {
+        (ClassLookup::Unsuitable, true) => {
             format!("{key} is set to {name}, which is not a valid {}", kind.replace('-', " "))
         }
-        (ClassLookup::Not | ClassLookup::NoPlugin, _) => {
+        (ClassLookup::NotInRelease | ClassLookup::NoPlugin, _) => {
             format!("Kafka has no {} called {name}", kind.replace('-', " "))
         }
-        (ClassLookup::NoName, _) => format!("`{name}` of {key} is not the full name of a class"),
+        (ClassLookup::InvalidName, _) => format!("`{name}` of {key} is not the full name of a class"),
     };
     Ok(Some(Fault::at(name, what)))
 }
@@ -71,7 +71,7 @@ fn class<'c>(at: &At<'c>, key: &str, kind: &str, used: bool) -> Answer<'c> {
     let Some(setting) = at.setting(key) else { return Ok(None) };
     let name = at.read(setting.value.as_str())?;
     // KL505 reports a class that cannot be loaded at all.
-    let is_told = matches!(at.class(name, kind), ClassLookup::Not | ClassLookup::NoName);
+    let is_told = matches!(at.class(name, kind), ClassLookup::NotInRelease | ClassLookup::InvalidName);
     if is_told { Ok(None) } else { judge(at, key, setting.value.slice().trim(), kind, used) }
 }
 

@@ -86,7 +86,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
         return fault("sasl.jaas.config names a login module that Kafka does not allow");
     }
     let module = at.class(&entry.module, "login-module");
-    if !matches!(module, ClassLookup::Fits | ClassLookup::Unknown) {
+    if !matches!(module, ClassLookup::Usable | ClassLookup::Unknown) {
         return match class::intended_class(entry.module.trim()) {
             Some(meant) => Ok(Some(Fault::at(
                 place,
@@ -152,7 +152,10 @@ fn handlers(at: &At<'_>, entry: &JaasEntry) -> Known<Option<&'static str>> {
     if entry.module != OAUTHBEARER {
         return Ok(None);
     }
-    if at.inside && !at.client.has_all_security_settings && !at.is_written("sasl.login.callback.handler.class") {
+    if at.inside
+        && !at.client.has_all_security_settings
+        && !at.is_written("sasl.login.callback.handler.class")
+    {
         return Err(Unknown);
     }
     if login_handler != UNSECURED_LOGIN {
@@ -203,7 +206,7 @@ fn chosen<'c>(at: &At<'c>, key: &str, kind: &str, otherwise: &'c str) -> Known<&
         Some(_) => {
             let name = at.text(key)?.unwrap_or("");
             match at.class(name, kind) {
-                ClassLookup::Fits => Ok(name.rsplit(['.', '$']).next().unwrap_or(name)),
+                ClassLookup::Usable => Ok(name.rsplit(['.', '$']).next().unwrap_or(name)),
                 _ => Err(Unknown),
             }
         }

@@ -175,7 +175,7 @@ fn keystore<'c>(at: &At<'c>) -> Answer<'c> {
             fault("ssl.keystore.key needs ssl.key.password, because a key without a password is rejected")
         }
         (Some(key), Some(chain), None) => {
-            match (pem::private_key(key, key_password), pem::certificates(chain)) {
+            match (pem::check_private_key(key, key_password), pem::check_certificates(chain)) {
                 (PemValidity::Bad(why), _) => Ok(Some(super::Fault::new(format!("ssl.keystore.key {why}")))),
                 (_, PemValidity::Bad(why)) => {
                     Ok(Some(super::Fault::new(format!("ssl.keystore.certificate.chain {why}"))))
@@ -215,7 +215,7 @@ fn truststore<'c>(at: &At<'c>) -> Answer<'c> {
             fault("ssl.truststore.certificates and ssl.truststore.location cannot both be set")
         }
         (Some(_), None) if password => fault("ssl.truststore.password cannot be set with PEM"),
-        (Some(certificates), None) => match pem::certificates(certificates) {
+        (Some(certificates), None) => match pem::check_certificates(certificates) {
             PemValidity::Good => Ok(None),
             PemValidity::Bad(why) => {
                 Ok(Some(super::Fault::new(format!("ssl.truststore.certificates {why}"))))

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for connection in cx.connections() {
         let Some(client) = &Java::of(cx, connection) else { continue };
-        let answer = connection.answer();
+        let answer = connection.answering_broker();
         let protocol = client.get("security.protocol");
         let Some(protocol) = protocol.filter(|p| p.value.as_str().trim().to_uppercase().ends_with("SSL"))
         else {
@@ -92,7 +92,7 @@ fn half_a_store(client: &Java<'_>) -> Option<Finding> {
     ];
     let may_be_pem = client
         .get("ssl.keystore.type")
-        .is_some_and(|kind| kind.value.known().is_none_or(|kind| kind.trim() == "PEM"));
+        .is_some_and(|kind| kind.value.known_str().is_none_or(|kind| kind.trim() == "PEM"));
     if client.inside.is_none() || may_be_pem || client.get("ssl.engine.factory.class").is_some() {
         return None;
     }
@@ -140,7 +140,7 @@ fn unread_trust_store(client: &Java<'_>) -> Option<Finding> {
     let kind = client.get("ssl.truststore.type").map(|kind| kind.value.slice());
     if client.get("ssl.truststore.password").is_some()
         || kind.is_some_and(|kind| kind.has_hole())
-        || !trust_store::needs_password(location.value.known()?, kind.map(|kind| kind.as_str()))
+        || !trust_store::needs_password(location.value.known_str()?, kind.map(|kind| kind.as_str()))
     {
         return None;
     }

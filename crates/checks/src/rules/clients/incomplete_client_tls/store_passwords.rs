@@ -35,13 +35,13 @@ fn stores<'m>(
     settings.iter().filter_map(|location| {
         let password =
             settings.get(&format!("{}store.password", location.key().strip_suffix("store.location")?))?;
-        password.value.known().filter(|text| {
+        password.value.known_str().filter(|text| {
             !text.is_empty()
                 && !text.contains(['$', '<', '{', '"'])
                 && password.origin != SettingOrigin::Image
         })?;
-        let inside = location.value.known()?.trim();
+        let inside = location.value.known_str()?.trim();
         let mount = process.mount_at(inside)?;
-        Some((path::join(mount.beside()?, mount.below(inside)), password))
+        Some((path::join(mount.source_in_project()?, mount.relative_path(inside)), password))
     })
 }

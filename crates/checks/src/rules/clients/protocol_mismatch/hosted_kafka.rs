@@ -9,7 +9,7 @@ use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginPart};
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A list of servers leads to the same service several times.
     let mut seen = HashSet::default();
-    for connection in cx.connections().iter().filter(|c| c.answer().is_none()) {
+    for connection in cx.connections().iter().filter(|c| c.answering_broker().is_none()) {
         if let Some(found) = finding(cx, connection)
             && seen.insert((connection.caller, connection.key))
         {
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn finding(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    let service = hosted::service(connection.address.as_str())?;
+    let service = hosted::service_at(connection.address.as_str())?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = match own.protocol.known()?.to_uppercase().as_str() {
         speaks @ ("PLAINTEXT" | "SASL_PLAINTEXT") => without_tls(connection, service, &own, speaks),
@@ -49,7 +49,9 @@ fn without_tls(
             .label("sets the client's protocol")
             .related_value(connection.address, "needs TLS"),
         _ if !trusts_defaults(connection, own) => return None,
-        _ => Finding::at(Code::KL803, connection.address, message).label("TLS is not enabled for this address"),
+        _ => {
+            Finding::at(Code::KL803, connection.address, message).label("TLS is not enabled for this address")
+        }
     };
     Some(finding.help(format!(
         "The provider closes every connection. Enable TLS for {name}: in most clients, set \

@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     let mut places = HashSet::default();
     for connection in cx.connections() {
-        let Some(answer) = connection.answer() else { continue };
+        let Some(answer) = connection.answering_broker() else { continue };
         let (node, listener) = (answer.node, answer.listener.name);
         let own = connection.credentials(cx.model, cx.cluster);
         let found = protocol(cx, connection, &own, node, listener)
@@ -58,7 +58,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Another mechanism would rather suggest that the client is for another cluster.
 fn wrong_user(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    let answer = connection.answer()?;
+    let answer = connection.answering_broker()?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = login(connection, &own, answer.node, answer.listener.name)?;
     let finding = finding.related_value(answer.listener.entry, "the listener with the client's protocol");
@@ -89,7 +89,10 @@ fn protocol(
     }
     let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
-    if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.has_bootstrap_address(connection.address.as_str()))
+    if cx
+        .model
+        .strimzi_cluster(node)
+        .is_some_and(|cluster| cluster.has_bootstrap_address(connection.address.as_str()))
         && matches!(
             connection.location,
             kraftlint_model::network::client_connections::CallerLocation::Container(_)
@@ -136,11 +139,14 @@ fn switches(
     wanted: &str,
 ) -> Option<String> {
     let client = connection.client?;
-    if speaks == "PLAINTEXT" && client.login.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User")) {
+    if speaks == "PLAINTEXT"
+        && client.auth_settings.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User"))
+    {
         return Some(" (sarama only authenticates if Net.SASL.Enable is true)".to_owned());
     }
     let program = cx.model.neighbour_of(client.process?)?;
-    let link = program.connections().find(|link| link.servers.value.span().contains(connection.address.span()))?;
+    let link =
+        program.connections().find(|link| link.servers.value.span().contains(connection.address.span()))?;
     let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
     let keys = match &link.connection.login {
         login::LoginKeys::Kafka(prefixes) => {
@@ -149,18 +155,21 @@ fn switches(
                 return None;
             }
 
-            let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP)?;
+            let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP_LEVEL)?;
             vec![format!("{prefix}security.protocol")]
         }
         login::LoginKeys::Own(own) => {
-            let needed =
-                [(own.sasl_switch, "SASL"), (own.tls_switch, "SSL")].into_iter().filter(|(_, part)| differs(part));
+            let needed = [(own.sasl_switch, "SASL"), (own.tls_switch, "SSL")]
+                .into_iter()
+                .filter(|(_, part)| differs(part));
             needed.map(|(key, _)| (!key.is_empty()).then(|| key.to_owned())).collect::<Option<_>>()?
         }
-        login::LoginKeys::Elsewhere(_) => return None,
+        login::LoginKeys::Opaque(_) => return None,
     };
-    let names: Vec<String> =
-        keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.key_prefix))).collect();
+    let names: Vec<String> = keys
+        .iter()
+        .map(|key| program.key_spelled_like(link.servers, &format!("{}{key}", link.key_prefix)))
+        .collect();
     Some(format!(" with {}", join_names(&names)))
 }
 
@@ -177,7 +186,9 @@ fn login(
     let mechanism = own.mechanism.known()?;
     let user = own.user.known();
     let login = SaslLogin { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
-    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, .. }) = node.check_login(listener, &login) else {
+    let LoginResult::Refused(LoginRefusal { rejected_part: why, place, .. }) =
+        node.check_login(listener, &login)
+    else {
         return None;
     };
     let (name, broker) = (caller_of(connection), node.title());
@@ -209,7 +220,8 @@ fn login(
                 }
                 false => format!("{name} authenticates to {broker} as {user}, but with the wrong password"),
             };
-            let is_brokers = || node.own_login(listener, mechanism).is_some_and(|own| own.user == user);
+            let is_brokers =
+                || node.outgoing_credentials(listener, mechanism).is_some_and(|own| own.user == user);
             let advice = match (is_unknown, node.has_bitnami_users(listener)) {
                 (true, true) => {
                     format!(
@@ -243,7 +255,7 @@ fn at(
     message: String,
 ) -> Finding {
     // A login that lacks a part is where that part belongs.
-    let setting = own.setting().or_else(|| connection.client?.login.iter().next());
+    let setting = own.setting().or_else(|| connection.client?.auth_settings.iter().next());
     let finding = Finding::at(code, setting.map_or(connection.address, |s| s.place()), message);
     let finding = finding.key(setting.map_or(connection.key, |s| s.key()));
     // A file may be used in another place than its address suggests.

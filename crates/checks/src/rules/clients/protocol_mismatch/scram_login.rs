@@ -17,13 +17,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
     }
     out.extend(without_address::check(cx, |connection| {
-        let listener = connection.answer()?.listener.entry;
+        let listener = connection.answering_broker()?.listener.entry;
         Some(refused(cx, connection)?.related_value(listener, "the listener with the client's protocol"))
     }));
 }
 
 fn refused(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    connection.answer().map(|answer| answer.node).filter(|node| !node.image.facts.creates_scram_users)?;
+    connection
+        .answering_broker()
+        .map(|answer| answer.node)
+        .filter(|node| !node.image.facts.creates_scram_users)?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-SHA-"))?;
     let user = own.user.known()?;

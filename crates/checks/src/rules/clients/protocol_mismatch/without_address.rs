@@ -32,7 +32,9 @@ pub(super) fn check(
 fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<Vec<ClientConnection<'m>>> {
     let protocol = client.settings.get("security.protocol")?;
     let login = client.settings.get("sasl.jaas.config")?;
-    if placeholder::has_placeholder(login.value.as_str()) || by_name::is_sample(cx.sources.name(client.anchor.file)) {
+    if placeholder::has_placeholder(login.value.as_str())
+        || by_name::is_sample(cx.sources.name(client.anchor.file))
+    {
         return None;
     }
 

@@ -19,7 +19,7 @@ pub(super) fn wrong(cx: &Context<'_>, checked: &CheckedNode<'_>, command: &Comma
 
     let asked = asked(command)?;
     let first = asked.first()?;
-    let is_own = |asked: &HealthCheckTarget<'_>| cx.model.resolve(node, asked.host) == ResolvedHost::Own;
+    let is_own = |asked: &HealthCheckTarget<'_>| cx.model.resolve(node, asked.host) == ResolvedHost::OwnStack;
     if !is_own(first) {
         // Another project may have a container with the name that `nc` gets.
         tool(command)?;
@@ -152,7 +152,11 @@ pub(crate) fn only_on_host<'n>(
         return None;
     }
 
-    let own = node.advertised_listeners().into_iter().find(|a| a.opened_listener.port() == Some(asked.port))?.listener;
+    let own = node
+        .advertised_listeners()
+        .into_iter()
+        .find(|a| a.opened_listener.port() == Some(asked.port))?
+        .listener;
     let is_dead = |advertised: Listener<'_>| {
         advertised.host().is_some_and(address::is_loopback)
             && advertised
@@ -200,7 +204,9 @@ fn unknown_host(
 ) -> Option<Finding> {
     let deployment = checked.node.process?.deployment;
     let is_unknown = |asked: &HealthCheckTarget<'_>| match cx.model.resolve(checked.node, asked.host) {
-        ResolvedHost::Outside(host) => !host.contains(['.', ':']) && cx.model.is_undefined_host(deployment, &host),
+        ResolvedHost::Outside(host) => {
+            !host.contains(['.', ':']) && cx.model.is_undefined_host(deployment, &host)
+        }
         _ => false,
     };
     if !asked.iter().all(is_unknown) {
@@ -225,7 +231,7 @@ fn other_container(
     asked: &[HealthCheckTarget<'_>],
 ) -> Option<Finding> {
     let (node, &[HealthCheckTarget { place, host, port }]) = (checked.node, asked) else { return None };
-    let at = cx.model.process_at(node.process?.deployment, host)?;
+    let at = cx.model.process_with_host_name(node.process?.deployment, host)?;
     if Some(at) == node.process || !cx.model.has_own_container(at) || cx.model.shares_localhost(at) {
         return None;
     }
@@ -256,7 +262,7 @@ fn local_url(command: &Command) -> Option<(&Text, u16)> {
         return None;
     }
     command.words.iter().find_map(|word| {
-        let url = word.text.known()?;
+        let url = word.text.known_str()?;
         let rest = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://"))?;
         let (host, port) = rest.split('/').next()?.rsplit_once(':')?;
         address::is_loopback(host).then_some((&word.text, port.parse().ok()?))

@@ -25,7 +25,7 @@ impl fmt::Display for CheckedNode<'_> {
 impl CheckedNode<'_> {
     /// What is known about the inside of the image.
     pub(super) fn contents(&self) -> Option<&'static ImageContents> {
-        let image = match &self.node.built {
+        let image = match &self.node.built_image {
             Some(built) => &built.base,
             None if self.process.build.is_some() => return None,
             None => self.process.image.as_ref()?,

@@ -17,9 +17,11 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         }
 
         out.extend(without_port(cx, at, process, host).or_else(|| with_tls(cx, at, process)));
-        let known = host.known().filter(|h| process.instance.hostname().is_none_or(|own| own.as_str() != *h));
-        let other =
-            known.and_then(|host| cx.model.process_at(cx.at, host)).and_then(|at| cx.model.process(at));
+        let known =
+            host.known_str().filter(|h| process.instance.hostname().is_none_or(|own| own.as_str() != *h));
+        let other = known
+            .and_then(|host| cx.model.process_with_host_name(cx.at, host))
+            .and_then(|at| cx.model.process(at));
         let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
         let name = process.name.as_str();
         let message = format!(
@@ -61,10 +63,10 @@ fn without_port(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process, host:
 fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option<Finding> {
     const NAME: &str = "CONNECT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
     let get = |name: &str| process.variable(name)?.value.as_ref();
-    let value =
-        get(NAME).filter(|value| value.known().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
+    let value = get(NAME)
+        .filter(|value| value.known_str().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
     if process.environment_gap.is_some()
-        || get("CONNECT_LISTENERS").is_some_and(|all| all.known().is_none_or(|all| all.contains("https")))
+        || get("CONNECT_LISTENERS").is_some_and(|all| all.known_str().is_none_or(|all| all.contains("https")))
     {
         return None;
     }
@@ -88,7 +90,9 @@ pub(crate) fn rest_host(process: &Process) -> Option<&Text> {
     let host = variables.find(|v| v.name.as_str() == "CONNECT_REST_ADVERTISED_HOST_NAME")?.value.as_ref()?;
     let image = ImageReference::parse(process.image.as_ref()?.as_str());
     let is_connect = image.namespace == "confluentinc" && image.name.starts_with("cp-kafka-connect");
-    let has_own =
-        is_connect && process.build.is_none() && !process.health_is_off && process.health_test.is_none();
+    let has_own = is_connect
+        && process.build.is_none()
+        && !process.is_health_check_disabled
+        && process.health_test.is_none();
     has_own.then_some(host)
 }

@@ -14,7 +14,7 @@ use kraftlint_model::deployments::health_check::{HealthCheck, HealthTest};
 /// `title` names the check.
 pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Finding> {
     let HealthTest::Run(test, _) = check.test else { return None };
-    let finding = match (check.without_shell(), test.words.as_slice()) {
+    let finding = match (check.exec_form(), test.words.as_slice()) {
         (Some([line]), [form, _]) => whole_line(title, line)?.replacing(form.slice(), "CMD-SHELL"),
         (Some([line]), _) => whole_line(title, line)?,
         (Some([program, arguments @ ..]), _) => shell_words(title, program, arguments)?,
@@ -43,7 +43,7 @@ pub(super) fn always_succeeds(test: HealthTest<'_>) -> bool {
 
 /// `["CMD", "nc -z localhost 9092"]`
 fn whole_line(title: &dyn Display, line: &Text) -> Option<Finding> {
-    if !line.known()?.trim().contains(' ') {
+    if !line.known_str()?.trim().contains(' ') {
         return None;
     }
     let message = format!(
@@ -55,7 +55,7 @@ fn whole_line(title: &dyn Display, line: &Text) -> Option<Finding> {
 /// `["CMD", "nc", "-z", "localhost", "9092", "||", "exit", "1"]`. Kafka's tools ignore such words, these
 /// programs do not.
 fn shell_words(title: &dyn Display, program: &Text, arguments: &[Text]) -> Option<Finding> {
-    let name = path::file_name(program.known()?);
+    let name = path::file_name(program.known_str()?);
     let sign = arguments.iter().find(|word| matches!(word.as_str(), "||" | "&&" | "|" | ";"))?;
     if !matches!(name, "nc" | "curl" | "wget" | "echo") {
         return None;
@@ -66,7 +66,7 @@ fn shell_words(title: &dyn Display, program: &Text, arguments: &[Text]) -> Optio
 
 /// `["CMD-SHELL", "nc", "-z", "localhost", "9092"]`
 fn first_word(title: &dyn Display, command: &Text, next: &Text) -> Option<Finding> {
-    let word = command.known().filter(|word| !word.trim().contains(' '))?;
+    let word = command.known_str().filter(|word| !word.trim().contains(' '))?;
     let then = if word.contains('=') {
         "the check always succeeds, even if Kafka is down."
     } else {
@@ -89,9 +89,9 @@ pub(super) fn dev_tcp(
     contents: &ImageContents,
 ) -> Option<Finding> {
     let word = test.words.iter().find(|word| word.as_str().contains("/dev/tcp/"))?;
-    let has_own_shell = checked.node.built.as_ref().is_some_and(|built| !built.has_default_shell());
+    let has_own_shell = checked.node.built_image.as_ref().is_some_and(|built| !built.has_default_shell());
     let is_bash = test.words.iter().any(|word| word.as_str().contains("bash"))
-        || (has_own_shell && checked.check.without_shell().is_none());
+        || (has_own_shell && checked.check.exec_form().is_none());
     let is_fallback = word.as_str().split("/dev/tcp/").next().is_some_and(|before| before.contains("||"));
     if is_bash || is_fallback || contents.sh_is_bash {
         return None;

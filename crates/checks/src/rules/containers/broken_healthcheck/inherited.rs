@@ -29,7 +29,7 @@ pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> b
             Some(PortOpener::Agent(Some(port))) => {
                 (format!("port {port} of the Java agent"), "`BindException: Address already in use`")
             }
-            _ if value.known().is_none() => continue,
+            _ if value.known_str().is_none() => continue,
             // A command that sets any variable for JMX may give the tool another port.
             Some(PortOpener::Jmx) if keeps("JMX") || !variable.contains("JMX") => {
                 ("the JMX port".to_owned(), "`Port already in use`")
@@ -69,7 +69,7 @@ pub(super) fn heap(
     let node = checked.node;
     let (limit, most) = memory::limit_of(cx.model, node.process?)?;
     let (name, value) = node.variable("KAFKA_HEAP_OPTS")?;
-    let heap = heap_size::heap(value.known()?)?;
+    let heap = heap_size::heap(value.known_str()?)?;
 
     // A tool uses little of its heap, so half as much again is enough for a large one.
     let fits = heap.saturating_add(heap.min(1 << 30).max(heap / 2)) <= most;

@@ -8,7 +8,7 @@ use crate::rules::containers::tool_not_in_image::misnamed;
 pub(super) fn program(checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
     let CheckedNode { node, process, .. } = checked;
     let word = &command.words.first()?.text;
-    let program = word.known().filter(|program| is_from_image(checked, program))?;
+    let program = word.known_str().filter(|program| is_from_image(checked, program))?;
     let finding = |label: &str| {
         let message = format!("{checked} runs {}, which is not found in its image", path::file_name(program));
         Finding::at(Code::KL609, word.slice(), message).label(label.to_owned())
@@ -32,8 +32,8 @@ pub(super) fn program(checked: &CheckedNode<'_>, command: &Command) -> Option<Fi
         );
     }
 
-    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
-    let is_latest = ImageReference::parse(image.known()?).is_latest();
+    let image = node.built_image.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
+    let is_latest = ImageReference::parse(image.known_str()?).is_latest();
     if !is_latest || !contents.lacks_tool(program, VersionSet::since(node.versions.newest()?.parts())) {
         return None;
     }

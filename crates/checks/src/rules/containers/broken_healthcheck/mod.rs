@@ -91,7 +91,7 @@ fn connection(cx: &Context<'_>, checked: &CheckedNode<'_>, command: &Command) ->
 fn in_script(cx: &Context<'_>, checked: &CheckedNode<'_>, words: &CommandWords) -> Option<Finding> {
     let CheckedNode { node, process, .. } = checked;
     let file = words.words.last()?;
-    let script = cx.model.scripts.get(cx.sources.find(&process.file_at(file.known()?)?)?)?;
+    let script = cx.model.scripts.get(cx.sources.find(&process.host_path_of(file.known_str()?)?)?)?;
     let [only] = script.actions.commands.as_slice() else { return None };
 
     let mut targets = process.mounts.iter().map(|mount| mount.target.as_str());
@@ -110,7 +110,7 @@ fn waiting<'m>(cx: &Context<'m>, at: ProcessRef) -> Vec<(&'m str, &'m Text)> {
     };
     let waits = |s: &'m Process| {
         let on = s.depends_on.iter().find(|d| d.service.as_str() == process.name.as_str() && d.required)?;
-        let condition = on.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))?;
+        let condition = on.condition.as_ref().filter(|c| c.known_str() == Some("service_healthy"))?;
         Some((s.name.as_str(), condition))
     };
     deployment.processes.iter().filter_map(waits).collect()

@@ -8,7 +8,8 @@ use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::contents::{self, ProbeTool};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.is_fragment && !s.workload().is_template)
+    for (at, process) in
+        cx.processes().filter(|(_, s)| !cx.deployment.is_fragment && !s.workload().is_template)
     {
         let (Some(test), Some(image)) = (process.health_words(), &process.image) else { continue };
         let is_tool =

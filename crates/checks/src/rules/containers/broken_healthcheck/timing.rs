@@ -20,7 +20,7 @@ pub(super) fn too_short(
 
     let finding = match check.timeout {
         Some(timeout) => {
-            let time = match timeout.known()? {
+            let time = match timeout.known_str()? {
                 "1" => "one second",
                 time if own_seconds(timeout)? <= 2.0 => time,
                 _ => return None,
@@ -48,7 +48,7 @@ pub(super) fn gives_up(checked: &CheckedNode<'_>) -> Option<Finding> {
     let CheckedNode { node, process, check } = checked;
     let limits = process.health_limits.as_ref()?;
     let interval = limits.interval.as_ref()?;
-    let retries = limits.retries.as_ref().map_or(Some(3.0), |r| r.known()?.trim().parse().ok())?;
+    let retries = limits.retries.as_ref().map_or(Some(3.0), |r| r.known_str()?.trim().parse().ok())?;
     let between = own_seconds(interval)?;
     if retries * between >= LEAST {
         return None;
@@ -62,7 +62,7 @@ pub(super) fn gives_up(checked: &CheckedNode<'_>) -> Option<Finding> {
         None => check.default_timeout.into(),
     };
     let start_period = match &limits.start_period {
-        Some(period) => duration::seconds(period.known()?.trim())?,
+        Some(period) => duration::seconds(period.known_str()?.trim())?,
         None => 0.0,
     };
     // Rounded to milliseconds, because three times 1.1 is not exactly 3.3.
@@ -79,5 +79,5 @@ pub(super) fn gives_up(checked: &CheckedNode<'_>) -> Option<Finding> {
 
 /// The seconds of an interval or a timeout. `None` for zero, which tells Docker to use the image's value or the default.
 fn own_seconds(text: &Text) -> Option<f64> {
-    duration::seconds(text.known()?.trim()).filter(|seconds| *seconds > 0.0)
+    duration::seconds(text.known_str()?.trim()).filter(|seconds| *seconds > 0.0)
 }

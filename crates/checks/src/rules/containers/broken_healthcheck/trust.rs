@@ -36,8 +36,10 @@ impl<'m> HealthCheckCertainty<'m> {
     /// Most pods have a start script, only to work out their ids. It is not expected to install anything.
     fn in_pod(pod: &Pod, checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
         let CheckedNode { node, process, check } = checked;
-        let mut trust =
-            HealthCheckCertainty { listeners: !pod.may_change_settings(node), ..HealthCheckCertainty::default() };
+        let mut trust = HealthCheckCertainty {
+            listeners: !pod.may_change_settings(node),
+            ..HealthCheckCertainty::default()
+        };
         let HealthTest::Run(words, script) = check.test else { return trust };
         trust.variables = script.commands.iter().find(|command| !command.only_starts_commands);
         trust.duration = only(script);

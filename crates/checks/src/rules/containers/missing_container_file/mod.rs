@@ -77,8 +77,8 @@ fn may_be_copied(node: &Node, file: &str) -> bool {
 
 fn shows_all_mounts(process: &Process) -> bool {
     !process.has_pre_start
-        && !process.switches.places_secrets
-        && process.needs.is_empty()
+        && !process.switches.has_secret_with_target
+        && process.implicit_dependencies.is_empty()
         && !process.has_unknown_mount()
 }
 
@@ -129,8 +129,9 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
         let has_own = process.mount_at(&inside).is_some_and(|own| own.path() != mount.path());
         has_own || cx.model.paths.contains(&path::join(source, name))
     };
-    let known =
-        |name: &str| node.variable(name).and_then(|(name, value)| Some((name, value, value.known()?.trim())));
+    let known = |name: &str| {
+        node.variable(name).and_then(|(name, value)| Some((name, value, value.known_str()?.trim())))
+    };
     // If the key store is there, the other files should be, too.
     known("KAFKA_SSL_KEYSTORE_FILENAME").filter(|(.., file)| is_there(file))?;
     let credentials =
@@ -162,7 +163,7 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<F
         .iter()
         .filter_map(|name| node.variable(name))
         .find(|(_, value)| value.as_str().trim().starts_with('/') && !is_mounted(value.as_str().trim()))?;
-    let file = value.known()?.trim();
+    let file = value.known_str()?.trim();
     let message = format!(
         "the image looks for /etc/kafka/secrets/{file}, because {name} takes a file name, not a path"
     );
@@ -182,8 +183,12 @@ const FOLDERS: [&str; 2] = ["/bitnami/kafka/config/certs", "/opt/bitnami/kafka/c
 
 /// Certificates in a folder where Bitnami's scripts do not look, or a folder without one of them.
 fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Finding> {
-    let kind =
-        node.settings.get("ssl.keystore.type").filter(|s| s.origin == SettingOrigin::Image)?.value.known()?;
+    let kind = node
+        .settings
+        .get("ssl.keystore.type")
+        .filter(|s| s.origin == SettingOrigin::Image)?
+        .value
+        .known_str()?;
     let names: &[&str] = match kind {
         "PEM" => &["kafka.keystore.pem", "kafka.keystore.key"],
         _ => &["kafka.keystore.jks"],
@@ -200,7 +205,8 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
         let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
         let is_there = |name: &&&str| {
             let own = process.mount_at(&path::child(mount.path(), name));
-            own.is_some_and(|own| own.path() != mount.path()) || cx.model.paths.contains(&path::join(source, name))
+            own.is_some_and(|own| own.path() != mount.path())
+                || cx.model.paths.contains(&path::join(source, name))
         };
         let missing = names.iter().find(|name| !is_there(name))?;
         // Otherwise, the files may be created later.
@@ -331,11 +337,11 @@ fn is_missing(process: &Process, file: &str) -> bool {
 
 /// The folder is mounted, but holds another file of the same kind: `agent-0.17.jar` instead of `agent-0.20.jar`.
 fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &NeededFile<'_>) -> Option<Finding> {
-    let file = &path::normalise(needed.path.known()?);
+    let file = &path::normalise(needed.path.known_str()?);
     let (_, kind) = path::file_name(file).rsplit_once('.')?;
     let mount = process.mount_at(file).filter(|mount| mount.path() != file)?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
-    let on_host = mount.on_host(file)?;
+    let on_host = mount.host_path(file)?;
     let beside = |f: &&String| path::parent(f) == path::parent(&on_host) && f.ends_with(&format!(".{kind}"));
     let mut others: Vec<&String> = cx.model.paths.files_below(source).filter(beside).collect();
     // A key store and a trust store mostly come together.

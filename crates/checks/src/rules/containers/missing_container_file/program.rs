@@ -2,8 +2,8 @@
 
 use super::{NeededFile, by_options, lacking, shows_all_files};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::matches;
 use kraftlint_knowledge::neighbour::login::LoginKeys;
+use kraftlint_knowledge::neighbour::matches;
 use kraftlint_model::ToolInvocation;
 
 /// Folders in which images have public certificates.
@@ -31,8 +31,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .image
             .as_ref()
             .is_some_and(|image| ImageReference::parse(image.as_str()).namespace == "confluentinc");
-        let is_read =
-            |name: &str| is_confluents && !process.has_command() && name == neighbour.program.java_options_variable;
+        let is_read = |name: &str| {
+            is_confluents && !process.has_command() && name == neighbour.program.java_options_variable
+        };
         let options = process
             .environment
             .iter()
@@ -100,7 +101,7 @@ fn stores(neighbour: &Neighbour) -> Vec<(&Setting, &'static str)> {
 
 /// The path is that of a mounted folder, and the store is in it.
 fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setting) -> Option<Finding> {
-    let named = store.value.known()?.trim().trim_end_matches('/');
+    let named = store.value.known_str()?.trim().trim_end_matches('/');
     let mount = process.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == named)?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let is_store = |file: &&String| {

@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         all
     });
     let of_nodes = cx.model.nodes.iter().filter_map(|node| cx.process_of(node));
-    let processes = of_nodes.chain(cx.model.programs().map(|(_, process)| process));
+    let processes = of_nodes.chain(cx.model.kafka_programs_with_mounts().map(|(_, process)| process));
     for process in processes.filter(|s| !s.mounts.is_empty() && s.has_command()) {
         out.extend(judge(cx, process, &by_folder));
     }
@@ -31,9 +31,9 @@ fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&st
     words.find_map(|word| {
         // KL009 reports a single file that is mounted, but missing.
         let is_mounted = process.mounts.iter().any(|mount| mount.target.as_str() == word.as_str());
-        let file = process
-            .file_at(word.known()?)
-            .filter(|file| by_name::is_sh(file) && !is_mounted && cx.sources.find(file).is_none())?;
+        let file = process.host_path_of(word.known_str()?).filter(|file| {
+            by_name::has_sh_extension(file) && !is_mounted && cx.sources.find(file).is_none()
+        })?;
         // Another command may create it.
         if script.commands.iter().filter(|command| command.mentions(word.as_str())).nth(1).is_some() {
             return None;

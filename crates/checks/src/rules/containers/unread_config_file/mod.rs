@@ -14,8 +14,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 fn unread(cx: &OneNode<'_>) -> Option<Finding> {
-    let (node, mount) = (cx.node, cx.model.unread_file(cx.node)?);
-    let how = if node.built.iter().flat_map(|built| &built.files).any(|copy| std::ptr::eq(copy, mount)) {
+    let (node, mount) = (cx.node, cx.model.ignored_properties_mount(cx.node)?);
+    let how = if node.built_image.iter().flat_map(|built| &built.files).any(|copy| std::ptr::eq(copy, mount))
+    {
         "copied to"
     } else {
         "mounted at"

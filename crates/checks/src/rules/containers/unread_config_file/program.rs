@@ -33,13 +33,16 @@ fn old_folder(process: &Process) -> Option<Finding> {
     let has_settings = |v: &Variable| {
         v.name.as_str().starts_with("DEBEZIUM_SINK") || v.name.as_str().ends_with("CONFIG_LOCATIONS")
     };
-    let image = ImageReference::parse(process.image.as_ref()?.known()?);
+    let image = ImageReference::parse(process.image.as_ref()?.known_str()?);
     let major = image.tag.and_then(|tag| version_number::parts(tag).next()?);
     let is_told = process.has_command()
         || process.build.is_some()
         || process.environment.iter().any(has_settings)
         || process.mounts.iter().any(|m| path::is_below(m.target.as_str(), "/debezium/config"));
-    if (image.namespace, image.name) != ("debezium", "server") || major.is_none_or(|major| major < 3) || is_told {
+    if (image.namespace, image.name) != ("debezium", "server")
+        || major.is_none_or(|major| major < 3)
+        || is_told
+    {
         return None;
     }
     let target = mount.target.as_str();
@@ -57,8 +60,8 @@ fn old_folder(process: &Process) -> Option<Finding> {
 /// A host folder over `/app`, where the images of AKHQ, Redpanda Console and kminion have the program itself.
 fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     let program = neighbour.program;
-    let is_there =
-        program.name == AKHQ || program.required_variables.iter().any(|demand| demand.alternative_key == "config.filepath");
+    let is_there = program.name == AKHQ
+        || program.required_variables.iter().any(|demand| demand.alternative_key == "config.filepath");
     if !is_there {
         return None;
     }
@@ -87,7 +90,8 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     // Its own image has no such file.
     let is_mounted = |file: &str| !file.starts_with('/') || process.mount_at(file).is_some();
     let named = neighbour.non_blank_setting(KEY);
-    if !may_name || named.is_some_and(|s| s.value.known().is_none_or(is_mounted)) || process.has_command() {
+    if !may_name || named.is_some_and(|s| s.value.known_str().is_none_or(is_mounted)) || process.has_command()
+    {
         return None;
     }
     let is_only_there =
@@ -96,7 +100,8 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         return None;
     }
 
-    let is_its = |m: &&Mount| program.file_extensions.iter().any(|format| m.target.as_str().ends_with(format));
+    let is_its =
+        |m: &&Mount| program.file_extensions.iter().any(|format| m.target.as_str().ends_with(format));
     let mounts: Vec<&Mount> = process.mounts.iter().filter(is_its).collect();
     let [mount] = mounts.as_slice() else { return None };
 
@@ -131,7 +136,7 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     // The file has the address of a broker, so it is meant for this program.
     neighbour.connections().find(|link| link.servers.origin == SettingOrigin::File)?;
     let is_named = |m: &Mount| {
-        let mut values = process.values();
+        let mut values = process.variable_values();
         values.any(|value| value.as_str().contains(m.target.as_str()))
     };
     let counts = |m: &&Mount| {

@@ -33,7 +33,7 @@ fn judge(start: &ServerStart) -> Option<Finding> {
 fn before_file(words: &[Text]) -> Option<Finding> {
     let (first, next) = (words.first()?, words.get(1)?);
     // Word processors and web pages turn a hyphen into a dash.
-    let name = first.known()?.strip_prefix(['-', '\u{2013}', '\u{2014}'])?.trim_start_matches('-');
+    let name = first.known_str()?.strip_prefix(['-', '\u{2013}', '\u{2014}'])?.trim_start_matches('-');
     let (span, advice) = match (name, next.as_str()) {
         ("", "daemon") => (first.span().cover(next.span()), "Write -daemon without a space."),
         ("daemon" | "deamon" | "demon" | "d", _) => (first.span(), "Write -daemon, with one plain hyphen."),
@@ -50,7 +50,7 @@ fn behind_file(words: &[Text]) -> Option<Finding> {
     words.first().filter(|file| file.as_str().ends_with(".properties"))?;
     let mut rest = words.iter().skip(1);
     while let Some(word) = rest.next() {
-        let advice = match word.known()? {
+        let advice = match word.known_str()? {
             "--override" => {
                 rest.next();
                 continue;

@@ -135,7 +135,7 @@ fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// Any other command may keep the container running.
 fn ends_soon(command: &Command) -> bool {
-    let is_short = match by_name::without_sh(command.program()) {
+    let is_short = match by_name::without_sh_extension(command.program()) {
         "" | "chmod" | "chown" | "echo" | "exit" | "mkdir" | "printf" | "touch" | "true" => true,
         "kafka-acls" | "kafka-configs" | "kafka-topics" => true,
         "sleep" => command.texts().skip(1).all(|seconds| seconds.parse::<u8>().is_ok()),

@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
     }
     out.extend(cx.model.nodes.iter().filter_map(|node| {
-        Some(copied(cx, &node.to_string(), node.process?, node.built.as_deref()?)?.node(node))
+        Some(copied(cx, &node.to_string(), node.process?, node.built_image.as_deref()?)?.node(node))
     }));
     out.extend(
         cx.model
@@ -38,8 +38,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn without_mode<'m>(cx: &WholeRun<'m>, at: ProcessRef, file: FileId, word: &Text) -> Option<&'m str> {
     let name = cx.sources.name(file);
     let is_changed = |path: &str| cx.model.is_path_in_doubt(at, DoubtAspect::Modes, path);
-    let is_changed_inside =
-        cx.model.process(at)?.started().called.iter().any(|call| call.file == file && is_changed(&call.path));
+    let is_changed_inside = cx
+        .model
+        .process(at)?
+        .started()
+        .script_calls
+        .iter()
+        .any(|call| call.file == file && is_changed(&call.path));
     (!cx.model.scripts.get(file)?.is_executable
         && !is_changed_inside
         && !is_changed(name)
@@ -52,7 +57,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
     let Some(finding) = calls.find_map(|call| mounted(cx, at, process, call.file, &call.word)) else {
         let mut words = process.health_script()?.commands.iter().filter_map(|command| command.words.first());
         return words.find_map(|word| {
-            let file = cx.sources.find(&process.file_at(word.text.known()?)?)?;
+            let file = cx.sources.find(&process.host_path_of(word.text.known_str()?)?)?;
             mounted(cx, at, process, file, &word.text)
         });
     };
@@ -63,7 +68,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
 }
 
 fn direct_calls(process: &Process) -> impl Iterator<Item = &StartScriptCall> {
-    process.started().called.iter().filter(|call| call.launch == ScriptLaunch::Direct)
+    process.started().script_calls.iter().filter(|call| call.launch == ScriptLaunch::Direct)
 }
 
 fn mounted(
@@ -85,7 +90,10 @@ fn mounted(
 
 fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &BuiltImage) -> Option<Finding> {
     let has_mode = |path: &str| {
-        built.chmod_targets.iter().any(|copy| path::is_below(path, copy.as_str()) || may_expand_to(copy.as_str(), path))
+        built
+            .chmod_targets
+            .iter()
+            .any(|copy| path::is_below(path, copy.as_str()) || may_expand_to(copy.as_str(), path))
     };
     let (name, script) = direct_calls(cx.model.process(at)?)
         .filter(|call| call.is_copied && !has_mode(&call.path))

@@ -23,7 +23,7 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 pub(crate) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
-    let runs = cx.node.built.iter().flat_map(|built| &built.runs);
+    let runs = cx.node.built_image.iter().flat_map(|built| &built.runs);
     // The commands of a script are in that script.
     let process = cx
         .process_of(cx.node)

@@ -65,7 +65,7 @@ fn other_port(Excerpt { node, may_forward, .. }: &Excerpt) -> Option<Finding> {
     Some(finding.keys([setting.key(), "listeners"]))
 }
 
-fn fixed_id(Excerpt { node, is_shared, .. }: &Excerpt) -> Option<Finding> {
+fn fixed_id(Excerpt { node, is_shared_by_hosts: is_shared, .. }: &Excerpt) -> Option<Finding> {
     let (setting, id) = node.id_setting().zip(node.id())?;
     let (quorum, voters) = node.voters()?;
     let is_voter = node.is_controller() || voters.get(id).is_some();

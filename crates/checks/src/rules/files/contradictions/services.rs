@@ -33,7 +33,7 @@ fn share_a_voter(node: &Node, other: &Node) -> bool {
 fn named_voters(node: &Node) -> BTreeSet<&str> {
     let voters = node.voters().into_iter().flat_map(|(_, voters)| voters.iter());
     let named = voters.filter(|voter| voter.host().is_some_and(|host| !address::stays_on_machine(host)));
-    named.filter_map(|voter| voter.entry.known()).collect()
+    named.filter_map(|voter| voter.entry.known_str()).collect()
 }
 
 fn same_id(node: &Node, other: &Node) -> Option<Finding> {

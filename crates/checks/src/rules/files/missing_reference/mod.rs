@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             all.push(node);
         }
     }
-    let programs: HashSet<ProcessRef> = cx.model.programs().map(|(at, _)| at).collect();
+    let programs: HashSet<ProcessRef> = cx.model.kafka_programs_with_mounts().map(|(at, _)| at).collect();
     for ((at, deployment), nodes) in cx.model.deployments.entries().zip(&nodes) {
         // A fragment's paths may be relative to another folder, and projects without Kafka are out of scope.
         if deployment.is_fragment || nodes.is_empty() {
@@ -30,10 +30,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let mut found: Vec<Finding> = Vec::new();
         let mut index: HashMap<(&str, &str), usize> = HashMap::default();
         let ours = nodes.iter().filter_map(|n| deployment.processes.get(n.process?.process));
-        let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
+        let needed = LazyCell::new(|| deployment.with_dependencies(ours.map(|s| s.name.as_str())));
         for problem in &deployment.problems {
-            let ComposeProblem::MissingReference { span, path, what } = problem else { continue };
-            if cx.model.paths.absent.get(path).is_some_and(|a| a.is_created_by_script || a.is_started_there) {
+            let ComposeProblem::MissingReference { span, path, referring_key: what } = problem else {
+                continue;
+            };
+            if cx
+                .model
+                .paths
+                .missing_files
+                .get(path)
+                .is_some_and(|a| a.is_created_by_script || a.is_started_from_that_folder)
+            {
                 continue;
             }
             // Env files often exist on one machine only. Only those of services that Kafka needs are in scope.
@@ -93,10 +101,10 @@ fn put<'m>(
 }
 
 fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str, what: &str) -> Finding {
-    let absent = cx.model.paths.absent.get(path).cloned().unwrap_or_default();
+    let absent = cx.model.paths.missing_files.get(path).cloned().unwrap_or_default();
     let env_file = what == "env_file";
     let message = format!("the {what} {path} does not exist");
-    let advice = match &absent.seen_from {
+    let advice = match &absent.resolves_from {
         Some((_, right)) if absent.sample.is_none() => {
             format!("Paths are relative to the folder of the compose file. Did you mean {right}?")
         }
@@ -131,10 +139,7 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
 
 /// The services whose env file is named at `span`.
 fn asking(deployment: &Deployment, span: Span) -> impl Iterator<Item = &Process> + Clone {
-    deployment
-        .processes
-        .iter()
-        .filter(move |s| s.environment_gap.as_ref().is_some_and(|o| o.span == span))
+    deployment.processes.iter().filter(move |s| s.environment_gap.as_ref().is_some_and(|o| o.span == span))
 }
 
 /// True for a file that is kept out of the repository on purpose, so that every user has to create it.
@@ -169,7 +174,10 @@ fn mounts<'m>(
     let mut found = Vec::new();
     for mount in &process.mounts {
         let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
-        let Some(absent) = cx.model.paths.absent.get(source).filter(|a| !a.is_created_by_script) else { continue };
+        let Some(absent) = cx.model.paths.missing_files.get(source).filter(|a| !a.is_created_by_script)
+        else {
+            continue;
+        };
         let target = mount.target.as_str();
         // The command looks whether the file is there.
         let looks = |command: &Command| {
@@ -216,7 +224,7 @@ fn mounts<'m>(
             )
         };
         let severity = match is_config {
-            _ if is_local(absent) || absent.is_outside => Severity::Info,
+            _ if is_local(absent) || absent.is_outside_repository => Severity::Info,
             // Only the server of Kerberos can make one.
             _ if source.ends_with(".keytab") => Severity::Info,
             true if absent.is_in_repository => Severity::Error,

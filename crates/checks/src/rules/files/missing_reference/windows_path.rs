@@ -25,14 +25,14 @@ fn mounted(cx: &OneDeployment<'_>, path: &WindowsPath) -> Option<Finding> {
     let mount_of = |node: &Node| cx.process_of(node)?.mounts.iter().find(is_it);
 
     let Some((node, mount)) = cx.model.nodes_of(cx.at).find_map(|node| Some((node, mount_of(node)?))) else {
-        let mut programs = cx.model.programs().filter(|(at, _)| at.deployment == cx.at);
+        let mut programs = cx.model.kafka_programs_with_mounts().filter(|(at, _)| at.deployment == cx.at);
         let mount = programs.find_map(|(_, process)| process.mounts.iter().find(is_it))?;
         return Some(not_mounted(path, may_save_files(mount)));
     };
 
     let has_data = cx.model.data_dirs(node).iter().filter_map(|dir| dir.mount).any(|own| is_it(&own));
     let finding = cx.about(node, not_mounted(path, has_data || may_save_files(mount)));
-    if node.files.iter().any(|file| mount.beside() == Some(cx.sources.name(*file))) {
+    if node.files.iter().any(|file| mount.source_in_project() == Some(cx.sources.name(*file))) {
         return Some(finding.effect(Effect::RefusesStart, Some(RefusedBy::Broker)));
     }
     Some(finding)

@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// May any service be in what was not read? A project of which nothing else is known may also get all from a remote file.
 fn may_hide_node(problem: &ComposeProblem, deployment: &Deployment) -> bool {
-    let ComposeProblem::NotSeen(gap) = problem else { return false };
+    let ComposeProblem::UnreadInput(gap) = problem else { return false };
     gap.hides_compose_files() || deployment.processes.is_empty()
 }
 
@@ -62,7 +62,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
         for node in cx.nodes(cluster) {
             out.extend(values::unknown(cx, node).into_iter().map(|finding| finding.node(node).cluster(at)));
             let settings = std::ptr::from_ref(cx.settings_of(node));
-            if let Some(image) = node.unknown_image {
+            if let Some(image) = node.unknown_image_span {
                 images.add((cx.sources.text(image), settings), (at, node, image));
             }
 
@@ -74,18 +74,21 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 && let Some(process) = cx.process_of(node)
                 && let Some(image) = &process.image
             {
-                implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
+                implied.add((&gap.reason, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }
-            let why =
-                if gap.span == node.anchor && gap_kinds::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
+            let why = if gap.span == node.anchor && gap_kinds::lacks_image(cx, node) {
+                NO_IMAGE
+            } else {
+                &gap.reason
+            };
             let exact =
                 placeholder(cx, node, gap).map(|text| format!("a line contains the placeholder `{text}`"));
             let (name, kind) = (mention(cx.model.workload_name(node)), gap_kinds::settings(cx, node));
             let message = match gap_kinds::missing_mount(cx, node)
                 .filter(|_| matches!(kind, GapKind::MissingFile(_)))
             {
-                Some(InputGap { why: missing, .. }) => {
+                Some(InputGap { reason: missing, .. }) => {
                     format!("{missing}, so some settings of {name} are not known")
                 }
                 None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
@@ -127,15 +130,15 @@ fn may_have_more(names: &str, why: &str) -> String {
 
 fn in_deployment(problem: &ComposeProblem, reported: &HashSet<Span>) -> Option<Finding> {
     Some(match problem {
-        ComposeProblem::NotSeen(gap) if !reported.contains(&gap.span) => {
-            skipped(gap.span, format!("not checked: {}", gap.why), gap_kinds::of_gap(gap))
+        ComposeProblem::UnreadInput(gap) if !reported.contains(&gap.span) => {
+            skipped(gap.span, format!("not checked: {}", gap.reason), gap_kinds::of_gap(gap))
         }
         ComposeProblem::Unreadable {
-            asked: Some(span),
+            referenced_at: Some(span),
             path,
             reason: reason @ (ReadError::Outside | ReadError::NotRegular),
         } => skipped(*span, format!("{path} was not read: {reason}"), GapKind::SettingsElsewhere),
-        ComposeProblem::MissingReference { span, path, what } if !reported.contains(span) => {
+        ComposeProblem::MissingReference { span, path, referring_key: what } if !reported.contains(span) => {
             let message = format!("the {what} {path} does not exist, so its settings are unknown");
             skipped(*span, message, gap_kinds::missing_file(path))
         }
@@ -147,12 +150,12 @@ fn in_deployment(problem: &ComposeProblem, reported: &HashSet<Span>) -> Option<F
 fn in_other_file(cx: &WholeRun<'_>, problem: &ComposeProblem) -> Option<Finding> {
     let start_of = |path| Some(Span::new(cx.sources.find(path)?, 0..0));
     Some(match problem {
-        ComposeProblem::NotSeen(gap) => {
+        ComposeProblem::UnreadInput(gap) => {
             let kind = match gap.cause {
                 GapCause::StartScript | GapCause::ClientOfPlaybook => gap_kinds::of_gap(gap),
-                _ => GapKind::UnreadFile(gap.why.clone()),
+                _ => GapKind::UnreadFile(gap.reason.clone()),
             };
-            skipped(gap.span, format!("not checked: {}", gap.why), kind)
+            skipped(gap.span, format!("not checked: {}", gap.reason), kind)
         }
         ComposeProblem::Unreadable { path, reason: ReadError::Outside, .. } => {
             let message =
@@ -188,7 +191,7 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let name = match cx.process_of(first).is_some_and(|process| process.build.is_some()) {
         true => " (built from a Dockerfile)".to_owned(),
         false => {
-            cx.image_of(first).and_then(Text::known).map(|name| format!(" ({name})")).unwrap_or_default()
+            cx.image_of(first).and_then(Text::known_str).map(|name| format!(" ({name})")).unwrap_or_default()
         }
     };
     let message = |names: String| {

@@ -14,7 +14,7 @@ enum Reason {
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     // Each output is optional.
-    let Some(output) = cx.state.brokers.values().find(|broker| broker.lists_all) else { return };
+    let Some(output) = cx.state.brokers.values().find(|broker| broker.lists_all_settings) else { return };
 
     for reason in [Reason::Missing, Reason::Controller, Reason::NotRecognised] {
         let members = cx.members.iter().filter(|member| why_not(cx, **member) == Some(reason));
@@ -27,7 +27,9 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
 
 fn why_not(cx: &OneState<'_>, member: RunningNode<'_>) -> Option<Reason> {
     let old = member.old?;
-    if cx.broker(member).is_some_and(|broker| broker.lists_all) || cx.model.copies(member.new) == Some(0) {
+    if cx.broker(member).is_some_and(|broker| broker.lists_all_settings)
+        || cx.model.instance_count(member.new) == Some(0)
+    {
         return None;
     }
     if old.is_controller() && !old.is_broker() {

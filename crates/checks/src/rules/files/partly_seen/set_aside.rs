@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::gap_kinds;
-use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings, SetAside};
+use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings, SetAsideServerFile};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_files = check_files(cx);
@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn overlooked(
     cx: &Context<'_>,
-    OverlookedSettings { place, obstacle, process, .. }: &OverlookedSettings,
+    OverlookedSettings { place, reason: obstacle, process, .. }: &OverlookedSettings,
 ) -> Finding {
     let container = process.and_then(|at| cx.model.process(at));
     let (why, kind) = match obstacle {
@@ -112,7 +112,7 @@ fn lacks_controller<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     cx.nodes(cluster).filter_map(Node::quorum_addresses).any(|voters| voters.len() > controllers)
 }
 
-fn finding(file: &SetAside, message: String) -> Finding {
+fn finding(file: &SetAsideServerFile, message: String) -> Finding {
     unused_file(file.place, message).tolerated()
 }
 

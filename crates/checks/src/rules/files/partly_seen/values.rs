@@ -5,7 +5,7 @@ use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
 use crate::base::wording::gap_kinds;
 use kraftlint_knowledge::secret::is_secret_key;
-use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
+use kraftlint_model::snapshots::nodes::CORE_KEYS;
 
 /// With `--strict`, each value has a finding of its own, so that accepting one hides no other.
 pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
@@ -34,8 +34,10 @@ pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
 /// The unknown settings without which the nodes of a cluster cannot be compared. An unknown host in `listeners` does no harm.
 pub(crate) fn compared(node: &Node) -> Vec<&Setting> {
     let keys =
-        FOUNDING_KEYS.iter().filter(|key| **key != "listeners" && !gap_kinds::is_left_to_operator(node, key));
-    keys.filter_map(|key| node.settings.get(key)).filter(|setting| setting.value.known().is_none()).collect()
+        CORE_KEYS.iter().filter(|key| **key != "listeners" && !gap_kinds::is_left_to_operator(node, key));
+    keys.filter_map(|key| node.settings.get(key))
+        .filter(|setting| setting.value.known_str().is_none())
+        .collect()
 }
 
 fn further(cx: &Context<'_>, node: &Node, setting: &Setting) -> Finding {

@@ -63,5 +63,7 @@ fn cannot_learn(other: &Node, given: &GivenClusterId<'_>, format: &FormatCall) -
 
     // Further nodes join such a controller later, with the id that it runs with.
     let starts_alone = format.standalone.is_some() && theirs.file != own.file;
-    !starts_alone && !format.looks_for_meta && !other.format_calls.iter().any(|format| format.looks_for_meta)
+    !starts_alone
+        && !format.mentions_meta_properties
+        && !other.format_calls.iter().any(|format| format.mentions_meta_properties)
 }

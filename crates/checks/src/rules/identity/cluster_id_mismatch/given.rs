@@ -76,7 +76,7 @@ pub(super) fn all<'m>(
 
 fn variable_of(cx: &Context<'_>, node: &Node, id: &NodeClusterId) -> Option<UnknownVariable> {
     let is_open = matches!(id.value, IdValue::Unknown) && id.source == IdSource::Variable;
-    if is_open && node.first_id().is_none() {
+    if is_open && node.initial_cluster_id().is_none() {
         cx.model.compose.unknown_variables.get(&id.span).cloned()
     } else {
         None
@@ -85,7 +85,7 @@ fn variable_of(cx: &Context<'_>, node: &Node, id: &NodeClusterId) -> Option<Unkn
 
 /// For an id whose value is not in the files.
 fn by_origin(node: &Node, id: &NodeClusterId) -> Option<ClusterIdKey> {
-    if let Some(stand_in) = node.first_id().and_then(|first| first.stand_in) {
+    if let Some(stand_in) = node.initial_cluster_id().and_then(|first| first.stand_in) {
         return Some(ClusterIdKey::Made(stand_in));
     }
 

@@ -71,9 +71,9 @@ fn among_themselves(cx: &OneCluster<'_>, all: &[Written<'_>]) -> Option<Finding>
     }
 
     let usual = all.iter().rev().max_by_key(|one| counts.get(one.value.as_str()))?;
-    let odd = all
-        .iter()
-        .find(|one| one.value.as_str() != usual.value.as_str() && cx.model.run_together(one.node, usual.node))?;
+    let odd = all.iter().find(|one| {
+        one.value.as_str() != usual.value.as_str() && cx.model.run_together(one.node, usual.node)
+    })?;
 
     let (right, wrong): (Vec<_>, Vec<_>) =
         all.iter().partition(|one| one.value.as_str() == usual.value.as_str());
@@ -109,7 +109,7 @@ fn written(node: &Node) -> Option<Written<'_>> {
     let variables = MISTAKEN_VARIABLES.iter().chain(&["CLUSTER_ID"]).filter_map(|name| node.variable(name));
     let (name, value) = line.into_iter().chain(variables).find(|(_, value)| !is_read(node, value))?;
 
-    let id = value.known()?.trim();
+    let id = value.known_str()?.trim();
     if id.is_empty() || placeholder::has_placeholder(id) || placeholder::is_redacted(id) || !node.is_kraft() {
         return None;
     }

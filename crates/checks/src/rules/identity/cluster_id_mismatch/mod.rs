@@ -181,7 +181,7 @@ fn not_formatted(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
         return Inconclusive::beyond_files(what, node.anchor, GapKind::NoFormatCommand);
     }
     if let Some(mount) = gap_kinds::missing_mount(cx, node) {
-        return Inconclusive::beyond_files(mount.why.clone(), mount.span, gap_kinds::of_gap(&mount));
+        return Inconclusive::beyond_files(mount.reason.clone(), mount.span, gap_kinds::of_gap(&mount));
     }
 
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");
@@ -196,13 +196,15 @@ fn not_formatted(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
 fn format_for_windows(cx: &FoundingContext<'_>, node: &Node) -> Option<Span> {
     let overlooked = cx.model.selection.overlooked.iter();
     let places =
-        overlooked.filter(|one| matches!(one.obstacle, OverlookedReason::WindowsScript)).map(|one| one.place);
-    let near = places.filter(|place| cx.model.concerns(cx.sources.name(place.file), node));
-    near.max_by_key(|place| path::common(path::parent(cx.sources.name(place.file)), &node.folder).len())
+        overlooked.filter(|one| matches!(one.reason, OverlookedReason::WindowsScript)).map(|one| one.place);
+    let near = places.filter(|place| cx.model.is_in_setup_of(cx.sources.name(place.file), node));
+    near.max_by_key(|place| {
+        path::common_folder(path::parent(cx.sources.name(place.file)), &node.folder).len()
+    })
 }
 
 fn in_unknown_image(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
-    let Some(id) = node.settings.get("cluster.id").filter(|id| id.value.known().is_some()) else {
+    let Some(id) = node.settings.get("cluster.id").filter(|id| id.value.known_str().is_some()) else {
         return cx.missing(node, "cluster.id");
     };
     let what = format!("the files do not show whether the image of {node} uses this cluster id");

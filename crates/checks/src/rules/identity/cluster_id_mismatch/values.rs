@@ -192,7 +192,7 @@ fn id_of_quorum<'m>(
     }
 
     let on_disk = expected.iter().find(|occurrence| occurrence.is_on_disk());
-    on_disk.or(expected.first())?.value.known()
+    on_disk.or(expected.first())?.value.known_str()
 }
 
 /// Does a lone controller stand against all of its brokers, with no disk to decide? The default of an image is nobody's choice.

@@ -68,7 +68,8 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let image = node.image.facts;
     let style = if image.is_file_only() { style::default_convention() } else { image };
     let is_server = |v: &&Variable| {
-        variable::is_server_variable(v.name.as_str()) && style.key_for_variable(v.name.as_str(), node.versions).is_some()
+        variable::is_server_variable(v.name.as_str())
+            && style.key_for_variable(v.name.as_str(), node.versions).is_some()
     };
     let unused = || process.environment.iter().filter(|v| !script.expands(v.name.as_str()));
     let lost: Vec<&Variable> = unused().filter(is_server).collect();
@@ -149,8 +150,12 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &ImageEntrypoint) -> Option
                 && node.settings.get(key).is_none_or(|s| !means_same(key, s.value.as_str(), v.as_str()))
         })
     };
-    let lost: Vec<(&Variable, String)> =
-        entry.unused_variables.iter().filter_map(|v| key(v).map(|k| (v, k))).filter(|(v, k)| differs(k, v)).collect();
+    let lost: Vec<(&Variable, String)> = entry
+        .unused_variables
+        .iter()
+        .filter_map(|v| key(v).map(|k| (v, k)))
+        .filter(|(v, k)| differs(k, v))
+        .collect();
     let ((first, key), more) = lost.split_first()?;
 
     let name = first.name.as_str();
@@ -219,7 +224,7 @@ fn means_same(key: &str, file: &str, variable: &str) -> bool {
 fn wrong_id(cx: &OneNode<'_>, entry: &ImageEntrypoint) -> Option<Finding> {
     let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
-    if !node.image.facts.has_built_in_id || !default || !entry.has_all_variables {
+    if !node.image.facts.has_built_in_cluster_id || !default || !entry.has_all_variables {
         return None;
     }
     let (name, value) = cluster_id::MISTAKEN_VARIABLES.iter().find_map(|n| node.variable(n))?;
@@ -231,7 +236,7 @@ fn wrong_id(cx: &OneNode<'_>, entry: &ImageEntrypoint) -> Option<Finding> {
     let is_same = |id: &NodeClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
     // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.
     let is_here =
-        |host: &str| matches!(cx.model.resolve(node, host), ResolvedHost::Own | ResolvedHost::Node(_));
+        |host: &str| matches!(cx.model.resolve(node, host), ResolvedHost::OwnStack | ResolvedHost::Node(_));
     let is_whole = node.voters().is_some_and(|(_, all)| {
         all.iter().all(|voter| voter.id == node.id() || voter.host().is_some_and(is_here))
     });

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable;
-use kraftlint_knowledge::script::written_by;
+use kraftlint_knowledge::script::files_written_by;
 
 pub(super) struct OwnStart<'m> {
     /// `kafka-server-start`
@@ -30,8 +30,8 @@ pub(super) fn find<'m>(cx: &'m OneNode<'_>, process: &'m Process) -> Option<OwnS
         || script.mentions("${!")
         || script.mentions_any(variable::prefixes());
     let is_ignoring = |command: &Command| {
-        let is_settings = |file: &Text| file.known().is_none_or(|file| file.ends_with(".properties"));
-        written_by(command).is_some_and(|files| {
+        let is_settings = |file: &Text| file.known_str().is_none_or(|file| file.ends_with(".properties"));
+        files_written_by(command).is_some_and(|files| {
             !may_use_variables || !files.iter().any(is_settings) && !command.mentions("--override")
         })
     };

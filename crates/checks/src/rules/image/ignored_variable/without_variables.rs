@@ -37,8 +37,8 @@ fn judge(process: &Process) -> Option<Finding> {
             .key(first.name.as_str());
         return Some(finding);
     }
-    let is_old =
-        reference.version_numbers().first() == Some(&3) && (reference.namespace, reference.name) == ("ubuntu", "kafka");
+    let is_old = reference.version_numbers().first() == Some(&3)
+        && (reference.namespace, reference.name) == ("ubuntu", "kafka");
     let has_file = process.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
     (is_old && !has_file).then(|| {
         let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name);

@@ -22,7 +22,7 @@ fn compressed_offsets(node: &Node) -> Option<Finding> {
     let affected =
         ["4.0.0", "4.0.1", "4.1.0"].map(VersionSet::parse).into_iter().fold(VersionSet::NONE, VersionSet::or);
     let hit = node.versions.and(affected);
-    if hit.is_empty() || !node.is_release_told() {
+    if hit.is_empty() || !node.is_release_stated() {
         return None;
     }
 

@@ -15,7 +15,7 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     let worker =
         cx.model.neighbour_of(connector.worker?).filter(|w| w.is_complete && w.is_started_by_image)?;
     let listed = worker.non_blank_setting(PROVIDERS);
-    if listed.is_some_and(|list| list.value.known().is_none())
+    if listed.is_some_and(|list| list.value.known_str().is_none())
         || cx.may_get(worker, PROVIDERS)
         || cx.model.process(connector.worker?)?.build_scripts().any(|script| script.mentions(PROVIDERS))
     {
@@ -23,7 +23,8 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Finding> {
     }
     // Unlike Kafka's own settings, a worker allows blanks in the list.
     let resolves = |name: &str| {
-        listed.is_some_and(|list| list::non_empty_elements(list.value.slice()).any(|own| own.as_str() == name))
+        listed
+            .is_some_and(|list| list::non_empty_elements(list.value.slice()).any(|own| own.as_str() == name))
             && worker.non_blank_setting(&format!("{PROVIDERS}.{name}.class")).is_some()
     };
     let (key, name) =

@@ -19,7 +19,8 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
             SettingLookup::Unknown(_)
-                if of_strimzi.is_some_and(|o| o.is_unpatched) && !is_dropped_by_strimzi(key, node.versions) =>
+                if of_strimzi.is_some_and(|o| o.is_applied_as_written)
+                    && !is_dropped_by_strimzi(key, node.versions) =>
             {
                 SettingLookup::default_of(ConfigScope::Server, key, node.versions)
             }
@@ -48,7 +49,7 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
         for policy in in_file(topic.span.file) {
             let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == policy.key);
             let title =
-                topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
+                topic.name.known_str().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
             let found = set
                 .and_then(|(_, set)| judge(policy, &title, topic.span, PolicyValue::written(set.slice())?));
             out.extend(found.map(|finding| finding.topic(&topic.name)));

@@ -16,7 +16,7 @@ pub(super) struct PolicyValue<'m> {
 
 impl<'m> PolicyValue<'m> {
     pub(super) fn written(place: Slice<'m>) -> Option<PolicyValue<'m>> {
-        Some(PolicyValue { text: place.known()?.trim().to_owned(), place: Some(place), origin: None })
+        Some(PolicyValue { text: place.known_str()?.trim().to_owned(), place: Some(place), origin: None })
     }
 
     /// Without a default, a key that is not set is empty.

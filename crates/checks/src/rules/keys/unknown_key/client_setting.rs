@@ -11,7 +11,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // The keys of other property files are checked with those of Kafka's own clients.
         if neighbour.process.is_some() || neighbour.program.parser == PropertiesParser::Framework {
-            let keys = Vec::from_iter(neighbour.program.main_keys.iter().map(|key| (*key, relaxed_name(key))));
+            let keys = Vec::from_iter(
+                neighbour.program.spell_checked_keys.iter().map(|key| (*key, relaxed_name(key))),
+            );
             let judge = |setting| {
                 unread(neighbour, setting)
                     .or_else(|| misspelt(cx, neighbour, &keys, setting))
@@ -34,7 +36,7 @@ fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     if neighbour.non_blank_setting(&right).is_some() {
         return None;
     }
-    let right = neighbour.written_like(setting, &right);
+    let right = neighbour.key_spelled_like(setting, &right);
     let name = setting.name.as_str();
     let message = format!("{} does not read {name}", neighbour.title());
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
@@ -70,7 +72,7 @@ fn misspelt(
     };
     let severity =
         ignored_setting_cost::severity(!is_springs_default(neighbour, right, setting.value.as_str().trim()));
-    let right = neighbour.written_like(setting, right);
+    let right = neighbour.key_spelled_like(setting, right);
     Some(
         Finding::at(
             Code::KL501,
@@ -95,13 +97,17 @@ fn is_springs_default(neighbour: &Neighbour, key: &str, value: &str) -> bool {
         && (key.ends_with("serializer") && is_for_strings
             || key.ends_with("-servers")
                 && value
-                    == neighbour.connections().next().map_or("localhost:9092", |link| link.servers.value.as_str()))
+                    == neighbour
+                        .connections()
+                        .next()
+                        .map_or("localhost:9092", |link| link.servers.value.as_str()))
 }
 
 fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     let passed_on = neighbour.program.clients.iter().filter(|clients| !clients.is_renamed());
-    let found =
-        passed_on.filter_map(|clients| Some((clients.kafka_key(setting.key(), "")?, clients.kinds))).next_back();
+    let found = passed_on
+        .filter_map(|clients| Some((clients.kafka_key(setting.key(), "")?, clients.kinds)))
+        .next_back();
     let (key, kinds) = found?;
     if ConfigScope::ALL.iter().any(|scope| !catalog::defs(*scope, key).is_empty()) {
         return None;
@@ -133,7 +139,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     if neighbour.non_blank_setting(&right).is_some() {
         return None;
     }
-    let right = neighbour.written_like(setting, &right);
+    let right = neighbour.key_spelled_like(setting, &right);
     let message = format!(
         "{} passes {} to its Kafka client, which has no such setting; did you mean {right}?",
         neighbour.title(),

@@ -50,7 +50,8 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
     let help = "Correct the name, or remove the setting. Kafka silently ignores unknown keys.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.
     if let Some(node) = owner.node.filter(|n| n.image.family() != Family::Bitnami)
-        && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.is_image_known)
+        && (key == "allow.plaintext.listener"
+            || key == "enable.kraft" && node.is_kraft() && node.is_image_known)
         && setting.mapped_key.is_some()
     {
         let message =
@@ -126,7 +127,7 @@ fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestK
     };
     let mut finding = at(Code::KL501, setting, message).label(label).help(help);
     if let Some(right) = right {
-        let advice = if right.value.known() == setting.value.known() {
+        let advice = if right.value.known_str() == setting.value.known_str() {
             "Remove this line."
         } else {
             "Correct that value if it is wrong, and remove this line."
@@ -164,8 +165,8 @@ fn of_topic_name(owner: &SettingsOwner<'_>, key: &str) -> Option<NearestKey> {
 
 /// Would Kafka accept the value under the right name? If not, renaming alone only makes things worse.
 fn takes(scope: ConfigScope, key: &str, setting: &Setting) -> bool {
-    let judge = |value| accepted_values::judge(scope, key, value, VersionSet::all());
-    !setting.value.known().is_some_and(|value| judge(value).is_malformed())
+    let judge = |value| accepted_values::check_acceptance(scope, key, value, VersionSet::all());
+    !setting.value.known_str().is_some_and(|value| judge(value).is_malformed())
 }
 
 /// Does the key start like several of Kafka's own server keys?

@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for topic in &cx.model.topics {
         for (key, _) in &topic.configs {
-            let Some(name) = key.known().map(str::trim) else { continue };
+            let Some(name) = key.known_str().map(str::trim) else { continue };
             // Other makers of brokers have settings of their own, such as confluent.placement.constraints.
             let is_foreign = starts_with_any(name, &["confluent.", "redpanda."]);
             if name.is_empty() || is_foreign || catalog::known_in(ConfigScope::Topic, name) != 0 {

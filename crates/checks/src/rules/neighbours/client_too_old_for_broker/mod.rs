@@ -34,13 +34,15 @@ fn protocol(neighbour: &Neighbour, protocol: &ProtocolVersionKey) -> Vec<Finding
             .iter()
             .flat_map(|key| match key.contains('*') {
                 true => neighbour.settings_matching(key).collect::<Vec<_>>(),
-                false => neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).into_iter().collect(),
+                false => {
+                    neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).into_iter().collect()
+                }
             })
             .collect();
         // With keys for one connection, the first one wins; a pattern has one key for each profile.
         let is_pattern = protocol.keys.iter().any(|key| key.contains('*'));
         for setting in set.iter().take(if is_pattern { set.len() } else { 1 }) {
-            let Some(version) = setting.value.known().map(str::trim) else { continue };
+            let Some(version) = setting.value.known_str().map(str::trim) else { continue };
             if is_since(&leading_numbers(version), protocol.lowest_supported) == Some(false) {
                 found.push(
                     finding(neighbour, protocol, version, setting)
@@ -50,7 +52,7 @@ fn protocol(neighbour: &Neighbour, protocol: &ProtocolVersionKey) -> Vec<Finding
         }
         if let ([], Some((default, releases))) = (set.as_slice(), protocol.default)
             && releases.contains(&neighbour.release) == Some(true)
-            && !neighbour.has_other_files
+            && !neighbour.has_unread_files
         {
             found.push(
                 finding(neighbour, protocol, default, link.servers)
@@ -74,7 +76,7 @@ fn finding(neighbour: &Neighbour, protocol: &ProtocolVersionKey, version: &str, 
 
 /// Its image has a client library that is too old.
 fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
-    let lowest = neighbour.program.for_kafka_4;
+    let lowest = neighbour.program.first_release_for_kafka_4;
     if lowest.is_empty() || is_since(&neighbour.release, lowest) != Some(false) {
         return None;
     }

@@ -13,8 +13,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
-    let answer =
-        connection.answer().filter(|answer| answer.node.versions.is_subset_of(VersionSet::since((4, 0, 0))))?;
+    let answer = connection
+        .answering_broker()
+        .filter(|answer| answer.node.versions.is_subset_of(VersionSet::since((4, 0, 0))))?;
     answer.node.protocol_of(answer.listener.name).filter(|protocol| protocol.starts_with("SASL_"))?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-"))?;
@@ -37,16 +38,16 @@ type Old<'m> = (&'static str, &'m Text, &'static str);
 fn of_application<'m>(connection: &ClientConnection<'m>) -> Option<Old<'m>> {
     let client = connection.client.filter(|client| client.process.is_some())?;
     let all = || client.application.libraries.iter();
-    let used = all().find(|used| used.is_exact)?;
+    let used = all().find(|used| used.has_known_version)?;
     // If the application has another client too, it may use this library only for Schema Registry.
     if !all().all(|used| used.facts.is_librdkafka) {
         return None;
     }
 
-    let is = |release: &[u32]| is_since(&leading_numbers(used.text.as_str()), release);
+    let is = |release: &[u32]| is_since(&leading_numbers(used.version_or_name.as_str()), release);
     // Even older ones have a finding already.
-    let is_old = is(&[2, 6, 1]) == Some(false) && is(used.facts.for_kafka_4) == Some(true);
-    is_old.then_some((used.facts.name, &used.text, "Use release 2.6.1 or later."))
+    let is_old = is(&[2, 6, 1]) == Some(false) && is(used.facts.first_release_for_kafka_4) == Some(true);
+    is_old.then_some((used.facts.name, &used.version_or_name, "Use release 2.6.1 or later."))
 }
 
 /// The last image of its author has librdkafka 1.8.2.

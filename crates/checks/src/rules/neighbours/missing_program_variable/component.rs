@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::COLLECTOR;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for neighbour in cx.model.neighbours.iter().filter(|n| n.program.name == COLLECTOR && !n.has_other_files)
+    for neighbour in cx.model.neighbours.iter().filter(|n| n.program.name == COLLECTOR && !n.has_unread_files)
     {
         if neighbour.process.is_some_and(|at| cx.model.has_own_container(at)) {
             out.extend(neighbour.settings.iter().find_map(|setting| without(neighbour, setting)));

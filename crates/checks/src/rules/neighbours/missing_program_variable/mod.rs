@@ -83,8 +83,8 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             variable(neighbour, name).is_some_and(|s| s.value.as_str().contains(part))
         });
         let may_be_in_file = !demand.alternative_key.is_empty()
-            && (neighbour.has_other_files
-                || variable(neighbour, neighbour.program.writes_file_with).is_some()
+            && (neighbour.has_unread_files
+                || variable(neighbour, neighbour.program.dynamic_config_variable).is_some()
                 || neighbour.non_blank_setting(demand.alternative_key).is_some()
                 || neighbour.connections().next().is_some());
         // KL823 reports the old name.
@@ -99,12 +99,13 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             && demand.releases.contains(&neighbour.release) == Some(true)
             && !demand.variables.iter().any(|name| is_set(neighbour, name))
     };
-    let mut demands: Vec<&RequiredVariables> = neighbour.program.required_variables.iter().filter(lacks).collect();
+    let mut demands: Vec<&RequiredVariables> =
+        neighbour.program.required_variables.iter().filter(lacks).collect();
     demands.dedup_by_key(|demand| demand.variables);
     let lacking: Vec<&str> = demands.iter().filter_map(|d| d.variables.first().copied()).collect();
     let first = lacking.first()?;
     let (fails, why) = match demands.as_slice() {
-        [RequiredVariables { if_missing: WithoutVariable::Asks(address), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::ConnectsTo(address), .. }] => {
             let host = address::host_of(address);
             let whose = match address::is_loopback(host) || host == "0.0.0.0" {
                 true => "which points to its own container".to_owned(),
@@ -112,10 +113,10 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             };
             ("does not find Kafka", format!("It then connects to {address}, {whose}."))
         }
-        [RequiredVariables { if_missing: WithoutVariable::Says(says), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::FailsWith(says), .. }] => {
             ("does not start", format!("It exits with the message `{says}`."))
         }
-        [RequiredVariables { if_missing: WithoutVariable::Ignores(why), .. }] => {
+        [RequiredVariables { if_missing: WithoutVariable::DoesNotUseKafka(why), .. }] => {
             ("does not use Kafka", (*why).to_owned())
         }
         _ => {
@@ -171,7 +172,7 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
         .iter()
         .filter(|demand| demand.releases.contains(&neighbour.release) != Some(false));
     demands.find_map(|demand| {
-        let (Some((other, _)), WithoutVariable::Says(says), [option]) =
+        let (Some((other, _)), WithoutVariable::FailsWith(says), [option]) =
             (demand.if_set, demand.if_missing, demand.variables)
         else {
             return None;
@@ -188,11 +189,11 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
 
 /// Does the program fail without the variable, in the place where this service runs?
 fn is_harmful(model: &Model, at: ProcessRef, without: WithoutVariable) -> bool {
-    let WithoutVariable::Asks(address) = without else { return true };
+    let WithoutVariable::ConnectsTo(address) = without else { return true };
     let host = address::host_of(address);
     match model.resolve_from(Some(at), host) {
         _ if !model.has_own_container(at) => false,
-        ResolvedHost::Own => true,
+        ResolvedHost::OwnStack => true,
         ResolvedHost::Outside(host) => host == "0.0.0.0" || model.is_undefined_host(at.deployment, &host),
         _ => false,
     }
@@ -231,7 +232,7 @@ fn refused(neighbour: &Neighbour) -> Vec<Finding> {
         .filter(|refusal| refusal.releases.contains(&neighbour.release) == Some(true))
         .filter_map(|refusal| {
             let setting = neighbour.non_blank_setting(refusal.key).filter(counts)?;
-            let value = setting.value.known().unwrap_or_default().trim();
+            let value = setting.value.known_str().unwrap_or_default().trim();
             let is_refused = refusal.values.is_empty()
                 || refusal.values.iter().any(|refused| {
                     refused.eq_ignore_ascii_case(value)
@@ -260,7 +261,12 @@ fn switch_with_value(neighbour: &Neighbour) -> Option<Finding> {
     let is_written = |s: &&Setting| {
         !s.value.span().contains(s.name.span()) && matches!(s.value.as_str(), "true" | "false")
     };
-    let setting = neighbour.program.switches.iter().filter_map(|key| neighbour.non_blank_setting(key)).find(is_written)?;
+    let setting = neighbour
+        .program
+        .switches
+        .iter()
+        .filter_map(|key| neighbour.non_blank_setting(key))
+        .find(is_written)?;
     let (name, value) = (setting.name.as_str(), setting.value.as_str());
     let instead = if value == "true" { name.to_owned() } else { name.replacen("--", "--no-", 1) };
     Some(
@@ -303,7 +309,7 @@ fn without_id(neighbour: &Neighbour) -> Option<Finding> {
 
 /// A program whose clusters have numbers, but not all from 0 on. Spring Boot reads a list up to the first gap (`IndexedElementsBinder`).
 fn without_number(neighbour: &Neighbour) -> Option<Finding> {
-    if neighbour.has_other_files {
+    if neighbour.has_unread_files {
         return None;
     }
 
@@ -359,7 +365,8 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
             // `without_number` reports the others.
             let base = neighbour::matched_prefix(program.cluster_name_key, name.key())
                 .filter(|base| base.contains(|c: char| c.is_ascii_digit()))?;
-            let is_address = |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| relaxed_name(rest) == key);
+            let is_address =
+                |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| relaxed_name(rest) == key);
             (!neighbour.settings.iter().any(is_address)).then_some((name, base))
         })?;
     let variable = program.variable_for_key(&format!("{base}{key}"));
@@ -403,7 +410,8 @@ fn without_name(neighbour: &Neighbour) -> Option<Finding> {
                 .key(link.servers.name.as_str());
             return Some(finding);
         };
-        let is_same = |other: &&&Setting| other.value.known().is_some_and(|o| name.value.known() == Some(o));
+        let is_same =
+            |other: &&&Setting| other.value.known_str().is_some_and(|o| name.value.known_str() == Some(o));
         if let Some(other) = named.iter().find(is_same) {
             let message =
                 format!("{} does not start: two of its clusters have the same name", neighbour.title());

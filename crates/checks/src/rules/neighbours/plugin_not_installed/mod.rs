@@ -13,7 +13,8 @@ use kraftlint_model::uncertainty::doubts::Doubt;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for worker in &cx.model.neighbours {
-        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| worker.non_blank_setting(key));
+        let own =
+            ["key.converter", "value.converter"].into_iter().filter_map(|key| worker.non_blank_setting(key));
         let severity = if worker.is_started_by_image { Severity::Error } else { Severity::Warning };
         out.extend(
             own.filter_map(|class| no_converter(&class.value)).map(|finding| finding.severity(severity)),
@@ -27,7 +28,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !cx.model.process(at).is_some_and(|process| is_untouched(neighbour, process)) {
             continue;
         }
-        let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| neighbour.non_blank_setting(key));
+        let own = ["key.converter", "value.converter"]
+            .into_iter()
+            .filter_map(|key| neighbour.non_blank_setting(key));
         let own: Vec<&Text> = own.map(|setting| &setting.value).collect();
         out.extend(own.iter().find(|class| lacks(neighbour, class)).map(|class| {
             finding(neighbour, class, "does not start")
@@ -73,7 +76,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
     let is_plain = is_stock
         && process.build.is_none()
         && !process.has_pre_start
-        && process.needs.is_empty()
+        && process.implicit_dependencies.is_empty()
         && !cx.model.doubts_about(at, DoubtAspect::Files).any(is_copied_in)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
         && !process.actions().mentions_any(&["curl", "wget", "install"]);
@@ -89,7 +92,10 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
 
 /// One of the usual converters with a typo, or in the wrong one of Kafka's packages; or a serializer. No image has such a converter.
 fn no_converter(class: &Text) -> Option<Finding> {
-    let name = class.known().map(str::trim).filter(|name| is_qualified_name(name) && !CONVERTERS.contains(name))?;
+    let name = class
+        .known_str()
+        .map(str::trim)
+        .filter(|name| is_qualified_name(name) && !CONVERTERS.contains(name))?;
     let is_known = starts_with_any(name, &["org.apache.kafka.", "io.confluent.kafka."]);
     if is_known
         && let Some(format) = ["Serializer", "Deserializer"].iter().find_map(|end| name.strip_suffix(end))
@@ -160,5 +166,5 @@ fn lacks(neighbour: &Neighbour, class: &Text) -> bool {
     // `JsonConverter` alone is enough for Kafka's own classes.
     !plugins.is_empty()
         && no_converter(class).is_none()
-        && class.known().is_some_and(|class| class.contains('.') && !has(class.trim()))
+        && class.known_str().is_some_and(|class| class.contains('.') && !has(class.trim()))
 }

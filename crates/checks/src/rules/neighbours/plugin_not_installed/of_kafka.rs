@@ -63,12 +63,13 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
         return None;
     }
 
-    let folders = worker.non_blank_setting("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
+    let folders =
+        worker.non_blank_setting("plugin.path").map_or(Some(""), |setting| setting.value.known_str())?;
     let has =
         |folder: &str| !folder.is_empty() && (path::is_below(FOLDER, folder) || folder.starts_with(FOLDER));
     let is_class_path = |v: &Variable| {
         v.name.as_str() == "CLASSPATH"
-            && v.value.as_ref().is_none_or(|v| v.known().is_none_or(|v| v.contains(FOLDER)))
+            && v.value.as_ref().is_none_or(|v| v.known_str().is_none_or(|v| v.contains(FOLDER)))
     };
     if folders.split(',').any(|folder| has(folder.trim().trim_end_matches('/')))
         || cx.model.process(worker.process?)?.environment.iter().any(is_class_path)

@@ -45,7 +45,7 @@ const TOPICS: [Topics; 4] = [
         // A name with dots is another cluster's.
         created_by: |connector| {
             let servers = connector.settings.get("confluent.topic.bootstrap.servers")?;
-            servers.known().is_some_and(|servers| !servers.contains('.')).then_some(servers)
+            servers.known_str().is_some_and(|servers| !servers.contains('.')).then_some(servers)
         },
     },
 ];

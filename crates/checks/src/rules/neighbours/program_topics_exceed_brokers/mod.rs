@@ -18,8 +18,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
     // MirrorMaker belongs to several clusters.
     let is_mirror = |n: &&Neighbour| n.program.name == mirror_maker::PROGRAM.name;
     for neighbour in beside(cx).filter(|n| !is_mirror(n)).chain(cx.mirrors()) {
-        let topics =
-            neighbour.program.topics.iter().filter(|topic| topic.created != TopicCreationTime::Capped);
+        let topics = neighbour
+            .program
+            .topics
+            .iter()
+            .filter(|topic| topic.created != TopicCreationTime::CappedAtBrokerCount);
         let mut too_high: Vec<(&ProgramTopic, u32, Option<&Setting>)> = topics
             .filter_map(|topic| {
                 let (factor, setting) = factor(cx, neighbour, topic)?;
@@ -74,7 +77,7 @@ fn finding(
                  brokers.",
                 join_all(&names)
             ))
-            .key(names.first().map_or(first.key, String::as_str)),
+            .key(names.first().map_or(first.factor_key, String::as_str)),
     )
 }
 
@@ -82,7 +85,7 @@ fn finding(
 pub(super) fn name_of(neighbour: &Neighbour, topic: &ProgramTopic, setting: Option<&Setting>) -> String {
     match setting {
         Some(setting) => setting.name.as_str().to_owned(),
-        None if neighbour.process.is_some() => neighbour.program.variable_for_key(topic.key),
-        None => topic.key.to_owned(),
+        None if neighbour.process.is_some() => neighbour.program.variable_for_key(topic.factor_key),
+        None => topic.factor_key.to_owned(),
     }
 }

@@ -20,9 +20,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         let mut profiles =
             cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);
         let is_answered = |link: NeighbourConnection<'_>| {
-            cx.connections()
-                .iter()
-                .any(|c| link.servers.value.span().contains(c.address.span()) && c.answer().is_some())
+            cx.connections().iter().any(|c| {
+                link.servers.value.span().contains(c.address.span()) && c.answering_broker().is_some()
+            })
         };
         let stays = |n: &Neighbour| {
             n.connections().all(is_answered)

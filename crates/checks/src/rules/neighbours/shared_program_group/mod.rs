@@ -32,7 +32,7 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
         let mut groups =
             client.settings_as(ClientKind::Consumer).filter_map(|settings| settings.get("group.id"));
         groups.find_map(|setting| {
-            let id = setting.value.known()?.trim();
+            let id = setting.value.known_str()?.trim();
             let (worker, group) = workers.iter().find(|(n, group)| value(n, group.id) == Some(id))?;
             let message = format!("{} is in the group {id} of {}", mention(&client.name), worker.title());
             let finding = Finding::at(Code::KL813, setting.place(), message)
@@ -160,7 +160,7 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &WorkerGroup) -> Opti
         }
         match &mount.source {
             MountSource::Bind(written, _) | MountSource::Volume(written) => {
-                found.push(written.known()?.to_owned())
+                found.push(written.known_str()?.to_owned())
             }
             _ => return None,
         }
@@ -169,7 +169,7 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &WorkerGroup) -> Opti
     found.extend(words.filter(|word| is_plugin(word)).map(str::to_owned));
     found.push(match &process.build {
         Some(build) => format!("{:?} {:?}", build.folder, build.dockerfile.as_ref().map(|d| d.as_str())),
-        None => ImageReference::parse(process.image.as_ref()?.known()?).name.to_owned(),
+        None => ImageReference::parse(process.image.as_ref()?.known_str()?).name.to_owned(),
     });
     found.order();
     Some(found)

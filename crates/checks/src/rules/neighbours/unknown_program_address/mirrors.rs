@@ -9,8 +9,10 @@ const KEY: &str = "dedicated.mode.enable.internal.rest";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
-    let by_file: HashMap<FileId, &Neighbour> =
-        mirrors.filter(|n| n.is_complete && n.non_blank_setting(KEY).is_none()).map(|n| (n.anchor.file, n)).collect();
+    let by_file: HashMap<FileId, &Neighbour> = mirrors
+        .filter(|n| n.is_complete && n.non_blank_setting(KEY).is_none())
+        .map(|n| (n.anchor.file, n))
+        .collect();
     if by_file.is_empty() {
         return;
     }
@@ -41,14 +43,14 @@ fn flows(mirror: &Neighbour) -> Option<Vec<(&str, &str)>> {
     };
     let settings = mirror.settings.iter().filter(|setting| decides(setting.key()));
     let mut all: Vec<_> =
-        settings.map(|s| Some((s.key(), s.value.known()?.trim()))).collect::<Option<_>>()?;
+        settings.map(|s| Some((s.key(), s.value.known_str()?.trim()))).collect::<Option<_>>()?;
     all.order();
     Some(all)
 }
 
 fn judge(nodes: &[(&Neighbour, &Process)]) -> Option<Finding> {
     let copies = |process: &Process| {
-        process.workload().count.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
+        process.workload().count.as_ref().and_then(|n| n.known_str()?.trim().parse().ok()).unwrap_or(1)
     };
     let count = nodes.iter().map(|(_, process)| copies(process)).fold(0, u32::saturating_add);
     if count < 2 {

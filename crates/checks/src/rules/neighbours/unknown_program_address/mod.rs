@@ -38,14 +38,14 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let replicas = process.workload().count.as_ref()?;
     // Swarm may give each replica its own group: `{{.Task.Slot}}`.
     if let Some(id) = neighbour.non_blank_setting(group.id.0)
-        && id.value.known().is_none_or(|id| id.contains("{{"))
+        && id.value.known_str().is_none_or(|id| id.contains("{{"))
     {
         return None;
     }
 
     let count = replicas.number::<u32>().filter(|count| *count > 1)?;
     let setting = neighbour.non_blank_setting(group.advertised_host_key)?;
-    let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
+    let host = setting.value.known_str().filter(|host| !host.contains(['{', '$']))?;
     let name = setting.name.as_str();
     let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
     let message = format!("{all} replicas of {} advertise the same address, {host}", neighbour.title());
@@ -60,7 +60,9 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
 
 /// Both say that they are reached at one address, so the others never reach one of them.
 fn same_address(a: &Neighbour, b: &Neighbour, group: &WorkerGroup) -> Option<Finding> {
-    let host = |n: &'_ Neighbour| Some(n.non_blank_setting(group.advertised_host_key)?.value.known()?.trim().to_lowercase());
+    let host = |n: &'_ Neighbour| {
+        Some(n.non_blank_setting(group.advertised_host_key)?.value.known_str()?.trim().to_lowercase())
+    };
     let shared =
         host(a).filter(|shared| !is_loopback(host_in(shared)) && host(b).as_ref() == Some(shared))?;
     // Projects with a service of the same name are usually alternatives.
@@ -76,7 +78,8 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &WorkerGroup) -> Option<Fin
     if ports(a) != ports(b) {
         return None;
     }
-    let (first, second) = (a.non_blank_setting(group.advertised_host_key)?, b.non_blank_setting(group.advertised_host_key)?);
+    let (first, second) =
+        (a.non_blank_setting(group.advertised_host_key)?, b.non_blank_setting(group.advertised_host_key)?);
     let message = format!("{a} and {b} both advertise {shared} to their group");
     let finding = Finding::at(Code::KL814, second.place(), message)
         .label("also the address of another member")
@@ -97,7 +100,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Worke
     }
 
     let setting: &Setting = from.non_blank_setting(group.advertised_host_key)?;
-    let whole = setting.value.known()?.trim().to_lowercase();
+    let whole = setting.value.known_str()?.trim().to_lowercase();
     let host = host_in(&whole);
     let (own, other) = (from.process?, to.process?);
     let label = match cx.model.resolve_from(Some(other), host) {
@@ -105,7 +108,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Worke
         _ if host.contains('_') && group.description == connect::CLUSTER => {
             "Java rejects an underscore in the host of a URL"
         }
-        ResolvedHost::Own if is_loopback(host) => "this is each container itself",
+        ResolvedHost::OwnStack if is_loopback(host) => "this is each container itself",
         ResolvedHost::Outside(name)
             if !name.contains(['.', ':'])
                 && cx.model.is_undefined_host(own.deployment, &name)

@@ -79,7 +79,7 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
     let asks = center.settings.iter().find(|s| {
         let address = s.value.as_str().rsplit('/').next().unwrap_or_default();
         let host = address.split(':').next().unwrap_or_default();
-        let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));
+        let called = center.process.and_then(|from| cx.model.process_with_host_name(from.deployment, host));
         is_cluster(s.name.as_str()) && called == Some(at)
     })?;
     let name = &process.name;

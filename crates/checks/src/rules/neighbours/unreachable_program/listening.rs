@@ -13,7 +13,7 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
         |port: &PortMapping| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
     let process = web.process;
     if !web.neighbour.is_complete
-        || process.instance.ports_incomplete
+        || process.instance.may_have_more_ports
         || process.instance.ports.iter().any(targets)
     {
         return None;
@@ -47,7 +47,9 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
 /// It accepts connections from its own container only.
 pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
     // Karapace has its host alone.
-    let Some(setting) = web.neighbour.non_blank_setting("listeners").or_else(|| web.neighbour.non_blank_setting("host")) else {
+    let Some(setting) =
+        web.neighbour.non_blank_setting("listeners").or_else(|| web.neighbour.non_blank_setting("host"))
+    else {
         return by_default(web);
     };
     let host = |entry: &'_ str| -> Option<String> {
@@ -55,7 +57,7 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Finding> {
             .map_or(Some(entry), |(_, rest)| Some(rest.rsplit_once(':')?.0));
         host.map(|host| host.trim().to_owned())
     };
-    let hosts: Option<Vec<String>> = setting.value.known()?.split(',').map(host).collect();
+    let hosts: Option<Vec<String>> = setting.value.known_str()?.split(',').map(host).collect();
     let hosts =
         hosts.filter(|hosts| !hosts.is_empty() && hosts.iter().all(|host| address::is_loopback(host)))?;
     let message = format!(
@@ -101,7 +103,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
 
     let test = web.process.health_words()?;
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
-    let (host, port) = url.known()?.rsplit_once(':')?;
+    let (host, port) = url.known_str()?.rsplit_once(':')?;
     let is_own_host = address::is_loopback(host) || web.process.has_host_name(host);
     if !is_own_host || !web.lacks(port.parse().ok()?) {
         return None;
@@ -129,7 +131,8 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Finding> {
     let (test, setting) = (web.process.health_words()?, web.neighbour.non_blank_setting("listeners")?);
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let [(_, own)] = urls(&setting.value).try_into().ok()?;
-    let ((asked, port), (host, own_port)) = (url.known()?.rsplit_once(':')?, own.known()?.rsplit_once(':')?);
+    let ((asked, port), (host, own_port)) =
+        (url.known_str()?.rsplit_once(':')?, own.known_str()?.rsplit_once(':')?);
     let has_fallback =
         test.words.iter().any(|word| word.as_str().replace("|| exit 1", "").contains(['|', ';']));
     (address::is_loopback(asked)
@@ -159,7 +162,7 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
     }
     let port = model.health_checks(web.at).iter().find_map(|check| match check.test {
         HealthTest::Connect(port) | HealthTest::Get(port) => {
-            web.lacks(port.known()?.parse().ok()?).then_some(port)
+            web.lacks(port.known_str()?.parse().ok()?).then_some(port)
         }
         HealthTest::Run(..) => None,
     })?;
@@ -185,10 +188,11 @@ pub(super) fn only_https(registry: &Neighbour) -> Option<Finding> {
 
     let listeners = registry.non_blank_setting("listeners")?;
     let is_chosen = registry.settings.iter().any(|s| s.key().contains("inter.instance"));
-    if is_chosen || !listeners.value.known()?.split(',').all(|entry| entry.trim().starts_with("https://")) {
+    if is_chosen || !listeners.value.known_str()?.split(',').all(|entry| entry.trim().starts_with("https://"))
+    {
         return None;
     }
-    let name = registry.written_like(listeners, "inter.instance.protocol");
+    let name = registry.key_spelled_like(listeners, "inter.instance.protocol");
     let message =
         format!("{} only listens with https, but expects other instances to use http", registry.title());
     let help =

@@ -166,7 +166,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str, &'m Text)> {
     let is_as_sent = |connector: &&Connector| {
         let mut parts = cx.sources.name(connector.class.file()).rsplitn(5, ['/', '.', '-', '_']).take(4);
-        !parts.any(by_name::is_outside_compose)
+        !parts.any(by_name::is_non_compose_environment)
     };
     let connectors: Vec<&Connector> = cx.model.connectors.iter().filter(is_as_sent).collect();
     let of_connectors = connectors.into_iter().flat_map(|connector| {
@@ -190,7 +190,7 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
     };
     let requests = cx
         .model
-        .requests()
+        .connector_requests()
         .filter(move |(_, request)| !model.scripts.get(request.url.file()).is_some_and(is_for_both));
     of_connectors.chain(requests.filter_map(|(at, request)| Some((at?, "command", &request.url)))).chain(
         cx.model.processes().flat_map(|(at, process)| {
@@ -229,7 +229,7 @@ fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
     let set = port_setting(neighbour);
     let mut ports: Vec<u16> = match set {
         Some(setting) => {
-            let ends = setting.value.known()?.split(',').filter_map(|entry| {
+            let ends = setting.value.known_str()?.split(',').filter_map(|entry| {
                 let end = entry.trim().trim_end_matches('/').rsplit(':').next()?;
                 end.parse().ok()
             });
@@ -270,7 +270,7 @@ fn is_in_browser(process: &Process) -> bool {
     let name = process.image.as_ref().map_or("", |image| ImageReference::parse(image.as_str()).name);
     PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
         let proxy = process.variable("PROXY");
-        !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_true))
+        !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known_str).is_some_and(is_true))
     })
 }
 
@@ -296,18 +296,22 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
         name.starts_with("KAFKA_CONFLUENT_") && cx.model.node_of(at).is_some_and(is_plain)
             || is_for_plain_converter(name)
     };
-    let variables =
-        process.environment.iter().filter(|v| (!is_bystander || !v.from_file) && !is_unread(v.name.as_str()));
+    let variables = process
+        .environment
+        .iter()
+        .filter(|v| (!is_bystander || !v.is_from_env_file) && !is_unread(v.name.as_str()));
     // If another service needs another value, the one in the file is for the host.
     let is_for_host = |v: &Variable| {
-        if !v.from_file || cx.model.neighbour_of(at).is_some() {
+        if !v.is_from_env_file || cx.model.neighbour_of(at).is_some() {
             return false;
         }
 
         let overrides = |s: &Process| {
-            s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
+            s.environment.iter().any(|own| !own.is_from_env_file && own.name.as_str() == v.name.as_str())
         };
-        cx.model.deployment_of(at).is_some_and(|p| p.processes.iter().any(overrides) && p.is_from_shared_env_file(v))
+        cx.model
+            .deployment_of(at)
+            .is_some_and(|p| p.processes.iter().any(overrides) && p.is_from_shared_env_file(v))
     };
     let has_url = |v: &&Variable| {
         v.value.as_ref().is_some_and(|value| value.as_str().contains("://")) && !is_for_host(v)

@@ -28,7 +28,7 @@ pub(super) fn astray(
     name: &str,
     url: Slice<'_>,
 ) -> Option<Finding> {
-    let (host, port) = url.known()?.rsplit_once(':')?;
+    let (host, port) = url.known_str()?.rsplit_once(':')?;
     let (caller, port) = (cx.model.process(at)?, port.parse().ok()?);
     let request = Request { cx, here, at, caller, name, url, host, port };
     let found = if address::is_loopback(host) {
@@ -114,13 +114,17 @@ impl Request<'_> {
     fn for_unknown_name(&self) -> Option<Finding> {
         let Self { cx, at, host, port, .. } = *self;
         let is_meant = |web: &Web<'_>| {
-            web.is_like(host) && web.at != at && web.ports.contains(&port) && cx.model.is_unknown_to(at, host)
+            web.is_like(host)
+                && web.at != at
+                && web.ports.contains(&port)
+                && cx.model.cannot_resolve(at, host)
         };
         // A name that ends in a number may be another instance of the same program.
         let is_numbered = host.ends_with(|c: char| matches!(c, '1'..='9'));
         let web = self.here.iter().find(|web| {
             let name = web.process.name.as_str();
-            relaxed_name(name) == relaxed_name(host) || is_meant(web) && (!is_numbered || is_host_typo(name, host))
+            relaxed_name(name) == relaxed_name(host)
+                || is_meant(web) && (!is_numbered || is_host_typo(name, host))
         })?;
         let ResolvedHost::Outside(name) = cx.model.resolve_from(Some(at), host) else { return None };
         if !cx.model.is_undefined_host(at.deployment, &name) {
@@ -167,7 +171,7 @@ impl Request<'_> {
     /// The port of the program that is published as the one that is asked.
     fn published(&self, web: &Web<'_>) -> Option<u16> {
         let mut ports = web.process.instance.ports.iter().filter(|p| p.publishes(self.port));
-        ports.find_map(|p| p.target_of(self.port)).filter(|target| web.ports.contains(target))
+        ports.find_map(|p| p.container_port_for(self.port)).filter(|target| web.ports.contains(target))
     }
 
     /// `right`: the port to use instead.
@@ -187,14 +191,14 @@ pub(super) fn other_scheme(
     scheme: &str,
     url: Slice<'_>,
 ) -> Option<Finding> {
-    let (host, port) = url.known()?.rsplit_once(':')?;
+    let (host, port) = url.known_str()?.rsplit_once(':')?;
     let neighbour = here.iter().find(|web| web.process.has_host_name(host))?.neighbour;
     let setting = neighbour.non_blank_setting("listeners");
     let right = match setting {
         Some(setting) => {
             let listener = setting
                 .value
-                .known()?
+                .known_str()?
                 .split(',')
                 .map(str::trim)
                 .find(|l| l.rsplit(':').next() == Some(port))?;

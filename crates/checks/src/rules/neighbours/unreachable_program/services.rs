@@ -16,8 +16,10 @@ fn services<'m>(
 
 /// The ports at which pods reach the program under the name of this Service. Without an address of its own, it leads straight to the pod.
 fn ports(web: &Web<'_>, service: &KubernetesService) -> Vec<u16> {
-    let leading =
-        service.ports.iter().filter(|port| port.number().is_none_or(|target| web.ports.contains(&target)));
+    let leading = service
+        .ports
+        .iter()
+        .filter(|port| port.target_number().is_none_or(|target| web.ports.contains(&target)));
     if service.is_headless { web.ports.clone() } else { leading.map(|port| port.port).collect() }
 }
 
@@ -35,7 +37,7 @@ pub(super) fn explains(cx: &Context<'_>, web: &Web<'_>, port: u16) -> bool {
 pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Finding> {
     let [service] = Vec::from_iter(services(cx, web))[..] else { return None };
     let [port] = service.ports.as_slice() else { return None };
-    let (target, own) = (port.number().filter(|target| web.lacks(*target))?, web.ports.first()?);
+    let (target, own) = (port.target_number().filter(|target| web.lacks(*target))?, web.ports.first()?);
     let (name, title) = (service.name.as_str(), web.neighbour.title());
     let message = format!(
         "the Service {name} forwards port {} to port {target}, but {title} listens on port {own}",

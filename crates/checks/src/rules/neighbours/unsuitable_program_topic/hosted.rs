@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Finding> {
-    let service = hosted::service(servers(neighbour)?.split(',').next()?)?;
+    let service = hosted::service_at(servers(neighbour)?.split(',').next()?)?;
     let allowed = service.replication_factor?;
     let topics = neighbour.program.topics.iter();
     let mut refused: Vec<_> = topics

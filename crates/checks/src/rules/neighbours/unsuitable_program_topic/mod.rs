@@ -27,7 +27,7 @@ pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
         let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
         let set: Vec<_> = keys
             .filter_map(|(key, _)| neighbour.non_blank_setting(key))
-            .filter(|s| s.value.known().is_some_and(|name| !placeholder::has_placeholder(name)))
+            .filter(|s| s.value.known_str().is_some_and(|name| !placeholder::has_placeholder(name)))
             .collect();
         let mut pairs = set.iter().enumerate().flat_map(|(i, a)| set.iter().skip(i + 1).map(move |b| (a, b)));
         let Some((first, second)) = pairs.find(|(a, b)| a.value.as_str() == b.value.as_str()) else {
@@ -49,12 +49,12 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     const TOPIC: &str = "apicurio.kafkasql.topic";
     let name = neighbour.non_blank_setting(TOPIC).map_or("kafkasql-journal", |s| s.value.as_str());
     let is_new = ReleaseRange::since(&[3, 1, 3]).contains(&neighbour.release) == Some(true);
-    if neighbour.program.name != APICURIO || !is_new || topic.name.known() != Some(name) {
+    if neighbour.program.name != APICURIO || !is_new || topic.name.known_str() != Some(name) {
         return None;
     }
     let is_wrong = |(key, value): &&(Text, Text)| match key.as_str() {
-        "cleanup.policy" => value.known().is_some_and(|v| v.contains("compact")),
-        "retention.ms" | "retention.bytes" => value.known().is_some_and(|v| v.trim() != "-1"),
+        "cleanup.policy" => value.known_str().is_some_and(|v| v.contains("compact")),
+        "retention.ms" | "retention.bytes" => value.known_str().is_some_and(|v| v.trim() != "-1"),
         _ => false,
     };
     let (key, value) = topic.configs.iter().find(is_wrong)?;
@@ -72,10 +72,10 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
 
 /// `KafkaConfigBackingStore`, `TopicAdmin.verifyTopicCleanupPolicyOnlyCompact`, `KafkaStore.verifySchemaTopic`.
 fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Finding> {
-    let name = topic.name.known()?;
+    let name = topic.name.known_str()?;
     let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
     let is_it = |(key, default): &&(&str, Option<&str>)| match neighbour.non_blank_setting(key) {
-        Some(setting) => setting.value.known().map(str::trim) == Some(name),
+        Some(setting) => setting.value.known_str().map(str::trim) == Some(name),
         None => *default == Some(name) && neighbour.is_complete,
     };
     let (key, _) = { keys }.find(is_it)?;
@@ -90,7 +90,7 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
     };
     let has_one = matches!(*key, "config.storage.topic" | "kafkastore.topic" | "topic.name");
     if let Some(partitions) =
-        topic.partitions.as_ref().filter(|p| has_one && p.known().is_some_and(|p| p.trim() != "1"))
+        topic.partitions.as_ref().filter(|p| has_one && p.known_str().is_some_and(|p| p.trim() != "1"))
     {
         let message = format!("{title} needs one partition in the topic {name}, not {partitions}");
         let help = "The application exits if the topic has more partitions, because the order of its records matters. \
@@ -98,7 +98,7 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Findi
         return finding(partitions.slice(), message, "must be 1", help.to_owned());
     }
     let policy = policy(topic);
-    if policy.map_or(has_policy, |value| value.known().is_none_or(|value| value.trim() == "compact")) {
+    if policy.map_or(has_policy, |value| value.known_str().is_none_or(|value| value.trim() == "compact")) {
         return None;
     }
     let place = policy.map_or(topic.name.slice(), Text::slice);

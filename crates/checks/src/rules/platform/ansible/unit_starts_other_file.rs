@@ -7,7 +7,7 @@ pub(super) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.host.is_none() {
         return;
     }
-    let Some(paths) = &node.other_file else { return };
+    let Some(paths) = &node.config_path_mismatch else { return };
 
     let message =
         format!("{node} starts with {}, but its settings are written to {}", paths.started, paths.written);

@@ -9,9 +9,9 @@ pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
-    let (alias, name) = (node.alias.as_ref()?, node.host.as_ref()?.name.as_str());
+    let (alias, name) = (node.cp_ansible_alias.as_ref()?, node.host.as_ref()?.name.as_str());
     // A full name, or the short form of the alias, probably resolves too.
-    let may_resolve = name.contains(['.', ':']) || alias.known()?.split('.').next() == Some(name);
+    let may_resolve = name.contains(['.', ':']) || alias.known_str()?.split('.').next() == Some(name);
     if may_resolve || name == "localhost" || node.versions.is_subset_of(VersionSet::since((4, 4, 0))) {
         return None;
     }
@@ -21,9 +21,9 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let mut entries = Vec::new();
     for controller in cx.members().filter(|member| member.is_controller()) {
         let host = controller
-            .alias
+            .cp_ansible_alias
             .as_ref()
-            .map_or(Some(controller.host.as_ref()?.name.as_str()), |own| own.known())?;
+            .map_or(Some(controller.host.as_ref()?.name.as_str()), |own| own.known_str())?;
         let port = controller.controller_listeners()?.first()?.port()?;
         entries.push(format!("{}@{host}:{port}", controller.id()?));
     }

@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn on_network(cx: &OneNode<'_>, network: &ComposeNetwork) -> Option<Finding> {
     let (node, name) = (cx.node, network.name.as_str());
     let written = cx.process_of(node)?.instance.address_on(name)?;
-    let own = written.known()?.trim().parse().ok()?;
+    let own = written.known_str()?.trim().parse().ok()?;
 
     let mut subnets = network.subnets.iter().filter(|subnet| !subnet.as_str().contains(':')).peekable();
     let first = *subnets.peek()?;

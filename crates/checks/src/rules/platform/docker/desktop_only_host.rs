@@ -28,7 +28,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         on_loopback(cx, link.to?, &link.address.setting.value, link.address.host()?, link.address.port()?)
     }));
     let sent = cx.connections().iter().filter_map(|connection| {
-        let (CallerLocation::Container(at), answer) = (connection.location, connection.answer()?) else {
+        let (CallerLocation::Container(at), answer) = (connection.location, connection.answering_broker()?)
+        else {
             return None;
         };
         let (setting, advertised) = answer.node.advertised()?;
@@ -52,7 +53,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let deployment = cx.model.deployment_of(node.process).filter(|p| p.is_workflow())?;
     let (_, advertised) = node.advertised()?;
-    let listener = advertised.iter().find(|l| l.host.known() == Some(HOST))?;
+    let listener = advertised.iter().find(|l| l.host.known_str() == Some(HOST))?;
     let mut added = deployment.processes.iter().flat_map(|process| &process.instance.extra_hosts);
     if added.any(|(name, _)| name.as_str() == HOST) || cx.model.is_in_doubt(node, DoubtAspect::Names, HOST) {
         return None;
@@ -73,7 +74,7 @@ fn asked_by_client<'m>(cx: &OneCluster<'m>) -> Option<(&'m Text, u16)> {
     let clients = cx.clients();
     clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
         let (_, port) = value
-            .known()
+            .known_str()
             .filter(|servers| servers.contains(HOST))?
             .split(',')
             .find_map(|server| server.trim().split_once(HOST))?;

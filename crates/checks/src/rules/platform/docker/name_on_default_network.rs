@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_run = process.has_own_addresses()
         && process.instance.networks.iter().all(|n| n == "bridge")
         && !process.instance.networks.is_empty();
-    let is_script = by_name::is_for_shell(cx.sources.name(process.file));
+    let is_script = by_name::has_shell_script_name(cx.sources.name(process.file));
     if !(is_mode || is_run && is_script)
         || !process.instance.extra_hosts.is_empty()
         || !process.instance.links.is_empty()
@@ -27,7 +27,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_host =
         |host: &str| process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
     let Some(voter) =
-        voters.iter().find(|v| v.address.host.known().is_some_and(|h| is_own(h) && !is_host(h)))
+        voters.iter().find(|v| v.address.host.known_str().is_some_and(|h| is_own(h) && !is_host(h)))
     else {
         return;
     };
@@ -54,7 +54,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// A client that a script starts without `--network`, and that asks for the broker's container.
 pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        let (CallerLocation::Container(at), Some(answer)) = (connection.location, connection.answer()) else {
+        let (CallerLocation::Container(at), Some(answer)) =
+            (connection.location, connection.answering_broker())
+        else {
             continue;
         };
         if !cx.model.platform(at).starts_one_by_one() {

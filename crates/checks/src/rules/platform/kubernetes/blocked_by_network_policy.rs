@@ -18,7 +18,7 @@ enum Direction {
 impl Direction {
     /// Strimzi adds a policy of its own for incoming connections, and Bitnami's chart for both directions.
     fn is_opened_for(self, cx: &Context<'_>, node: &Node) -> bool {
-        cx.model.is_from_values(node)
+        cx.model.is_from_bitnami_values(node)
             || (self == Direction::Ingress && cx.model.strimzi_cluster(node).is_some())
     }
 
@@ -40,7 +40,7 @@ struct End<'m> {
 impl<'m> End<'m> {
     fn of(cx: &Context<'m>, node: &'m Node) -> End<'m> {
         let namespace = match &node.operator_member {
-            Some(member) => member.object.namespace.as_ref().and_then(Text::known),
+            Some(member) => member.object.namespace.as_ref().and_then(Text::known_str),
             None => node.process.and_then(|at| cx.model.namespace(at)),
         };
         End { labels: labels(cx, node), namespace }
@@ -95,7 +95,8 @@ impl<'m> Isolation<'m> {
                     || (policy.namespace.is_empty() && !policy.selects_all_pods()))
                 && (end.namespace.is_some() || !policy.selects_all_pods() || is_beside())
         };
-        let nearest = policies.iter().copied().filter(is_certain).min_by_key(|policy| policy.selects_all_pods())?;
+        let nearest =
+            policies.iter().copied().filter(is_certain).min_by_key(|policy| policy.selects_all_pods())?;
         Some(Isolation { direction, end, policies, nearest })
     }
 
@@ -219,8 +220,8 @@ fn selects(cx: &Context<'_>, policy: &NetworkPolicy, node: &Node) -> Option<bool
     match labels(cx, node) {
         Some(all) => policy.selects(all),
         // Only some of the labels of an operator are known, which is not enough for an expression.
-        None if policy.pods.iter().flatten().any(|(_, wanted)| wanted.contains(' ')) => None,
-        None => operator_labels::fit(policy.pods.as_deref()?, &operator_labels::of(cx.model, node)),
+        None if policy.pod_selector.iter().flatten().any(|(_, wanted)| wanted.contains(' ')) => None,
+        None => operator_labels::fit(policy.pod_selector.as_deref()?, &operator_labels::of(cx.model, node)),
     }
 }
 
@@ -239,7 +240,7 @@ fn labels<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Labels> {
 
 /// The other nodes, and the other pods of this one. A pod always reaches itself.
 fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
-    let has_copies = cx.model.copies(node).is_some_and(|copies| copies > 1);
+    let has_copies = cx.model.instance_count(node).is_some_and(|copies| copies > 1);
     let others = cx.members().filter(|other| {
         if *other == node {
             has_copies
@@ -296,7 +297,7 @@ fn clients<'m>(
         .iter()
         .filter_map(|connection| {
             let (CallerLocation::Container(at), answer) =
-                (connection.location, connection.answer().filter(|answer| answer.node == node)?)
+                (connection.location, connection.answering_broker().filter(|answer| answer.node == node)?)
             else {
                 return None;
             };

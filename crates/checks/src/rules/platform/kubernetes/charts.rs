@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         out.push(finding.severity(ignored_setting_cost::severity(is_costly)).key(&one.path));
     }
-    out.extend(notes.left_out.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
+    out.extend(notes.missing_dependencies.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
 }
 
 pub(super) fn typo(place: Span, path: &str, meant: &str) -> Finding {

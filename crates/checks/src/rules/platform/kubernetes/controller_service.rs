@@ -11,8 +11,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(node).filter(|_| node.is_controller()) else { return };
 
     for caller in [node].into_iter().chain(cx.some_peers(node)) {
-        for asked in
-            link_address::readable(caller).iter().filter(|asked| is_for_controller(asked, caller, node))
+        for asked in link_address::readable_quorum_entries(caller)
+            .iter()
+            .filter(|asked| is_for_controller(asked, caller, node))
         {
             let host = asked.address.host.as_str();
             let mut ways =
@@ -39,7 +40,7 @@ fn is_for_controller(asked: &LinkAddress<'_>, caller: &Node, node: &Node) -> boo
 fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &KubernetesService) -> bool {
     let name = service.name.as_str();
     let Some((pod, process)) = cx.model.pod(caller).zip(cx.process_of(caller)) else { return false };
-    let may_be = |text: &Text, wanted: &str| text.known().is_none_or(|known| known == wanted);
+    let may_be = |text: &Text, wanted: &str| text.known_str().is_none_or(|known| known == wanted);
     if !address::is_name_of_service(host, name)
         || process.instance.extra_hosts.iter().any(|(alias, _)| may_be(alias, host))
     {

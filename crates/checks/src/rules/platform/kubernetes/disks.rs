@@ -60,12 +60,13 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> 
 fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Finding> {
     let (node, process, folder) = (cx.node, cx.process_of(cx.node)?, volume.new_folder.as_ref()?);
     let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, DoubtAspect::Owners, path.as_str());
-    let may_be_root = process.init_may_change_rights() || process.user.is_some() || node.image.is_before_3_0;
+    let may_be_root =
+        process.init_may_change_permissions() || process.user.is_some() || node.image.is_before_3_0;
     if may_be_root || may_change_owner(folder) || may_change_owner(&volume.target) {
         return None;
     }
 
-    let path = folder.known()?;
+    let path = folder.known_str()?;
     let message = format!(
         "{} cannot write to {path} if Kubernetes creates this directory, because it is then owned by root",
         node.title()
@@ -122,7 +123,7 @@ fn has_class(volume: &PodVolume, words: &[&str]) -> bool {
 fn severity_on(cx: &OneNode<'_>, disk: &PodVolume) -> Severity {
     let is_local = cx.model.resources_of(cx.node).is_some_and(|resources| resources.is_local);
     // A node on its own hardly ever runs anywhere else.
-    let count = cx.model.pod(cx.node).and_then(|pod| pod.count.as_ref());
+    let count = cx.model.pod(cx.node).and_then(|pod| pod.replicas.as_ref());
     let is_alone = count.is_none_or(|count| count.as_str() == "1")
         && cx.node.voters().is_none_or(|(_, voters)| voters.len() < 2);
     let is_default = disk.class().is_none_or(|class| class == "standard");

@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let typos =
             object.misspelt.iter().map(|(key, meant)| misspelt(object, key.as_str(), key.place(), meant));
         let twice = object
-            .namesake
+            .duplicate_of
             .map(|first| taken(object, object.name.span()).related(first, "first defined here"));
         for mut finding in found.into_iter().map(|(_, finding)| finding).chain(typos).chain(twice) {
             let own = cx.model.nodes_of(cx.at).filter(|node| object.span.contains(node.anchor));
@@ -60,7 +60,7 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
             format!("must be {}", wanted.describe()),
             retype(*found, *wanted).to_owned(),
         ),
-        FieldFlaw::Lacks(keys) => {
+        FieldFlaw::MissingFields(keys) => {
             let keys = join_all(keys);
             (format!("{path} is missing {keys}"), format!("needs {keys}"), format!("Add {keys}."))
         }
@@ -75,7 +75,7 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
         FieldFlaw::Removed(advice) => {
             (format!("{path} does not exist in API v1"), "unknown field".to_owned(), (*advice).to_owned())
         }
-        FieldFlaw::SelectsOthers(label) => (
+        FieldFlaw::SelectorMismatch(label) => (
             format!("its selector requires the label {label}, which its pods do not have"),
             "does not match the pod template".to_owned(),
             format!("Set {label} in spec.template.metadata.labels."),

@@ -111,8 +111,9 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
 fn below_ordinary_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let (node, readiness) = (cx.node, pod.readiness?);
     let voters = voters_of_controller(node)?;
-    let (voter, service) =
-        voters.iter().find_map(|voter| Some((voter, cx.model.ordinary_service_in(node, voter.host()?)?)))?;
+    let (voter, service) = voters
+        .iter()
+        .find_map(|voter| Some((voter, cx.model.non_headless_service_in(node, voter.host()?)?)))?;
     if !service.is_ready_only || is_only_voter(pod, &voters, voter.host()?) || !waits_for_broker(cx, node) {
         return None;
     }
@@ -204,7 +205,7 @@ fn through_own_services(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
 /// The Service called `host`, if it only routes to ready pods, and its pod is not ready before a controller is elected.
 fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m KubernetesService> {
     let target = match cx.model.resolve(cx.node, host) {
-        ResolvedHost::Own => cx.node,
+        ResolvedHost::OwnStack => cx.node,
         ResolvedHost::Node(node) => node,
         _ => return None,
     };
@@ -219,7 +220,8 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let HealthTest::Run(words, script) = readiness_test(cx, node)? else { return None };
     let command = deciding(words, script)?;
     let [asked] = asked(command)?.try_into().ok()?;
-    let goes_on = tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change_settings(node);
+    let goes_on =
+        tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change_settings(node);
     let sent = node
         .advertised_listeners()
         .into_iter()
@@ -256,7 +258,7 @@ fn knows_itself(cx: &OneNode<'_>, pod: &Pod, host: &str) -> bool {
 /// A StatefulSet starts no further pods until the first one is ready.
 fn one_by_one(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let (node, port) = (cx.node, pod.awaited_port.as_ref()?);
-    let count = pod.count.as_ref()?;
+    let count = pod.replicas.as_ref()?;
     let is_several = count.as_str().trim().parse::<usize>().is_ok_and(|count| count > 1);
     let voters = voters_of_controller(node)?;
     if !is_several || voters.len() < 2 || !opens_after_election(node, port.number()) {

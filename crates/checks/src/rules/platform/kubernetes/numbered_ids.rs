@@ -17,7 +17,7 @@ pub(crate) fn advise(cx: &Context<'_>, found: &mut [Finding]) {
         _ => None,
     };
     // Bitnami's chart has values for that.
-    let is_numbered = |node: &&Node| model.ordinal(node).is_some() && !model.is_from_values(node);
+    let is_numbered = |node: &&Node| model.ordinal(node).is_some() && !model.is_from_bitnami_values(node);
     let pods = std::cell::LazyCell::new(|| -> HashMap<NodeRef, &Node> {
         model.nodes.iter().filter(is_numbered).map(|node| (node.node_ref, node)).collect()
     });

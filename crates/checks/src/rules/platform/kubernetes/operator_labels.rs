@@ -5,7 +5,9 @@ use kraftlint_model::Operator;
 
 /// Empty if no operator makes the node.
 pub(super) fn of(model: &Model, node: &Node) -> Vec<(String, String)> {
-    let (Some(member), Some(process)) = (&node.operator_member, model.process_of(node)) else { return Vec::new() };
+    let (Some(member), Some(process)) = (&node.operator_member, model.process_of(node)) else {
+        return Vec::new();
+    };
     let cluster = &member.object.name;
 
     let labels = match member.operator {

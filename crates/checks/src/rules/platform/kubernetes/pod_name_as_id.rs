@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some((pod, process)) = cx.model.pod(cx.node).zip(cx.process_of(cx.node)) else { return };
-    let known = cx.node.id_setting().filter(|id| id.value.known().is_some());
+    let known = cx.node.id_setting().filter(|id| id.value.known_str().is_some());
     if known.is_some() && !cx.model.has_name_as_id(cx.node) {
         return;
     }

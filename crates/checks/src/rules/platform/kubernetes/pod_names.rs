@@ -74,7 +74,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
     }
 
     let (setting, listeners) = node.advertised()?;
-    let between = listeners.names().find(|name| node.is_between_brokers(name))?;
+    let between = listeners.names().find(|name| node.is_inter_broker_listener(name))?;
     let written = cx.sources.text(setting.value.place());
     let mut names =
         pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
@@ -99,72 +99,74 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Findin
 /// Reports an address such as `$(POD_NAME).kafka:9092` if the Service is not the StatefulSet's, or the pod does not open the port.
 fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
     let set = pod.stateful_set.as_ref()?;
-    if !pod.starts_as_usual(node) {
+    if !pod.has_predictable_start(node) {
         return None;
     }
 
-    let (right, own) = (set.service.known()?, cx.process_of(node)?.instance.numbered_name());
+    let (right, own) = (set.service.known_str()?, cx.process_of(node)?.instance.numbered_name());
 
-    node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened_listener: opened }| {
-        let (first, rest) = listener.host.split_once(b'.')?;
-        if !first.has_hole() && Some(first.as_str()) != own.as_deref() {
-            return None;
-        }
-
-        let (service, more) =
-            rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
-        let name = service.known()?;
-        // Each pod may have a Service of its own, in a namespace of this name.
-        if more.split('.').next() == Some("svc") || pod.has_own_services() {
-            return None;
-        }
-
-        // `….kafka.example.com` is a public name.
-        let is_full = more.split('.').nth(1) == Some("svc");
-        let space = node.process.and_then(|at| cx.model.namespace(at));
-        if !is_full && !more.is_empty() && more != space.unwrap_or("default") {
-            return None;
-        }
-
-        let finding = if name == right {
-            // Another container of the pod may open the port.
-            if cx.model.shares_localhost(node.process?) {
-                return None;
-            }
-            let (port, own) = (listener.port()?, opened.port()?);
-            let (_, listeners) = node.listeners()?;
-            if listeners.iter().any(|other| other.port().is_none_or(|opened| opened == port)) {
+    node.advertised_listeners().into_iter().find_map(
+        |AdvertisedListener { setting, listener, opened_listener: opened }| {
+            let (first, rest) = listener.host.split_once(b'.')?;
+            if !first.has_hole() && Some(first.as_str()) != own.as_deref() {
                 return None;
             }
 
-            let message = format!("{node} advertises port {port} on each pod, but listens on port {own}");
-            Finding::at(Code::KL226, listener.port_text, message)
+            let (service, more) =
+                rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
+            let name = service.known_str()?;
+            // Each pod may have a Service of its own, in a namespace of this name.
+            if more.split('.').next() == Some("svc") || pod.has_own_services() {
+                return None;
+            }
+
+            // `….kafka.example.com` is a public name.
+            let is_full = more.split('.').nth(1) == Some("svc");
+            let space = node.process.and_then(|at| cx.model.namespace(at));
+            if !is_full && !more.is_empty() && more != space.unwrap_or("default") {
+                return None;
+            }
+
+            let finding = if name == right {
+                // Another container of the pod may open the port.
+                if cx.model.shares_localhost(node.process?) {
+                    return None;
+                }
+                let (port, own) = (listener.port()?, opened.port()?);
+                let (_, listeners) = node.listeners()?;
+                if listeners.iter().any(|other| other.port().is_none_or(|opened| opened == port)) {
+                    return None;
+                }
+
+                let message = format!("{node} advertises port {port} on each pod, but listens on port {own}");
+                Finding::at(Code::KL226, listener.port_text, message)
             .label("nothing listens on this port")
             .related_value(opened.entry, "the listener")
             .help(format!(
                 "Advertise port {own}. A pod's DNS name resolves directly to the pod, so the port mappings \
                  of a Service do not apply."
             ))
-        } else {
-            let is_service = is_full || names(cx, node).any(|own| own == name);
-            if !is_service || cx.model.is_in_doubt(node, DoubtAspect::Names, name) {
-                return None;
-            }
+            } else {
+                let is_service = is_full || names(cx, node).any(|own| own == name);
+                if !is_service || cx.model.is_in_doubt(node, DoubtAspect::Names, name) {
+                    return None;
+                }
 
-            let message = format!(
-                "{node} advertises each pod under the Service {name}, but the pods only have DNS names \
+                let message = format!(
+                    "{node} advertises each pod under the Service {name}, but the pods only have DNS names \
                  under {right}"
-            );
-            Finding::at(Code::KL227, service, message)
-                .label("provides no DNS names for the pods")
-                .related_text(&set.service, "provides the pods' DNS names")
-                .help(format!(
-                    "Use the Service {right} instead. Otherwise clients and the other brokers get an \
+                );
+                Finding::at(Code::KL227, service, message)
+                    .label("provides no DNS names for the pods")
+                    .related_text(&set.service, "provides the pods' DNS names")
+                    .help(format!(
+                        "Use the Service {right} instead. Otherwise clients and the other brokers get an \
                      UnknownHostException."
-                ))
-        };
-        Some(finding.key(setting.key()))
-    })
+                    ))
+            };
+            Some(finding.key(setting.key()))
+        },
+    )
 }
 
 /// The manifests have Services, but not the one whose name a broker advertises.
@@ -175,7 +177,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Finding> 
     }
 
     let workload = cx.process_of(node)?.name.as_str();
-    let of_set = pod.stateful_set.as_ref().and_then(|set| set.service.known());
+    let of_set = pod.stateful_set.as_ref().and_then(|set| set.service.known_str());
     let (host, name) = listeners.iter().find_map(|listener| {
         let host = listener.host.as_str();
         let is_inside = |name: &str| {
@@ -213,7 +215,8 @@ fn unresolved(cx: &Context<'_>, host: Slice<'_>, message: String) -> Finding {
     let beside = |used: Span| {
         host.spans().into_iter().filter(move |part| cx.sources.line(*part) == cx.sources.line(used))
     };
-    let Some(usage) = start.uses().next().filter(|usage| beside(usage.span).next().is_some()) else {
+    let Some(usage) = start.variable_references().next().filter(|usage| beside(usage.span).next().is_some())
+    else {
         return Finding::at(Code::KL227, host, message).label(LABEL);
     };
 
@@ -234,7 +237,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
     let (at, workload) = (node.process?, process.name.as_str());
     let is_unknown = |host: &Slice<'_>| {
-        host.known().is_some_and(|host| {
+        host.known_str().is_some_and(|host| {
             host.bytes().all(|b| b.is_ascii_lowercase() || b == b'-')
                 && !host.is_empty()
                 && !address::is_loopback(host)
@@ -256,7 +259,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
             let (setting, listeners) = node.advertised()?;
             let host = listeners
                 .iter()
-                .filter(|l| node.is_between_brokers(l.name))
+                .filter(|l| node.is_inter_broker_listener(l.name))
                 .map(|l| l.host)
                 .find(is_unknown)?;
             (Code::KL227, host, setting.key(), "advertises")
@@ -284,9 +287,9 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &ClientConnection<'_>) -> 
     else {
         return None;
     };
-    let (caller, host) = (caller_of(connection), address::host_port(connection.address)?.host);
+    let (caller, host) = (caller_of(connection), address::parse_host_port(connection.address)?.host);
     if let Some(found) = other_namespace(cx, broker, host)
-        && connection.answer().is_none()
+        && connection.answering_broker().is_none()
     {
         return Some(
             wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),

@@ -28,16 +28,16 @@ pub(super) fn without_pods(cx: &Context<'_>, node: &Node, setting: &Setting) -> 
 
     let mut first = None;
     for entry in setting.value.slice().split(b',') {
-        let host = address::host_port(entry.trim())?.host;
+        let host = address::parse_host_port(entry.trim())?.host;
         let is_elsewhere = setting.key() == KEY && other_namespace(cx, controller, host).is_some();
-        if !is_elsewhere && !is_missing(cx, node, set, host.known()?)? {
+        if !is_elsewhere && !is_missing(cx, node, set, host.known_str()?)? {
             return None;
         }
         first.get_or_insert(host);
     }
 
     let (host, key) = (first?, setting.key());
-    let right = format!("{}-{}.{}", set.name.known()?, set.first_ordinal, set.service.known()?);
+    let right = format!("{}-{}.{}", set.name.known_str()?, set.first_ordinal, set.service.known_str()?);
     let message =
         format!("{host} does not resolve in Kubernetes, and no other name in {key} points to a controller");
     let finding = Finding::at(Code::KL119, host, message)
@@ -71,7 +71,7 @@ fn is_missing(cx: &Context<'_>, node: &Node, set: &StatefulSet, host: &str) -> O
         return None;
     }
 
-    let is_of_set = service == set.service.known()?;
+    let is_of_set = service == set.service.known_str()?;
     Some(match pod {
         Some(pod) if set.ordinal_in(pod).is_some() => !is_of_set,
         Some(pod) if is_of_set => !cx.model.nodes_of(at.deployment).any(|other| is_in_set(cx, other, pod)),

@@ -17,7 +17,7 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
 
-    let replicas = pod.count.as_ref()?;
+    let replicas = pod.replicas.as_ref()?;
     let count: u32 = replicas.number().filter(|n| *n > 1)?;
     let (id, setting) = (node.id()?, node.id_setting()?);
     let message = format!("node id {id} is used by all {count} pods of {node}");

@@ -8,7 +8,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     {
         let (variable, service) = (&link.variable, link.service.as_str());
         let image = ImageReference::parse(link.image.as_str()).name;
-        let why = match link.is_port {
+        let why = match link.is_read_as_port {
             true => format!(
                 "The image expects a port number in {variable}, but Kubernetes sets that variable to the \
                  Service's address (`tcp://…`)."
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .label(format!("makes Kubernetes set {variable} in every pod"))
             .related_text(
                 &link.image,
-                if link.is_port { "its port" } else { "this image rejects the variable" },
+                if link.is_read_as_port { "its port" } else { "this image rejects the variable" },
             )
             .help(format!("Set `enableServiceLinks: false` in the pod spec, or rename the Service. {why}"))
             .key(variable.as_str());

@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let ways = cx.model.pods().flat_map(|(node, pod)| pod.service_ports().map(move |way| (node, way)));
     for (node, (service, way)) in ways {
         let Some((_, listeners)) = node.listeners() else { continue };
-        let Some(target) = way.number() else { continue };
+        let Some(target) = way.target_number() else { continue };
         if listeners.iter().any(|listener| listener.port().is_none_or(|port| port == target)) {
             continue;
         }
@@ -151,7 +151,7 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
         return None;
     }
 
-    let target = way.number()?;
+    let target = way.target_number()?;
     let is_inner = |a: &&AdvertisedListener<'_>| {
         let host = a.listener.host.as_str();
         is_for_pods(host) || ways.iter().any(|(service, _)| host == service.name.as_str())
@@ -162,8 +162,9 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
     let right = meant.opened_listener.port()?;
 
     // A name for the port may be that of the right one.
-    let may_lead_there =
-        |(service, other): &Way<'_>| service.is_public && other.number().is_none_or(|own| own == right);
+    let may_lead_there = |(service, other): &Way<'_>| {
+        service.is_public && other.target_number().is_none_or(|own| own == right)
+    };
     if meant.listener.host().is_none_or(|host| !host.contains('.') || address::is_loopback(host))
         || ways.iter().any(may_lead_there)
     {
@@ -200,7 +201,7 @@ fn is_for_pods(host: &str) -> bool {
 /// A `nodePort` that leads to no listener, or to one that sends clients to an address inside of Kubernetes.
 fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<Finding> {
     let (node, service) = (cx.node, own.name.as_str());
-    let (outer, target) = (way.node_port.as_ref()?, way.number()?);
+    let (outer, target) = (way.node_port.as_ref()?, way.target_number()?);
     let port = outer.as_str().parse::<u16>().ok()?;
     let (setting, listeners) =
         node.listeners().filter(|(_, all)| !all.may_have_more && all.iter().all(|l| l.port().is_some()))?;

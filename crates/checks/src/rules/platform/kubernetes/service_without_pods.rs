@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let has_port =
             |port: &u16| node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(*port));
         let services = cx.model.resources_of(node).into_iter().flat_map(|resources| &resources.services);
-        for service in services.filter(|service| !service.stray_labels.is_empty()) {
+        for service in services.filter(|service| !service.unmatched_labels.is_empty()) {
             let name = service.name.as_str();
             let is_its = pod.stateful_set.as_ref().is_some_and(|set| set.service.as_str() == name)
                 || service.ports.iter().any(|port| has_port(&port.port));
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             };
             // The pods that it is for may be in another folder.
-            if !service.stray_labels.contains(&(key.clone(), value.clone()))
+            if !service.unmatched_labels.contains(&(key.clone(), value.clone()))
                 || !seen.insert(service.selector_place)
             {
                 continue;

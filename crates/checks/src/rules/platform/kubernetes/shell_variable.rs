@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (node, pod) in cx.model.pods() {
-        let Some((span, written)) = pod.shell_variables.first() else { continue };
+        let Some((span, written)) = pod.unexpanded_variables.first() else { continue };
         if pod.may_change_settings(node) {
             continue;
         }
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if ["listeners", "advertised.listeners", "controller.quorum.voters"].into_iter().any(is_address) {
             finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config));
         }
-        for (span, _) in pod.shell_variables.iter().skip(1) {
+        for (span, _) in pod.unexpanded_variables.iter().skip(1) {
             finding = finding.related(*span, "and here");
         }
         out.push(cx.about(node, finding));
@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .process
             .and_then(|at| cx.model.pod_of(at))
             .into_iter()
-            .flat_map(|pod| &pod.shell_variables);
+            .flat_map(|pod| &pod.unexpanded_variables);
         // Many programs replace `${NAME}` themselves.
         let mut left = references.filter(|(_, written)| written.starts_with("$("));
         out.extend(left.next().map(|(span, written)| finding(&program.title(), *span, written)));

@@ -53,8 +53,9 @@ fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {
 fn edited_config_map(cx: &OneNode<'_>, out: &mut Sink) {
     for command in cx.model.pod(cx.node).into_iter().flat_map(|pod| &pod.commands) {
         let edits = command.actions.edits();
-        let Some((file, mount)) =
-            edits.iter().find_map(|edit| Some((&edit.file, command.read_only_mount(edit.file.known()?)?)))
+        let Some((file, mount)) = edits
+            .iter()
+            .find_map(|edit| Some((&edit.file, command.read_only_mount(edit.file.known_str()?)?)))
         else {
             continue;
         };

@@ -31,20 +31,21 @@ fn wrong_port(
     set: &StatefulSet,
 ) -> Option<Finding> {
     let node = list.node;
-    if node.id().is_some() || !node.is_controller() || !pod.starts_as_usual(node) {
+    if node.id().is_some() || !node.is_controller() || !pod.has_predictable_start(node) {
         return None;
     }
 
     let prefix = format!("{}-", set.name.as_str());
-    let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == ResolvedHost::Own;
+    let is_own =
+        |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == ResolvedHost::OwnStack;
     let mut own = cx.links.listed_on(node).iter().filter(|link| link.address.host().is_some_and(is_own));
     own.find_map(|link| voter_address::finding(&[link]))
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.
 fn name(list: &NodeWithVoters<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
-    let (own, service) = (set.name.known()?, set.service.known()?);
-    let is_only = pod.count.as_ref().is_none_or(|count| count.as_str().trim() == "1");
+    let (own, service) = (set.name.known_str()?, set.service.known_str()?);
+    let is_only = pod.replicas.as_ref().is_none_or(|count| count.as_str().trim() == "1");
     let (voter, host) = list.voters.iter().find_map(|voter| {
         let host = voter.host()?.to_owned();
         let (pod, rest) = host.split_once('.').unwrap_or((&host, ""));
@@ -74,7 +75,8 @@ fn name(list: &NodeWithVoters<'_>, pod: &Pod, set: &StatefulSet) -> Option<Findi
 
 /// The node's own entry has the name that its pod had before an overlay or a release added a prefix or a suffix.
 fn former_name(cx: &OneCluster<'_>, list: &NodeWithVoters<'_>, set: &StatefulSet) -> Option<Finding> {
-    let (own, service, number) = (set.name.known()?, set.service.known()?, cx.model.ordinal(list.node)?);
+    let (own, service, number) =
+        (set.name.known_str()?, set.service.known_str()?, cx.model.ordinal(list.node)?);
     let voter = list.voters.get(list.node.id()?)?;
     let host = voter.host()?;
     let mut parts = host.split('.');

@@ -31,14 +31,14 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let setting =
         node.settings.get(KEY).filter(|setting| is_read && setting.origin != SettingOrigin::Image)?;
     let servers = voter::bootstrap_servers(setting.value.slice());
-    let is_local = |host: Slice<'_>| host.known().map(address::is_loopback);
+    let is_local = |host: Slice<'_>| host.known_str().map(address::is_loopback);
     let (listed, voters) = node.voters()?;
     let is_elsewhere =
         servers.iter().all(|s| s.address.as_ref().and_then(|a| is_local(a.host)) == Some(true))
             && voters.iter().all(|v| is_local(v.address.host) == Some(false));
 
     let has_own_address = |host: Slice<'_>| {
-        host.known().is_some_and(|host| {
+        host.known_str().is_some_and(|host| {
             !host.is_empty() && !address::is_wildcard(host) && !address::is_loopback(host)
         })
     };
@@ -100,7 +100,9 @@ fn may_be_unseen_controller(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
     let Some(to) = link.to else { return true };
     let theirs = cx.links.listed_on(to);
     let may_list = theirs.is_empty()
-        || theirs.iter().any(|other| other.address.port().is_none_or(|port| Some(port) == link.address.port()));
+        || theirs
+            .iter()
+            .any(|other| other.address.port().is_none_or(|port| Some(port) == link.address.port()));
     to.stack != NetworkStack::Container && may_list
 }
 

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A server that is not in the files may know the leader, and one that is blocked has its own finding.
     let is_open = |node: &&Node| {
         let links = cx.links.listed_on(node);
-        let is_known = bootstrap_servers(node).is_some_and(|setting| setting.value.known().is_some());
+        let is_known = bootstrap_servers(node).is_some_and(|setting| setting.value.known_str().is_some());
         !is_known
             || links.is_empty()
             || links.iter().any(|link| !link.is_identified || link.barrier().is_some())

@@ -15,7 +15,8 @@ pub(super) fn clashing<'m>(cx: &OneCluster<'_>, nodes: &[&'m Node]) -> Vec<&'m N
 pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Result<(), Inconclusive> {
     let Some(running) = nodes.iter().find(|node| !cx.model.is_scaled_to_zero(node)) else { return Ok(()) };
     let is_elsewhere = |node: &Node| advertised(node).zip(advertised(running)).is_some_and(|(a, b)| a != b);
-    let Some(parked) = nodes.iter().find(|node| cx.model.is_scaled_to_zero(node) && is_elsewhere(node)) else {
+    let Some(parked) = nodes.iter().find(|node| cx.model.is_scaled_to_zero(node) && is_elsewhere(node))
+    else {
         return Ok(());
     };
 

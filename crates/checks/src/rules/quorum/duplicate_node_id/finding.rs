@@ -6,7 +6,7 @@ use crate::base::lookups::extra_controller::has_own_place;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::{free_id, is_on_loopback, is_own_address, listed, lists_id_twice};
 use crate::base::prelude::*;
-use kraftlint_model::snapshots::cluster_state::address_of;
+use kraftlint_model::snapshots::cluster_state::normalised_listeners;
 
 pub(super) const WHY: &str = "Nodes with the same id cannot all join the cluster.";
 
@@ -17,7 +17,8 @@ pub(super) fn report_duplicates(
     meant_ids: &HashMap<NodeRef, String>,
 ) -> Option<Finding> {
     let known = node_to_change(cx, id, duplicates)?;
-    let node = duplicates.iter().copied().find(|node| meant_ids.contains_key(&node.node_ref)).unwrap_or(known);
+    let node =
+        duplicates.iter().copied().find(|node| meant_ids.contains_key(&node.node_ref)).unwrap_or(known);
     let mut finding = match shared_mount(cx, node, duplicates) {
         Some(mount) => at_mount(id, node, duplicates, mount, meant_ids.get(&node.node_ref)),
         None => at_id(cx, id, node, duplicates),
@@ -48,8 +49,9 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
         voter.is_some_and(|voter| is_own_address(cx.model, node, &voter)) || has_own_place(cx.model, node)
     };
 
-    let runs_with_voter =
-        |node: &Node| cx.members().any(|other| other.may_be_controller() && cx.model.run_together(other, node));
+    let runs_with_voter = |node: &Node| {
+        cx.members().any(|other| other.may_be_controller() && cx.model.run_together(other, node))
+    };
 
     let holder = holder(cx, id, duplicates).map(|(node, _)| node.node_ref);
     let keeper = duplicates.iter().min_by_key(|node| {
@@ -61,9 +63,9 @@ fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> 
 /// The only node with the listeners that the saved state has for `id`, and the place that shows it.
 fn holder<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<(&'m Node, Span)> {
     let broker = cx.state()?.brokers.get(&id)?;
-    let address = address_of(broker.advertised()?)?;
+    let address = normalised_listeners(broker.advertised_listeners()?)?;
 
-    let mut there = duplicates.iter().filter(|node| node.address_in_files().as_ref() == Some(&address));
+    let mut there = duplicates.iter().filter(|node| node.normalised_listeners().as_ref() == Some(&address));
     let node = *there.next()?;
     there.next().is_none().then_some((node, broker.span))
 }

@@ -126,7 +126,7 @@ fn was_compared(
     };
 
     let is_further_copy = by_id.get(&id).is_none_or(|nodes| !nodes.contains(&node));
-    if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
+    if is_further_copy || cx.model.instance_count(node).is_none_or(|copies| copies > 1) {
         let what =
             format!("it is not known how many instances of {node} run, and all would have the id {id}");
         return Err(Inconclusive::to_supply(what, node.anchor, GapKind::UnknownReplicas));

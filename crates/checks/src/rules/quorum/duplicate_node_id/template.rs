@@ -5,7 +5,8 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let (Some(quorum), Some(setting), Some(id @ 0..)) = (node.quorum_of_group, node.id_setting(), node.id())
+    let (Some(quorum), Some(setting), Some(id @ 0..)) =
+        (node.group_quorum_span, node.id_setting(), node.id())
     else {
         return;
     };

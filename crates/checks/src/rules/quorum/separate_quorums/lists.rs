@@ -76,7 +76,7 @@ pub(super) fn differ(cx: &Context<'_>, formatted: &[(&Node, &Text)]) -> Option<F
 /// Leaves out a list that has an unknown part, or that the tool refuses.
 fn grouped<'m>(formatted: &[(&'m Node, &'m Text)]) -> Vec<List<'m>> {
     let mut by_entries: HashMap<Vec<&str>, List<'m>> = HashMap::default();
-    for &(node, text) in formatted.iter().filter(|(_, text)| text.known().is_some()) {
+    for &(node, text) in formatted.iter().filter(|(_, text)| text.known_str().is_some()) {
         let Ok(voters) = storage_tool::initial_controllers(text.slice()) else { continue };
         let mut entries = Vec::from_iter(voters.iter().map(|voter| unpadded(voter.entry)));
         entries.order();

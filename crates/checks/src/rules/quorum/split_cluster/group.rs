@@ -7,7 +7,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let reported: HashSet<NodeRef> = earlier.flat_map(|finding| finding.nodes.iter().copied()).collect();
 
     let mut groups = Groups::default();
-    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.is_declared && cluster.nodes.len() == 1) {
+    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.is_declared && cluster.nodes.len() == 1)
+    {
         for node in cx.nodes(cluster).filter(|node| !reported.contains(&node.node_ref)) {
             let Some(host) = node.host.as_deref().filter(|host| host.place.is_some()) else { continue };
             if node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id])) {

@@ -71,7 +71,7 @@ impl Kinship {
                 let (name, file) = (NodeNameParts::of_path(&node.name), NodeNameParts::of_path(file));
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
             }
-            Kinship::Numbers => Some(by_name::series(&[file, &node.name].concat())),
+            Kinship::Numbers => Some(by_name::without_digits(&[file, &node.name].concat())),
             Kinship::Place => Some(if node.process.is_some() { file } else { &node.folder }.to_owned()),
             Kinship::Folders => {
                 let is_own = |folder: &&str| !matches!(path::file_name(folder), "config" | "conf" | "kraft");
@@ -283,7 +283,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
 
     let mut nodes: Vec<&Node> = Vec::new();
     for server in &listed {
-        let found = match cx.model.resolve_from(client.process, server.address?.host.known()?) {
+        let found = match cx.model.resolve_from(client.process, server.address?.host.known_str()?) {
             ResolvedHost::Node(node) => Some(node),
             ResolvedHost::Outside(host) => match cx.model.nodes_claiming(&host) {
                 [only] => cx.model.node(*only),
@@ -322,7 +322,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         let mut nodes = cx.nodes(cluster);
         let (Some(node), None) = (nodes.next(), nodes.next()) else { continue };
-        if let Some(key) = likeness(cx, node, by_name::names_host) {
+        if let Some(key) = likeness(cx, node, by_name::is_host_name) {
             alike.add((key, 2), node);
         } else if node.process.is_none()
             && let Some(key) = likeness(cx, node, |name| by_name::host_number(name).is_some())
@@ -347,7 +347,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             .iter()
             .map(|n| {
                 let known = n.cluster_ids.iter().find_map(|id| match &id.value {
-                    IdValue::Known(text) => text.known().map(str::to_owned),
+                    IdValue::Known(text) => text.known_str().map(str::to_owned),
                     _ => None,
                 });
                 known.unwrap_or_else(|| "none".to_owned())
@@ -420,7 +420,7 @@ fn likeness(cx: &Context<'_>, node: &Node, names_host: fn(&str) -> bool) -> Opti
     }
     let process = cx.process_of(node).map_or("", |s| s.name.as_str());
     // In a half-edited copy, the only voter already has the new id.
-    let voters = setting.value.known()?.trim();
+    let voters = setting.value.known_str()?.trim();
     let voters = match (node.id(), voters.split_once('@')) {
         (Some(id), Some((first, rest))) if first == id.to_string() => rest,
         _ => voters,
@@ -431,7 +431,9 @@ fn likeness(cx: &Context<'_>, node: &Node, names_host: fn(&str) -> bool) -> Opti
 /// Is this a controller that lists only itself as a voter?
 fn is_own_quorum(node: &Node) -> bool {
     let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
-    node.is_meant_as_controller() && !voters.may_have_more && voters.iter().map(|voter| voter.id).eq([Some(own)])
+    node.is_meant_as_controller()
+        && !voters.may_have_more
+        && voters.iter().map(|voter| voter.id).eq([Some(own)])
 }
 
 /// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.

@@ -65,7 +65,7 @@ fn is_copy_of(cx: &Context<'_>, node: &Node, first: &Node) -> bool {
 
 /// Kafka ignores a `cluster.id` in a property file, but different ones show that the nodes are meant to be separate.
 fn are_copied_files(nodes: &[&Node]) -> bool {
-    let cluster_ids = nodes.iter().filter_map(|node| node.settings.get("cluster.id")?.value.known());
+    let cluster_ids = nodes.iter().filter_map(|node| node.settings.get("cluster.id")?.value.known_str());
     nodes.iter().all(|node| node.process.is_none() && node.host.is_none())
         && distinct(cluster_ids).len() <= 1
         && have_own_hosts(nodes)
@@ -97,7 +97,7 @@ fn are_shards(cx: &Context<'_>, nodes: &[&Node]) -> bool {
         let [(_, servers)] = client.bootstrap.as_slice() else { continue };
         let servers = kraftlint_knowledge::kafka::voter::bootstrap_servers(servers.slice());
         let [only] = servers.as_slice() else { continue };
-        let Some(host) = only.address.and_then(|address| address.host.known()) else { continue };
+        let Some(host) = only.address.and_then(|address| address.host.known_str()) else { continue };
         if let ResolvedHost::Node(node) = cx.model.resolve_from(client.process, host)
             && node.process != client.process
         {

@@ -12,9 +12,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some(own) = node.id().and_then(|id| node.voters()?.1.get(id)) else { continue };
         // Without a published port it cannot be a machine, and another check says so.
         let may_be_machine = || {
-            own.port()
-                .is_some_and(|port| !matches!(cx.model.through_to_controller(node, port), HostPortTarget::No))
-                || cx.model.on_shared_network(node)
+            own.port().is_some_and(|port| {
+                !matches!(cx.model.host_port_target_for_controller(node, port), HostPortTarget::Unpublished)
+            }) || cx.model.on_shared_network(node)
         };
         if let Some(finding) = judge(cx, Code::KL119, node, own.address.host, is_together)
             && may_be_machine()

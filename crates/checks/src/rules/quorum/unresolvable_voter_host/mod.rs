@@ -58,7 +58,10 @@ fn by_luck(
     let is_dockers = address::is_given_by_docker(address);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
-    let is_published = !matches!(cx.model.through_to_controller(owner, voter.port()?), HostPortTarget::No);
+    let is_published = !matches!(
+        cx.model.host_port_target_for_controller(owner, voter.port()?),
+        HostPortTarget::Unpublished
+    );
     if !is_dockers
         || is_fixed
         || is_published
@@ -117,7 +120,7 @@ fn unresolvable(link: &NodeLink<'_>) -> Option<String> {
 
 /// Whether the name exists, but only on networks that the node is not on.
 fn is_apart(cx: &Context<'_>, list: &NodeWithVoters<'_>, host: &str) -> bool {
-    list.node.process.is_some_and(|at| cx.model.out_of_reach(at, host).is_some())
+    list.node.process.is_some_and(|at| cx.model.unreachable_node_named(at, host).is_some())
 }
 
 fn finding(
@@ -200,5 +203,9 @@ fn finding(
 /// The `container_name` of a node in a Swarm stack, if that is `host`.
 fn ignored_name<'m>(cx: &Context<'m>, node: &Node, host: &str) -> Option<&'m Text> {
     let command = cx.model.stack_deploy(node.process?.deployment)?;
-    command.ignored.iter().map(|option| &option.value).find(|name| name.as_str().eq_ignore_ascii_case(host))
+    command
+        .ignored_options
+        .iter()
+        .map(|option| &option.value)
+        .find(|name| name.as_str().eq_ignore_ascii_case(host))
 }

@@ -39,7 +39,7 @@ pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<Oth
 fn is_published(cx: &Context<'_>, node: &Node, port: u16) -> bool {
     let ports = cx.process_of(node).map(|process| process.instance.ports.as_slice()).unwrap_or_default();
     ports.iter().any(|one| one.target.covers(port))
-        || !matches!(cx.model.through_to_broker(node, port), HostPortTarget::No)
+        || !matches!(cx.model.host_port_target_for_broker(node, port), HostPortTarget::Unpublished)
 }
 
 /// The bootstrap addresses that are `host:port`. `None` if one of their clients may resolve that name, so that it must stay.
@@ -103,7 +103,7 @@ fn in_listener<'m>(node: &Node, setting: &Setting, listener: &Listener<'m>) -> O
 }
 
 fn is_named(written: Slice<'_>, host: &str) -> bool {
-    written.known().is_some_and(|name| name.eq_ignore_ascii_case(host))
+    written.known_str().is_some_and(|name| name.eq_ignore_ascii_case(host))
 }
 
 /// Whether `host` is as unresolvable for `client` as for `owner`. On a further network, another container may have that name.

@@ -9,7 +9,7 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
         .first()
         .filter(|list| list.voters.len() > 1 && list.node.stack == NetworkStack::Container)?;
     let container = |name: &str| match cx.model.resolve(list.node, name) {
-        ResolvedHost::Own if !address::is_loopback(name) => Some(list.node),
+        ResolvedHost::OwnStack if !address::is_loopback(name) => Some(list.node),
         ResolvedHost::Node(node) => Some(node),
         _ => None,
     };
@@ -26,7 +26,10 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
         || cx.process_of(node)?.instance.hostname().is_some()
         || networks.any(|network| suffix.ends_with(network))
         || !matches!(cx.model.resolve(list.node, host), ResolvedHost::Outside(_))
-        || !matches!(cx.model.through_to_controller(node, voter.port()?), HostPortTarget::No);
+        || !matches!(
+            cx.model.host_port_target_for_controller(node, voter.port()?),
+            HostPortTarget::Unpublished
+        );
     // KL116 reports lists that differ.
     if may_work || cx.listed().iter().any(|other| other.text() != list.text()) {
         return None;

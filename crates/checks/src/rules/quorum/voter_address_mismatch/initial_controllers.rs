@@ -25,7 +25,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             && let Some(finding) = wrong_id(link, node)
         {
             (node, blocking(finding))
-        } else if let Some(node) = link.to.filter(|node| link.is_identified && !reported.contains(&node.node_ref))
+        } else if let Some(node) =
+            link.to.filter(|node| link.is_identified && !reported.contains(&node.node_ref))
             && let Some(finding) = wrong_address(cx, link, node)
         {
             // Once there is a leader, the voters tell it their real addresses.
@@ -95,12 +96,15 @@ fn wrong_address(cx: &OneCluster<'_>, link: &NodeLink<'_>, node: &Node) -> Optio
         _ => "Use an address that the other controllers can reach".to_owned(),
     };
 
-    let finding =
-        Finding::at(code, link.address.entry, format!("--initial-controllers lists {} {wrong}", node.title()))
-            .label("where the other controllers look for it")
-            .related_value(listener.entry, "the controller listener")
-            .help("In the first election, the other controllers cannot request this controller's vote.")
-            .advise(format!("{change} in the list of every controller."));
+    let finding = Finding::at(
+        code,
+        link.address.entry,
+        format!("--initial-controllers lists {} {wrong}", node.title()),
+    )
+    .label("where the other controllers look for it")
+    .related_value(listener.entry, "the controller listener")
+    .help("In the first election, the other controllers cannot request this controller's vote.")
+    .advise(format!("{change} in the list of every controller."));
     Some(if barrier.is_about_host() { finding.breaks(&[FoundingCheck::Voters]) } else { finding })
 }
 
@@ -115,9 +119,9 @@ fn is_reached(cx: &OneCluster<'_>, node: &Node) -> bool {
 fn at_own_address<'m>(cx: &OneCluster<'m>, link: &NodeLink<'m>) -> Option<&'m Node> {
     let (node, host) = (link.from, link.address.host()?);
     let is_on_host =
-        !matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown | NetworkStack::Of(_));
+        !matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown | NetworkStack::SharedWith(_));
     let has_host = match cx.model.resolve(node, host) {
-        ResolvedHost::Own => is_on_host || !address::is_loopback(host),
+        ResolvedHost::OwnStack => is_on_host || !address::is_loopback(host),
         ResolvedHost::Outside(host) => is_on_host && cx.model.claims(node, &host),
         ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };

@@ -14,7 +14,7 @@ use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 use kraftlint_reading::text::Equality;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    if cx.links.of_quorum().all(|link| link.barrier().is_none()) {
+    if cx.links.quorum_links().all(|link| link.barrier().is_none()) {
         return;
     }
 
@@ -65,7 +65,8 @@ fn agree(entries: &[&NodeLink<'_>]) -> bool {
     let Some(first) = entries.first().map(|link| link.address.address) else { return false };
     let mut all = entries.iter().map(|link| link.address.address);
     all.all(|one| {
-        one.port.same(first.port, false) != Equality::No && one.host.same(first.host, true) != Equality::No
+        one.port.compare(first.port, false) != Equality::No
+            && one.host.compare(first.host, true) != Equality::No
     })
 }
 
@@ -93,7 +94,7 @@ fn of_template(list: &[NodeLink<'_>]) -> Option<Finding> {
     let first = list.first()?;
     let LinkBarrier::WrongPort { listener: Some(other), .. } = first.barrier()? else { return None };
     let (node, port) = (first.from, first.address.port()?);
-    if !node.is_for_each_voter()
+    if !node.is_template_for_all_voters()
         || first.to != Some(node)
         || list.iter().any(|link| link.address.port() != Some(port))
     {

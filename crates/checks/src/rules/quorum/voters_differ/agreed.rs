@@ -41,7 +41,7 @@ pub(super) fn answer(cx: &FoundingContext<'_>) -> FoundingResult {
 fn share_unknown_hosts(cx: &FoundingContext<'_>) -> bool {
     let spelt = |node: &Node| {
         let list =
-            cx.quorum(node).ok().filter(|list| list.key() == VOTERS && list.value.known().is_none())?;
+            cx.quorum(node).ok().filter(|list| list.key() == VOTERS && list.value.known_str().is_none())?;
         with_variables(cx.model, list.value.slice())
     };
     let mut lists = cx.quorum_users().map(spelt);

@@ -126,7 +126,7 @@ fn may_be_alias(cx: &Context<'_>, from: &Node, difference: &VoterListDifference<
     let may_be_voter = |node: &Node| node.id().is_none() || node.id() == voter.id;
 
     match leads_to(cx.model, from, voter) {
-        ResolvedHost::Own => may_be_voter(from) || is_on_loopback(voter),
+        ResolvedHost::OwnStack => may_be_voter(from) || is_on_loopback(voter),
         ResolvedHost::Node(node) => may_be_voter(node),
         ResolvedHost::Outside(host) => {
             let claims = cx.model.nodes_claiming(&host);

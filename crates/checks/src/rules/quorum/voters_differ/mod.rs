@@ -41,7 +41,8 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
 /// One finding for each voter list that differs from the reference, which is the list most likely to be right.
 fn compare(cx: &OneCluster<'_>) -> Sink {
     let mut out = Sink::new();
-    let lists: Vec<&NodeWithVoters<'_>> = cx.listed().iter().filter(|list| !list.voters.may_have_more).collect();
+    let lists: Vec<&NodeWithVoters<'_>> =
+        cx.listed().iter().filter(|list| !list.voters.may_have_more).collect();
     let Some(reference) = reference::choose(cx, &lists) else { return out };
 
     let agreeing = lists.iter().filter(|list| agree(list, reference));

@@ -43,8 +43,8 @@ fn home<'m>(cx: &WholeRun<'m>, at: ClusterRef, cluster: &'m Cluster) -> Option<H
 
     let mut controllers = cx.nodes(cluster).filter(|node| node.is_meant_as_controller());
     let controller = controllers.next()?;
-    let folder =
-        controllers.fold(controller.folder.as_str(), |folder, node| path::common(folder, &node.folder));
+    let folder = controllers
+        .fold(controller.folder.as_str(), |folder, node| path::common_folder(folder, &node.folder));
     Some(Home { at, cluster, controller, folder })
 }
 

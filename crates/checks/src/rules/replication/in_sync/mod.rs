@@ -48,7 +48,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     // Other machines may have more.
-    let all = if cx.cluster.is_complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
+    let all =
+        if cx.cluster.is_complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
     for pair in &PAIRS {
         let mut alike: Vec<(Relation, Vec<Broker<'_>>)> = Vec::new();
         for node in &brokers {

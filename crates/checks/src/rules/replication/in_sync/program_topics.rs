@@ -65,7 +65,8 @@ fn may_have_own_minimum(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
 /// May a command create all topics of its group?
 fn has_topics_already(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
     let own = neighbour.program.group.as_ref().map_or(&[][..], |group| group.topics);
-    let created = || cx.cluster.topics.iter().filter_map(|topic| cx.model.topics.get(*topic)?.name.known());
+    let created =
+        || cx.cluster.topics.iter().filter_map(|topic| cx.model.topics.get(*topic)?.name.known_str());
     !own.is_empty()
         && created().next().is_some()
         && own

@@ -28,7 +28,7 @@ pub(crate) fn check(_: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
 }
 
 fn too_high(brokers: &Brokers<'_>, node: &Node, setting: &Setting) -> Option<Finding> {
-    let (key, value) = (setting.key(), setting.value.known()?.trim());
+    let (key, value) = (setting.key(), setting.value.known_str()?.trim());
     value.parse().ok().filter(|wanted: &u32| *wanted > brokers.count)?;
     let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
     let finding = Finding::at(Code::KL310, setting.place(), message)

@@ -85,12 +85,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
     }));
 
     let topics = || cx.topics();
-    let factor = |topic: &Topic| topic.replication.as_ref()?.known()?.trim().parse::<u32>().ok();
+    let factor = |topic: &Topic| topic.replication.as_ref()?.known_str()?.trim().parse::<u32>().ok();
     // A script may choose between two commands for a topic, one of them for a larger cluster.
     let file = |topic: &Topic| cx.sources.template_of(topic.span.file);
     let fitting: HashSet<_> = topics()
         .filter(|topic| factor(topic).is_some_and(|factor| factor <= brokers.count))
-        .filter_map(|topic| Some((file(topic), topic.name.known()?)))
+        .filter_map(|topic| Some((file(topic), topic.name.known_str()?)))
         .collect();
     for topic in topics().filter(|topic| !fitting.contains(&(file(topic), topic.name.as_str()))) {
         let Some(replicas) = &topic.replication else { continue };
@@ -125,7 +125,8 @@ fn has_share_groups(cx: &OneCluster<'_>) -> bool {
             || features.any(|feature| feature.as_str().starts_with("share.version"))
     };
     has_share_consumer(cx)
-        || calls(cx).any(|call| call.tool.contains("share-groups") || call.other_arguments.contains("share.version"))
+        || calls(cx)
+            .any(|call| call.tool.contains("share-groups") || call.other_arguments.contains("share.version"))
         || cx.members().any(sets_up)
 }
 

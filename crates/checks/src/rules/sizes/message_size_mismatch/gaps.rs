@@ -9,12 +9,12 @@ use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use crate::rules::sizes::comparison::{ClusterLimits, MessageFit, SOCKET_LIMIT, SizeComparison};
 use crate::rules::sizes::producers::{Producers, UnknownLimitReason};
 use kraftlint_model::clients::size_limits::{ForeignKey, ProducerDoubt};
-use kraftlint_model::{LooseLimit, Topic};
+use kraftlint_model::{Topic, UnattributedSizeLimit};
 use kraftlint_reading::state::{ClusterState, StateNumber};
 
 /// A limit that never takes effect does not show what a producer sends.
 pub(super) fn of_libraries(limits: &ClusterLimits<'_>) -> Result<(), Inconclusive> {
-    let Some(ForeignKey { place, library, effect, advice, .. }) = limits.nearby.foreign else {
+    let Some(ForeignKey { place, library, effect, advice, .. }) = limits.nearby.foreign_key else {
         return Ok(());
     };
     let what = format!("this line sets a size limit under a name that {library} does not use, so {effect}");
@@ -146,7 +146,7 @@ fn why_unsure(reason: ProducerDoubt) -> &'static str {
             "the producer connects to an address that this cluster does not have in these files"
         }
         ProducerDoubt::OtherStage => "the producer's limit is for another stage or profile",
-        ProducerDoubt::OtherPart => "the cluster seems to be for tests, an example or another module",
+        ProducerDoubt::OtherModule => "the cluster seems to be for tests, an example or another module",
         ProducerDoubt::OtherPlatform => "the producer runs in Kubernetes, and this cluster in Compose",
         ProducerDoubt::NotInUse => "the producer's limit seems to be a sample, a test value or overridden",
         ProducerDoubt::TestCode => "the producer's path suggests a test or an example",
@@ -155,7 +155,9 @@ fn why_unsure(reason: ProducerDoubt) -> &'static str {
 
 /// Limits whose value or owner is not known only matter if they may not fit. Returns the highest.
 pub(super) fn of_nearby_producers(limits: &ClusterLimits<'_>) -> Result<i64, Inconclusive> {
-    let Some(LooseLimit { place, bytes }) = limits.nearby.highest_producer_limit else { return Ok(0) };
+    let Some(UnattributedSizeLimit { place, bytes }) = limits.nearby.highest_producer_limit else {
+        return Ok(0);
+    };
     let (what, kind) = match bytes {
         Some(bytes) if bytes <= limits.lowest() => return Ok(bytes),
         Some(bytes) => (
@@ -192,7 +194,9 @@ pub(super) fn of_other_limits(
         return Err(Inconclusive::beyond_files(what, span, GapKind::LimitNotApplied));
     }
 
-    let Some(LooseLimit { place, bytes }) = limits.nearby.lowest_accepting_limit else { return Ok(()) };
+    let Some(UnattributedSizeLimit { place, bytes }) = limits.nearby.lowest_accepting_limit else {
+        return Ok(());
+    };
     let (what, kind) = match bytes {
         Some(bytes) if bytes >= sent => return Ok(()),
         Some(bytes) => (
@@ -218,7 +222,7 @@ pub(super) fn of_other_limits(
 fn of_topic_files(cx: &FoundingContext<'_>, bytes: i64) -> Result<(), Inconclusive> {
     let homes = [Some(cx.at), None];
     for topic in homes.iter().filter_map(|home| cx.model.topic_files.get(home)).flatten() {
-        let Some(limit) = &topic.limit else {
+        let Some(limit) = &topic.max_message_bytes else {
             continue;
         };
         if cx.concerns(topic.file, cx.first) && limit.number::<i64>().is_none_or(|limit| limit < bytes) {
@@ -240,7 +244,7 @@ fn changed_by_command(place: Span) -> Inconclusive {
 pub(super) fn of_commands(cx: &FoundingContext<'_>) -> Result<(), Inconclusive> {
     // Only a state shows whether a command has run.
     let state = cx.state();
-    let is_saved = state.is_some_and(|state| state.defaults.contains_key(MESSAGE_MAX_BYTES));
+    let is_saved = state.is_some_and(|state| state.dynamic_defaults.contains_key(MESSAGE_MAX_BYTES));
     for stored in cx.model.dynamic_settings() {
         if !is_saved && stored.key.as_str() == MESSAGE_MAX_BYTES && cx.concerns(stored.key.file(), cx.first) {
             return Err(changed_by_command(stored.key.span()));
@@ -274,14 +278,14 @@ fn lowest_saved(state: &ClusterState, brokers: &[&Node]) -> Option<StateNumber> 
     let mut all = Vec::new();
     for (_, topic) in state.topics.iter().filter(|(name, _)| !is_internal(name)) {
         let default = StateNumber { value: DEFAULT_LIMIT, span: topic.span };
-        all.extend(topic.own.and_then(|own| own.max_bytes));
+        all.extend(topic.overrides.and_then(|own| own.max_bytes));
         all.extend(topic.in_effect.map(|shown| shown.max_bytes.unwrap_or(default)));
     }
 
-    for node in brokers.iter().filter(|node| state.dynamic(node.id(), MESSAGE_MAX_BYTES).is_none()) {
+    for node in brokers.iter().filter(|node| state.dynamic_value(node.id(), MESSAGE_MAX_BYTES).is_none()) {
         let Some(broker) = node.id().and_then(|id| state.brokers.get(&id)) else { continue };
-        let Some(&span) = broker.listed.get(MESSAGE_MAX_BYTES) else { continue };
-        let at_start = broker.from_file.get(MESSAGE_MAX_BYTES).and_then(|value| value.number());
+        let Some(&span) = broker.listed_keys.get(MESSAGE_MAX_BYTES) else { continue };
+        let at_start = broker.static_settings.get(MESSAGE_MAX_BYTES).and_then(|value| value.number());
         let at_start = at_start.unwrap_or(StateNumber { value: DEFAULT_LIMIT, span });
         if node.lookup(MESSAGE_MAX_BYTES).known() != Some(&at_start.value.to_string()) {
             all.push(at_start);

@@ -48,7 +48,11 @@ fn written<'m>(brokers: &[&'m Node], key: &str) -> Vec<WrittenLimit<'m>> {
         let Some(setting) = node.settings.get(key).filter(|own| own.origin != SettingOrigin::Image) else {
             continue;
         };
-        all.extend(setting.value.known().and_then(number).map(|bytes| WrittenLimit { node, setting, bytes }));
+        all.extend(setting.value.known_str().and_then(number).map(|bytes| WrittenLimit {
+            node,
+            setting,
+            bytes,
+        }));
     }
     all
 }

@@ -137,7 +137,7 @@ impl<'m> Ignored<'m> {
                 (&variable.name, WORKER_KEY, variable.value.as_ref()?)
             }
         };
-        let bytes = number(value.known()?)?;
+        let bytes = number(value.known_str()?)?;
         (bytes > DEFAULT_LIMIT).then_some(Ignored { node, name, key, bytes })
     }
 }
@@ -152,7 +152,7 @@ struct Producer<'m> {
 /// A producer whose settings are all in the files.
 fn fully_known_producer<'m>(cx: &'m OneCluster<'_>, clients: &[&'m Client]) -> Option<Producer<'m>> {
     if let Some(worker) = cx.neighbours().find(|program| is_worker_with_default_limit(cx, program)) {
-        let key = worker.written_like(worker.non_blank_setting("bootstrap.servers")?, WORKER_KEY);
+        let key = worker.key_spelled_like(worker.non_blank_setting("bootstrap.servers")?, WORKER_KEY);
         return Some(Producer { name: &worker.name, anchor: worker.anchor, key });
     }
 

@@ -142,6 +142,6 @@ fn listeners_for_brokers<'n>(cx: &OneCluster<'_>, node: &'n Node) -> Vec<&'n str
 /// Such a broker only has to reach itself.
 fn is_only_broker(cx: &OneCluster<'_>, node: &Node) -> bool {
     cx.cluster.is_complete
-        && cx.model.copies(node) == Some(1)
+        && cx.model.instance_count(node) == Some(1)
         && cx.members().all(|other| other == node || !other.is_broker())
 }

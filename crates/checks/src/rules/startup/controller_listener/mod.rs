@@ -210,5 +210,7 @@ fn starts_on_3_0(node: &Node, name: &str) -> bool {
     let Some(offered) = advertised.named(name) else { return !advertised.names_known() };
 
     let opened = node.listeners().and_then(|(_, all)| all.named(name));
-    opened.is_none_or(|own| own.host.as_str() != offered.host.as_str() || own.port_as_int() != offered.port_as_int())
+    opened.is_none_or(|own| {
+        own.host.as_str() != offered.host.as_str() || own.port_as_int() != offered.port_as_int()
+    })
 }

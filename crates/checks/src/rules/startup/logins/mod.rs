@@ -264,13 +264,14 @@ fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> 
 /// A login that Kafka cannot read, or whose module does not exist.
 fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
     let node = channel.node;
-    let text = known(node, setting).or(Some(setting.value.as_str()).filter(|text| !jaas::has_unknown_structure(text)))?;
+    let text = known(node, setting)
+        .or(Some(setting.value.as_str()).filter(|text| !jaas::has_unknown_structure(text)))?;
     let (refusing, fault) = match jaas::parse(text) {
         Err(fault) => (VersionSet::all(), fault),
         Ok(entry) => {
             let no_module = |release| {
-                let found = class::find(&entry.module, "login-module", release);
-                !matches!(found, ClassLookup::Fits | ClassLookup::Unknown)
+                let found = class::look_up(&entry.module, "login-module", release);
+                !matches!(found, ClassLookup::Usable | ClassLookup::Unknown)
             };
             let refusing = node.versions.iter().filter(|r| no_module(*r)).collect::<VersionSet>();
             (refusing, "names a login module that does not exist")
@@ -302,8 +303,9 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
             && !mount.target.as_str().starts_with("/var/")
     };
     let Some(process) = cx.process_of(node) else { return true };
-    let may_add_jars = |built: &BuiltImage| built.has_run_instruction || built.files.iter().any(may_have_jars);
-    process.build.is_some() && node.built.as_deref().is_none_or(may_add_jars)
+    let may_add_jars =
+        |built: &BuiltImage| built.has_run_instruction || built.files.iter().any(may_have_jars);
+    process.build.is_some() && node.built_image.as_deref().is_none_or(may_add_jars)
         || !node.is_image_known
         || process.variable("CLASSPATH").is_some()
         || process.mounts.iter().any(may_have_jars)

@@ -48,7 +48,7 @@ fn has(channel: &Channel<'_>, end: &str) -> bool {
 
 fn oauth(channel: &Channel<'_>, module: &LoginModule<'_>) -> Option<Lack> {
     let handler = channel.own_key("oauthbearer.sasl.server.callback.handler.class");
-    let validates = channel.node.settings.get(&handler).and_then(|s| s.value.known());
+    let validates = channel.node.settings.get(&handler).and_then(|s| s.value.known_str());
     let is_kafkas =
         validates.is_some_and(|class| class.trim().ends_with(".OAuthBearerValidatorCallbackHandler"));
     if is_kafkas

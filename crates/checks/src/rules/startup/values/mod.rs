@@ -14,7 +14,7 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values::{self, ValueAcceptance};
 use kraftlint_knowledge::kafka::address::is_host_char;
 use kraftlint_knowledge::kafka::catalog::ConfigType;
-use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
+use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ParsedProtocolMap};
 use kraftlint_knowledge::kafka::version::VersionNumbers;
 use kraftlint_knowledge::kafka::{class, placeholder};
 use new_words::allow_for_new_word;
@@ -80,12 +80,12 @@ pub(crate) fn of_topics(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
-    let (key, text) = (key.known()?.trim(), value.known()?.trim());
+    let (key, text) = (key.known_str()?.trim(), value.known_str()?.trim());
     // kafka-configs takes a list in brackets.
     if text.is_empty() || text.contains(['$', '{', '[', '%']) || placeholder::has_placeholder(text) {
         return None;
     }
-    let judgement = accepted_values::judge(ConfigScope::Topic, key, text, VersionSet::all());
+    let judgement = accepted_values::check_acceptance(ConfigScope::Topic, key, text, VersionSet::all());
     if !judgement.is_malformed() {
         return None;
     }
@@ -142,7 +142,9 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
             let releases = VersionSet::from_bits(catalog::known_in(ConfigScope::Server, key));
             open = open.or(if key.starts_with("listener.name.") { VersionSet::all() } else { releases });
         } else if !JUDGED_ELSEWHERE.contains(&key) {
-            open = open.or(accepted_values::judge(ConfigScope::Server, key, value, node.versions).undecided);
+            open = open
+                .or(accepted_values::check_acceptance(ConfigScope::Server, key, value, node.versions)
+                    .undecided);
             if let Some(instances) = Instances::of(key) {
                 let unknown = |name: Slice<'_>| instances.judge(name.as_str()).1.and(instances.asked());
                 open = instances.names_in(setting.value.slice()).map(unknown).fold(open, VersionSet::or);
@@ -173,7 +175,8 @@ fn judge(
     if is_open || JUDGED_ELSEWHERE.contains(&key) {
         return None;
     }
-    let ValueAcceptance { rejecting: refusing, rejection: why, .. } = accepted_values::judge(scope, key, value, versions);
+    let ValueAcceptance { rejecting: refusing, rejection: why, .. } =
+        accepted_values::check_acceptance(scope, key, value, versions);
     let (def, reason) = why?;
     if value.trim().is_empty() && EMPTY_ELSEWHERE.contains(&key) {
         return None;
@@ -224,10 +227,13 @@ fn provider(node: &Node, setting: &Setting) -> Option<(VersionSet, Finding)> {
     let name = setting.key().strip_prefix("config.providers.")?.strip_suffix(".class")?;
     let providers = node.settings.get("config.providers")?;
     list::non_empty_elements(providers.value.slice()).find(|p| p.as_str() == name)?;
-    let text = setting.value.known()?.trim();
+    let text = setting.value.known_str()?.trim();
     let class = catalog::class(text)?;
-    let having =
-        if class.is_of_kind("config-provider") { VersionSet::from_bits(class.releases) } else { VersionSet::NONE };
+    let having = if class.is_of_kind("config-provider") {
+        VersionSet::from_bits(class.releases)
+    } else {
+        VersionSet::NONE
+    };
     let message =
         format!("the value `{text}` of {} is not a configuration provider of this release", setting.key());
     let finding = Finding::at(Code::KL505, setting.place(), message)
@@ -252,7 +258,7 @@ struct Special {
 
 fn special(setting: &Setting) -> Vec<Special> {
     let value = setting.value.slice();
-    let Some(text) = setting.value.known().map(str::trim) else { return Vec::new() };
+    let Some(text) = setting.value.known_str().map(str::trim) else { return Vec::new() };
     let elements = || list::non_empty_elements(value).map(|e| e.as_str().to_owned()).collect::<Vec<_>>();
     let mut out = Vec::new();
     let mut say = |refusing, why: String, help| out.push(Special { refusing, why, help });
@@ -350,7 +356,7 @@ fn special(setting: &Setting) -> Vec<Special> {
         _ => {}
     }
     if let Some(instances) = Instances::of(setting.key()) {
-        for name in instances.names_in(value).filter_map(Slice::known) {
+        for name in instances.names_in(value).filter_map(Slice::known_str) {
             let (taking, open) = instances.judge(name);
             out.push(Special {
                 refusing: instances.asked().without(taking).without(open),
@@ -365,7 +371,7 @@ fn special(setting: &Setting) -> Vec<Special> {
 /// Why Kafka refuses a value of `max.connections.per.ip.overrides`: `CoreUtils.parseCsvMap`, `Integer.parseInt`,
 /// `Utils.validHostPattern`.
 fn connection_overrides(value: &Text) -> Option<String> {
-    let map = ReadProtocolMap::parse(value);
+    let map = ParsedProtocolMap::parse(value);
     let map = map.view(value);
     if map.may_have_more {
         return None;
@@ -383,10 +389,10 @@ fn connection_overrides(value: &Text) -> Option<String> {
         if map.iter().skip(i + 1).any(|later| host_of(later.entry) == host.as_str()) {
             continue;
         }
-        if number.known().is_some_and(|n| n.parse::<i32>().is_err()) {
+        if number.known_str().is_some_and(|n| n.parse::<i32>().is_err()) {
             return Some(format!("has `{number}` where a number is needed"));
         }
-        if host.known().is_some_and(|h| !h.chars().all(is_host_char)) {
+        if host.known_str().is_some_and(|h| !h.chars().all(is_host_char)) {
             return Some(format!("has `{host}` where a host is needed"));
         }
     }
@@ -457,7 +463,9 @@ impl Instances {
             return (VersionSet::since(*since), VersionSet::NONE);
         }
         match catalog::class(name) {
-            Some(class) if class.is_of_kind(self.kind) => (VersionSet::from_bits(class.releases), VersionSet::NONE),
+            Some(class) if class.is_of_kind(self.kind) => {
+                (VersionSet::from_bits(class.releases), VersionSet::NONE)
+            }
             None if class::is_qualified_name(name) => (VersionSet::NONE, VersionSet::all()),
             _ => (VersionSet::NONE, VersionSet::NONE),
         }
@@ -504,12 +512,13 @@ fn form(ty: ConfigType, validator: &str, default: Option<&str>) -> String {
 
 /// The releases whose `ConfigDef` refuses `value` for `key`, and why.
 pub(super) fn refusing(key: &str, value: &str, versions: VersionSet) -> Option<(VersionSet, String)> {
-    let judgement = accepted_values::judge(ConfigScope::Server, key, value, versions);
+    let judgement = accepted_values::check_acceptance(ConfigScope::Server, key, value, versions);
     judgement.rejection.map(|(_, why)| (judgement.rejecting, why))
 }
 
 /// The releases whose `ConfigDef` refuses the value of `key`. They never get to compare it with other values.
 pub(super) fn unsound(node: &Node, key: &str) -> VersionSet {
     let Some(setting) = node.settings.get(key) else { return VersionSet::NONE };
-    accepted_values::judge(ConfigScope::Server, key, setting.value.as_str(), node.versions).rejecting
+    accepted_values::check_acceptance(ConfigScope::Server, key, setting.value.as_str(), node.versions)
+        .rejecting
 }

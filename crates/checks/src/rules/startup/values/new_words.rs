@@ -26,7 +26,8 @@ pub(in crate::rules::startup) fn allow_for_new_word(
 /// Whether the value has words that `last` does not know, and none of them is a slip.
 fn has_new_word(key: &str, value: &Text, last: KafkaRelease) -> bool {
     let defs = catalog::defs(ConfigScope::Server, key);
-    let Some(def) = defs.iter().find(|def| VersionSet::from_bits(def.releases).intersects(last.into())) else {
+    let Some(def) = defs.iter().find(|def| VersionSet::from_bits(def.releases).intersects(last.into()))
+    else {
         return false;
     };
     let known = match Instances::of(key) {

@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for (key, kind) in KEYS {
         let Some(setting) = node.settings.get(key) else { continue };
         for name in list::non_empty_elements(setting.value.slice()) {
-            out.extend(name.known().and_then(|text| look(node, setting, kind, name, text)));
+            out.extend(name.known_str().and_then(|text| look(node, setting, kind, name, text)));
         }
     }
 }

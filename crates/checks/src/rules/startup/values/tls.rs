@@ -73,7 +73,7 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
                 .get("security.protocol")
                 .is_some_and(|s| s.value.as_str().to_uppercase().contains("SSL"));
             let Some(setting) = settings.get(IDENTIFICATION) else { continue };
-            if !uses_tls || !setting.value.known().is_some_and(is_no_algorithm) {
+            if !uses_tls || !setting.value.known_str().is_some_and(is_no_algorithm) {
                 continue;
             }
 
@@ -125,7 +125,7 @@ struct Fault<'s> {
 
 fn fault(setting: &Setting) -> Option<Fault<'_>> {
     let value = setting.value.slice().trim();
-    value.known().filter(|v| !v.contains("${"))?;
+    value.known_str().filter(|v| !v.contains("${"))?;
     let key = setting.key();
     let element = |is_wrong: fn(&str) -> bool| list::non_empty_elements(value).find(|e| is_wrong(e.as_str()));
     let (place, help, in_handshake) = if key.ends_with(RULES) {

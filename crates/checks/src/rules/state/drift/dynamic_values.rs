@@ -25,8 +25,8 @@ struct Override<'m> {
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let mut alike = Groups::default();
     for member in cx.members.iter().filter(|member| member.new.serves_clients()) {
-        let own = cx.broker(*member).into_iter().flat_map(|broker| broker.dynamic.keys());
-        for key in distinct(own.chain(cx.state.defaults.keys())) {
+        let own = cx.broker(*member).into_iter().flat_map(|broker| broker.dynamic_settings.keys());
+        for key in distinct(own.chain(cx.state.dynamic_defaults.keys())) {
             let Some(one) = Override::of(cx, *member, key) else { continue };
             alike.add((one.stored.span, in_files(one.node, key)), one);
         }
@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
 impl<'m> Override<'m> {
     fn of(cx: &OneState<'m>, member: RunningNode<'m>, key: &'m str) -> Option<Override<'m>> {
         let (node, id) = (member.new, cx.real_id(member));
-        let stored = cx.state.dynamic(id, key)?;
+        let stored = cx.state.dynamic_value(id, key)?;
         let real = canonical(key, stored.known()?);
 
         let (was, is) = (in_files(member.old?, key)?, in_files(node, key)?);
@@ -92,7 +92,7 @@ fn finding(cx: &OneState<'_>, all: &[Override<'_>]) -> Option<Finding> {
 
 fn in_words(cx: &Context<'_>, written: Option<&Setting>) -> String {
     let Some(written) = written else { return "do not set it".to_owned() };
-    match quotable(cx, written.key(), written.value.known(), written.value.span()) {
+    match quotable(cx, written.key(), written.value.known_str(), written.value.span()) {
         Some(text) => format!("have {}={text}", written.key()),
         None => "have another value".to_owned(),
     }
@@ -133,7 +133,8 @@ pub(crate) fn let_files_win(
     node: &Node,
     key: &str,
 ) -> Option<AdminTask> {
-    let has_own = |id: &i32| state.brokers.get(id).is_some_and(|broker| broker.dynamic.contains_key(key));
+    let has_own =
+        |id: &i32| state.brokers.get(id).is_some_and(|broker| broker.dynamic_settings.contains_key(key));
     let action = match id.filter(has_own) {
         Some(id) => format!("--entity-name {id} --delete-config {key}"),
         // With eligible leader replicas, Kafka refuses to delete this one.

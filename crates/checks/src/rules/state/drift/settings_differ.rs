@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
 /// One key for each thing that either side sets. The ids have their own check.
 fn keys<'m>(member: RunningNode<'m>, broker: &'m BrokerState) -> BTreeSet<&'m str> {
     let written = member.new.settings.iter().map(Setting::key);
-    let all = written.chain(broker.from_file.keys().map(String::as_str));
+    let all = written.chain(broker.static_settings.keys().map(String::as_str));
     all.filter(|key| !matches!(*key, "node.id" | "broker.id")).filter_map(|key| family(key).pop()).collect()
 }
 
@@ -87,7 +87,7 @@ impl<'m> Difference<'m> {
             Some((key, real)) => Difference { node, key, written, real: Some(real), evidence: real.span },
             None => {
                 let key = written.map_or(key, Setting::key);
-                let evidence = broker.listed.get(key).copied().unwrap_or(broker.span);
+                let evidence = broker.listed_keys.get(key).copied().unwrap_or(broker.span);
                 Difference { node, key, written, real: None, evidence }
             }
         }
@@ -143,7 +143,7 @@ fn message(cx: &Context<'_>, one: &Difference<'_>, nodes: &[&Node]) -> String {
     };
     let written = match one.written {
         None => "do not set it".to_owned(),
-        Some(written) => match quotable(cx, written.key(), written.value.known(), written.value.span()) {
+        Some(written) => match quotable(cx, written.key(), written.value.known_str(), written.value.span()) {
             Some(text) if written.key() == key && !text.is_empty() => format!("set it to {text}"),
             Some(text) => format!("have {}={text}", written.key()),
             None if one.real.is_some() => "have a different value".to_owned(),

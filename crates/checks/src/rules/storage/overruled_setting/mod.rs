@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// The value, for comparison. All times below 0 mean "unlimited".
 fn meaning(setting: &Setting, unit: i64) -> Option<String> {
-    let value = setting.value.known()?.trim();
+    let value = setting.value.known_str()?.trim();
     match unit {
         0 => Some(value.to_owned()),
         _ => Some(value.parse::<i64>().ok()?.saturating_mul(unit).max(-1).to_string()),

@@ -59,8 +59,10 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     }
     // Java does not start without the folder for its own log files (`bin/kafka-run-class.sh`).
     let is_mounted = |path: &&str| process.mount_at(path).is_some_and(|mount| mount.path() == *path);
-    let config =
-        contents.config_folder.map(|config| config.folder).filter(|path| node.entrypoint.is_some() && is_mounted(path));
+    let config = contents
+        .config_folder
+        .map(|config| config.folder)
+        .filter(|path| node.entrypoint.is_some() && is_mounted(path));
     let config = config.map(|path| StorageDir { path, value_span: None, setting: None });
     let own_logs = node
         .image
@@ -106,7 +108,7 @@ fn tmpfs_of_root(process: &Process, node: &Node, contents: &ImageContents, mount
     !node.image.facts.is_in_root_group
         && target != "/tmp"
         && contents.can_write_to_new_volume(target) == Some(true)
-        && !process.switches.gives_tmpfs
+        && !process.switches.has_tmpfs_access_options
 }
 
 /// Does the script with this service have a `mkdir` for the folder, or for a variable?
@@ -114,12 +116,12 @@ fn makes_folder(cx: &Context<'_>, process: &Process, folder: &str) -> bool {
     let commands = cx.model.scripts.get(process.file).into_iter().flat_map(|script| &script.actions.commands);
     let mut words =
         commands.filter(|command| command.program() == "mkdir").flat_map(|command| &command.words);
-    words.any(|word| word.text.known().is_none_or(|word| word.contains(path::file_name(folder))))
+    words.any(|word| word.text.known_str().is_none_or(|word| word.contains(path::file_name(folder))))
 }
 
 /// True for a known `user` other than root.
 fn is_other_user(user: &Text) -> bool {
-    let name = user.known().map(|u| u.trim().split(':').next().unwrap_or(""));
+    let name = user.known_str().map(|u| u.trim().split(':').next().unwrap_or(""));
     name.is_some_and(|name| !matches!(name, "" | "0" | "root"))
 }
 
@@ -279,7 +281,8 @@ fn if_only_on_host(deployment: &Deployment) -> String {
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let user = fault.contents.user;
-    let has_data_folder = fault.contents.data_folder.is_some() && fault.node.image.facts.data_folder.is_some();
+    let has_data_folder =
+        fault.contents.data_folder.is_some() && fault.node.image.facts.data_folder.is_some();
 
     Advice::from(match fault.kind {
         Kind::Tmpfs => format!("Set the owner in the tmpfs entry: {target}:uid={user},gid={user}."),

@@ -46,7 +46,7 @@ fn folder_of_root(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> 
 
     let script = &process.started().script;
     let written = script.commands.iter().filter(|c| !c.only_starts_commands).flat_map(|c| &c.writes);
-    written.filter(|file| file.known().is_some()).find_map(|file| {
+    written.filter(|file| file.known_str().is_some()).find_map(|file| {
         let mount = process.mount_at(file.as_str())?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };
         if !cx.model.paths.new_folders.contains(folder) {

@@ -86,7 +86,7 @@ impl<'s> Index<'s> {
     }
 
     fn add(&mut self, value: Slice<'_>, found: Match) {
-        for span in value.spans().into_iter().chain(value.uses().map(|usage| usage.span)) {
+        for span in value.spans().into_iter().chain(value.variable_references().map(|usage| usage.span)) {
             for line in lines(span, self.sources) {
                 self.by_line.entry(line).or_default().push((span, found));
             }
@@ -136,7 +136,7 @@ fn kept_voters(change: &IntendedPart<'_>) -> Vec<Span> {
     let mut places = Vec::new();
     for voter in list::non_empty_elements(written).filter(|voter| meant.contains(voter.as_str())) {
         places.push(voter.span());
-        places.extend(voter.uses().map(|usage| usage.span));
+        places.extend(voter.variable_references().map(|usage| usage.span));
     }
     places
 }

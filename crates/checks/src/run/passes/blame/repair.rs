@@ -173,7 +173,7 @@ fn edit(part: Slice<'_>, change: &IntendedPart<'_>) -> Option<Edit> {
 fn label(node: &Node, change: &IntendedPart<'_>, is_shared: bool) -> Option<Label> {
     let part = own_part(node, change)?;
     // The variable is right for other nodes, so the slip is to use it here.
-    let usage = part.uses().next().filter(|_| is_shared);
+    let usage = part.variable_references().next().filter(|_| is_shared);
     let is_inherited = is_shared && usage.is_none() && node.process.is_some() && node.host.is_none();
     if is_inherited && part.span().file == node.anchor.file && part.span().end < node.anchor.start {
         let message = format!("{node} needs its own {}", spelled(node, change.key));
@@ -211,7 +211,7 @@ fn new_value(outlier: &Outlier<'_>, change: &IntendedPart<'_>) -> Option<String>
         Vec::from_iter(same_key.filter_map(|other| Some((other.written?.bounds(), &other.meant))));
     pieces.order_by_key(|(range, _)| range.start);
 
-    let old = part.text().known()?;
+    let old = part.text().known_str()?;
     let (mut new, mut position) = (String::new(), 0);
     for (range, meant) in pieces {
         new.extend([old.get(position..range.start)?, meant]);

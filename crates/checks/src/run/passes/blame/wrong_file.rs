@@ -7,7 +7,7 @@ use crate::base::diagnostic::Label;
 use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
-use kraftlint_reading::container::VARIABLES_FROM;
+use kraftlint_reading::container::ENV_FILE_OPTION_NAME;
 
 /// How to give a node its own file.
 pub(super) struct WrongFile {
@@ -110,9 +110,9 @@ impl<'c, 'm> FileAssignment<'c, 'm> {
         let env_files = process
             .other_options
             .iter()
-            .filter(|option| option.name == VARIABLES_FROM && option.file.as_deref() == Some(name));
+            .filter(|option| option.name == ENV_FILE_OPTION_NAME && option.file.as_deref() == Some(name));
         let mut paths = Vec::from_iter(env_files.map(|option| &option.value));
-        for mount in process.mounts.iter().chain(node.built.iter().flat_map(|built| &built.files)) {
+        for mount in process.mounts.iter().chain(node.built_image.iter().flat_map(|built| &built.files)) {
             if let MountSource::Bind(written, Some(source)) = &mount.source
                 && path::is_below(name, source)
             {

@@ -4,7 +4,7 @@ use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
-use kraftlint_model::snapshots::cluster_state::address_of;
+use kraftlint_model::snapshots::cluster_state::normalised_listeners;
 use kraftlint_reading::state::ClusterState;
 
 /// The state may be older than the earlier files, so each finding only goes down by one step.
@@ -45,7 +45,8 @@ fn already_runs(
 
     let broker = state.brokers.get(&new.id()?)?;
     match rule {
-        KL950 => (address_of(broker.advertised()?)? == old.address_in_files()?).then_some(broker.span),
+        KL950 => (normalised_listeners(broker.advertised_listeners()?)? == old.normalised_listeners()?)
+            .then_some(broker.span),
         // In a container, the same path may be on another volume.
         KL952 | KL953 | KL954 if new.process.is_some() => None,
         KL952 | KL953 | KL954 | KL956 | KL962 | KL963 | KL964 => {

@@ -34,7 +34,7 @@ pub(crate) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         // If the finding is for values that every known command replaces, the doubt about that value alone decides its severity.
         if !beneath
             .iter()
-            .any(|doubt| doubt.about == DoubtedClaim::Replaced && is_of_plain_start(cx, finding))
+            .any(|doubt| doubt.about == DoubtedClaim::ReplacedValueIsUsed && is_of_plain_start(cx, finding))
         {
             beneath.extend(of_stages.get(&position));
         }
@@ -85,7 +85,10 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.assessment.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
-    if matches!(doubt.about, DoubtedClaim::Placed | DoubtedClaim::BuiltByHand | DoubtedClaim::Replaced) {
+    if matches!(
+        doubt.about,
+        DoubtedClaim::NodeGetsFiles | DoubtedClaim::BuiltByHand | DoubtedClaim::ReplacedValueIsUsed
+    ) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
     if finding.current_severity() >= ceiling {
@@ -96,20 +99,22 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// The highest severity that a finding may have if it depends on this doubt.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        DoubtedClaim::AsWritten | DoubtedClaim::Example | DoubtedClaim::Note => Severity::Info,
+        DoubtedClaim::AsWritten | DoubtedClaim::ExampleIsLiteral | DoubtedClaim::ExcerptIsComplete => {
+            Severity::Info
+        }
         DoubtedClaim::AllNodes { is_likely: true }
-        | DoubtedClaim::Placed
+        | DoubtedClaim::NodeGetsFiles
         | DoubtedClaim::BuiltByHand
-        | DoubtedClaim::Replaced
+        | DoubtedClaim::ReplacedValueIsUsed
         | DoubtedClaim::InUse
         | DoubtedClaim::WholeFile(_) => Severity::Warning,
         // A script whose default is `localhost` runs against whichever cluster its user names.
-        DoubtedClaim::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => {
+        DoubtedClaim::BelongsToCluster if doubt.subject.as_deref().is_some_and(address::is_loopback) => {
             Severity::Info
         }
-        DoubtedClaim::Together if doubt.subject.is_some() => Severity::Warning,
+        DoubtedClaim::BelongsToCluster if doubt.subject.is_some() => Severity::Warning,
         // The protocol and the mechanism match, which suggests that the client is meant for this cluster.
-        DoubtedClaim::Together if finding.code == Code::KL807 => Severity::Warning,
+        DoubtedClaim::BelongsToCluster if finding.code == Code::KL807 => Severity::Warning,
         // The conflicting values are in the files, so the problem is likely despite the doubt.
         _ if finding.is_founding() => Severity::Warning,
         _ => Severity::Info,
@@ -153,27 +158,27 @@ fn rests_on(
         _ if !is_in_project(finding, doubt, cx.model, clusters) => false,
         // The rules handle these doubts themselves, and so does `unset`.
         DoubtedClaim::Aspect(_) => false,
-        DoubtedClaim::AsWritten | DoubtedClaim::Placed
+        DoubtedClaim::AsWritten | DoubtedClaim::NodeGetsFiles
             if doubt.subject.as_deref().is_some_and(|key| !relies_on(finding, key, cx.model)) =>
         {
             false
         }
-        DoubtedClaim::AsWritten | DoubtedClaim::Replaced => true,
-        DoubtedClaim::Example => provisional::may_be_left_to_fill_in(finding),
+        DoubtedClaim::AsWritten | DoubtedClaim::ReplacedValueIsUsed => true,
+        DoubtedClaim::ExampleIsLiteral => provisional::may_be_left_to_fill_in(finding),
         // Compose and Kubernetes reject the file without looking at Kafka's settings.
-        DoubtedClaim::Placed | DoubtedClaim::BuiltByHand | DoubtedClaim::AllSettings(_)
+        DoubtedClaim::NodeGetsFiles | DoubtedClaim::BuiltByHand | DoubtedClaim::AllSettings(_)
             if finding.impact.refused_by == Some(RefusedBy::Compose) =>
         {
             false
         }
         DoubtedClaim::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
-        DoubtedClaim::Placed => true,
+        DoubtedClaim::NodeGetsFiles => true,
         DoubtedClaim::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
-        DoubtedClaim::Note => files_of(finding).len() < 2,
+        DoubtedClaim::ExcerptIsComplete => files_of(finding).len() < 2,
         DoubtedClaim::InUse => !finding.assessment.is_among_containers,
         DoubtedClaim::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
         DoubtedClaim::JoinedByVoter => !finding.assessment.holds_without_join,
-        DoubtedClaim::Together => {
+        DoubtedClaim::BelongsToCluster => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))
         }
@@ -250,7 +255,7 @@ fn places_of(model: &Model, clusters: &Clusters) -> Vec<(ClusterRef, Span)> {
             );
         }
         let topics = model.topic_files.get(&Some(at)).into_iter().flatten();
-        places.extend(topics.filter_map(|topic| Some((at, topic.limit.as_ref()?.span()))));
+        places.extend(topics.filter_map(|topic| Some((at, topic.max_message_bytes.as_ref()?.span()))));
     }
     distinct(places)
 }

@@ -36,5 +36,5 @@ fn is_scaled_by_variable(cx: &Context<'_>, at: NodeRef) -> bool {
 
     // A default leaves no trace of its variable, but takes more room than a number in quotes.
     let is_default = count.place().range().len() > count.as_str().len() + 2;
-    is_default || count.slice().uses().next().is_some()
+    is_default || count.slice().variable_references().next().is_some()
 }

@@ -39,14 +39,14 @@ pub(crate) fn is_of_plain_start(cx: &Context<'_>, finding: &Finding) -> bool {
 /// Whether a cluster is that of such a start.
 pub(crate) fn is_plain_start(model: &Model, cluster: ClusterRef) -> bool {
     let stages = &model.compose.stages;
-    let stage = stages.of_clusters.get(&cluster).and_then(|project| stages.all.get(project));
+    let stage = stages.cluster_projects.get(&cluster).and_then(|project| stages.by_project.get(project));
     stage.is_some_and(|stage| stage.evidence == StartEvidence::Plain)
 }
 
 fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {
     let stages = &cx.model.compose.stages;
-    let project = finding.cluster.and_then(|cluster| stages.of_clusters.get(&cluster));
-    project.is_none_or(|project| stages.earlier.contains_key(project))
+    let project = finding.cluster.and_then(|cluster| stages.cluster_projects.get(&cluster));
+    project.is_none_or(|project| stages.earlier_projects.contains_key(project))
 }
 
 fn faults_of_known_starts(found: &[Finding], cx: &Context<'_>) -> HashSet<(Code, Span)> {

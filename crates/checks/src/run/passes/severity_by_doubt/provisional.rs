@@ -25,7 +25,7 @@ fn is_edit_of_example(finding: &Finding, model: &Model, sources: &Sources) -> bo
     // A line that was removed is in the earlier copy of its file.
     let name = sources.name(finding.primary.span.file);
     let Some(file) = sources.find(name.trim_end_matches(EARLIER)) else { return false };
-    model.doubts.about(DoubtTarget::File(file)).any(|doubt| doubt.about == DoubtedClaim::Example)
+    model.doubts.about(DoubtTarget::File(file)).any(|doubt| doubt.about == DoubtedClaim::ExampleIsLiteral)
 }
 
 fn assumption<'m>(finding: &Finding, model: &'m Model) -> Option<&'m str> {

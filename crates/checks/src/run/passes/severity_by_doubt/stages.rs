@@ -61,7 +61,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
             (StartEvidence::BaseAlone, _) if count == 1 => (
                 // If the other hosts run without an overlay, this one probably does too.
                 if finding.is_founding() && has_plain_host(cx.model, cluster) {
-                    DoubtedClaim::Placed
+                    DoubtedClaim::NodeGetsFiles
                 } else {
                     DoubtedClaim::AsWritten
                 },
@@ -79,7 +79,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
             (_, Some(file)) => {
                 let file = cx.sources.name(file);
                 (
-                    DoubtedClaim::Together,
+                    DoubtedClaim::BelongsToCluster,
                     format!(
                         "kraftlint assumes that {file} is used with {}, and not only in another environment.",
                         stage.title
@@ -87,7 +87,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                 )
             }
             (StartEvidence::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
-                DoubtedClaim::Placed,
+                DoubtedClaim::NodeGetsFiles,
                 format!("kraftlint assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
             ),
             _ => continue,

@@ -64,7 +64,8 @@ fn client_lacks(client: &Client, key: &str) -> bool {
     let is_its_key = [ConfigScope::Producer, ConfigScope::Consumer]
         .into_iter()
         .any(|scope| catalog::known_in(scope, key) != 0);
-    let is_set = client.all_settings().chain([&client.login]).any(|settings| settings.get(key).is_some());
+    let is_set =
+        client.all_settings().chain([&client.auth_settings]).any(|settings| settings.get(key).is_some());
     let is_its_address =
         !client.uses_default_bootstrap && client.bootstrap.iter().any(|(name, _)| name.as_str() == key);
     is_its_key && !is_set && !is_its_address

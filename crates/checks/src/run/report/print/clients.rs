@@ -78,7 +78,7 @@ impl<'m> Index<'m> {
             index.add(cx, caller, cx.model.process(*at).into_iter().flat_map(texts));
         }
         for connector in &cx.model.connectors {
-            let Some(name) = connector.settings.get("name").and_then(Text::known) else { continue };
+            let Some(name) = connector.settings.get("name").and_then(Text::known_str) else { continue };
             let keys = connector.settings.members.iter().map(|(key, _)| key);
             index.add(cx, &CallingClient::named(name, connector.class.span(), None), keys);
         }

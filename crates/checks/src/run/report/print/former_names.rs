@@ -11,8 +11,9 @@ pub(super) struct FormerNames(HashSet<FileId>);
 
 impl FormerNames {
     pub(super) fn new(model: &Model) -> FormerNames {
-        let stacked = model.compose.stages.starts.values().filter(|starts| starts.independent.len() > 1);
-        FormerNames(stacked.flat_map(|starts| &starts.independent).copied().collect())
+        let stacked =
+            model.compose.stages.starts.values().filter(|starts| starts.independent_files.len() > 1);
+        FormerNames(stacked.flat_map(|starts| &starts.independent_files).copied().collect())
     }
 
     pub(super) fn owner(&self, cx: &Context<'_>, finding: &Finding) -> Option<(String, FileId)> {

@@ -22,7 +22,10 @@ impl EarlierNodes {
     fn is_new_fault(&self, cx: &Context<'_>, finding: &Finding) -> bool {
         let Some(before) = cx.running else { return false };
         let earlier = self.0.get_or_init(|| {
-            change::pair_nodes(&before.model, cx.model).into_iter().map(|(new, old)| (new, old.node_ref)).collect()
+            change::pair_nodes(&before.model, cx.model)
+                .into_iter()
+                .map(|(new, old)| (new, old.node_ref))
+                .collect()
         });
         let mut old_nodes = finding.nodes.iter().filter_map(|at| earlier.get(at));
         !old_nodes.any(|old| before.health.has_any(*old, &[finding.code]))

@@ -162,8 +162,9 @@ fn diagnostic(cx: &Context<'_>, mut fault: MergedFindings) -> Diagnostic {
         // `kraftlint.toml` may also refer to the node of a stage by its name without the stage.
         let names = || nodes.iter().map(|node| &node.name).chain(&finding.program);
         let stages = &cx.model.compose.stages;
-        if names().any(|name| stages.plain_name(name).is_some()) {
-            workloads.extend(names().map(|name| stages.plain_name(name).unwrap_or_else(|| name.clone())));
+        if names().any(|name| stages.name_without_stage(name).is_some()) {
+            workloads
+                .extend(names().map(|name| stages.name_without_stage(name).unwrap_or_else(|| name.clone())));
         }
     }
     let compared =
@@ -229,6 +230,6 @@ fn diagnostic(cx: &Context<'_>, mut fault: MergedFindings) -> Diagnostic {
 fn is_about_encoding_of_own_file(cx: &Context<'_>, finding: &Finding) -> bool {
     let file = finding.primary.span.file;
     finding.code == Code::KL001
-        && cx.sources.file(file).content().first_invalid().is_some()
+        && cx.sources.file(file).content().first_invalid_byte().is_some()
         && finding.nodes.iter().filter_map(|at| cx.model.node(*at)).all(|node| node.anchor.file == file)
 }

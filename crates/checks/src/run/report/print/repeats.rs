@@ -34,7 +34,7 @@ impl FindingGist {
     pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> FindingGist {
         let mut message = names::message(finding);
         if stage_of(cx, finding).is_some()
-            || names_in(&message).any(|name| cx.model.compose.stages.has_name(name))
+            || names_in(&message).any(|name| cx.model.compose.stages.is_staged_name(name))
         {
             message = renamed(&message, |one| Mention {
                 name: one.name.rsplit(['/', ':']).next().unwrap_or(one.name),
@@ -185,7 +185,9 @@ impl<'m> Families<'m> {
     fn new(model: &'m Model) -> Families<'m> {
         let mut names: HashMap<_, Vec<_>> = HashMap::default();
         // It only has the findings that no other stage has.
-        for stage in model.compose.stages.all.values().filter(|stage| stage.evidence != StartEvidence::Plain) {
+        for stage in
+            model.compose.stages.by_project.values().filter(|stage| stage.evidence != StartEvidence::Plain)
+        {
             names.entry(stage.first_project).or_default().push(stage.name.as_str());
         }
         Families(names)
@@ -202,7 +204,9 @@ impl<'m> Families<'m> {
 /// Says in which `stages` the finding holds, unless that is all of them, or the one whose own file has the line.
 fn name_stages(diagnostic: &mut Diagnostic, stages: &[&Stage], families: &Families<'_>) {
     let is_evident = stages.iter().all(|stage| {
-        stage.own_file.is_some_and(|own| stage.name.is_empty() || own == diagnostic.primary.span.file)
+        stage
+            .distinguishing_file
+            .is_some_and(|own| stage.name.is_empty() || own == diagnostic.primary.span.file)
     });
     match distinct(stages.iter().map(|stage| stage.label())).as_slice() {
         [_] if is_evident => {}

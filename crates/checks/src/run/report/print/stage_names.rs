@@ -37,7 +37,7 @@ pub(super) struct ProjectsWithAddedStages(HashSet<DeploymentRef>);
 
 impl ProjectsWithAddedStages {
     pub(super) fn new(cx: &Context<'_>) -> ProjectsWithAddedStages {
-        let added = cx.model.compose.stages.all.values().filter(|stage| is_added(cx, stage));
+        let added = cx.model.compose.stages.by_project.values().filter(|stage| is_added(cx, stage));
         ProjectsWithAddedStages(added.map(|stage| stage.first_project).collect())
     }
 
@@ -58,7 +58,8 @@ fn is_added(cx: &Context<'_>, stage: &Stage) -> bool {
 }
 
 fn has_overlay_in_sibling_folder(cx: &Context<'_>, stage: &Stage) -> bool {
-    let Some((overlay, base)) = stage.own_file.zip(cx.model.deployments.get(stage.first_project)) else {
+    let Some((overlay, base)) = stage.distinguishing_file.zip(cx.model.deployments.get(stage.first_project))
+    else {
         return false;
     };
     let folder = path::parent(cx.sources.name(overlay));
@@ -74,7 +75,7 @@ pub(super) fn repeats_on_hosts(cx: &Context<'_>, finding: &Finding) -> Vec<NodeR
             return false;
         };
         let mut overlays = project.files.iter().skip(1).map(|file| cx.sources.name(*file));
-        overlays.any(|name| by_name::is_for_trials(&path::relative(name, &project.folder)))
+        overlays.any(|name| by_name::is_for_non_production(&path::relative(name, &project.folder)))
     };
     let (repeats, others): (Vec<NodeRef>, Vec<NodeRef>) =
         finding.nodes.iter().copied().partition(has_trial_overlay);

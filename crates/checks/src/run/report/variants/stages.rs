@@ -6,13 +6,15 @@ use kraftlint_model::compose::stage::Stage;
 /// The stage that a finding is about.
 pub(crate) fn stage_of<'m>(cx: &Context<'m>, finding: &Finding) -> Option<&'m Stage> {
     let stages = &cx.model.compose.stages;
-    if stages.all.is_empty() {
+    if stages.by_project.is_empty() {
         return None;
     }
     let node = finding.culprits().first().or(finding.nodes.first()).and_then(|at| cx.model.node(*at));
     let process =
         node.and_then(|node| node.process).or_else(|| cx.model.clients.get(finding.client?)?.process);
-    cx.model.stage_of(process).or_else(|| stages.all.get(stages.of_clusters.get(&finding.cluster?)?))
+    cx.model
+        .stage_of(process)
+        .or_else(|| stages.by_project.get(stages.cluster_projects.get(&finding.cluster?)?))
 }
 
 /// If an overlay replaces a variable of the other nodes, it is the overlay that lacks a line. The base may be right by itself.

@@ -53,7 +53,7 @@ pub(super) fn set(
 }
 
 pub(super) fn is_template(file: &str) -> bool {
-    kraftlint_reading::jinja::is_template(file)
+    kraftlint_reading::jinja::has_jinja_extension(file)
         || path::parent(file).split('/').any(|folder| folder == "templates")
 }
 
@@ -163,8 +163,9 @@ impl Lines {
         }
 
         // A helper may only have the value, and not the whole line.
-        let origin = cx.sources.file(change.place.file).rendering().and_then(|own| own.at(change.place));
-        if sharing.own.kind == VariantKind::Chart && origin.is_some_and(|own| own.through.is_some()) {
+        let origin =
+            cx.sources.file(change.place.file).rendering().and_then(|own| own.origin_at(change.place));
+        if sharing.own.kind == VariantKind::Chart && origin.is_some_and(|own| own.use_in_template.is_some()) {
             return None;
         }
 

@@ -132,7 +132,7 @@ impl<'m> Transfer<'m> {
     }
 
     fn file(&mut self, file: FileId) -> FileId {
-        *self.files.entry(file).or_insert_with(|| source::adopt(self.sources, &self.from.sources, file))
+        *self.files.entry(file).or_insert_with(|| source::adopt_file(self.sources, &self.from.sources, file))
     }
 }
 

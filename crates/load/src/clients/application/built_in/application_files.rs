@@ -10,14 +10,14 @@ use crate::shared::programs::{framework, spring_binding};
 pub(super) fn read_entries(reader: &mut Reader<'_>, file_path: &str) -> Vec<ProgramEntry> {
     let Ok(file) = reader.open(file_path) else { return Vec::new() };
     if file_path.ends_with(".properties") {
-        return spring_binding::keys(program::entries(&reader.parse(file)));
+        return spring_binding::normalise_keys(program::property_entries(&reader.parse_properties(file)));
     }
 
     let is_main_file = by_name::APPLICATION_SETTINGS.contains(&path::file_name(file_path));
     if is_main_file && !reader.code(file).as_str().to_ascii_lowercase().contains("kafka") {
         return Vec::new();
     }
-    framework::common(&reader.yaml(file))
+    framework::entries_for_all_profiles(&reader.yaml(file))
 }
 
 /// Returns the files with the name `stem`, such as `application-dev`, that Spring finds next to `main_file` or in `config/` below it.

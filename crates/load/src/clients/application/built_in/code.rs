@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use crate::clients::application::broker_addresses::leads_to_broker;
 use crate::clients::application::code_files::read_code;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::addresses;
+use crate::shared::search::addresses::find_host_ports;
 
 /// Words that show that code sets the brokers itself, or replaces Spring's auto-configuration. `ootstrap` matches both `bootstrap` and
 /// `Bootstrap`.
@@ -65,10 +65,10 @@ impl<'a> ImageCode<'a> {
 
     fn files(&mut self, reader: &mut Reader<'_>) -> &[Text] {
         self.files.get_or_insert_with(|| {
-            let is_code = |name: &str| ends_with_any(name, &by_name::FRAMEWORK_CODE);
+            let is_code = |name: &str| ends_with_any(name, &by_name::FRAMEWORK_CODE_EXTENSIONS);
             let all_paths = self.all_paths.get_or_init(|| reader.files.listed(&is_code));
             path::all_below(all_paths, self.build_context)
-                .filter(|file| by_name::is_own(file, self.build_context))
+                .filter(|file| by_name::belongs_to_program(file, self.build_context))
                 .filter_map(|file| read_code(reader, file))
                 .collect()
         })
@@ -78,7 +78,7 @@ impl<'a> ImageCode<'a> {
 fn has_working_address(model: &Model, container: ProcessRef, code: &Text) -> bool {
     // An address in `${key:default}` is overridden by the settings.
     let lines = code.slice().split(b'\n').filter(|line| !line.as_str().contains("${"));
-    lines.flat_map(addresses).any(|address| leads_to_broker(model, container, &address.to_text()))
+    lines.flat_map(find_host_ports).any(|address| leads_to_broker(model, container, &address.to_text()))
 }
 
 /// Returns `true` if a file sets `BOOTSTRAP_SERVERS` and has a `@Profile`, but not a negated one such as `@Profile("!test")`.

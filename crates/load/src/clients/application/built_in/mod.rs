@@ -88,7 +88,7 @@ fn only_settings_file<'f>(files: &'f [String], context: &str) -> Option<&'f str>
     let is_build_output =
         |file: &str| by_name::folders_between(context, file).split('/').any(by_name::is_build_output);
     let mut own_files = path::all_below(files, context)
-        .filter(|file| by_name::is_own(file, context) && !is_build_output(file));
+        .filter(|file| by_name::belongs_to_program(file, context) && !is_build_output(file));
     let first = own_files.next()?;
     own_files.next().is_none().then_some(first.as_str())
 }

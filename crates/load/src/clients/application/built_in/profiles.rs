@@ -57,7 +57,7 @@ fn read_spring_profile(reader: &mut Reader<'_>, main_file: &str, profile: &str) 
     let all_files = profile_files.iter().map(String::as_str).chain([main_file]);
     for yaml_file in all_files.filter(|file| !file.ends_with(".properties")) {
         let file = reader.open(yaml_file).ok()?;
-        sources.push(framework::for_profile(&reader.yaml(file), profile)?);
+        sources.push(framework::entries_for_profile(&reader.yaml(file), profile)?);
     }
     sources.retain(|entries| !entries.is_empty());
 

@@ -13,7 +13,7 @@ use crate::clients::application::clients::NamedAddress;
 use crate::clients::application::setting_names::is_ignored_by_spring;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::ProgramEntry;
-use crate::shared::search::addresses::addresses;
+use crate::shared::search::addresses::find_host_ports;
 use kraftlint_knowledge::neighbour::variables::{may_hold_servers, without_index};
 
 /// The prefixes of variables that may give an application further settings.
@@ -105,7 +105,8 @@ impl ImageSettings {
                 && !self.is_overridden_by_variable(key.as_str(), value.as_str())
             {
                 // This also extracts the address from a placeholder such as `${BROKERS:localhost:9092}`.
-                brokers.extend(addresses(value.slice()).map(|address| (key.clone(), address.to_text())));
+                brokers
+                    .extend(find_host_ports(value.slice()).map(|address| (key.clone(), address.to_text())));
             }
         }
         brokers
@@ -193,7 +194,7 @@ fn container_may_add_settings(process: &Process, variables: &[ImageVariable]) ->
 
 /// Returns `true` if `value` has addresses, and each of them reaches a broker or seems to be meant for one.
 fn is_meant_for_known_brokers(model: &Model, container: ProcessRef, value: &Text) -> bool {
-    let mut servers = addresses(value.slice()).map(|address| address.to_text()).peekable();
+    let mut servers = find_host_ports(value.slice()).map(|address| address.to_text()).peekable();
     servers.peek().is_some()
         && servers.all(|address| {
             is_misplaced_localhost(model, container, &address)
@@ -206,7 +207,7 @@ fn is_meant_for_known_brokers(model: &Model, container: ProcessRef, value: &Text
 fn entry_may_set_brokers(entry: &ProgramEntry) -> bool {
     let key = entry.key.as_str();
     // The application may have a key of its own, such as `app.kafka.url`.
-    let has_kafka_address = || key.contains("kafka") && addresses(entry.value.slice()).next().is_some();
+    let has_kafka_address = || key.contains("kafka") && find_host_ports(entry.value.slice()).next().is_some();
     mentions_brokers(key)
         || has_kafka_address()
         || contains_any(entry.value.as_str(), &["${KAFKA_B", "KafkaAutoConfiguration"])

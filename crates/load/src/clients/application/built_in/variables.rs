@@ -48,8 +48,8 @@ fn may_pass_settings(text: &str) -> bool {
 
 /// Returns `true` if a `COPY` adds a start script that passes settings, or a settings file that overrides the one in the jar.
 fn copy_may_override_settings(reader: &mut Reader<'_>, copy: &Mount) -> bool {
-    let Some(source) = copy.beside() else { return false };
-    if !by_name::is_sh(source) {
+    let Some(source) = copy.source_in_project() else { return false };
+    if !by_name::has_sh_extension(source) {
         // Spring prefers an external `application.*` file. One from `src/main/` is the same as that in the jar.
         return copy.target.as_str().contains("/application.") && !source.contains("src/main/");
     }

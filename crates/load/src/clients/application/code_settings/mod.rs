@@ -9,7 +9,7 @@ mod keys;
 mod tokens;
 
 use crate::shared::prelude::*;
-use crate::shared::search::source_code::speaks_of_kafka;
+use crate::shared::search::source_code::has_client_keyword;
 use assignments::{
     CodeAssignment, find_assignments, find_kafkajs_sasl_options, has_more_clients_than_logins,
 };
@@ -47,7 +47,7 @@ pub(super) fn may_contain_settings(code: &str) -> bool {
     const NAME_PARTS: [&str; 8] =
         ["tls", "protocol", "sasl", "ssl", "session", "size", "compression", "kafkajs"];
     let lowercase = code.to_ascii_lowercase();
-    speaks_of_kafka(&lowercase) && contains_any(&lowercase, &NAME_PARTS)
+    has_client_keyword(&lowercase) && contains_any(&lowercase, &NAME_PARTS)
 }
 
 /// Returns the client settings in `code`, which must not contain comments.
@@ -120,13 +120,13 @@ mod tests {
     /// Returns the protocol, mechanism, user and password, with `?` for an unknown value and `-` for a missing one.
     fn describe_login(name: &str, code: &str) -> String {
         let text = Text::literal(
-            comments::blank(name, code),
+            comments::blank_comments(name, code),
             Span::new(FileId(0), 0..code.len()),
             ValueEncoding::default(),
         );
         let settings = find(&text).settings;
         let show = |key: &&str| match settings.get(key) {
-            Some(setting) => setting.value.known().unwrap_or("?").to_owned(),
+            Some(setting) => setting.value.known_str().unwrap_or("?").to_owned(),
             None => "-".to_owned(),
         };
         [PROTOCOL, MECHANISM, USER, PASSWORD].iter().map(show).collect::<Vec<_>>().join(" ")

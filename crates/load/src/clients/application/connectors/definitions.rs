@@ -19,7 +19,7 @@ pub(super) struct ConnectorFile {
 impl ConnectorFile {
     /// Returns the connectors in the file. Values that one of the `edits` may change or add are holes.
     pub(super) fn connectors(&self, edits: &[&ScriptEdit], worker: Option<ProcessRef>) -> Vec<Connector> {
-        let envelope = if self.is_json { ConnectorJsonShape::of(self.code.as_str()) } else { None };
+        let envelope = if self.is_json { ConnectorJsonShape::from_json(self.code.as_str()) } else { None };
 
         let mut connectors = Vec::new();
         for (key, class) in string_members(&self.code, CLASS_KEY) {
@@ -50,7 +50,8 @@ impl ConnectorFile {
 
     /// Returns the JSON object that has the member `key: class`.
     fn object_with_class(&self, key: &Text, class: &Text) -> Option<JsonObject> {
-        let object = JsonObject::around(self.code.file(), self.code.as_str(), key.span().range().start)?;
+        let object =
+            JsonObject::parse_enclosing(self.code.file(), self.code.as_str(), key.span().range().start)?;
         // The nearest braces may belong to something else, such as a shell function.
         let has_member = object.get(CLASS_KEY)?.span() == class.span();
         has_member.then_some(object)

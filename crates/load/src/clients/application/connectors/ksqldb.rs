@@ -13,7 +13,7 @@ const CONNECTOR_STATEMENTS: [&str; 4] =
 /// A file applies to the servers in its [setup folder](Model::setup) and below.
 pub(crate) fn find_connector_managers(reader: &Reader<'_>, model: &Model) -> Vec<bool> {
     let setup_folders = LazyCell::new(|| {
-        let files = NameSearch::new(reader, model).files(&CONNECTOR_STATEMENTS);
+        let files = NameSearch::new(reader, model).files_using(&CONNECTOR_STATEMENTS);
         files.into_iter().map(|file| model.setup(file)).collect::<HashSet<_>>()
     });
     // `upwards` does not reach the working directory, `""`, from an absolute path.

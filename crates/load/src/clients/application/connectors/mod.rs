@@ -7,13 +7,13 @@ mod ksqldb;
 mod script_edits;
 
 use super::clients::{NamedAddress, client_for_file};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
 use definitions::{CLASS_KEY, ConnectorFile, string_members};
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_model::Connector;
-use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
+use kraftlint_reading::budget::{Budget, BudgetLimit, over_limit_gap};
 pub(super) use ksqldb::find_connector_managers;
 use script_edits::ScriptEditIndex;
 
@@ -66,25 +66,25 @@ fn workers_by_application(model: &Model) -> HashMap<&str, Option<ProcessRef>> {
 
     let mut by_application: HashMap<&str, Option<ProcessRef>> = HashMap::default();
     for worker in workers.clone().filter(|worker| worker.process.is_some()) {
-        let application = by_name::home(&worker.folder);
+        let application = by_name::application_root(&worker.folder);
         by_application.entry(application).and_modify(|container| *container = None).or_insert(worker.process);
     }
     for worker in workers {
-        by_application.entry(by_name::home(&worker.folder)).or_insert(None);
+        by_application.entry(by_name::application_root(&worker.folder)).or_insert(None);
     }
     by_application
 }
 
 /// Returns `true` for the name of a shell script or a JSON file, except for the common JSON files of npm, TypeScript and .NET.
 fn may_define_connectors(file_name: &str) -> bool {
-    (file_name.ends_with(".json") || by_name::is_sh(file_name))
+    (file_name.ends_with(".json") || by_name::has_sh_extension(file_name))
         && !starts_with_any(file_name, &["package", "tsconfig", "appsettings"])
 }
 
 /// Opens a file if it mentions `connector.class`. A file that is too expensive to search is logged and skipped.
 fn open_connector_file(reader: &mut Reader<'_>, file_path: &str) -> Option<ConnectorFile> {
     // Most JSON files are data, which `open` would keep in memory.
-    if !reader.content(file_path).is_ok_and(|content| has_any(content.bytes(), &[CLASS_KEY])) {
+    if !reader.content(file_path).is_ok_and(|content| contains_any_word(content.bytes(), &[CLASS_KEY])) {
         return None;
     }
 
@@ -92,7 +92,7 @@ fn open_connector_file(reader: &mut Reader<'_>, file_path: &str) -> Option<Conne
     let code = reader.code(id);
     if let Err(limit) = check_search_budget(code.as_str()) {
         let consequence = "the connectors in this file were not checked";
-        reader.log.left_out.push(beyond(limit, Span::new(id, 0..0), consequence));
+        reader.log.left_out.push(over_limit_gap(limit, Span::new(id, 0..0), consequence));
         return None;
     }
     Some(ConnectorFile { id, code, is_json: file_path.ends_with(".json") })
@@ -102,7 +102,7 @@ fn open_connector_file(reader: &mut Reader<'_>, file_path: &str) -> Option<Conne
 fn check_search_budget(code: &str) -> Result<(), BudgetLimit> {
     let cost = code.matches(CLASS_KEY).count().saturating_mul(code.len());
     let budget = Budget::default();
-    budget.part(|| budget.spend(cost)).map(drop)
+    budget.run_part(|| budget.spend_steps(cost)).map(drop)
 }
 
 /// Returns `true` if the file is in the folder of the worker's deployment, or its path ends in a name such as `connectors/` or
@@ -125,7 +125,7 @@ fn read_client(
     worker: ProcessRef,
 ) -> Option<Client> {
     let is_used =
-        |key: &str| connectors.is_empty() || connectors.iter().any(|connector| connector.reads(key));
+        |key: &str| connectors.is_empty() || connectors.iter().any(|connector| connector.uses_key(key));
     let has_placeholder = |value: &str| value.contains(['$', '{', '<', '\'']);
     let mut bootstrap: Vec<NamedAddress> = string_members(&file.code, "bootstrap.servers")
         .filter(|(key, value)| is_used(key.as_str()) && !has_placeholder(value.as_str()))
@@ -144,8 +144,10 @@ fn read_client(
 /// Replaces each key with its full path in the JSON `tree`, such as `config.bootstrap.servers`, by which findings and baselines
 /// identify the key.
 fn qualify_keys(bootstrap: &mut [NamedAddress], tree: &YamlTree) {
-    let mut full_keys: HashMap<Span, Text> =
-        framework::common(tree).into_iter().map(|entry| (entry.value.span(), entry.key)).collect();
+    let mut full_keys: HashMap<Span, Text> = framework::entries_for_all_profiles(tree)
+        .into_iter()
+        .map(|entry| (entry.value.span(), entry.key))
+        .collect();
     for (key, value) in bootstrap {
         if let Some(full_key) = full_keys.remove(&value.span()) {
             *key = full_key;

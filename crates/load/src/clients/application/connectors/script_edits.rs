@@ -56,5 +56,5 @@ fn may_send_file(reader: &Reader<'_>, model: &Model, script: &ScriptFile, file: 
     // `*.json` and `"$name.json"` may stand for any JSON file.
     let mut words = script.actions.commands.iter().flat_map(|command| &command.words).map(|word| &word.text);
     script.actions.mentions_any(&[path::file_name(file_path), "*.json"])
-        || words.any(|word| word.known().is_none() && word.as_str().ends_with(".json"))
+        || words.any(|word| word.known_str().is_none() && word.as_str().ends_with(".json"))
 }

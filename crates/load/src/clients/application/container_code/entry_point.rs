@@ -5,7 +5,7 @@ use crate::clients::application::clients::NamedAddress;
 use crate::clients::application::code_addresses::named_after_file;
 use crate::clients::application::code_files::{files_worth_reading, has_identifier, read_code};
 use crate::shared::prelude::*;
-use crate::shared::search::source_code::speaks_of_kafka;
+use crate::shared::search::source_code::has_client_keyword;
 
 /// Shorter module names, such as `db`, occur in too many unrelated imports.
 const MIN_MODULE_NAME_LENGTH: usize = 3;
@@ -48,7 +48,7 @@ impl ContainerCode<'_> {
     ) -> Option<NamedAddress> {
         let entry_code = read_code(reader, entry_point)?;
         if let Some(address) = address_in_file(entry_point, &entry_code)
-            && speaks_of_kafka(entry_code.as_str())
+            && has_client_keyword(entry_code.as_str())
         {
             return Some(named_after_file(entry_point, address));
         }
@@ -67,7 +67,7 @@ impl ContainerCode<'_> {
         let mut all_code = files_worth_reading(reader, self.files.to_vec())
             .into_iter()
             .filter_map(|file| read_code(reader, file));
-        let uses_kafka = speaks_of_kafka(entry_code.as_str())
+        let uses_kafka = has_client_keyword(entry_code.as_str())
             || imports.iter().any(|(_, code)| imports_kafka_library(code))
             || (!self.is_shared && all_code.any(|code| imports_kafka_library(&code)));
         if !uses_kafka {
@@ -87,7 +87,7 @@ impl ContainerCode<'_> {
         for file in files_worth_reading(reader, self.files.to_vec()) {
             if let Some(code) = read_code(reader, file)
                 && let Some(address) = address_in_file(file, &code)
-                && speaks_of_kafka(code.as_str())
+                && has_client_keyword(code.as_str())
             {
                 if only_address.is_some() {
                     return None;
@@ -113,7 +113,7 @@ fn imports_file(code: &str, file: &str) -> bool {
 }
 
 fn imports_kafka_library(code: &Text) -> bool {
-    code.as_str().lines().any(|line| is_import(line) && speaks_of_kafka(line))
+    code.as_str().lines().any(|line| is_import(line) && has_client_keyword(line))
 }
 
 fn is_import(line: &str) -> bool {

@@ -45,10 +45,13 @@ struct FileListings {
 impl FileListings {
     /// Returns the source files in `folders` that belong to the program of `process`, sorted by path.
     fn program_files(&self, reader: &Reader<'_>, process: &Process, folders: &[&str]) -> Vec<&String> {
-        let code_files = self.code_files.get_or_init(|| reader.files.listed(&by_name::is_code));
+        let code_files =
+            self.code_files.get_or_init(|| reader.files.listed(&by_name::is_supported_source_code));
         let mut files = Vec::new();
         for folder in folders {
-            files.extend(path::all_below(code_files, folder).filter(|file| by_name::is_own(file, folder)));
+            files.extend(
+                path::all_below(code_files, folder).filter(|file| by_name::belongs_to_program(file, folder)),
+            );
         }
         files.order();
         files.dedup();
@@ -77,7 +80,7 @@ fn find_bootstrap(
         return None;
     }
     if is_selected_by_build_argument(deployment, process)
-        && !process.words().any(|word| by_name::is_code(word.as_str()))
+        && !process.words().any(|word| by_name::is_supported_source_code(word.as_str()))
     {
         return None;
     }
@@ -131,7 +134,7 @@ fn is_selected_by_build_argument(deployment: &Deployment, process: &Process) -> 
     let Some(build) = process.build.as_ref().filter(|build| !build.args.is_empty()) else { return false };
     deployment.processes.iter().filter_map(|other| other.build.as_ref()).any(|other| {
         other.folder == build.folder
-            && other.file() == build.file()
+            && other.dockerfile_path() == build.dockerfile_path()
             && argument_values(other) != argument_values(build)
     })
 }

@@ -34,7 +34,9 @@ impl BuildFiles {
         files: &mut Vec<&String>,
     ) {
         let Some(build) = &process.build else { return };
-        let Some((context, dockerfile)) = build.folder.as_deref().zip(build.file()) else { return };
+        let Some((context, dockerfile)) = build.folder.as_deref().zip(build.dockerfile_path()) else {
+            return;
+        };
         let Some(own_project) = self.enclosing_project(&dockerfile, context) else { return };
 
         let mut build_text = String::new();

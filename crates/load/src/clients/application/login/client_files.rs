@@ -13,7 +13,7 @@ pub(super) struct ClientFiles<'a, 'r> {
 
 impl<'a, 'r> ClientFiles<'a, 'r> {
     pub(super) fn new(reader: &'a mut Reader<'r>, model: &Model) -> Self {
-        let mut server_files = model.files_of_deployments();
+        let mut server_files = model.non_kubernetes_files();
         server_files.extend(model.nodes.iter().flat_map(|node| node.files.iter().copied()));
         Self { reader, server_files, candidates: None }
     }
@@ -28,13 +28,16 @@ impl<'a, 'r> ClientFiles<'a, 'r> {
     pub(super) fn list_below(&mut self, folder: &str) -> Vec<String> {
         let candidates =
             self.candidates.get_or_insert_with(|| self.reader.files.listed(&may_configure_client));
-        path::all_below(candidates, folder).filter(|file| by_name::is_own(file, folder)).cloned().collect()
+        path::all_below(candidates, folder)
+            .filter(|file| by_name::belongs_to_program(file, folder))
+            .cloned()
+            .collect()
     }
 }
 
 fn may_configure_client(file_name: &str) -> bool {
-    by_name::is_code(file_name)
+    by_name::is_supported_source_code(file_name)
         || is_settings_file(file_name)
-        || by_name::is_sh(file_name)
+        || by_name::has_sh_extension(file_name)
         || by_name::dockerfile_variant(file_name).is_some()
 }

@@ -60,7 +60,7 @@ impl CodeSettingsSearch {
 fn container_source_files(files: &mut ClientFiles<'_, '_>, process: &Process) -> Vec<String> {
     let folders = build_context(process).into_iter().chain(process.mounts.iter().filter_map(bind_source));
     let mut paths: Vec<String> = folders.flat_map(|folder| files.list_below(folder)).collect();
-    paths.retain(|path| by_name::is_code(path));
+    paths.retain(|path| by_name::is_supported_source_code(path));
     paths.order();
     paths.dedup();
     paths

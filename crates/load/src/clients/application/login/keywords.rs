@@ -6,7 +6,7 @@ use crate::shared::search::source_code;
 
 /// Returns `true` if `text` contains a word that is only used for authentication, such as `sasl` or `jaas`.
 pub(super) fn has_login_keyword(text: &str) -> bool {
-    contains_any(&text.to_ascii_lowercase(), &source_code::OF_LOGINS)
+    contains_any(&text.to_ascii_lowercase(), &source_code::AUTHENTICATION_KEYWORDS)
 }
 
 /// Returns `true` if a file with this `content` may configure the authentication or encryption of a Kafka client.

@@ -69,8 +69,10 @@ impl<'m> OtherLoginSearch<'m> {
         let root = project_root(files.reader, &client.folder);
 
         // A framework merges its settings files with the variables of a container that runs the application.
-        let has_only_settings_files =
-            client.files.iter().all(|file| !by_name::is_code(files.reader.sources.name(*file)));
+        let has_only_settings_files = client
+            .files
+            .iter()
+            .all(|file| !by_name::is_supported_source_code(files.reader.sources.name(*file)));
         if has_only_settings_files && self.container_logins.may_apply_to(&client.folder) {
             return true;
         }
@@ -114,7 +116,7 @@ impl<'m> OtherLoginSearch<'m> {
 /// Returns `true` if the variables or the command of a container may contain unread login settings.
 fn may_get_login_at_start(process: &Process) -> bool {
     let mentions_login =
-        |word: &Text| has_login_keyword(&comments::blank(comments::ANY_FORMAT, word.as_str()));
+        |word: &Text| has_login_keyword(&comments::blank_comments(comments::ANY_FORMAT, word.as_str()));
     process.environment_gap.is_some()
         || process.environment.iter().any(is_other_login_variable)
         || process.actions().operands().any(mentions_login)
@@ -128,7 +130,7 @@ fn is_deployed_by_ansible(model: &Model, client: &Client) -> bool {
 /// Returns `true` if `file` configures a known program outside any container, and alone decides how that program authenticates.
 fn is_fully_read(model: &Model, file: FileId) -> bool {
     model.neighbours.iter().any(|neighbour| {
-        neighbour.process.is_none() && neighbour.anchor.file == file && !neighbour.has_other_login
+        neighbour.process.is_none() && neighbour.anchor.file == file && !neighbour.may_authenticate_otherwise
     })
 }
 
@@ -142,7 +144,7 @@ fn mount_may_have_login(files: &mut ClientFiles<'_, '_>, mount: &Mount) -> bool 
         },
         MountSource::Bind(_, None) => true,
         MountSource::Content(content) => {
-            may_configure_login(&comments::blank(mount.target.as_str(), content.as_str()))
+            may_configure_login(&comments::blank_comments(mount.target.as_str(), content.as_str()))
         }
         _ => false,
     }
@@ -150,7 +152,7 @@ fn mount_may_have_login(files: &mut ClientFiles<'_, '_>, mount: &Mount) -> bool 
 
 fn file_may_have_login(files: &mut ClientFiles<'_, '_>, path: &str) -> bool {
     // This cached keyword search rules out most files without opening them.
-    if source_code::with_sign(files.reader, path).is_none() {
+    if source_code::content_if_relevant(files.reader, path).is_none() {
         return false;
     }
     let Ok(file) = files.reader.open(path) else { return true };

@@ -46,7 +46,11 @@ pub(super) fn login_from_variables(model: &Model, client: &Client) -> KafkaSetti
                 name: variable.name.clone(),
                 mapped_key: Some(key.into()),
                 value: value.clone(),
-                origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
+                origin: if variable.is_from_env_file {
+                    SettingOrigin::EnvFile
+                } else {
+                    SettingOrigin::Environment
+                },
                 overridden: Vec::new(),
             });
         }

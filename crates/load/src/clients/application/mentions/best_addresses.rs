@@ -19,7 +19,7 @@ use crate::clients::application::setting_names::{
     is_probably_for_brokers, mentions_controllers,
 };
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::{host_and_port, is_local};
+use crate::shared::search::addresses::{has_only_loopback_addresses, host_and_port};
 use kraftlint_knowledge::neighbour::variables::{is_servers_option, may_hold_servers};
 use kraftlint_model::ResolvedHost;
 
@@ -95,7 +95,7 @@ impl Container<'_> {
         if self.model.neighbour_of(self.process_ref).is_none()
             && in_process.iter().chain(&in_mounts).any(|(_, address)| self.is_remote_broker(address))
         {
-            in_mounts.retain(|(_, address)| !is_local(address));
+            in_mounts.retain(|(_, address)| !has_only_loopback_addresses(address));
         }
         let after_bootstrap_key = self.addresses_after_bootstrap_key(reader, &in_process, &in_mounts);
 
@@ -159,7 +159,7 @@ impl Container<'_> {
         let files_take_effect = !self.may_override_files();
         let in_mounts = in_mounts.iter().filter(|(_, address)| {
             has_node_as_host(self.model, self.process_ref, address)
-                || (files_take_effect && is_local(address))
+                || (files_take_effect && has_only_loopback_addresses(address))
         });
 
         in_process
@@ -171,15 +171,15 @@ impl Container<'_> {
 
     /// Returns `true` if a variable may override the broker address in the container's files.
     fn may_override_files(&self) -> bool {
-        self.process.environment_gap.is_some()
-            || self.process.variable_names().any(is_probably_for_brokers)
+        self.process.environment_gap.is_some() || self.process.variable_names().any(is_probably_for_brokers)
     }
 
     /// Returns `true` if `address` has one of the [`COMMON_KAFKA_PORTS`], and a host that is neither local nor a node's container.
     fn is_remote_broker(&self, address: &Text) -> bool {
         let Some((host, port)) = host_and_port(address.as_str()) else { return false };
-        let is_nearby =
-            host == "0.0.0.0" || is_local(address) || has_node_as_host(self.model, self.process_ref, address);
+        let is_nearby = host == "0.0.0.0"
+            || has_only_loopback_addresses(address)
+            || has_node_as_host(self.model, self.process_ref, address);
         !is_nearby && COMMON_KAFKA_PORTS.contains(&(port % 10_000))
     }
 
@@ -192,7 +192,7 @@ impl Container<'_> {
         let Some((_, port)) = host_and_port(address.as_str()) else { return false };
 
         let is_inline_variable_with_only_address = |variable: &Variable| {
-            !variable.from_file
+            !variable.is_from_env_file
                 && variable.name.span() == name.span()
                 && variable.value.as_ref().is_some_and(|value| value.as_str() == address.as_str())
         };

@@ -4,7 +4,7 @@ use crate::clients::application::clients::NamedAddress;
 use crate::clients::application::setting_names::is_kafka_setting;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::{addresses, addresses_in_content};
+use crate::shared::search::addresses::{find_host_ports, find_host_ports_outside_comments};
 use kraftlint_reading::comments;
 
 /// Programs that at most test whether a port is open, and never speak the Kafka protocol.
@@ -67,7 +67,7 @@ fn addresses_in_variables(deployment: &Deployment, process: &Process) -> Vec<Nam
             continue;
         }
 
-        let mut in_value = addresses_in_content(comments::ANY_FORMAT, value).peekable();
+        let mut in_value = find_host_ports_outside_comments(comments::ANY_FORMAT, value).peekable();
         if in_value.peek().is_some() && !is_from_shared_env_file(deployment, process, variable) {
             candidates.extend(in_value.map(|address| (variable.name.clone(), address.to_text())));
         }
@@ -77,7 +77,7 @@ fn addresses_in_variables(deployment: &Deployment, process: &Process) -> Vec<Nam
 
 /// Returns `true` if `variable` comes from an env file that also serves other programs, so that `process` may not use the variable.
 fn is_from_shared_env_file(deployment: &Deployment, process: &Process, variable: &Variable) -> bool {
-    if !variable.from_file {
+    if !variable.is_from_env_file {
         return false;
     }
 
@@ -95,10 +95,10 @@ fn addresses_in_host_and_port_variables(process: &Process) -> Vec<NamedAddress> 
             && is_kafka_setting(variable.name.as_str())
             && let Some(port) = port_for_host_variable(process, variable.name.as_str())
         {
-            let mut address = Text::at(host.place());
-            address.push_slice(host.slice().trim(), |encoding| encoding);
+            let mut address = Text::empty_at(host.place());
+            address.push_with_encoding(host.slice().trim(), |encoding| encoding);
             address.push_decoded(":", host.place());
-            address.push_slice(port.slice().trim(), |encoding| encoding);
+            address.push_with_encoding(port.slice().trim(), |encoding| encoding);
             candidates.push((variable.name.clone(), address));
         }
     }
@@ -125,13 +125,14 @@ fn addresses_in_commands(script: &Script) -> Vec<NamedAddress> {
             if word.as_str() == "--" {
                 // The real program follows, as in `wait-for-it kafka:9092 -- program …`.
                 is_probe_argument = false;
-            } else if PORT_PROBES.contains(&by_name::without_sh(path::file_name(word.as_str()))) {
+            } else if PORT_PROBES.contains(&by_name::without_sh_extension(path::file_name(word.as_str()))) {
                 is_probe_argument = true;
             }
 
             if !is_probe_argument {
                 let name = last_option.unwrap_or(word);
-                candidates.extend(addresses(word.slice()).map(|address| (name.clone(), address.to_text())));
+                candidates
+                    .extend(find_host_ports(word.slice()).map(|address| (name.clone(), address.to_text())));
             }
             if word.as_str().starts_with('-') {
                 last_option = Some(word);

@@ -30,7 +30,7 @@ pub(super) fn default_address(
     let span = process.name.span();
     for demand in neighbour.program.required_variables.iter() {
         if demand.releases.contains(&neighbour.release) == Some(true)
-            && let WithoutVariable::Asks(address) = demand.if_missing
+            && let WithoutVariable::ConnectsTo(address) = demand.if_missing
             && let Some(variable) = demand.variables.first()
         {
             let address = Text::decoded(address, span);

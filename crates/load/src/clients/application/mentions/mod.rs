@@ -85,7 +85,7 @@ fn find_bootstrap(
 
     let mut bootstrap = best_addresses(reader, model, process_ref, settings_files).unwrap_or_default();
     if let Some(neighbour) = neighbour {
-        bootstrap.retain(|(_, address)| !neighbour.ignores(address, process));
+        bootstrap.retain(|(_, address)| !neighbour.ignores_address(address, process));
     }
     if !bootstrap.is_empty() {
         return bootstrap;
@@ -106,6 +106,6 @@ fn only_prepares_files(process: &Process) -> bool {
     let has_command = programs.peek().is_some() || !script.messages.is_empty();
     has_command
         && programs.all(|program| {
-            FILE_PROGRAMS.contains(&by_name::without_sh(path::file_name(program.text.as_str())))
+            FILE_PROGRAMS.contains(&by_name::without_sh_extension(path::file_name(program.text.as_str())))
         })
 }

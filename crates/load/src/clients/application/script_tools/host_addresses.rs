@@ -3,7 +3,7 @@
 use super::location::StandaloneScript;
 use crate::clients::application::clients::NamedAddress;
 use crate::shared::prelude::*;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::script::BrokerToolCall;
 
@@ -24,7 +24,11 @@ pub(super) fn address_used_on_host(
     for call in calls {
         // Kafka's own tools might run in a broker's container, but no broker image has kcat, whose file option is `-F`.
         let is_on_host = script.starts_containers || call.file_option == "-F";
-        if is_on_host && call.follows_advertised_addresses && call.has_no_settings && is_local(&call.servers) {
+        if is_on_host
+            && call.follows_advertised_addresses
+            && call.has_no_settings
+            && has_only_loopback_addresses(&call.servers)
+        {
             return Some((Text::decoded(call.option, call.servers.span()), call.servers.clone()));
         }
     }
@@ -60,7 +64,7 @@ fn localhost_variable<'c>(command: &'c Command, exports: &[&'c Command]) -> Opti
     latest_first
         .flat_map(|command| &command.assignments)
         .filter(|(name, _)| may_hold_servers(name.as_str()) && seen_names.insert(name.as_str()))
-        .find(|(_, value)| is_local(value))
+        .find(|(_, value)| has_only_loopback_addresses(value))
 }
 
 fn is_application_runner(command: &Command) -> bool {

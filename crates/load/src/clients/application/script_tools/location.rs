@@ -54,7 +54,9 @@ pub(super) fn find_standalone_scripts<'m>(
 pub(crate) fn paths_in_containers(model: &Model) -> HashSet<&str> {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     processes
-        .flat_map(|process| process.mounts.iter().filter_map(Mount::beside).chain(build_context(process)))
+        .flat_map(|process| {
+            process.mounts.iter().filter_map(Mount::source_in_project).chain(build_context(process))
+        })
         .collect()
 }
 
@@ -74,9 +76,9 @@ pub(super) struct LocationClues {
 
 impl LocationClues {
     pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Self {
-        let setups = SetupFolders::around(model.nodes.iter().map(|node| node.folder.as_str()));
+        let setups = SetupFolders::from_item_folders(model.nodes.iter().map(|node| node.folder.as_str()));
         Self {
-            hosts_file_reach: setups.reach(NameSearch::new(reader, model).files(&["/etc/hosts"])),
+            hosts_file_reach: setups.affected_by(NameSearch::new(reader, model).files_using(&["/etc/hosts"])),
             scripts_sent_to_containers: scripts_sent_to_containers(reader, model),
         }
     }

@@ -9,7 +9,7 @@ use super::clients::client_for_file;
 use super::expected_failures::expects_tool_failure;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
-use crate::shared::search::addresses::is_local;
+use crate::shared::search::addresses::has_only_loopback_addresses;
 use crate::shared::shell::resolved::stays_in_folder;
 use host_addresses::address_used_on_host;
 use kraftlint_knowledge::script::BrokerToolCall;
@@ -64,11 +64,12 @@ fn tool_invocations(
     for call in calls {
         // A script that addresses a broker by its container name is probably copied into a container.
         let is_on_host = !clues.may_resolve_container_names(&script_path)
-            && (script.starts_containers || (!may_run_in_container && is_local(&call.servers)));
+            && (script.starts_containers
+                || (!may_run_in_container && has_only_loopback_addresses(&call.servers)));
         let runner = ToolRunner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
         let settings =
-            settings_files.settings_for(reader, &call).or_else(|| tool_settings::of_options(&call));
-        tools.push(ToolInvocation { runner, name: None, call, settings, asks_own_node: false });
+            settings_files.settings_for(reader, &call).or_else(|| tool_settings::from_command_line(&call));
+        tools.push(ToolInvocation { runner, name: None, call, settings, connects_to_own_node: false });
     }
     tools
 }
@@ -86,13 +87,13 @@ impl ToolSettingsFiles<'_> {
         let file = call.file.as_ref()?.as_str();
         let settings = self.settings_by_path.entry(file.to_owned()).or_insert_with(|| {
             let content = if call.is_file_written_by_script {
-                tool_settings::written(reader, &[], call)?
+                tool_settings::written_config_file(reader, &[], call)?
             } else if file.starts_with(['/', '~']) {
                 return None;
             } else {
-                reader.text(&path::join(self.working_directory?, file))?
+                reader.read_text(&path::join(self.working_directory?, file))?
             };
-            tool_settings::read(reader, &content)
+            tool_settings::parse_config_file(reader, &content)
         });
         settings.clone()
     }

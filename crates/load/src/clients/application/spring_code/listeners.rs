@@ -37,7 +37,7 @@ fn incomplete_listener(code: &Text, start: usize, provided: ProvidedSettings) ->
     }
 
     let annotation = code.slice().range(start..start + "@KafkaListener".len()).to_text();
-    Some(SpringListener { annotation, lacks_group: !has_group, class })
+    Some(SpringListener { annotation, lacks_group: !has_group, message_class: class })
 }
 
 /// Returns the class of the first parameter of the method at `method_start`, and its package, if it is one of the application's own.

@@ -10,17 +10,17 @@ use super::code_files::read_code;
 use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
-use kraftlint_model::OwnCode;
+use kraftlint_model::NeighbourCode;
 use listeners::find_incomplete_listeners;
 use provided::{GROUP_ID, JSON_TYPES, ProvidedSettings, SCHEMA_REGISTRY, passes_spring_setting};
 
 /// Returns the missing settings for each of the model's neighbours. They are only recorded for the first configuration file of each
 /// Spring application.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<OwnCode> {
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<NeighbourCode> {
     let mut applications = Applications::from_settings(model);
     applications.remove_externally_configured(reader);
     if applications.by_module.is_empty() {
-        return model.neighbours.iter().map(|_| OwnCode::default()).collect();
+        return model.neighbours.iter().map(|_| NeighbourCode::default()).collect();
     }
 
     applications.add_container_arguments(reader, model);
@@ -84,12 +84,12 @@ impl<'m> Applications<'m> {
     /// Adds the settings that containers near an application pass as arguments or Java options.
     fn add_container_arguments(&mut self, reader: &Reader<'_>, model: &Model) {
         let folders = self.by_module.values().map(|application| application.first_file.folder.as_str());
-        let setups = SetupFolders::around(folders);
+        let setups = SetupFolders::from_item_folders(folders);
         let [group_id, json_types, schema_registry] =
             [GROUP_ID, JSON_TYPES, SCHEMA_REGISTRY].map(|key_part| {
                 let containers =
                     model.processes().filter(|(_, process)| passes_spring_setting(process, key_part));
-                setups.reach(containers.map(|(_, process)| reader.sources.name(process.file)))
+                setups.affected_by(containers.map(|(_, process)| reader.sources.name(process.file)))
             });
 
         for Application { first_file, provided } in self.by_module.values_mut() {
@@ -119,7 +119,7 @@ impl<'m> Applications<'m> {
     }
 
     /// Returns what an application lacks, if `neighbour` is the first configuration file of that application.
-    fn missing_settings(&self, neighbour: &Neighbour, source_files: &[JvmSource]) -> Option<OwnCode> {
+    fn missing_settings(&self, neighbour: &Neighbour, source_files: &[JvmSource]) -> Option<NeighbourCode> {
         let module = module_of_settings(neighbour)?;
         let application = self.by_module.get(module)?;
         if !std::ptr::eq(application.first_file, neighbour) {
@@ -129,14 +129,14 @@ impl<'m> Applications<'m> {
         let mut provided = application.provided;
         provided.add(self.shared);
         let own_files = source_files.iter().filter(|file| file.module() == Some(module));
-        Some(OwnCode {
+        Some(NeighbourCode {
             listeners: own_files.flat_map(|file| find_incomplete_listeners(&file.code, provided)).collect(),
             serializer_without_registry: if provided.schema_registry {
                 None
             } else {
                 serializer_needing_registry(neighbour)
             },
-            ..OwnCode::default()
+            ..NeighbourCode::default()
         })
     }
 }
@@ -160,7 +160,7 @@ impl JvmSource {
 }
 
 fn read_jvm_sources(reader: &mut Reader<'_>) -> Vec<JvmSource> {
-    let paths = reader.files.listed(&by_name::is_for_jvm);
+    let paths = reader.files.listed(&by_name::is_java_or_kotlin);
     paths
         .into_iter()
         .filter_map(|path| read_code(reader, &path).map(|code| JvmSource { path, code }))
@@ -173,7 +173,7 @@ fn serializer_needing_registry(spring: &Neighbour) -> Option<Text> {
     let serializers = spring.settings.iter().filter(|setting| setting.key().ends_with("erializer"));
     serializers
         .map(|setting| &setting.value)
-        .find(|class| class.known().is_some_and(uses_schema_registry))
+        .find(|class| class.known_str().is_some_and(uses_schema_registry))
         .cloned()
 }
 

@@ -69,8 +69,8 @@ impl ProvidedSettings {
 /// Returns `true` if an argument or the value of a variable, such as `-Dspring.kafka.consumer.group-id=shop`, mentions Spring and
 /// contains the [`bare`] `key_part`.
 pub(super) fn passes_spring_setting(process: &Process, key_part: &str) -> bool {
-    process.actions().operands().chain(process.values()).any(|text| {
+    process.actions().operands().chain(process.variable_values()).any(|text| {
         text.as_str().contains("spring")
-            && relaxed_name(&comments::blank(comments::ANY_FORMAT, text.as_str())).contains(key_part)
+            && relaxed_name(&comments::blank_comments(comments::ANY_FORMAT, text.as_str())).contains(key_part)
     })
 }

@@ -75,7 +75,7 @@ impl LimitCollector<'_> {
     pub(super) fn record_container_codec(&mut self, mention: &LimitMention, member: &ClusterClient<'_>) {
         let process = member.client.process.and_then(|container| self.model.process(container));
         let (Some(process), Some(cluster)) = (process, member.cluster) else { return };
-        if by_name::is_source(self.sources.name(mention.place.file)) {
+        if by_name::is_source_code(self.sources.name(mention.place.file)) {
             let limit_use =
                 if has_codec_variable(process) { LimitUse::Compressed } else { LimitUse::AsWritten };
             self.collected.limits.add_use(self.sources, cluster, mention.place, limit_use);

@@ -117,7 +117,9 @@ impl<'m> LimitCollector<'m> {
         for ClientLimit { mention, member } in limits {
             let is_number_in_file = mention.process.is_none() && mention.size.is_some();
             let may_reach_other_clusters = member.cluster.is_none() || is_number_in_file;
-            if may_reach_other_clusters && !self.collected.limits.evaluated_expressions.contains(&mention.place) {
+            if may_reach_other_clusters
+                && !self.collected.limits.evaluated_expressions.contains(&mention.place)
+            {
                 self.add_producer(&mention, Some(member));
             }
         }
@@ -138,7 +140,8 @@ impl<'m> LimitCollector<'m> {
     /// Records a producer that sets no limit. Each cluster keeps the first such producer.
     pub(super) fn add_default_producer(&mut self, mention: &LimitMention, producer: &DefaultProducer) {
         for cluster in self.plausible_clusters(mention) {
-            let first = self.collected.limits.default_producers.entry(cluster).or_insert_with(|| producer.clone());
+            let first =
+                self.collected.limits.default_producers.entry(cluster).or_insert_with(|| producer.clone());
             first.has_all_settings &= producer.has_all_settings;
         }
     }

@@ -23,7 +23,7 @@ impl LimitCollector<'_> {
         self.add_nearby(
             &limit.mention,
             clusters,
-            NearbyLimits { foreign: Some(limit.key), ..NearbyLimits::default() },
+            NearbyLimits { foreign_key: Some(limit.key), ..NearbyLimits::default() },
         );
     }
 
@@ -36,7 +36,7 @@ impl LimitCollector<'_> {
         }
         // Brokers and clients both use names such as `message.max.bytes`.
         let may_be_cluster_limit =
-            mention.name.is_shared() && !self.known_lines.is_client_file(mention.place.file);
+            mention.name.has_shared_stem() && !self.known_lines.is_client_file(mention.place.file);
         if mention.owner == LimitOwner::Cluster || may_be_cluster_limit {
             limits.lowest_accepting_limit = limit;
         }

@@ -104,7 +104,7 @@ impl<'m> LimitCollector<'m> {
 fn assumed_use_doubt(mention: &LimitMention) -> Doubt {
     let key = mention.name.identifier();
     Doubt::assumed(
-        DoubtedClaim::Together,
+        DoubtedClaim::BelongsToCluster,
         format!("kraftlint assumes that a Kafka producer uses this value of {key}."),
     )
 }

@@ -106,7 +106,7 @@ fn evidence_for_local_port(model: &Model, node: &Node, port: u16) -> AddressEvid
     if model.is_pod(node) {
         return AddressEvidence::Possible;
     }
-    if model.is_machine_port(node, port) {
+    if model.is_reachable_on_host_port(node, port) {
         let is_on_same_machine = advertises_localhost(node, port) || !has_own_machine(node);
         return if is_on_same_machine { AddressEvidence::LocalPort } else { AddressEvidence::Possible };
     }

@@ -195,7 +195,7 @@ impl<'m> ProducerTargets<'m> {
 
     /// Returns the program's profile, or else the stage in the name of its file.
     fn profile_or_stage(&self, program: &LimitedProgram) -> Option<String> {
-        program.profile.clone().or(by_name::stage(path::file_name(self.sources.name(program.file))))
+        program.profile.clone().or(by_name::stage_in_path(path::file_name(self.sources.name(program.file))))
     }
 
     /// Returns the clusters near `file`, sorted by the names of their nodes, or `None` if there are none or too many.

@@ -62,12 +62,12 @@ impl ProducerTargets<'_> {
     /// Returns `true` if the cluster is defined in the program's folder or above it, ignoring folders such as `deploy` and `scripts`.
     fn is_in_or_above_program_folder(&self, program: &LimitedProgram, cluster: ClusterRef) -> bool {
         let Some(mut folder) = self.topology.files(cluster).next().map(path::parent) else { return false };
-        if by_name::is_for_scripts(folder) {
+        if by_name::is_scripts_folder(folder) {
             folder = path::parent(folder);
         }
-        let cluster_folder = by_name::home(folder);
+        let cluster_folder = by_name::application_root(folder);
         let program_folder = path::parent(self.sources.name(program.file));
-        path::common(cluster_folder, program_folder).len() == cluster_folder.len()
+        path::common_folder(cluster_folder, program_folder).len() == cluster_folder.len()
     }
 
     /// Returns a reason if the program seems to be for a different stage, platform or module than the cluster.
@@ -84,8 +84,8 @@ impl ProducerTargets<'_> {
         }
 
         // Only the parts in which the paths differ can name different stages.
-        let common_length = path::common(path::parent(program_file), path::parent(cluster_file)).len();
-        let stage_in_path = |file: &str| by_name::stage(file.get(common_length..).unwrap_or(file));
+        let common_length = path::common_folder(path::parent(program_file), path::parent(cluster_file)).len();
+        let stage_in_path = |file: &str| by_name::stage_in_path(file.get(common_length..).unwrap_or(file));
         let program_stage =
             stage_in_path(program_file).or(program.profile.clone().filter(|name| by_name::is_stage(name)));
         let cluster_stage = self.topology.files(cluster).find_map(stage_in_path);
@@ -111,7 +111,7 @@ impl ProducerTargets<'_> {
         }
 
         if self.is_test_cluster(cluster, cluster_file) {
-            return Some(ProducerDoubt::OtherPart);
+            return Some(ProducerDoubt::OtherModule);
         }
         if !self.unproven.is_one(
             self.topology.clusters.get(cluster)?,
@@ -121,7 +121,7 @@ impl ProducerTargets<'_> {
         ) {
             return None;
         }
-        Some(if profile.is_some() { ProducerDoubt::OtherStage } else { ProducerDoubt::OtherPart })
+        Some(if profile.is_some() { ProducerDoubt::OtherStage } else { ProducerDoubt::OtherModule })
     }
 
     /// Returns `true` if a folder above `file` has a `kustomization.yaml`, ignoring the folders in the first `common_length` bytes.
@@ -135,7 +135,7 @@ impl ProducerTargets<'_> {
         let has_test_overlay = self
             .topology
             .files(cluster)
-            .any(|file| file != base_file && by_name::is_test(path::file_name(file)));
+            .any(|file| file != base_file && by_name::is_test_file(path::file_name(file)));
         has_test_overlay || self.topology.nodes(cluster).all(|node| self.model.is_in_workflow(node))
     }
 }
@@ -146,7 +146,7 @@ fn is_address_valid_in_profile(profile: &str, evidence: AddressEvidence) -> bool
         return false;
     }
     let names_environment = |word: &str| {
-        by_name::is_stage(word) || by_name::is_outside_compose(word) || by_name::is_for_tests(word)
+        by_name::is_stage(word) || by_name::is_non_compose_environment(word) || by_name::is_for_tests(word)
     };
     match evidence {
         AddressEvidence::Named => true,

@@ -1,7 +1,7 @@
 //! Looks up the nodes, files and Compose project of a cluster, and the clusters of nodes.
 
 use crate::shared::prelude::*;
-use kraftlint_model::{ClusterRef, Clusters, Platform, Table, cluster_of};
+use kraftlint_model::{ClusterRef, Clusters, Platform, Table, cluster_by_node};
 
 /// The clusters, with an index from each node to its cluster.
 pub(super) struct ClusterTopology<'m> {
@@ -13,7 +13,7 @@ pub(super) struct ClusterTopology<'m> {
 
 impl<'m> ClusterTopology<'m> {
     pub(super) fn new(sources: &'m Sources, model: &'m Model, clusters: &'m Clusters) -> ClusterTopology<'m> {
-        ClusterTopology { sources, model, clusters, cluster_by_node: cluster_of(clusters, model) }
+        ClusterTopology { sources, model, clusters, cluster_by_node: cluster_by_node(clusters, model) }
     }
 
     /// Returns the clusters that contain any of the `nodes`, sorted and without duplicates.

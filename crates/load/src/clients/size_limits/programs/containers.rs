@@ -15,7 +15,7 @@ impl LimitedPrograms<'_> {
         let has_codec =
             |container: &ProcessRef| self.model.process(*container).is_some_and(has_codec_variable);
         program.compresses |=
-            by_name::is_source(path) && !containers.is_empty() && containers.iter().all(has_codec);
+            by_name::is_source_code(path) && !containers.is_empty() && containers.iter().all(has_codec);
 
         containers.retain(|container| {
             !program.overriding_profiles.iter().any(|profile| self.has_profile(*container, profile))
@@ -54,7 +54,8 @@ impl LimitedPrograms<'_> {
     /// Returns no containers for a limit that may be unused, or that only applies in some deployments, profiles or stages.
     pub(crate) fn containers_setting_address(&self, program: &LimitedProgram) -> Vec<ProcessRef> {
         let path = self.reader.sources.name(program.file);
-        let is_for_stage = program.profile.is_some() || by_name::stage(path::file_name(path)).is_some();
+        let is_for_stage =
+            program.profile.is_some() || by_name::stage_in_path(path::file_name(path)).is_some();
         if program.is_deployment_specific || program.unused_reason.is_some() || is_for_stage {
             return Vec::new();
         }
@@ -75,7 +76,7 @@ impl LimitedPrograms<'_> {
         let path = self.reader.sources.name(program.file);
         let mut file_clues = program.clues.iter().take(program.container_clues.start);
         let is_code_without_address =
-            by_name::is_source(path) && file_clues.all(|clues| clues.brokers.is_empty());
+            by_name::is_source_code(path) && file_clues.all(|clues| clues.brokers.is_empty());
         // Spring and .NET bind variables to the keys in their files, so the file need not name the variable.
         let may_read_any_variable = is_code_without_address
             || starts_with_any(path::file_name(path), &["application", "appsettings"]);

@@ -101,7 +101,7 @@ impl<'m> LimitedPrograms<'m> {
 
     fn index_client(&mut self, member: &'m ClusterClient<'m>) {
         let Some(container) = member.client.process else {
-            if !self.model.is_script(member.client) {
+            if !self.model.is_run_by_script(member.client) {
                 self.clients_by_file.entry(member.client.anchor.file).or_insert(member);
                 self.clients_by_folder.entry(&member.client.folder).or_default().push(member);
             }
@@ -111,12 +111,13 @@ impl<'m> LimitedPrograms<'m> {
 
         let Some(process) = self.model.process(container) else { return };
         let folder = self.application_folder(process.file);
-        self.client_variables
-            .extend(process.environment.iter().map(|variable| (folder, relaxed_name(variable.name.as_str()))));
+        self.client_variables.extend(
+            process.environment.iter().map(|variable| (folder, relaxed_name(variable.name.as_str()))),
+        );
     }
 
     fn application_folder(&self, file: FileId) -> &'m str {
-        by_name::home(self.model.setup(self.reader.sources.name(file)))
+        by_name::application_root(self.model.setup(self.reader.sources.name(file)))
     }
 
     /// Returns the client that runs in the container.
@@ -141,7 +142,7 @@ impl<'m> LimitedPrograms<'m> {
         clues.extend(member.map(|member| Rc::clone(&member.clues)));
         // Code may name its topics in any way, so only the topics in configuration files are trusted.
         let topics = match clues.first() {
-            Some(nearest) if !by_name::is_program(path) => nearest.topics.clone(),
+            Some(nearest) if !by_name::is_source_code_or_sql(path) => nearest.topics.clone(),
             _ => Vec::new(),
         };
 
@@ -207,7 +208,7 @@ impl<'m> LimitedPrograms<'m> {
 
     /// Returns the clients in the folder of `path`, if `path` is one of Spring's `application*` configuration files.
     fn spring_clients_next_to(&self, path: &str) -> Vec<&'m ClusterClient<'m>> {
-        if !path::file_name(path).starts_with("application") || by_name::is_program(path) {
+        if !path::file_name(path).starts_with("application") || by_name::is_source_code_or_sql(path) {
             return Vec::new();
         }
         self.clients_by_folder.get(path::parent(path)).cloned().unwrap_or_default()
@@ -224,13 +225,13 @@ impl<'m> LimitedPrograms<'m> {
         let is_set_by_variable = |key: String| {
             key != mention.name.stem && self.client_variables.contains(&(self.application_folder(file), key))
         };
-        let is_overridden = !by_name::is_program(path)
+        let is_overridden = !by_name::is_source_code_or_sql(path)
             && mention.default_of.is_none()
             && (is_set_by_variable(mention.full_key.clone())
                 || is_set_by_variable(relaxed_name(&mention.name.written)));
 
         if is_overridden
-            || by_name::is_spare(path)
+            || by_name::is_sample_backup_or_note(path)
             || !files::belongs_to_application(self.reader, self.model, path)
         {
             return Some(ProducerDoubt::NotInUse);
@@ -242,7 +243,7 @@ impl<'m> LimitedPrograms<'m> {
     fn nearest_folder_clues(&mut self, file: FileId) -> Vec<Rc<OwnerClues>> {
         let reader = self.reader;
         let name = reader.sources.name(file);
-        let root = reader.names.top(self.model, name);
+        let root = reader.names.setup_folder(self.model, name);
 
         for folder in path::upwards(path::parent(name)).take_while(|folder| folder.len() >= root.len()) {
             let clues =
@@ -261,7 +262,7 @@ fn surrounding_profile(
     clues: &[Rc<OwnerClues>],
     path: &str,
 ) -> Option<String> {
-    let file_profile = by_name::profile(path);
+    let file_profile = by_name::application_profile(path);
     match member {
         Some(member) if file_profile.is_some() => member.client.profile.clone(),
         _ => clues.first()?.profile.clone().or(file_profile.map(str::to_owned)),
@@ -279,9 +280,10 @@ fn overriding_profile(client: &Client, mention: &LimitMention) -> Option<String>
 /// No finding points into these files, so they are not opened as sources. Their text gets an empty span in `limit_file` instead.
 fn read_address_files(reader: &Reader<'_>, folder: &str, limit_file: FileId) -> Vec<Rc<OwnerClues>> {
     let mut all_clues = Vec::new();
-    for name in by_name::ADDRESS_FILES {
+    for name in by_name::BROKER_ADDRESS_FILES {
         let Ok(content) = reader.content(&path::child(folder, name)) else { continue };
-        let code = Text::decoded(comments::blank(name, content.as_str()), Span::new(limit_file, 0..0));
+        let code =
+            Text::decoded(comments::blank_comments(name, content.as_str()), Span::new(limit_file, 0..0));
         let clues = FileOutline::new(&code).common_clues();
         if clues.mentions_kafka && !clues.configures_server {
             all_clues.push(clues);

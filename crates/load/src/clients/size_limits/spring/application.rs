@@ -7,7 +7,7 @@ use crate::clients::size_limits::clues::{OwnerClues, names_codec};
 use crate::clients::size_limits::files;
 use crate::clients::size_limits::mention::MAX_REQUEST_SIZE;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::has_limit;
+use crate::shared::programs::limit_names::contains_limit_name;
 use crate::shared::programs::program::{self, ProgramEntry};
 use kraftlint_knowledge::neighbour::variables::may_hold_servers;
 use kraftlint_knowledge::neighbour::{KnownProgram, SPRING};
@@ -27,7 +27,7 @@ pub(crate) fn read_applications(
         Vec::from_iter(model.neighbours.iter().filter(|neighbour| neighbour.program.name == SPRING));
     let Some(spring) = neighbours.first().map(|neighbour| neighbour.program) else { return applications };
     let mut settings = neighbours.iter().flat_map(|neighbour| neighbour.settings.iter());
-    if !settings.any(|setting| has_limit(setting.key().as_bytes())) {
+    if !settings.any(|setting| contains_limit_name(setting.key().as_bytes())) {
         return applications;
     }
 
@@ -127,7 +127,8 @@ impl SpringApplication {
             .flat_map(|document| document.entries.iter().map(move |entry| (document, entry)));
         entries.filter(move |(_, entry)| {
             entry.value.span().contains(place)
-                || (sources.line(entry.key.span()) == line && has_limit(entry.key.as_str().as_bytes()))
+                || (sources.line(entry.key.span()) == line
+                    && contains_limit_name(entry.key.as_str().as_bytes()))
         })
     }
 
@@ -149,7 +150,7 @@ impl SpringApplication {
 
     /// Returns the setting for Kafka's `key` that Spring derives from the `entries` for its producer.
     pub(super) fn producer_setting(&self, entries: &[ProgramEntry], key: &str) -> Option<Setting> {
-        let (_, settings) = program::parts(self.program, entries)
+        let (_, settings) = program::client_settings_by_kind(self.program, entries)
             .into_iter()
             .find(|(kind, _)| *kind == ClientKind::Producer)?;
         settings.get(key).cloned()

@@ -27,7 +27,11 @@ impl SpringDocument {
 
     /// Returns the document's precedence with the active `profiles`, where the highest wins, or `None` if the document does not apply.
     pub(super) fn precedence(&self, profiles: &[&str]) -> Option<usize> {
-        if self.profile_condition.as_ref().is_some_and(|condition| !framework::is_on(condition, profiles)) {
+        if self
+            .profile_condition
+            .as_ref()
+            .is_some_and(|condition| !framework::matches_active_profiles(condition, profiles))
+        {
             return None;
         }
         let Some(file_profile) = &self.file_profile else { return Some(0) };
@@ -62,14 +66,14 @@ pub(super) fn read(
 fn read_file(reader: &mut Reader<'_>, spring: &'static KnownProgram, path: &str) -> Vec<SpringDocument> {
     let Ok(file) = reader.open(path) else { return Vec::new() };
     let sections = if path.ends_with(".properties") {
-        ApplicationProfile::of_properties(file, spring, &reader.parse(file), &reader.sources)
+        ApplicationProfile::from_properties(file, spring, &reader.parse_properties(file), &reader.sources)
     } else {
-        ApplicationProfile::of_yaml(&reader.yaml(file)).unwrap_or_default()
+        ApplicationProfile::from_yaml(&reader.yaml(file)).unwrap_or_default()
     };
 
     let to_document = |section: ApplicationProfile| SpringDocument {
         file_name: path::file_name(path).to_owned(),
-        file_profile: by_name::profile(path).map(str::to_owned),
+        file_profile: by_name::application_profile(path).map(str::to_owned),
         profile_condition: section.profile,
         entries: section.entries,
     };

@@ -6,7 +6,7 @@ use crate::clients::size_limits::mention::{LimitMention, MAX_REQUEST_SIZE};
 use crate::clients::size_limits::mentions;
 use crate::clients::size_limits::owner::LimitOwner;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{LimitName, REQUEST};
+use crate::shared::programs::limit_names::{LimitName, REQUEST_SIZE_STEM};
 use crate::shared::programs::program::ProgramEntry;
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_model::clients::size_limits::ForeignKey;
@@ -63,7 +63,7 @@ impl<'m> SpringKeyReaders<'m> {
             names_by_file.iter().filter(|(file, _)| is_jvm_source(reader.sources.name(*file)))
         {
             let code = reader.code(*file);
-            if names.iter().any(|name| name.stem == REQUEST && mentions::is_in_code(name, &code)) {
+            if names.iter().any(|name| name.stem == REQUEST_SIZE_STEM && mentions::is_in_code(name, &code)) {
                 setups_with_limit_in_code.insert(model.setup(reader.sources.name(*file)));
             }
         }
@@ -82,7 +82,7 @@ impl<'m> SpringKeyReaders<'m> {
 
     /// Returns whether the mention's key is read. Anything but a producer's limit in a Spring application is assumed to be read.
     pub(crate) fn classify(&self, mention: &LimitMention) -> KeyUse {
-        if mention.owner != LimitOwner::Producer || mention.name.stem != REQUEST {
+        if mention.owner != LimitOwner::Producer || mention.name.stem != REQUEST_SIZE_STEM {
             return KeyUse::Read;
         }
         let Some(ApplicationEntry { folder, application, entry }) = self.find_entry(mention) else {
@@ -90,7 +90,7 @@ impl<'m> SpringKeyReaders<'m> {
         };
 
         let key = entry.key.as_str();
-        if !relaxed_name(key).contains(REQUEST)
+        if !relaxed_name(key).contains(REQUEST_SIZE_STEM)
             || self.may_be_read(folder, key)
             || is_used_in_placeholder(application, key)
         {

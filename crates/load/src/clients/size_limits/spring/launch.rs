@@ -112,7 +112,7 @@ impl SpringLaunchSettings {
     /// Returns the trimmed `value`, resolving it from the launch settings if it is `${NAME:default}`. Returns `None` if it is unknown.
     pub(super) fn resolve<'e>(&'e self, value: &'e Text) -> Option<Slice<'e>> {
         let trimmed = value.slice().trim();
-        let text = trimmed.known()?;
+        let text = trimmed.known_str()?;
         if !text.starts_with("${") || !text.ends_with('}') {
             return Some(trimmed);
         }
@@ -124,7 +124,7 @@ impl SpringLaunchSettings {
         };
         let resolved =
             last_value(&self.entries, name.as_str()).map(|value| value.slice().trim()).or(default)?;
-        resolved.known().map(|_| resolved)
+        resolved.known_str().map(|_| resolved)
     }
 }
 
@@ -151,7 +151,7 @@ fn has_fixed_value(sources: &Sources, entry: &ProgramEntry, starts: Option<&Comp
 fn have_same_variables(starts: &[ComposeStart]) -> bool {
     let Some(first) = starts.first() else { return true };
     starts.iter().all(|start| {
-        !start.has_open_variables
+        !start.may_have_unread_variables
             && first.env_files == start.env_files
             && start_variables(first).eq(start_variables(start))
     })

@@ -3,7 +3,7 @@
 mod parser;
 
 use super::constants::Constants;
-use crate::shared::programs::limit_names::{self, LimitName, is_in_name};
+use crate::shared::programs::limit_names::{self, LimitName, is_name_character};
 use kraftlint_reading::words::contains_any;
 use parser::{CodeWindow, LimitNumber, NumberParser, QUOTES, is_lookup_function};
 
@@ -51,7 +51,7 @@ pub(super) fn read(code: &str, name: &LimitName, syntax: FileSyntax) -> LimitVal
 
     let Some(value) = assigned else { return LimitValue::Absent };
     let expression = value.split(['\n', ',', ';']).next().unwrap_or_default();
-    match limit_names::all(expression.as_bytes()).pop() {
+    match limit_names::find_all(expression.as_bytes()).pop() {
         Some(referenced) if !expression.contains(['*', '+', '/', '<', '?']) => {
             LimitValue::Reference(referenced)
         }
@@ -76,7 +76,7 @@ fn ends_with_lookup(text: &str) -> bool {
         return true;
     }
     let Some(call) = text.trim_end_matches(QUOTES).strip_suffix('(') else { return false };
-    call.rsplit(|c| !is_in_name(c)).next().is_some_and(is_lookup_function)
+    call.rsplit(|c| !is_name_character(c)).next().is_some_and(is_lookup_function)
 }
 
 /// Returns the rest of `after` from the start of the value, or `None` if nothing is assigned. `before` and `after` surround the name.
@@ -156,7 +156,7 @@ mod tests {
     use super::*;
 
     fn amount(code: &str) -> Option<i64> {
-        match read(code, &limit_names::all(code.as_bytes())[0], FileSyntax::Code) {
+        match read(code, &limit_names::find_all(code.as_bytes())[0], FileSyntax::Code) {
             LimitValue::Number(number) => Some(number.amount),
             _ => None,
         }
@@ -185,7 +185,7 @@ mod tests {
             let code = format!("{lines}\nopen(max_request_size={name})");
             let number = evaluate_with_constants(
                 &code,
-                &limit_names::all(code.as_bytes())[0],
+                &limit_names::find_all(code.as_bytes())[0],
                 &Constants::parse(&code),
             );
             number.map(|number| number.amount)

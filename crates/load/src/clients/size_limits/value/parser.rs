@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::clients::size_limits::constants::Constants;
-use crate::shared::programs::limit_names::is_in_name;
+use crate::shared::programs::limit_names::is_name_character;
 use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// The most bytes that are read for one value. This also bounds the recursion for nested brackets.
@@ -181,7 +181,7 @@ impl<'t> NumberParser<'t> {
         }
         if self.eat("${") {
             self.eat("env:");
-            self.variable = Some(self.eat_while(is_in_name));
+            self.variable = Some(self.eat_while(is_name_character));
             self.eat_while(|c| matches!(c, ':' | '-' | '='));
             return self.expression_until("}");
         }
@@ -208,7 +208,7 @@ impl<'t> NumberParser<'t> {
 
     /// Parses a constant, or a call such as `String.valueOf(1000)` or `getenv("SIZE", 1000)`.
     fn call_or_constant(&mut self) -> Option<i64> {
-        let name = self.eat_while(is_in_name);
+        let name = self.eat_while(is_name_character);
         if !self.eat("(") {
             return self.evaluate_constant(name);
         }
@@ -219,7 +219,7 @@ impl<'t> NumberParser<'t> {
         }
         if is_lookup_function(name) {
             self.eat_while(|c| QUOTES.contains(&c));
-            self.variable = Some(self.eat_while(is_in_name));
+            self.variable = Some(self.eat_while(is_name_character));
             self.eat_while(|c| QUOTES.contains(&c));
             return if self.eat(",") { self.expression_until(")") } else { None };
         }

@@ -38,7 +38,7 @@ fn add_build_files(opener: &InputOpener<'_>, build: &ServiceBuild, span: Span, p
     let Some(context) = &build.folder else { return };
     let dockerfile_path =
         path::join(context, build.dockerfile.as_ref().map_or(by_name::DOCKERFILE, Text::as_str));
-    let dockerfile_path = dockerfiles::existing_name(opener.reader.files, dockerfile_path);
+    let dockerfile_path = dockerfiles::resolve_spelling(opener.reader.files, dockerfile_path);
     let instructions = match (&build.inline, opener.open_file(&dockerfile_path)) {
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {

@@ -20,7 +20,7 @@ pub(super) fn add_inputs(
     add_mounts(opener, process, parts);
 
     // Unlike the paths in the Dockerfile's text, these have the build arguments filled in.
-    for copy in node.built.iter().flat_map(|built| &built.files) {
+    for copy in node.built_image.iter().flat_map(|built| &built.files) {
         let MountSource::Bind(source, Some(_)) = &copy.source else { continue };
         InputSubject::File(FileRoute::Copy, source.to_string())
             .add_to(parts, mounted_content(opener, copy, TakesEffect::Restart));
@@ -98,7 +98,8 @@ fn mounted_content(opener: &InputOpener<'_>, mount: &Mount, effect: TakesEffect)
         MountSource::Content(text) => Some(InputPart::new(InputContent::Text(text.clone()), effect)),
         MountSource::Bind(_, Some(name)) => {
             // An absolute path is on the Docker host. Its content is only known if an Ansible play puts a file there.
-            let is_available = mount.beside().is_some() || opener.reader.sources.find(name).is_some();
+            let is_available =
+                mount.source_in_project().is_some() || opener.reader.sources.find(name).is_some();
             if is_available { opener.open_part(name, mount.target.span(), effect) } else { None }
         }
         _ => None,

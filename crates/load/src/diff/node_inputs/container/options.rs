@@ -7,7 +7,7 @@ use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};
-use kraftlint_reading::container::{FORM_OF, OtherOption, VARIABLES_FROM};
+use kraftlint_reading::container::{ENV_FILE_OPTION_NAME, FORM_OPTION_PREFIX, OtherOption};
 
 /// The options that are ignored, or that can change without a new container. See `ServiceHash` in Compose's `pkg/compose/hash.go`.
 const OPTION_EXCEPTIONS: RestartExceptions = RestartExceptions {
@@ -40,13 +40,13 @@ pub(super) fn add_options(
     parts: &mut InputParts,
 ) {
     let mut options =
-        Vec::from_iter(process.other_options.iter().filter(|option| option.name != VARIABLES_FROM));
-    if node.built.is_some() {
+        Vec::from_iter(process.other_options.iter().filter(|option| option.name != ENV_FILE_OPTION_NAME));
+    if node.built_image.is_some() {
         options.retain(|option| !BUILD_PATH_OPTIONS.contains(&option.name.as_str()));
     }
 
     // An option that only records how something is written is no input, but it may still change the hash.
-    for option in options.iter().filter(|option| !option.name.starts_with(FORM_OF)) {
+    for option in options.iter().filter(|option| !option.name.starts_with(FORM_OPTION_PREFIX)) {
         add_option(opener, option, parts);
     }
 

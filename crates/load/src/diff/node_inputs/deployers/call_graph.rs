@@ -48,7 +48,7 @@ fn called_routines(
     routine: &Routine,
     spans_by_path: &HashMap<String, Span>,
 ) -> Vec<Span> {
-    let mut names = Vec::from_iter(routine.needs.iter().map(String::as_str));
+    let mut names = Vec::from_iter(routine.prerequisites.iter().map(String::as_str));
     for command in routine.commands() {
         let is_task_runner = matches!(command.program(), "just" | "make" | "task");
         // An unknown program, as in `$RUNNER deploy`, may be a task runner too.

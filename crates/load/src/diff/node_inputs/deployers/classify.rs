@@ -5,8 +5,8 @@ use super::paths::{candidate_paths, working_folders};
 use crate::diff::node_inputs::harmless::HarmlessCommands;
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
-use crate::shared::shell::resolved::BareCommand;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
+use crate::shared::shell::resolved::UnwrappedCommand;
 use crate::shared::shell::routines::Routine;
 use kraftlint_knowledge::script::CommandInput;
 use kraftlint_reading::compose::CommandLine;
@@ -156,8 +156,8 @@ impl<'c> DeployClassifier<'c> {
         }
 
         let has_unknown_target = !names_other_file && arguments.iter().any(|word| word.has_hole());
-        let may_target_kafka =
-            has_unknown_target || arguments.iter().any(|word| names_server(word) || is_operator_chart(word));
+        let may_target_kafka = has_unknown_target
+            || arguments.iter().any(|word| is_server_chart_or_image(word) || is_operator_chart(word));
         match tool {
             "compose" if !self.has_compose_nodes => Effect::Unknown,
             // Helmfile takes its releases from its own file, not from its arguments.
@@ -179,7 +179,8 @@ fn deployment_tool(command: &Command) -> Option<&'static str> {
     if command.only_starts_commands {
         return None;
     }
-    let leading_words = BareCommand::of(command).texts().into_iter().take(LEADING_WORDS).map(path::file_name);
+    let leading_words =
+        UnwrappedCommand::new(command).texts().into_iter().take(LEADING_WORDS).map(path::file_name);
     let programs = Vec::from_iter(
         leading_words.map(|word| word.trim_start_matches("docker-").trim_start_matches("podman-")),
     );
@@ -194,11 +195,11 @@ fn is_read_only(command: &Command) -> bool {
     if !command.writes.is_empty() || command.is_substituted() {
         return false;
     }
-    let words = BareCommand::of(command).texts();
-    if let Some(compose_line) = CommandLine::of(&words) {
-        return words.get(compose_line.verb).is_some_and(|verb| READ_ONLY_VERBS.contains(verb));
+    let words = UnwrappedCommand::new(command).texts();
+    if let Some(compose_line) = CommandLine::parse(&words) {
+        return words.get(compose_line.verb_index).is_some_and(|verb| READ_ONLY_VERBS.contains(verb));
     }
-    match DeployToolCall::of(command, &["helm", "kubectl", "oc"]) {
+    match DeployToolCall::parse(command, &["helm", "kubectl", "oc"]) {
         Some(call) if call.verb == "rollout" => command.has_word("status"),
         Some(call) => READ_ONLY_VERBS.contains(&call.verb),
         None => READ_ONLY_PROGRAMS.contains(&command.program()),
@@ -209,7 +210,7 @@ fn is_read_only(command: &Command) -> bool {
 fn options_with_known_values(command: &Command, options: &[&str]) -> Vec<Span> {
     let mut spans = Vec::new();
     for (option, value) in command.words.iter().zip(command.words.iter().skip(1)) {
-        if options.contains(&option.text.as_str()) && value.text.known().is_some() {
+        if options.contains(&option.text.as_str()) && value.text.known_str().is_some() {
             spans.extend([option.span, value.span]);
         }
     }

@@ -23,9 +23,9 @@ pub(super) fn add_deploying_commands(
 ) {
     let reader = opener.reader;
     let classifier = DeployClassifier::new(reader, model, kafka_files);
-    let mut container_files = model.files_of_deployments();
+    let mut container_files = model.non_kubernetes_files();
     // A pipeline must still be searched: one job may start a Kafka container for its tests, while another deploys.
-    container_files.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
+    container_files.retain(|file| pipelines::checkout_root(reader.sources.name(*file)).is_none());
 
     let all_routines = candidate_routines(reader, candidates, &container_files);
     let deploying = deploying_routines(reader, &classifier, &all_routines);
@@ -78,7 +78,7 @@ fn ignored_spans(
     for routine in routines {
         if deploying.contains(&routine.place) {
             spans.extend(classifier.understood_spans(routine));
-        } else if !routine.is_shared() {
+        } else if !routine.is_job_template() {
             spans.push(routine.place);
         }
     }

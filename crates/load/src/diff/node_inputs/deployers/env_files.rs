@@ -103,12 +103,13 @@ impl<'r> LoadedEnvFiles<'r> {
             self.used_names.add_names_in(word);
 
             let name = path_in_word(word);
-            let is_code_file = by_name::is_source(name) || matches!(by_name::extension(name), "mk" | "sh");
+            let is_code_file =
+                by_name::is_source_code(name) || matches!(by_name::extension(name), "mk" | "sh");
             if is_code_file
                 && let Some(content) =
                     candidate_paths(folders, name).find_map(|path| self.reader.content(&path).ok())
             {
-                self.used_names.add_names_in(&comments::blank(name, content.as_str()));
+                self.used_names.add_names_in(&comments::blank_comments(name, content.as_str()));
             }
         }
     }
@@ -127,7 +128,7 @@ impl<'r> LoadedEnvFiles<'r> {
         let mut folders = HashSet::default();
         let loaders = DotenvLoaders::find(self.reader);
         for &file in &self.deploying_files {
-            if loaders.at(sources.name(file)).is_some() || loaders.may_load_for(self.reader, file) {
+            if loaders.get(sources.name(file)).is_some() || loaders.may_load_for(self.reader, file) {
                 folders.extend(path::folders_above(sources.name(file)));
             }
         }

@@ -70,8 +70,10 @@ fn files_defining_kafka(sources: &Sources, model: &Model, objects: &KubernetesOb
     for release in &model.bitnami_releases {
         files.push(release.place.file);
     }
-    for object in &objects.all {
-        if OPERATOR_KINDS.contains(&object.kind.as_str()) || object.is("KafkaTopic") || object.is("KafkaUser")
+    for object in &objects.written {
+        if OPERATOR_KINDS.contains(&object.kind.as_str())
+            || object.is_kind("KafkaTopic")
+            || object.is_kind("KafkaUser")
         {
             files.push(object.file());
         }

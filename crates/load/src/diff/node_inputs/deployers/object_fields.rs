@@ -83,7 +83,7 @@ pub(super) fn object_parts(
     let appliers = model.applied.files.get(sources.name(object.file()));
     let applied_paths = distinct(appliers.into_iter().flatten().map(|applier| applier.path.as_str()));
     let applied_paths =
-        applied_paths.into_iter().map(|path| Text::decoded(path, object.title().span())).collect();
+        applied_paths.into_iter().map(|path| Text::decoded(path, object.name_text().span())).collect();
     parts.insert(
         "(who applies it)".to_owned(),
         InputPart::new(InputContent::Values(applied_paths), TakesEffect::NoRestart),
@@ -98,7 +98,7 @@ pub(super) fn kustomization_parts(
     unrelated: &UnrelatedParts<'_>,
     kustomization: &KubernetesObject,
 ) -> InputParts {
-    if objects.is_input(kustomization.file()) {
+    if objects.is_excluded(kustomization.file()) {
         return InputParts::new();
     }
     let folder = path::parent(sources.name(kustomization.file()));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::object_fields::{ChartExpansion, installs_operator, kustomization_parts, object_parts};
 use crate::diff::node_inputs::files::InputOpener;
 use crate::diff::node_inputs::unrelated::UnrelatedParts;
-use crate::platform::kubernetes::kustomize::{components, entries};
+use crate::platform::kubernetes::kustomize::{referenced_paths, resolve_components};
 use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
@@ -30,7 +30,7 @@ pub(super) fn add_deploying_objects(
     kafka_files: &mut HashSet<FileId>,
     parts_by_path: &mut BTreeMap<String, InputParts>,
 ) {
-    if objects.all.is_empty() || kafka_files.is_empty() {
+    if objects.written.is_empty() || kafka_files.is_empty() {
         return;
     }
     let search = DeployerSearch::new(opener.reader, model, objects);
@@ -50,7 +50,7 @@ pub(super) fn add_deploying_objects(
             let fields = object_parts(sources, model, object, search.chart_expansion(object));
             parts.insert(
                 format!("{} {}", object.kind, object.name()),
-                InputPart::object(fields, object.title().span()),
+                InputPart::object(fields, object.name_text().span()),
             );
         }
     }
@@ -87,7 +87,7 @@ struct DeployerSearch<'s> {
 impl<'s> DeployerSearch<'s> {
     fn new(reader: &'s Reader<'s>, model: &'s Model, objects: &'s KubernetesObjects) -> DeployerSearch<'s> {
         let mut chart_installers: HashMap<FileId, Vec<Span>> = HashMap::default();
-        for installer in objects.made.iter().flat_map(|generated| &generated.installers) {
+        for installer in objects.generated.iter().flat_map(|generated| &generated.installers) {
             let span = reader.sources.origin(installer.place);
             chart_installers.entry(span.file).or_default().push(span);
         }
@@ -104,7 +104,7 @@ impl<'s> DeployerSearch<'s> {
     fn find_deployers(&self, kafka_files: &mut HashSet<FileId>) -> Vec<&'s KubernetesObject> {
         let includers = self.index_includers();
         let mut pending = Vec::from_iter(
-            self.objects.all.iter().filter(|object| self.may_install_kafka(object, kafka_files)),
+            self.objects.written.iter().filter(|object| self.may_install_kafka(object, kafka_files)),
         );
         for file in distinct(kafka_files.iter().copied()) {
             pending.extend(self.objects_applying(file, &includers));
@@ -125,8 +125,10 @@ impl<'s> DeployerSearch<'s> {
         // Kustomize components are added last and not followed, because the overlays of other programs may include them too.
         for object in deployers.clone() {
             let folder = path::parent(self.reader.sources.name(object.file()));
-            for (_, root) in components(self.reader, self.objects, &object.root, Some(folder)).here {
-                deployers.extend(root.place().and_then(|span| self.objects.of(span.file).first()));
+            for (_, root) in
+                resolve_components(self.reader, self.objects, &object.root, Some(folder)).resolved
+            {
+                deployers.extend(root.place().and_then(|span| self.objects.written_in(span.file).first()));
             }
         }
         deployers
@@ -134,10 +136,10 @@ impl<'s> DeployerSearch<'s> {
 
     fn index_includers(&self) -> Includers<'s> {
         let mut includers = Includers::default();
-        for object in &self.objects.all {
+        for object in &self.objects.written {
             let file = self.reader.sources.name(object.file());
             if is_kustomization(file) {
-                for entry in entries(path::parent(file), &object.root) {
+                for entry in referenced_paths(path::parent(file), &object.root) {
                     includers.entry(entry).or_default().push(object);
                 }
             }
@@ -155,7 +157,7 @@ impl<'s> DeployerSearch<'s> {
         let appliers = self.model.applied.files.get(name).into_iter().flatten();
         for kind_span in appliers.filter_map(|applier| applier.object) {
             applying.extend(
-                self.objects.of(kind_span.file).iter().find(|object| object.kind.span() == kind_span),
+                self.objects.written_in(kind_span.file).iter().find(|object| object.kind.span() == kind_span),
             );
         }
         applying
@@ -172,12 +174,12 @@ impl<'s> DeployerSearch<'s> {
             return false;
         }
 
-        let installs_unread_kafka = kafka_files.contains(&object.file()) && object.root.says_kafka();
+        let installs_unread_kafka = kafka_files.contains(&object.file()) && object.root.mentions_kafka();
         self.chart_expansion(object) == ChartExpansion::Expanded
             || installs_unread_kafka
             // Uninstalling an operator may delete its custom resource definitions, and with them every cluster.
             || installs_operator(object)
-            || self.model.applied.open_deployers.contains(file)
+            || self.model.applied.deployers_with_unknown_paths.contains(file)
     }
 
     fn chart_expansion(&self, object: &KubernetesObject) -> ChartExpansion {
@@ -192,7 +194,7 @@ impl<'s> DeployerSearch<'s> {
 
     /// Returns the repositories, projects, namespaces, volumes and storage classes that the `deployers` or the nodes depend on.
     fn find_dependencies(&self, deployers: &[&'s KubernetesObject]) -> Vec<&'s KubernetesObject> {
-        let claims = self.objects.all.iter().filter(|object| object.is("PersistentVolumeClaim"));
+        let claims = self.objects.written.iter().filter(|object| object.is_kind("PersistentVolumeClaim"));
         let node_claims = claims.filter(|claim| self.unrelated.is_mentioned_by_node(claim.name()));
         let mut values = HashSet::default();
         for object in deployers.iter().copied().chain(node_claims) {
@@ -202,7 +204,7 @@ impl<'s> DeployerSearch<'s> {
         let is_mentioned = |name: &str| {
             !name.is_empty() && (values.contains(name) || self.unrelated.is_mentioned_by_node(name))
         };
-        self.objects.all.iter().filter(|object| is_dependency(object, is_mentioned)).collect()
+        self.objects.written.iter().filter(|object| is_dependency(object, is_mentioned)).collect()
     }
 }
 
@@ -211,7 +213,7 @@ fn is_dependency(object: &KubernetesObject, is_mentioned: impl Fn(&str) -> bool)
     match object.kind.as_str() {
         "PersistentVolume" => {
             let binding_fields = ["metadata.name", "spec.claimRef.name", "spec.storageClassName"];
-            object.root.says_kafka()
+            object.root.mentions_kafka()
                 || binding_fields.iter().any(|field| is_mentioned(object.root.str(field)))
         }
         // A claim uses the default class without naming it.

@@ -10,8 +10,8 @@ use kraftlint_reading::text::HOLE;
 /// These are the folders that it enters with `cd` or `make -C`, and then all folders above its file.
 pub(super) fn working_folders(reader: &Reader<'_>, routine: &Routine) -> Vec<String> {
     let mut entered_paths = Vec::new();
-    for resolved in routine.shells.iter().flat_map(resolved::commands_of) {
-        entered_paths.push(resolved.folder.way.clone());
+    for resolved in routine.shells.iter().flat_map(resolved::resolve_commands) {
+        entered_paths.push(resolved.folder.path_from_base.clone());
         if resolved.command.program() == "make" {
             let directory = resolved.command.texts().skip_while(|word| *word != "-C").nth(1);
             entered_paths.extend(directory.map(str::to_owned));

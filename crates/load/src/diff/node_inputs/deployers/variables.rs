@@ -1,7 +1,7 @@
 //! Tracks which variables the deploying commands may use, and finds the lines of an env file that set them.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_reading::dotenv;
 
 /// The variables that deployment tools read although no command names them.
@@ -64,5 +64,5 @@ fn assigned_name(line: &Text) -> Option<&str> {
 
 /// Returns the runs of characters in `text` that are allowed in the name of a variable.
 fn possible_names(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c| !is_in_name(c)).filter(|word| !word.is_empty())
+    text.split(|c| !is_variable_name_char(c)).filter(|word| !word.is_empty())
 }

@@ -2,7 +2,7 @@
 
 use crate::diff::node_inputs::harmless_options::{self, OPTION_MASK};
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_reading::comments;
 use kraftlint_reading::source::{Role, is_makefile, role_of};
 
@@ -51,7 +51,7 @@ fn push_words(file: FileId, line: &str, mut offset: usize, words: &mut Vec<Text>
 fn code_without_spans(reader: &Reader<'_>, file: FileId, spans: &[Span]) -> String {
     let code = reader.code(file);
     // Shell comments are removed from any file, since a pipeline has them inside its scripts.
-    let mut bytes = comments::blank(".sh", code.as_str()).as_bytes().to_vec();
+    let mut bytes = comments::blank_comments(".sh", code.as_str()).as_bytes().to_vec();
     for span in spans {
         // A command that feeds a pipe is kept: in `echo "$MANIFEST" | kubectl apply -f -`, `echo` is not harmless.
         let is_multiline = code.as_str().get(span.range()).is_some_and(|text| text.contains('\n'));
@@ -77,7 +77,7 @@ fn unused_make_variables(makefile: &str) -> HashSet<&str> {
     }
 
     let mut counts: HashMap<&str, usize> = HashMap::default();
-    for name in makefile.split(|c: char| !is_in_name(c)) {
+    for name in makefile.split(|c: char| !is_variable_name_char(c)) {
         *counts.entry(name).or_default() += 1;
     }
     counts.into_iter().filter(|(_, count)| *count == 1).map(|(name, _)| name).collect()
@@ -94,5 +94,5 @@ fn is_harmless_line(file: &str, line: &str) -> bool {
 fn assigned_make_variable(line: &str) -> Option<&str> {
     let (target, _) = line.split_once('=')?;
     let name = target.trim_end_matches([' ', ':', '?', '+']);
-    name.chars().all(is_in_name).then_some(name)
+    name.chars().all(is_variable_name_char).then_some(name)
 }

@@ -8,7 +8,9 @@ use super::starts;
 use crate::diff::node_inputs::files::InputOpener;
 use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::{ENCRYPTED, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::node_inputs::{
+    ENCRYPTED_VARIABLES_PART, InputContent, InputPart, InputParts, TakesEffect,
+};
 use kraftlint_model::diff::subject::InputSubject;
 
 /// Adds those `deliveries` to the host of `node` that affect the node.
@@ -24,7 +26,7 @@ pub(in crate::diff::node_inputs) fn add_inputs(
     let mut units: BTreeMap<&str, Vec<Text>> = BTreeMap::new();
     // Several tasks may use one encrypted variable, so these are deduplicated by their location.
     let mut encrypted = BTreeMap::new();
-    for AnsibleDelivery { items, takes: effect, .. } in
+    for AnsibleDelivery { items, takes_effect: effect, .. } in
         deliveries.iter().filter(|delivery| filter.affects_node(delivery))
     {
         for item in items {
@@ -44,10 +46,10 @@ pub(in crate::diff::node_inputs) fn add_inputs(
                 DeliveredItem::Value { name, value } => {
                     add_value(parts, InputSubject::field(name), value, *effect)
                 }
-                DeliveredItem::Marks { subject: InputSubject::Other(ENCRYPTED), marks } => {
+                DeliveredItem::Digests { subject: InputSubject::Other(ENCRYPTED_VARIABLES_PART), marks } => {
                     encrypted.extend(marks.iter().map(|digest| (digest.place, *digest)));
                 }
-                DeliveredItem::Marks { subject, marks } => {
+                DeliveredItem::Digests { subject, marks } => {
                     add_digests(parts, subject.clone(), marks, *effect)
                 }
                 DeliveredItem::Removal(_) | DeliveredItem::SkipsRestarts => {}
@@ -59,7 +61,7 @@ pub(in crate::diff::node_inputs) fn add_inputs(
         starts::add_unit(parts, unit_files);
     }
     let encrypted = Vec::from_iter(encrypted.into_values());
-    add_digests(parts, InputSubject::Other(ENCRYPTED), &encrypted, TakesEffect::Restart);
+    add_digests(parts, InputSubject::Other(ENCRYPTED_VARIABLES_PART), &encrypted, TakesEffect::Restart);
 }
 
 /// Decides which of the deliveries to a host affect one node there.

@@ -143,7 +143,8 @@ impl<'d> HostFiles<'d> {
         let reader = self.opener.reader;
         if node.starts.is_empty() {
             let name = reader.sources.name(unit).trim_end_matches(".service");
-            return kafka_signs::names_server(name) || reader.says(unit, &["kafka-server-start"]);
+            return kafka_signs::is_server_chart_or_image(name)
+                || reader.code_contains(unit, &["kafka-server-start"]);
         }
         let mut scripts =
             node.starts.iter().map(|start| path::file_name(reader.sources.name(start.span.file)));
@@ -174,7 +175,7 @@ impl<'d> HostFiles<'d> {
 
         // A script or cloud-init file that contains the node's settings sets up the whole machine.
         let node_file = sources.file(node.anchor.file);
-        if by_name::is_script(node_file) || is_cloud_config(node_file.bytes()) {
+        if by_name::is_read_as_script(node_file) || is_cloud_config(node_file.bytes()) {
             files.push(node_path.to_owned());
         }
         files.extend(self.possible_ansible_files(node));
@@ -248,7 +249,7 @@ impl<'d> HostFiles<'d> {
 
     fn read_without_comments(&self, name: &str) -> Option<String> {
         let file = self.opener.open_file(name).ok()?;
-        Some(comments::blank(name, file.content.as_str()).into_owned())
+        Some(comments::blank_comments(name, file.content.as_str()).into_owned())
     }
 
     /// Returns the setups at or above the folder of `node`, nearest first.
@@ -294,8 +295,9 @@ fn is_conventional_server_file(file: &str) -> bool {
 /// Returns `true` for a file that the unit of a Kafka package reads, such as `/etc/default/kafka` or `kafka.service.d/override.conf`.
 fn is_read_by_packaged_unit(file: &str) -> bool {
     if let Some(unit) = script::unit_of_drop_in(file) {
-        return kafka_signs::names_server(unit.trim_end_matches(".service"))
+        return kafka_signs::is_server_chart_or_image(unit.trim_end_matches(".service"))
             || unit.ends_with("confluent-server.service");
     }
-    matches!(path::file_name(path::parent(file)), "default" | "sysconfig") && kafka_signs::names_server(file)
+    matches!(path::file_name(path::parent(file)), "default" | "sysconfig")
+        && kafka_signs::is_server_chart_or_image(file)
 }

@@ -32,7 +32,7 @@ pub(super) fn add_digests(
         subject.to_string()
     };
 
-    let empty = InputPart::new(InputContent::Text(Text::at(first.place)), effect);
+    let empty = InputPart::new(InputContent::Text(Text::empty_at(first.place)), effect);
     let part = parts.entry(title).or_insert(subject.attach(empty));
     if let InputContent::Text(lines) = &mut part.content {
         for SecretDigest { digest, place } in digests {

@@ -14,7 +14,10 @@ pub(super) fn paths_in_text(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the possible paths in the settings of `node`, including those in references to a config provider.
 pub(super) fn paths_in_settings(node: &Node) -> impl Iterator<Item = &str> {
-    node.settings.iter().chain(&node.provider_settings).flat_map(|setting| paths_in_text(setting.value.as_str()))
+    node.settings
+        .iter()
+        .chain(&node.provider_settings)
+        .flat_map(|setting| paths_in_text(setting.value.as_str()))
 }
 
 /// Returns `true` if the name of `file` shows that the server does not read it, as with `tools-log4j.properties`.

@@ -10,9 +10,9 @@ use super::statements::{CodeLine, Statement};
 use super::variables::parse_assignment;
 use crate::shared::compose::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::{is_in_name, variables_in};
+use crate::shared::search::variable_references::{find_compose_references, is_variable_name_char};
 use kraftlint_model::Platform;
-use kraftlint_reading::text::{Holes as _, fits};
+use kraftlint_reading::text::{Holes as _, matches_with_holes};
 
 /// The variables that Compose nodes use, and the files from which Compose may get them.
 pub(super) struct VariableAssignments<'a> {
@@ -74,14 +74,14 @@ impl<'a> VariableAssignments<'a> {
     /// Returns `true` if `text` mentions a variable that a node uses. This is fast enough for whole files.
     pub(super) fn may_be_set_in(&self, text: &str) -> bool {
         !self.nodes_by_variable.is_empty()
-            && text.split(|c| !is_in_name(c)).any(|word| self.nodes_by_variable.contains_key(word))
+            && text.split(|c| !is_variable_name_char(c)).any(|word| self.nodes_by_variable.contains_key(word))
     }
 
     /// Returns `true` if Compose may get variables from the file at the path `name`, although no known project reads it.
     pub(super) fn may_reach_compose(&self, name: &str, content: &[u8], lines: &[CodeLine]) -> bool {
         let file = self.reader.sources.find(name);
         let is_project_file = file.is_some_and(|file| self.project_files.contains(&file));
-        if is_project_file || by_name::is_source(name) || self.env_file_contents.contains(content) {
+        if is_project_file || by_name::is_source_code(name) || self.env_file_contents.contains(content) {
             return false;
         }
 
@@ -117,7 +117,7 @@ impl<'a> VariableAssignments<'a> {
     }
 
     fn is_loaded_by_caller(&self, file: &str) -> bool {
-        self.loaded_file_patterns.iter().any(|pattern| fits(pattern, path::file_name(file)))
+        self.loaded_file_patterns.iter().any(|pattern| matches_with_holes(pattern, path::file_name(file)))
     }
 
     /// Returns `true` if the folder of `file` has a build file or a Compose file, but no project with nodes.
@@ -142,7 +142,7 @@ fn project_files(model: &Model) -> HashSet<FileId> {
 
 /// Returns the variables that Compose interpolates into a service, or passes through to its container.
 fn used_variables(sources: &Sources, process: &Process) -> Vec<String> {
-    let mut values = Vec::from_iter(process.values().chain(&process.image));
+    let mut values = Vec::from_iter(process.variable_values().chain(&process.image));
     for mount in &process.mounts {
         values.push(&mount.target);
         if let MountSource::Bind(source, _) | MountSource::Volume(source) = &mount.source {
@@ -154,7 +154,9 @@ fn used_variables(sources: &Sources, process: &Process) -> Vec<String> {
     let passed_through = process.environment.iter().filter(|variable| variable.value.is_none());
     let mut names = Vec::from_iter(passed_through.map(|variable| variable.name.to_string()));
     for span in distinct(values.into_iter().map(|value| extend_to_word_start(sources, value.place()))) {
-        names.extend(variables_in(&sources.text(span)).into_iter().map(|(name, _)| name.to_owned()));
+        names.extend(
+            find_compose_references(&sources.text(span)).into_iter().map(|(name, _)| name.to_owned()),
+        );
     }
     distinct(names)
 }
@@ -174,7 +176,7 @@ fn loaded_file_patterns(sources: &Sources, calls: &[RoutineCalls]) -> Vec<String
     // Many calls share one list of exports, which is only read once.
     let mut visited_lists = HashSet::default();
     let mut patterns = Vec::new();
-    for handover in calls.iter().flat_map(|calls| &calls.actions).map(|action| action.handover()) {
+    for handover in calls.iter().flat_map(|calls| &calls.actions).map(|action| action.environment()) {
         for list in [&handover.exports, &handover.inherited] {
             if visited_lists.insert(Rc::as_ptr(list)) {
                 patterns.extend(list.loads.iter().filter_map(|load| load.file_name(sources)));
@@ -196,7 +198,7 @@ fn assigned_names(line: &str) -> impl Iterator<Item = &str> {
 fn name_assigned_at(line: &str, offset: usize) -> Option<&str> {
     let (target, operator_and_value) = line.split_at_checked(offset)?;
     let target = target.trim_end_matches(['?', '+', '"', '\'']).trim_end();
-    let before_name = target.trim_end_matches(is_in_name);
+    let before_name = target.trim_end_matches(is_variable_name_char);
 
     // In `$A:/data`, `config.A=1` or `--A=1`, the name is a reference or part of a longer word.
     if before_name.ends_with(['$', '.', '-', '/']) {

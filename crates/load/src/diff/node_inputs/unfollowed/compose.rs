@@ -6,7 +6,7 @@ use super::statements::{CodeLine, Statement, split_words};
 use super::variables::parse_assignment;
 use super::wrappers::WrapperScope;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME_VARIABLE;
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::words::is_listed;
 
@@ -14,7 +14,8 @@ use kraftlint_reading::words::is_listed;
 pub(super) const COMPOSE_FILE: &str = "COMPOSE_FILE";
 
 /// The variables that change which project, files or services Compose acts on.
-const PROJECT_VARIABLES: [&str; 4] = [COMPOSE_FILE, PROJECT_NAME, "COMPOSE_ENV_FILES", "COMPOSE_PROFILES"];
+const PROJECT_VARIABLES: [&str; 4] =
+    [COMPOSE_FILE, PROJECT_NAME_VARIABLE, "COMPOSE_ENV_FILES", "COMPOSE_PROFILES"];
 
 /// The options that select a project or its files.
 const PROJECT_OPTIONS: [&str; 5] = ["-f", "--file", "-p", "--project-name", "--env-file"];
@@ -122,7 +123,7 @@ impl<'c> ComposeCaller<'c> {
         let Some(line) = parse_arguments(arguments) else { return false };
         let selects_project = PROJECT_OPTIONS.iter().any(|option| line.values(option).next().is_some());
         // The index of the verb counts the program, which `arguments` lacks.
-        match arguments.get(line.verb - 1..).unwrap_or_default() {
+        match arguments.get(line.verb_index - 1..).unwrap_or_default() {
             [verb, rest @ ..] if MUTATING_VERBS.contains(verb) => {
                 !self.projects.harmless.is_harmless_compose_call(verb, rest)
             }
@@ -189,7 +190,7 @@ fn mentions_compose(word: &str) -> bool {
 
 /// Parses the `arguments` that follow the Compose program.
 fn parse_arguments<'w>(arguments: &[&'w str]) -> Option<CommandLine<'w>> {
-    CommandLine::of(&[&["compose"], arguments].concat())
+    CommandLine::parse(&[&["compose"], arguments].concat())
 }
 
 #[cfg(test)]

@@ -37,7 +37,7 @@ impl<'f> FollowedLines<'f> {
 
     /// Returns the lines to skip in the file at the path `name`.
     pub(super) fn in_file(&self, name: &str) -> FollowedInFile {
-        let is_test_file = by_name::is_source(name) && by_name::is_test(path::file_name(name));
+        let is_test_file = by_name::is_source_code(name) && by_name::is_test_file(path::file_name(name));
         let Some(file) = self.reader.sources.find(name) else {
             return FollowedInFile { is_test_file, ..FollowedInFile::default() };
         };
@@ -52,7 +52,8 @@ impl<'f> FollowedLines<'f> {
     /// Returns the numbers of the lines in the routines of `file` that are tests, such as a `test` target.
     fn test_lines(&self, file: FileId, name: &str) -> HashSet<usize> {
         let sources = &self.reader.sources;
-        let role = if by_name::is_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
+        let role =
+            if by_name::is_read_as_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
         let Some(role) = role else { return HashSet::default() };
 
         let routines = self.reader.routines(role, file);
@@ -107,7 +108,7 @@ fn node_files(sources: &Sources, model: &Model) -> HashSet<FileId> {
     }
 
     // A pipeline must still be searched: one job may start a Kafka container for its tests, while another deploys.
-    files.retain(|file| pipelines::top(sources.name(*file)).is_none());
+    files.retain(|file| pipelines::checkout_root(sources.name(*file)).is_none());
     files
 }
 
@@ -126,8 +127,9 @@ fn storage_lines(
         }
     }
 
-    let jobs = objects.all.iter().filter(|object| matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod"));
-    for volume in jobs.filter_map(|job| job.pod()).flat_map(|pod| pod.items("spec.volumes")) {
+    let jobs =
+        objects.written.iter().filter(|object| matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod"));
+    for volume in jobs.filter_map(|job| job.pod_template()).flat_map(|pod| pod.items("spec.volumes")) {
         if let Some(span) = volume.span("persistentVolumeClaim.claimName") {
             add(span);
         }

@@ -57,11 +57,11 @@ pub(super) fn search_files(
     // Most files of a large repository are source code that has nothing to do with Kafka. Only a changed line in them can matter.
     let (mut unrelated_code, names): (Vec<_>, Vec<_>) =
         searchable_files(reader).into_iter().partition(|name| is_unrelated_source_code(reader, name));
-    unrelated_code.retain(|name| !reader.options.unchanged.has(name));
+    unrelated_code.retain(|name| !reader.options.unchanged.contains(name));
 
     let mut tasks = ErasingTasks::default();
     let budget = Budget::default();
-    let exceeded_limit = budget.part(|| search.find_erasing_tasks(&names, &budget, &mut tasks)).err();
+    let exceeded_limit = budget.run_part(|| search.find_erasing_tasks(&names, &budget, &mut tasks)).err();
     let doubt = exceeded_limit
         .map(|limit| format!("the search for tasks that delete data was not finished: {limit}"));
 
@@ -96,7 +96,7 @@ fn may_have_commands(file: &str) -> bool {
     let is_unused_sample =
         by_name::is_sample(name) && !by_name::is_template(name) && !by_name::has_commands(name);
     let belongs_to_kraftlint = name.trim_start_matches('.').starts_with("kraftlint")
-        || file.split('/').any(|folder| matches!(folder, snapshots::nodes::FOLDER | "kafka-state"));
+        || file.split('/').any(|folder| matches!(folder, snapshots::nodes::SNAPSHOT_FOLDER | "kafka-state"));
 
     !is_documentation
         && !is_unused_sample
@@ -105,5 +105,5 @@ fn may_have_commands(file: &str) -> bool {
 }
 
 fn is_unrelated_source_code(reader: &Reader<'_>, file: &str) -> bool {
-    by_name::is_source(file) && source_code::with_sign(reader, file).is_none()
+    by_name::is_source_code(file) && source_code::content_if_relevant(reader, file).is_none()
 }

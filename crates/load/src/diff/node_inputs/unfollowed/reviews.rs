@@ -4,7 +4,7 @@
 
 use crate::shared::files::ansible_delivery::digest;
 use kraftlint_model::diff::unfollowed_lines::ReviewComment;
-use kraftlint_reading::source::MARK;
+use kraftlint_reading::source::DIRECTIVE_PREFIX;
 
 /// The code and the name of the rule that a review comment ignores.
 const RULE_NAMES: [&str; 2] = ["KL903", "partly-seen"];
@@ -16,7 +16,7 @@ const MAX_LINES_PER_COMMENT: usize = 50;
 
 /// Returns the review comments in `text`, each with the lines of the command that it covers.
 pub(super) fn find(text: &str) -> Vec<ReviewComment> {
-    if !text.contains(MARK) {
+    if !text.contains(DIRECTIVE_PREFIX) {
         return Vec::new();
     }
     let lines = Vec::from_iter(text.lines().map(str::trim));
@@ -41,7 +41,7 @@ pub(super) fn find(text: &str) -> Vec<ReviewComment> {
 
 /// Returns the text after `kraftlint:`, if `line` has a comment that ignores the rule and gives a reason.
 fn parse_review(line: &str) -> Option<&str> {
-    let (before, comment) = line.split_once(MARK)?;
+    let (before, comment) = line.split_once(DIRECTIVE_PREFIX)?;
     let (rules, reason) = comment.trim_start().strip_prefix("ignore[")?.split_once(']')?;
 
     let is_in_comment = COMMENT_MARKERS.iter().any(|marker| before.trim_end().ends_with(marker));

@@ -120,7 +120,7 @@ impl<'s> UnfollowedSearch<'s> {
     fn add_erasing_tasks(&self, file: &str, budget: &Budget, tasks: &mut ErasingTasks) -> bool {
         let Ok(content) = self.reader.content(file) else { return false };
         let lines = self.code_lines(file, content.as_str(), tasks);
-        if !budget.spend(lines.len() * STEPS_PER_LINE + content.bytes().len() / BYTES_PER_STEP) {
+        if !budget.spend_steps(lines.len() * STEPS_PER_LINE + content.bytes().len() / BYTES_PER_STEP) {
             return false;
         }
         let caller = ComposeCaller::new(&self.projects, file, &lines);
@@ -173,7 +173,7 @@ impl<'s> UnfollowedSearch<'s> {
         }
         let code = match self.reader.sources.find(file) {
             Some(id) => self.reader.code(id).as_str().to_owned(),
-            None => comments::blank(file, text).into_owned(),
+            None => comments::blank_comments(file, text).into_owned(),
         };
         statements::code_lines(&code, &self.global_variables)
     }
@@ -200,7 +200,7 @@ fn compared_line_count(statement: &Statement<'_>, reason: LineRelevance) -> usiz
 
 fn may_define_tasks(file: &str) -> bool {
     by_name::has_commands(file)
-        || by_name::is_source(file)
+        || by_name::is_source_code(file)
         || matches!(by_name::extension(file), "" | "just" | "toml")
         || by_name::JSON_WITH_TASKS.contains(&path::file_name(file))
 }
@@ -210,7 +210,7 @@ fn variables_naming_data(reader: &Reader<'_>, data_names: &DataNames) -> Variabl
     let mut variables = VariableValues::default();
     for file in reader.sources.ids() {
         let name = reader.sources.name(file);
-        if !by_name::is_env_file(name) && !by_name::has_variables(name) {
+        if !by_name::is_env_file(name) && !by_name::is_variables_file(name) {
             continue;
         }
         for line in statements::code_lines(reader.code(file).as_str(), &variables) {

@@ -117,8 +117,8 @@ fn has_make_style_targets(file: &str) -> bool {
 
 /// Returns `true` if a command can run `file` as a whole, unlike a file of tasks such as a `Makefile`.
 fn is_runnable(file: &str) -> bool {
-    let is_shell_script = by_name::is_for_shell(file) && !file.ends_with("file");
-    is_shell_script || by_name::is_for_windows(file) || by_name::is_source(file)
+    let is_shell_script = by_name::has_shell_script_name(file) && !file.ends_with("file");
+    is_shell_script || by_name::is_windows_script(file) || by_name::is_source_code(file)
 }
 
 /// Returns `true` if a `word` that ends in the file name of `script` may be a path to it.

@@ -2,7 +2,7 @@
 
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 
 /// The maximum length of a substituted value. Substitution also stops once a line has grown by this much, so that nested variables
 /// cannot grow exponentially.
@@ -46,16 +46,16 @@ impl VariableValues {
 
     /// Returns `true` if `text` contains the name of one of the variables.
     pub(super) fn are_mentioned_in(&self, text: &str) -> bool {
-        !self.0.is_empty() && text.split(|c| !is_in_name(c)).any(|name| self.0.contains_key(name))
+        !self.0.is_empty() && text.split(|c| !is_variable_name_char(c)).any(|name| self.0.contains_key(name))
     }
 
     /// Returns `line` with each reference replaced by its value in `self`, or else in `fallback`. Other references are kept.
     pub(super) fn substitute(&self, line: &str, fallback: &VariableValues) -> String {
         let mut output = String::new();
         let mut rest = line;
-        while let Some(name_start) = rest.find(is_in_name) {
+        while let Some(name_start) = rest.find(is_variable_name_char) {
             let (before, from_name) = rest.split_at(name_start);
-            let name_length = from_name.find(|c| !is_in_name(c)).unwrap_or(from_name.len());
+            let name_length = from_name.find(|c| !is_variable_name_char(c)).unwrap_or(from_name.len());
             let (name, after) = from_name.split_at(name_length);
             output.push_str(before);
             rest = after;
@@ -100,7 +100,7 @@ pub(super) fn parse_assignment(line: &str) -> Option<(&str, &str)> {
     let mut words = left.trim_end_matches(['?', '+']).split_whitespace();
     let name = words.next_back()?.trim_start_matches('$');
     // At most one keyword, such as `export`, may precede the name.
-    if words.count() > 1 || !name.chars().all(is_in_name) {
+    if words.count() > 1 || !name.chars().all(is_variable_name_char) {
         return None;
     }
 

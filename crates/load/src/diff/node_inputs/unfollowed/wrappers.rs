@@ -1,7 +1,7 @@
 //! Finds and expands the shell functions that pass their arguments on to Compose, such as `dc() { docker compose "$@"; }`.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 
 /// The shell keywords that may precede a command.
 const KEYWORDS: [&str; 11] = ["!", "(", "{", "do", "elif", "else", "if", "then", "time", "until", "while"];
@@ -61,7 +61,8 @@ impl WrapperFunctions {
 
     /// Returns `true` if `text` mentions the name of a wrapper. This is fast enough for whole files.
     pub(super) fn may_be_called_in(&self, text: &str) -> bool {
-        !self.0.is_empty() && text.split(|c| !is_in_name(c) && c != '-').any(|word| self.0.contains_key(word))
+        !self.0.is_empty()
+            && text.split(|c| !is_variable_name_char(c) && c != '-').any(|word| self.0.contains_key(word))
     }
 
     /// Returns the Compose command that a `command` in `file` stands for, or `None` if it calls no wrapper in `scope`.

@@ -1,9 +1,9 @@
 //! Blanks out the images of other programs in the values of a Helm chart that was not rendered.
 
 use super::spans::blank_spans;
-use crate::platform::kubernetes::charts::deploy_kafka;
+use crate::platform::kubernetes::charts::files_deploy_kafka;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::diff::node_inputs::InputFile;
 
@@ -44,8 +44,8 @@ fn blank_images_in_values(reader: &Reader<'_>, file: InputFile, used_words: &Has
     let mut spans = Vec::new();
     for (key, section) in YamlValue::documents(&reader.yaml(id)).iter().flat_map(YamlValue::entries) {
         let may_be_for_kafka = used_words.contains(key.as_str())
-            || names_server(key.as_str())
-            || section.get("image").says_kafka();
+            || is_server_chart_or_image(key.as_str())
+            || section.get("image").mentions_kafka();
         if !may_be_for_kafka {
             spans.extend(["image", "tag", "imageTag"].iter().filter_map(|key| section.span(key)));
         }
@@ -54,7 +54,7 @@ fn blank_images_in_values(reader: &Reader<'_>, file: InputFile, used_words: &Has
 }
 
 fn is_kafka_template(reader: &Reader<'_>, file: &InputFile) -> bool {
-    !is_values_file(file) && file.id.is_some_and(|id| deploy_kafka(reader, &[id]))
+    !is_values_file(file) && file.id.is_some_and(|id| files_deploy_kafka(reader, &[id]))
 }
 
 fn is_values_file(file: &InputFile) -> bool {

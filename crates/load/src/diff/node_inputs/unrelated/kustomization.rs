@@ -1,10 +1,10 @@
 //! Decides which entries of a kustomization only concern other programs, by the names that the nodes' objects mention.
 
 use super::spans::{blank_spans, object_contains};
-use crate::platform::kubernetes::kustomize::{PATCHES, PatchTarget, bodies};
+use crate::platform::kubernetes::kustomize::{PATCH_KEYS, PatchTarget, patch_bodies};
 use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{OPERATOR_KINDS, names_server};
+use crate::shared::search::kafka_signs::{OPERATOR_KINDS, is_server_chart_or_image};
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::neighbour;
 use kraftlint_model::UnreadKind;
@@ -42,7 +42,7 @@ impl<'u> UnrelatedParts<'u> {
             unrelated.node_object_names.insert(object.name());
             unrelated.add_words(&object.root);
         }
-        for kustomization in objects.all.iter().filter(|object| object.is("Kustomization")) {
+        for kustomization in objects.written.iter().filter(|object| object.is_kind("Kustomization")) {
             unrelated.add_words_of_patches(kustomization);
         }
         unrelated
@@ -58,7 +58,8 @@ impl<'u> UnrelatedParts<'u> {
         if !is_kustomization(&file.name) {
             return file;
         }
-        let Some(KubernetesObject { root, .. }) = file.id.and_then(|id| self.objects.of(id).first()) else {
+        let Some(KubernetesObject { root, .. }) = file.id.and_then(|id| self.objects.written_in(id).first())
+        else {
             return file;
         };
         // The names of the objects in a chart or a remote base are unknown, so any entry may concern a node.
@@ -93,11 +94,11 @@ impl<'u> UnrelatedParts<'u> {
             // A manifest that was read is compared without the overlay.
             "resources" => self.reader.sources.find(&path::join(folder, entry.as_str())).is_some(),
             "images" | "replicas" | "configMapGenerator" | "secretGenerator" => {
-                self.is_unrelated_name(entry.str("name")) && !names_server(entry.str("newName"))
+                self.is_unrelated_name(entry.str("name")) && !is_server_chart_or_image(entry.str("newName"))
             }
-            _ if PATCHES.contains(&key) => {
-                let bodies = bodies(self.reader, self.objects, folder, entry);
-                bodies.iter().all(|body| self.is_unrelated_target(&PatchTarget::of_patch(entry, body)))
+            _ if PATCH_KEYS.contains(&key) => {
+                let bodies = patch_bodies(self.reader, self.objects, folder, entry);
+                bodies.iter().all(|body| self.is_unrelated_target(&PatchTarget::from_patch(entry, body)))
             }
             _ => false,
         }
@@ -113,9 +114,9 @@ impl<'u> UnrelatedParts<'u> {
     /// Adds the words of each patch in `kustomization` that may apply to a node.
     fn add_words_of_patches(&mut self, kustomization: &KubernetesObject) {
         let folder = path::parent(self.reader.sources.name(kustomization.file()));
-        for patch in PATCHES.iter().flat_map(|key| kustomization.root.items(key)) {
-            for body in bodies(self.reader, self.objects, folder, patch) {
-                if !self.is_unrelated_target(&PatchTarget::of_patch(patch, &body)) {
+        for patch in PATCH_KEYS.iter().flat_map(|key| kustomization.root.items(key)) {
+            for body in patch_bodies(self.reader, self.objects, folder, patch) {
+                if !self.is_unrelated_target(&PatchTarget::from_patch(patch, &body)) {
                     self.add_words(&body);
                 }
             }
@@ -123,7 +124,7 @@ impl<'u> UnrelatedParts<'u> {
     }
 
     fn is_unrelated_target(&self, target: &PatchTarget) -> bool {
-        target.spares_nodes
+        target.leaves_nodes_unchanged
             || (KINDS_LINKED_BY_NAME.contains(&target.kind.as_str()) && self.is_unrelated_name(&target.name))
     }
 
@@ -131,7 +132,8 @@ impl<'u> UnrelatedParts<'u> {
     fn is_unrelated_name(&self, name: &str) -> bool {
         // `api` for the image `registry.example.com/shop/api:1.2`.
         let base_name = path::file_name(name).split([':', '@']).next().unwrap_or_default();
-        if base_name.is_empty() || self.is_mentioned_by_node(base_name) || names_server(base_name) {
+        if base_name.is_empty() || self.is_mentioned_by_node(base_name) || is_server_chart_or_image(base_name)
+        {
             return false;
         }
         // A known program such as `kafka-ui` is unrelated, even if a node's object is called `kafka`.
@@ -149,16 +151,21 @@ impl<'u> UnrelatedParts<'u> {
 
 /// Returns the operators' resources, and the objects that contain a node, a Bitnami release or unread input other than an overlay.
 fn possible_node_objects<'o>(model: &Model, objects: &'o KubernetesObjects) -> Vec<&'o KubernetesObject> {
-    let unread =
-        model.unread_deployments.iter().filter(|unread| unread.kind != UnreadKind::Overlay).map(|unread| unread.span);
+    let unread = model
+        .unread_deployments
+        .iter()
+        .filter(|unread| unread.kind != UnreadKind::Overlay)
+        .map(|unread| unread.span);
     let releases = model.bitnami_releases.iter().map(|release| release.place);
     let spans: HashSet<Span> =
         model.nodes.iter().map(|node| node.anchor).chain(unread).chain(releases).collect();
 
-    let mut node_objects =
-        Vec::from_iter(objects.all.iter().filter(|object| OPERATOR_KINDS.contains(&object.kind.as_str())));
+    let mut node_objects = Vec::from_iter(
+        objects.written.iter().filter(|object| OPERATOR_KINDS.contains(&object.kind.as_str())),
+    );
     for span in spans {
-        node_objects.extend(objects.of(span.file).iter().filter(|object| object_contains(object, span)));
+        node_objects
+            .extend(objects.written_in(span.file).iter().filter(|object| object_contains(object, span)));
     }
     node_objects
 }

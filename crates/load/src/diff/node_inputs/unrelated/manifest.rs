@@ -2,7 +2,7 @@
 
 use super::spans::{blank_spans, object_contains};
 use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects};
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use kraftlint_model::diff::node_inputs::InputFile;
 use kraftlint_reading::source::Span;
 
@@ -12,7 +12,7 @@ pub(in crate::diff::node_inputs) fn blank_other_workloads(
     objects: &KubernetesObjects,
     unread_span: Span,
 ) -> InputFile {
-    let objects_in_file = objects.of(unread_span.file);
+    let objects_in_file = objects.written_in(unread_span.file);
     let Some(unread) = objects_in_file.iter().find(|object| object_contains(object, unread_span)) else {
         return file;
     };
@@ -25,11 +25,12 @@ pub(in crate::diff::node_inputs) fn blank_other_workloads(
 /// Returns `true` for a workload that uses none of the `unread_images`, and whose name and images do not suggest a Kafka server.
 fn is_other_workload(object: &KubernetesObject, unread_images: &[&str]) -> bool {
     let images = container_images(object);
-    let may_run_kafka = images.iter().any(|image| unread_images.contains(image) || names_server(image));
-    !images.is_empty() && !may_run_kafka && !names_server(object.name())
+    let may_run_kafka =
+        images.iter().any(|image| unread_images.contains(image) || is_server_chart_or_image(image));
+    !images.is_empty() && !may_run_kafka && !is_server_chart_or_image(object.name())
 }
 
 fn container_images(object: &KubernetesObject) -> Vec<&str> {
-    let containers = object.pod().into_iter().flat_map(|pod| pod.items("spec.containers"));
+    let containers = object.pod_template().into_iter().flat_map(|pod| pod.items("spec.containers"));
     containers.map(|container| container.str("image")).collect()
 }

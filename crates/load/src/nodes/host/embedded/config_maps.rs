@@ -13,13 +13,16 @@ use kraftlint_reading::properties;
 
 /// Adds a node for each server property file in a generated ConfigMap, unless the pods of that chart or overlay define a node.
 pub(crate) fn add_nodes(reader: &Reader<'_>, model: &mut Model, objects: &KubernetesObjects) {
-    let generator_folders = model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.generator_name());
+    let generator_folders =
+        model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.generator_name());
     let folders_with_nodes: HashSet<String> = generator_folders.map(str::to_owned).collect();
 
     // Overlays often generate identical files, which define only one node.
     let mut seen_texts = HashSet::default();
-    for generated in objects.made.iter().filter(|generated| !folders_with_nodes.contains(&generated.folder)) {
-        for config_map in generated.objects.iter().filter(|object| object.is("ConfigMap")) {
+    for generated in
+        objects.generated.iter().filter(|generated| !folders_with_nodes.contains(&generated.folder))
+    {
+        for config_map in generated.objects.iter().filter(|object| object.is_kind("ConfigMap")) {
             for (key, text) in config_map.root.pairs("data") {
                 if contains_any(text.as_str(), &SERVER_KEYS) && seen_texts.insert(text.as_str().to_owned()) {
                     let name = path::child(config_map.name(), key.as_str().trim_end_matches(".properties"));
@@ -33,22 +36,28 @@ pub(crate) fn add_nodes(reader: &Reader<'_>, model: &mut Model, objects: &Kubern
 /// Adds a node for the ConfigMap entry `text`, if it is a server property file.
 fn add_node(reader: &Reader<'_>, model: &mut Model, generated: &GeneratedObjects, name: &str, text: &Text) {
     let parsed = properties::parse_text(text.slice());
-    let is_script = text.as_str().starts_with("#!") || by_name::is_sh(name);
+    let is_script = text.as_str().starts_with("#!") || by_name::has_sh_extension(name);
     if is_script || !owner::is_server(&parsed) {
         return;
     }
 
     let (file, name) = (text.file(), path::child(&generated.folder, name));
-    let versions = reader.options_in(file).versions();
-    let mut node =
-        standalone::node(file, reader.names.below_root(&name), &generated.folder, &parsed, versions, false);
+    let versions = reader.options_of_file(file).default_versions();
+    let mut node = standalone::build_node(
+        file,
+        reader.names.below_root(&name),
+        &generated.folder,
+        &parsed,
+        versions,
+        false,
+    );
     node.settings_gap.get_or_insert_with(|| texts::pod_start_script_gap(node.anchor));
 
-    let commands = generated.objects.iter().flat_map(|object| object.root.texts_with(".properties"));
+    let commands = generated.objects.iter().flat_map(|object| object.root.scalars_containing(".properties"));
     let possible_edits =
         commands.flat_map(|text| ShellOptions::default().unrolled(text.slice()).possible_edits());
     edits::apply_to_unknown_path(&mut node, &Vec::from_iter(possible_edits));
 
-    let node = model.add(node);
+    let node = model.add_node(node);
     model.property_files.push(PropertyFile::of_node(file, Arc::new(parsed), node));
 }

@@ -20,7 +20,9 @@ impl SurroundingCommands {
         let starts = scripts.iter().flat_map(Script::server_starts);
         let starts_with_overrides = starts.filter(|start| !start.overrides.is_empty()).collect();
         let only_formats = !scripts.iter().flat_map(|script| &script.commands).any(copies_file)
-            && scripts.iter().any(|script| !script.format_calls().is_empty() && script.server_starts().is_empty());
+            && scripts
+                .iter()
+                .any(|script| !script.format_calls().is_empty() && script.server_starts().is_empty());
         SurroundingCommands { edits, starts_with_overrides, only_formats }
     }
 
@@ -37,7 +39,7 @@ impl SurroundingCommands {
         let is_written_file = |path: &Text| script::may_be_same(path.as_str(), write.file.as_str());
         let starts =
             self.starts_with_overrides.iter().filter(|start| start.config.iter().any(is_written_file));
-        server_starts::change(node, &Vec::from_iter(starts));
+        server_starts::apply_to_node(node, &Vec::from_iter(starts));
     }
 }
 
@@ -55,7 +57,7 @@ fn copies_file(command: &Command) -> bool {
 
 /// Returns `true` if `edit` is the command that writes the here-document `document`.
 fn writes_document(edit: &ScriptEdit, document: &Text) -> bool {
-    let has_document_text = match &edit.reach {
+    let has_document_text = match &edit.affected_settings {
         AffectedSettings::Lines(text) => text.place().contains(document.slice().range(0..1).span()),
         _ => false,
     };

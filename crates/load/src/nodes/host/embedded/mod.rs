@@ -27,11 +27,13 @@ pub(super) fn add_nodes(
     candidates: &[(Candidate, FileId)],
     objects: &KubernetesObjects,
 ) {
-    let deployment_files = model.files_of_deployments();
+    let deployment_files = model.non_kubernetes_files();
     let mut claimed = ClaimedTexts::new(model);
     for (candidate, file) in candidates {
         let file = *file;
-        if deployment_files.contains(&file) || objects.is_input(file) || !reader.mentions(file, &SERVER_KEYS)
+        if deployment_files.contains(&file)
+            || objects.is_excluded(file)
+            || !reader.mentions(file, &SERVER_KEYS)
         {
             continue;
         }
@@ -58,7 +60,7 @@ struct ClaimedTexts {
 impl ClaimedTexts {
     fn new(model: &Model) -> ClaimedTexts {
         let mut ignored_by_images = HashSet::default();
-        for mount in model.nodes.iter().filter_map(|node| model.unread_file(node)) {
+        for mount in model.nodes.iter().filter_map(|node| model.ignored_properties_mount(node)) {
             if let MountSource::Content(text) = &mount.source {
                 ignored_by_images.insert(text.span());
             }
@@ -128,8 +130,8 @@ impl OuterFile<'_> {
             return None;
         }
 
-        let (parsed, has_all_keys) = if jinja::is_for_terraform(&self.candidate.path) {
-            template::certain(text, TemplateSyntax::Terraform)
+        let (parsed, has_all_keys) = if jinja::is_terraform_template(&self.candidate.path) {
+            template::unconditional_properties(text, TemplateSyntax::Terraform)
         } else {
             (properties::parse_text(text.slice()), true)
         };
@@ -142,11 +144,11 @@ impl OuterFile<'_> {
             return;
         }
 
-        let file_name = reader.names.of_file(reader.sources.name(self.file));
-        let base_name = by_name::without_sh(&file_name);
+        let file_name = reader.names.name_for_file(reader.sources.name(self.file));
+        let base_name = by_name::without_sh_extension(&file_name);
         for (index, pieces) in files.into_iter().enumerate() {
             let name = if index == 0 { base_name.to_owned() } else { format!("{base_name}-{}", index + 1) };
-            let node = model.add(self.build_node(reader, &name, &pieces));
+            let node = model.add_node(self.build_node(reader, &name, &pieces));
             for parsed in std::iter::once(pieces.first.parsed).chain(pieces.appended) {
                 reader.log.comments.extend(&parsed.comments);
                 model.property_files.push(PropertyFile::of_node(self.file, Arc::new(parsed), node));
@@ -158,8 +160,8 @@ impl OuterFile<'_> {
     fn build_node(&self, reader: &Reader<'_>, name: &str, pieces: &JoinedPieces) -> Node {
         let SettingsPiece { document, parsed, .. } = &pieces.first;
         let folder = path::parent(reader.sources.name(self.file));
-        let versions = reader.options_in(self.file).versions();
-        let mut node = standalone::node(self.file, name, folder, parsed, versions, false);
+        let versions = reader.options_of_file(self.file).default_versions();
+        let mut node = standalone::build_node(self.file, name, folder, parsed, versions, false);
         if node.settings_gap.is_none() {
             node.settings_gap =
                 self.incomplete.clone().or_else(|| partial_text_gap(&pieces.first, node.anchor));
@@ -192,6 +194,6 @@ fn partial_text_gap(piece: &SettingsPiece, anchor: Span) -> Option<InputGap> {
 
 /// Returns a gap for the first line whose key is unknown, such as `$EXTRA_SETTINGS`.
 fn unknown_key_gap(parsed: &Properties) -> Option<InputGap> {
-    let line = parsed.properties.iter().find(|property| property.key.known().is_none())?;
+    let line = parsed.properties.iter().find(|property| property.key.known_str().is_none())?;
     Some(InputGap::new(line.key.span(), GapCause::Placeholder, "this line may expand to any settings"))
 }

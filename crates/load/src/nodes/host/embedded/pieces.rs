@@ -68,9 +68,10 @@ pub(super) fn group_by_file(pieces: Vec<SettingsPiece>) -> Vec<JoinedPieces> {
 /// Several appended pieces may be alternatives, such as the branches of an `if`, so their values are then unknown.
 pub(super) fn append(node: &mut Node, appended: &[Properties]) {
     let Some(first) = appended.first().and_then(|piece| piece.properties.first()) else { return };
-    let value =
-        |text: &Text| if appended.len() == 1 { placeholder::replace_with_holes(text) } else { Text::hole(text.span()) };
-    let pieces = Vec::from_iter(appended.iter().map(|piece| standalone::settings(piece, value)));
+    let value = |text: &Text| {
+        if appended.len() == 1 { placeholder::replace_with_holes(text) } else { Text::hole(text.span()) }
+    };
+    let pieces = Vec::from_iter(appended.iter().map(|piece| standalone::to_settings(piece, value)));
 
     // Keep only the last setting of each key. The script overrides it on purpose, so it must not be reported as a duplicate.
     let mut merged = Vec::from_iter(node.settings.iter().chain(pieces.iter().flat_map(KafkaSettings::iter)));

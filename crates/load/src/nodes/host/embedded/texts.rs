@@ -44,11 +44,11 @@ fn extract_from_script(file: FileId, source: &str) -> EmbeddedTexts {
 }
 
 fn extract_from_yaml(reader: &Reader<'_>, file: FileId, objects: &KubernetesObjects) -> EmbeddedTexts {
-    let values = objects.values(reader, file);
-    let commands = match objects.of(file) {
+    let values = objects.documents_in(reader, file);
+    let commands = match objects.written_in(file) {
         [] => strings_containing(&values, ".properties"),
         // The pods that use a ConfigMap may be defined in other files.
-        _ => strings_containing(&objects.used_with(reader, file), ".properties"),
+        _ => strings_containing(&objects.linked_by_config_maps(reader, file), ".properties"),
     };
     EmbeddedTexts {
         documents: multiline_strings(&values),
@@ -59,7 +59,8 @@ fn extract_from_yaml(reader: &Reader<'_>, file: FileId, objects: &KubernetesObje
 
 /// Returns the strings in `values` that contain `part`, in the order of their positions.
 fn strings_containing(values: &[Cow<'_, YamlValue>], part: &str) -> Vec<Text> {
-    let mut strings: Vec<Text> = values.iter().flat_map(|value| value.texts_with(part)).cloned().collect();
+    let mut strings: Vec<Text> =
+        values.iter().flat_map(|value| value.scalars_containing(part)).cloned().collect();
     // A YAML alias repeats the strings of its anchor.
     strings.order_by_key(Text::place);
     strings.dedup_by_key(|text| text.place());
@@ -82,7 +83,7 @@ fn multiline_strings(values: &[Cow<'_, YamlValue>]) -> Vec<HereDocument> {
 
 /// Returns a gap if `file` is a Kubernetes manifest.
 fn kubernetes_gap(objects: &KubernetesObjects, file: FileId) -> Option<InputGap> {
-    let first_object = objects.of(file).first()?.root.place()?;
+    let first_object = objects.written_in(file).first()?.root.place()?;
     Some(pod_start_script_gap(Span { end: first_object.start, ..first_object }))
 }
 

@@ -19,7 +19,7 @@ pub(super) fn to_docker_run(options: ModuleOptions<'_>) -> Option<DockerRun> {
     let env_expression = options.get(&["env"]).and_then(|node| options.tree.text(node));
     let network = only_network(options);
     Some(DockerRun {
-        name: options.text(&["name"]).filter(|name| name.known().is_some()),
+        name: options.text(&["name"]).filter(|name| name.known_str().is_some()),
         image: Some(options.text(&["image"])?),
         network: network
             .and_then(|network| network.text(&["name"]))

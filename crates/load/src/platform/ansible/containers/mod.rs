@@ -27,9 +27,9 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 
         let tree = reader.yaml(*file);
         let folder = path::parent(&candidate.path);
-        let projects: Vec<ComposeProject> = runs(&tree)
+        let projects: Vec<ComposeProject> = docker_runs(&tree)
             .into_iter()
-            .filter_map(|run| docker_run::project(reader, *file, folder, vec![run]))
+            .filter_map(|run| docker_run::project_from_runs(reader, *file, folder, vec![run]))
             .collect();
         if projects.is_empty() {
             continue;
@@ -40,7 +40,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         for mut project in projects {
             // Other tasks may create the folders that the container mounts.
             for service in &mut project.services {
-                service.is_prepared = true;
+                service.has_pre_start_steps = true;
             }
             deployments.push(docker::deployment(Platform::Ansible, project));
         }
@@ -49,14 +49,12 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 }
 
 /// Returns the equivalent `docker run` for each task in `tree` that starts a container.
-// RENAME docker_runs
-pub(super) fn runs(tree: &YamlTree) -> Vec<DockerRun> {
+pub(super) fn docker_runs(tree: &YamlTree) -> Vec<DockerRun> {
     ModuleOptions::find_all(tree, &CONTAINER_MODULES).filter_map(container_task::to_docker_run).collect()
 }
 
 /// Returns the edits that the tasks in `file` make. Files that do not mention `.properties` are skipped.
-// RENAME property_file_edits
-pub(crate) fn edits(reader: &mut Reader<'_>, file: FileId) -> Vec<ScriptEdit> {
+pub(crate) fn property_file_edits(reader: &mut Reader<'_>, file: FileId) -> Vec<ScriptEdit> {
     if !reader.mentions(file, &[".properties"]) || !reader.mentions(file, &EDIT_MODULES) {
         return Vec::new();
     }
@@ -74,7 +72,7 @@ fn to_script_edit(options: ModuleOptions<'_>) -> Option<ScriptEdit> {
     if let Some(pattern) = options.text(&["regexp", "search_string"]) {
         // A pattern that a loop fills in, such as `{{ item.regexp }}`, may match any setting. `ScriptEdit` assumes that
         // for a pattern that starts with a hole and has a `=`.
-        let suffix = if pattern.known().is_some() { "" } else { "=" };
+        let suffix = if pattern.known_str().is_some() { "" } else { "=" };
         patterns.push([pattern.as_str(), suffix].concat());
     }
     Some(ScriptEdit { patterns, ..ScriptEdit::new(file, words) })

@@ -1,7 +1,7 @@
 //! Reads the options of an Ansible module directly from YAML. Jinja expressions are not evaluated, and become holes.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::yaml_fields::at;
+use crate::shared::yaml::yaml_fields::node_at_path;
 use kraftlint_reading::jinja;
 use kraftlint_reading::yaml::{NodeId, YamlKind};
 
@@ -41,7 +41,7 @@ impl<'t> ModuleOptions<'t> {
 
     /// Returns the value of the first option among `names` that is set.
     pub(super) fn get(self, names: &[&str]) -> Option<NodeId> {
-        names.iter().find_map(|name| at(self.tree, self.node, &[name]))
+        names.iter().find_map(|name| node_at_path(self.tree, self.node, &[name]))
     }
 
     /// Returns the text of the first option among `names` that is set.
@@ -57,7 +57,7 @@ impl<'t> ModuleOptions<'t> {
     /// Returns the items of the first option among `names` that is set.
     pub(super) fn list(self, names: &[&str]) -> Vec<Text> {
         let Some(node) = self.get(names) else { return Vec::new() };
-        self.tree.listed(&node).iter().map(|item| self.text_with_holes(*item)).collect()
+        self.tree.items_or_self(&node).iter().map(|item| self.text_with_holes(*item)).collect()
     }
 
     /// Returns the keys and values of an option that is a mapping.
@@ -72,7 +72,7 @@ impl<'t> ModuleOptions<'t> {
             && !text.as_str().contains("{%")
             && self.tree.tag(node).is_none_or(|(tag, _)| tag != "!vault")
         {
-            return jinja::with_holes(&text);
+            return jinja::replace_tags_with_holes(&text);
         }
         Text::hole(self.tree.span(node))
     }

@@ -1,7 +1,7 @@
 //! A view of an Ansible task that also works for modules that kraftlint does not support.
 
 use crate::platform::ansible::followed;
-use crate::platform::ansible::marks::leaves;
+use crate::platform::ansible::marks::scalars_with_paths;
 use crate::platform::ansible::task::{self, AnsibleModule, AnsibleTask};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
@@ -24,16 +24,16 @@ impl<'t> GenericModuleTask<'t> {
     /// Returns the view of `written`, or `None` if it names no module. `supported` is the parsed task if kraftlint supports its module.
     pub(super) fn new(written: &'t JinjaValue, supported: Option<&'t AnsibleTask<'t>>) -> Option<Self> {
         let (key, options) = match supported {
-            Some(task) => (task.name, &task.options),
+            Some(task) => (task.module_key, &task.options),
             None => {
                 let (key, options) =
-                    written.entries().find(|(key, _)| !followed::is_keyword_of_task(key.source()))?;
+                    written.entries().find(|(key, _)| !followed::is_keyword_of_task(key.raw_text()))?;
                 (key, options)
             }
         };
         Some(GenericModuleTask {
             written,
-            module: key.source().rsplit('.').next()?,
+            module: key.raw_text().rsplit('.').next()?,
             place: key.place()?,
             supported_module: supported.map(|task| task.module),
             options,
@@ -43,8 +43,8 @@ impl<'t> GenericModuleTask<'t> {
     /// Returns the loop items and the option values in lower case, joined by spaces.
     pub(super) fn lowercase_text(&self) -> String {
         let items = task::loop_of(self.written).map(|(_, items)| items);
-        let scalars = items.into_iter().chain([self.options]).flat_map(|value| leaves("", value));
-        Vec::from_iter(scalars.map(|(_, scalar)| scalar.source())).join(" ").to_lowercase()
+        let scalars = items.into_iter().chain([self.options]).flat_map(|value| scalars_with_paths("", value));
+        Vec::from_iter(scalars.map(|(_, scalar)| scalar.raw_text())).join(" ").to_lowercase()
     }
 
     /// Returns the option that names a file on the control machine, such as `src`.
@@ -52,7 +52,7 @@ impl<'t> GenericModuleTask<'t> {
         if self.module == "script" {
             return Some(self.options.get("cmd").unwrap_or(self.options));
         }
-        if self.options.get("remote_src").and_then(JinjaValue::truth) == Some(true) {
+        if self.options.get("remote_src").and_then(JinjaValue::truthiness) == Some(true) {
             return None;
         }
         self.options.get("src")
@@ -62,10 +62,10 @@ impl<'t> GenericModuleTask<'t> {
     pub(super) fn is_read_only_command(&self) -> bool {
         // The free-form argument, as in `shell: cat file`, has the key `""`.
         let line = self.options.get("").or(self.options.get("cmd")).unwrap_or(self.options);
-        if !matches!(self.module, "command" | "shell") || line.source().is_empty() {
+        if !matches!(self.module, "command" | "shell") || line.raw_text().is_empty() {
             return false;
         }
-        let script = script::parse_words(Text::decoded(line.source(), self.place).slice());
+        let script = script::parse_words(Text::decoded(line.raw_text(), self.place).slice());
         script.commands.iter().all(harm::only_reads)
     }
 

@@ -25,7 +25,7 @@ pub(super) fn delivered_items(
     certainty: TaskCertainty,
     context: &TaskContext,
 ) -> Vec<DeliveredItem> {
-    let dest = task.options.get("dest").and_then(|dest| run.text(host, context, dest));
+    let dest = task.options.get("dest").and_then(|dest| run.render_text(host, context, dest));
     let mut path = dest.map(|dest| dest.as_str().replace(HOLE, "…")).unwrap_or_default();
     let mut builder = DeliveryBuilder::new(run, host, context);
 
@@ -73,7 +73,7 @@ fn mark_options(
         builder.mark_holes_in_value(task.options);
     } else if writes_file {
         let options =
-            task.options.entries().filter(|(key, _)| !UNMARKED_FILE_OPTIONS.contains(&key.source()));
+            task.options.entries().filter(|(key, _)| !UNMARKED_FILE_OPTIONS.contains(&key.raw_text()));
         builder.mark_value("", &JinjaValue::map(options.cloned()));
         if let Some(dest) = task.options.get("dest") {
             builder.mark_holes_in_value(dest);
@@ -94,7 +94,7 @@ fn mark_loop_and_conditions(builder: &mut DeliveryBuilder<'_, '_, '_, '_>, task:
     if let Some((_, items)) = task::loop_of(task.written) {
         builder.mark_value("loop", items);
     }
-    let conditions = task.written.get("when").into_iter().flat_map(JinjaValue::listed);
+    let conditions = task.written.get("when").into_iter().flat_map(JinjaValue::as_list);
     for place in conditions.filter_map(JinjaValue::place) {
         builder.mark_expression(place);
     }
@@ -115,8 +115,9 @@ fn copied_items(task: &GenericModuleTask<'_>, files: Vec<String>, dest: &str) ->
 fn rendered_item(path: &str, rendered: &RenderedTemplate) -> Option<DeliveredItem> {
     let is_compose_file =
         kafka_signs::lines(rendered.text.as_str().as_bytes()).any(|line| line.text == "services:");
-    let is_server_config =
-        !by_name::is_sh(path) && !path.ends_with(".service") && nodes::server_text(rendered).is_some();
+    let is_server_config = !by_name::has_sh_extension(path)
+        && !path.ends_with(".service")
+        && nodes::server_text(rendered).is_some();
     if is_compose_file || is_server_config {
         return None;
     }

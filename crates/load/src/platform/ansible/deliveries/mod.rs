@@ -5,7 +5,7 @@ mod items;
 
 use super::handlers::TaskPayload;
 use super::repository::PlaybookGoal;
-use super::restarts::NEIGHBOURS;
+use super::restarts::NEIGHBOUR_WORDS;
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
 use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
@@ -70,7 +70,7 @@ impl TaskWords {
     /// Returns `true` for a role such as `kafka-connect`, which sets up another program. `jmx_exporter` runs inside Kafka and is not one.
     fn is_neighbour_role(&self) -> bool {
         !self.role_name.contains("jmx")
-            && self.role_name.split(['-', '_', '.']).any(|word| NEIGHBOURS.contains(&word))
+            && self.role_name.split(['-', '_', '.']).any(|word| NEIGHBOUR_WORDS.contains(&word))
     }
 }
 
@@ -88,8 +88,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Records the delivery and the outcome of the task `written` on each of the `hosts`, if a plan is being made.
     ///
     /// `supported` is the parsed task if kraftlint supports its module.
-    // RENAME record_delivery
-    pub(super) fn record(
+    pub(super) fn record_delivery(
         &mut self,
         written: &JinjaValue,
         supported: Option<&AnsibleTask<'_>>,
@@ -104,7 +103,7 @@ impl PlaybookRun<'_, '_, '_> {
             return;
         }
 
-        let role = context.roles.last().map_or("", String::as_str);
+        let role = context.role_folders.last().map_or("", String::as_str);
         let words =
             TaskWords { options: task.lowercase_text(), role_name: path::file_name(role).to_lowercase() };
         let is_for_kafka =
@@ -112,16 +111,16 @@ impl PlaybookRun<'_, '_, '_> {
         let may_affect_node = is_for_kafka
             || role.is_empty()
             || words.mention_any(&TLS_WORDS)
-            || self.repository.role_leads_to(PlaybookGoal::Server, role, &self.home, 0);
+            || self.repository.role_may_set_up(PlaybookGoal::Server, role, &self.playbook_folder, 0);
         let is_relevant = may_affect_node || !context.notifies.is_empty();
-        if !is_relevant || !self.may_begin(written, hosts, context) {
+        if !is_relevant || !self.prepay_loop(written, hosts, context) {
             return;
         }
 
         let classification =
             Classification { role, is_for_kafka, may_affect_node, takes_effect: takes_effect(&task, &words) };
         for &(host, certainty) in hosts {
-            self.each_round(written, (host, certainty), context, |run, context, certainty| {
+            self.for_each_round(written, (host, certainty), context, |run, context, certainty| {
                 run.record_delivery_on_host(&task, &classification, host, certainty, context);
             });
         }
@@ -143,14 +142,14 @@ impl PlaybookRun<'_, '_, '_> {
         self.record_outcome(outcome, &items, task.written, task.options, host, context);
 
         if classification.may_affect_node
-            && self.budget.keep(items.iter().map(DeliveredItem::bytes).sum())
+            && self.budget.spend_bytes(items.iter().map(DeliveredItem::estimated_bytes).sum())
             && let Some(setup) = self.setups.get_mut(host)
         {
             setup.deliveries.push(AnsibleDelivery {
                 role: classification.role.to_owned(),
                 source,
                 is_for_kafka: classification.is_for_kafka,
-                takes: classification.takes_effect,
+                takes_effect: classification.takes_effect,
                 items,
             });
         }
@@ -164,10 +163,12 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
     ) -> Option<TaskPayload> {
         if let Some(content) = task.options.get("content") {
-            return Some(TaskPayload::Content(RenderedTemplate::certain(self.text(host, context, content)?)));
+            return Some(TaskPayload::Content(RenderedTemplate::unconditional(
+                self.render_text(host, context, content)?,
+            )));
         }
 
-        let source = self.text(host, context, task.local_source()?)?;
+        let source = self.render_text(host, context, task.local_source()?)?;
         // The path of a script may be followed by its arguments.
         let source = source.as_str().split(' ').next()?;
         let is_template = task.supported_module == Some(AnsibleModule::Template);
@@ -181,7 +182,7 @@ impl PlaybookRun<'_, '_, '_> {
         let file = self.repository.reader.open(name).ok()?;
         let text = script::text_with_mark(file, self.repository.reader.sources.file(file).as_str());
         let rendered = if is_template {
-            self.evaluate(host, context, |evaluator| evaluator.file(text.slice()))
+            self.evaluate(host, context, |evaluator| evaluator.render_file(text.slice()))
         } else {
             Some(RenderedTemplate::verbatim(text.slice()))
         };
@@ -190,12 +191,12 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns the files that `source` names in a role's `subfolder`. If `source` is a folder, returns the files up to two levels below it.
     fn find_payload_files(&self, context: &TaskContext, subfolder: &str, source: &str) -> Vec<String> {
-        let files = self.find(context, subfolder, source);
+        let files = self.find_files(context, subfolder, source);
         if !files.is_empty() {
             return files;
         }
         let patterns = [format!("{source}/{HOLE}"), format!("{source}/{HOLE}/{HOLE}")];
-        patterns.map(|pattern| self.find(context, "files", &pattern)).concat()
+        patterns.map(|pattern| self.find_files(context, "files", &pattern)).concat()
     }
 
     /// Returns `true` if the file `name` is copied to `host` and was read for the model, as a systemd unit or a Compose file is.
@@ -203,7 +204,7 @@ impl PlaybookRun<'_, '_, '_> {
         let file = self.repository.reader.sources.find(name);
         self.setups
             .get(host)
-            .is_some_and(|setup| setup.files.iter().any(|written| Some(written.template) == file))
+            .is_some_and(|setup| setup.files.iter().any(|written| Some(written.source_file) == file))
     }
 }
 
@@ -212,7 +213,8 @@ fn takes_effect(task: &GenericModuleTask<'_>, words: &TaskWords) -> TakesEffect 
     // A tool that is mentioned in `content` is written to a file, and not run.
     let is_immediate = IMMEDIATE_MODULES.contains(&task.module)
         || (words.mention_any(&IMMEDIATE_WORDS) && task.options.get("content").is_none());
-    let never_reports_change = task.written.get("changed_when").and_then(JinjaValue::truth) == Some(false);
+    let never_reports_change =
+        task.written.get("changed_when").and_then(JinjaValue::truthiness) == Some(false);
 
     if is_immediate || never_reports_change || task.is_read_only_command() {
         TakesEffect::NoRestart

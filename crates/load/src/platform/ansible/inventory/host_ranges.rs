@@ -39,7 +39,9 @@ pub(super) fn expand(pattern: &str, budget: &Budget) -> Option<Vec<String>> {
         let name_length =
             names.last().map_or(0, String::len) + values.last().map_or(0, String::len) + suffix.len();
         enforce_host_limit(count, budget)?;
-        if !budget.spend(count + values.len()) || !budget.keep(count * name_length * COPIES_PER_NAME) {
+        if !budget.spend_steps(count + values.len())
+            || !budget.spend_bytes(count * name_length * COPIES_PER_NAME)
+        {
             return None;
         }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{ALL, BYTES_PER_ENTRY, Inventory, InventoryGroup, UNGROUPED};
+use super::{ALL_GROUP, BYTES_PER_ENTRY, Inventory, InventoryGroup, UNGROUPED};
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::{Budget, BudgetLimit};
 
@@ -60,7 +60,7 @@ impl Inventory {
             self.groups.iter().flat_map(|group| group.children.iter().copied()).collect();
         for group in UNGROUPED..self.groups.len() {
             if !children.contains(&group) {
-                self.add_child(ALL, group);
+                self.add_child(ALL_GROUP, group);
             }
         }
     }
@@ -80,7 +80,7 @@ impl Inventory {
     /// Returns the length of the longest path from `all` to each group, or `None` if the groups have a cycle or are nested too deeply.
     fn group_depths(&self) -> Option<Vec<usize>> {
         let mut depths = vec![0; self.groups.len()];
-        let mut level = BTreeSet::from([ALL]);
+        let mut level = BTreeSet::from([ALL_GROUP]);
         for depth in 1..MAX_DEPTH {
             let parents = level.iter().filter_map(|group| self.groups.get(*group));
             level = parents.flat_map(|group| &group.children).copied().collect();
@@ -102,7 +102,7 @@ impl Inventory {
         let (mut seen_groups, mut seen_hosts) = (HashSet::default(), HashSet::default());
 
         while let Some(group) = queue.get(next).and_then(|group| self.groups.get(*group)) {
-            if !budget.spend(1 + group.hosts.len() + group.children.len()) {
+            if !budget.spend_steps(1 + group.hosts.len() + group.children.len()) {
                 return None;
             }
             hosts.extend(group.hosts.iter().filter(|host| seen_hosts.insert(**host)));
@@ -110,13 +110,13 @@ impl Inventory {
             next += 1;
         }
 
-        budget.keep(hosts.len() * BYTES_PER_ENTRY).then_some(hosts)
+        budget.spend_bytes(hosts.len() * BYTES_PER_ENTRY).then_some(hosts)
     }
 }
 
 /// Returns the `ansible_group_priority` of `group`, which orders groups of the same depth.
 fn priority(group: &InventoryGroup) -> i64 {
-    let variable = group.variables.iter().rfind(|(name, _)| name.source() == "ansible_group_priority");
+    let variable = group.variables.iter().rfind(|(name, _)| name.raw_text() == "ansible_group_priority");
     let Some((_, value)) = variable else { return DEFAULT_PRIORITY };
-    value.as_integer().or_else(|| value.source().parse().ok()).unwrap_or(DEFAULT_PRIORITY)
+    value.as_integer().or_else(|| value.raw_text().parse().ok()).unwrap_or(DEFAULT_PRIORITY)
 }

@@ -17,8 +17,7 @@ const TOO_MANY_GROUPS: BudgetLimit = "it has more than 5,000 groups, which is th
 const BYTES_PER_ENTRY: usize = 256;
 
 /// The index of the implicit group `all`.
-// RENAME ALL_GROUP
-pub(super) const ALL: usize = 0;
+pub(super) const ALL_GROUP: usize = 0;
 /// The index of the implicit group `ungrouped`. The user's groups follow it.
 pub(super) const UNGROUPED: usize = 1;
 
@@ -29,11 +28,9 @@ pub(super) struct Inventory {
     /// The folders that may contain the inventory's `group_vars` and `host_vars`.
     pub(super) folders: Vec<String>,
     /// Whether a plugin or a script may add hosts, groups and variables.
-    // RENAME is_dynamic
-    pub(super) is_open: bool,
+    pub(super) is_dynamic: bool,
     /// The assumed hosts of the play for Kafka, if the files do not name them.
-    // RENAME likely_hosts
-    pub(super) likely: Option<LikelyHosts>,
+    pub(super) likely_hosts: Option<LikelyHosts>,
     /// Whether the repository has no inventory file, so that the hosts were inferred from `host_vars` or from the plays.
     pub(super) is_missing: bool,
     /// Set if not even `host_vars` names the hosts. Each entry of `hosts` then represents all hosts of a play.
@@ -90,8 +87,8 @@ impl Inventory {
         let mut inventory = Inventory {
             files,
             folders: Vec::new(),
-            is_open: false,
-            likely: None,
+            is_dynamic: false,
+            likely_hosts: None,
             is_missing: false,
             unlisted: None,
             place,
@@ -103,12 +100,11 @@ impl Inventory {
         for name in ["all", "ungrouped"] {
             inventory.find_or_insert_group(&TracedText::new(name, place));
         }
-        inventory.add_child(ALL, UNGROUPED);
+        inventory.add_child(ALL_GROUP, UNGROUPED);
         inventory
     }
 
-    // RENAME host_index
-    pub(super) fn host(&self, name: &str) -> Option<usize> {
+    pub(super) fn host_index(&self, name: &str) -> Option<usize> {
         self.host_indices.get(name).copied()
     }
 
@@ -127,17 +123,16 @@ impl Inventory {
     /// Returns `true` if a task such as `group_by` may mean the group `name` by `pattern`, which may have holes.
     ///
     /// A pattern with holes does not match a group that already has hosts, because tasks are assumed not to add to such a group.
-    // RENAME may_mean_group
-    pub(super) fn may_mean(&self, pattern: &str, name: &str) -> bool {
+    pub(super) fn may_mean_group(&self, pattern: &str, name: &str) -> bool {
         pattern == name
-            || (script::may_expand_to(pattern, name) && self.group(name).is_none_or(|group| group.hosts.is_empty()))
+            || (script::may_expand_to(pattern, name)
+                && self.group(name).is_none_or(|group| group.hosts.is_empty()))
     }
 
     /// Returns the names of the ancestors of the groups that `pattern` may mean, except `all`.
-    // RENAME ancestor_group_names
-    pub(super) fn groups_above(&self, pattern: &str) -> Vec<String> {
+    pub(super) fn ancestor_group_names(&self, pattern: &str) -> Vec<String> {
         let user_groups = || self.groups.iter().enumerate().skip(UNGROUPED + 1);
-        let matching = user_groups().filter(|(_, group)| self.may_mean(pattern, group.name.as_str()));
+        let matching = user_groups().filter(|(_, group)| self.may_mean_group(pattern, group.name.as_str()));
         let mut level = BTreeSet::from_iter(matching.map(|(index, _)| index));
 
         let mut names = Vec::new();
@@ -167,7 +162,7 @@ impl Inventory {
         if index >= MAX_GROUPS {
             budget.stop(TOO_MANY_GROUPS);
         }
-        budget.spend(1).then_some(index)
+        budget.spend_steps(1).then_some(index)
     }
 
     fn find_or_insert_group(&mut self, name: &TracedText) -> usize {
@@ -204,7 +199,7 @@ impl Inventory {
             .map(|port| (JinjaValue::string("ansible_port", place), JinjaValue::Integer(port.into(), place)));
 
         for name in host_ranges::expand(name_pattern, budget)? {
-            if !budget.keep((1 + variables.len()) * BYTES_PER_ENTRY) {
+            if !budget.spend_bytes((1 + variables.len()) * BYTES_PER_ENTRY) {
                 return None;
             }
 
@@ -259,5 +254,5 @@ impl Inventory {
 
 /// Returns the text of a YAML key, which may also be a number.
 fn key_text(key: &JinjaValue) -> Option<TracedText> {
-    Some(key.text(key.place()?).into_owned())
+    Some(key.to_traced_text(key.place()?).into_owned())
 }

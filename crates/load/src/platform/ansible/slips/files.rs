@@ -10,12 +10,11 @@ use crate::shared::yaml::yaml_mistakes;
 use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakeKind};
 
 /// Returns the mistakes in an inventory file. Samples, and templates from which an inventory is generated, are not checked.
-// RENAME mistakes_in_inventory
-pub(in super::super) fn of_inventory(
+pub(in super::super) fn mistakes_in_inventory(
     reader: &mut Reader<'_>,
     inventory: &InventoryFile,
 ) -> Vec<TemplateMistake> {
-    let file = inventory.sign.file;
+    let file = inventory.anchor.file;
     let source = reader.sources.file(file);
     // A line such as `{% for … %}`, `%{ for … }` or `${hosts}` belongs to Jinja or Terraform.
     let is_template = kafka_signs::lines(source.bytes()).any(|line| line.text.starts_with(['{', '%', '$']));
@@ -27,25 +26,24 @@ pub(in super::super) fn of_inventory(
     }
 
     let mut mistakes = yaml_syntax_mistakes(reader, file);
-    keywords::check_groups(&data::read(reader, file), &mut mistakes);
+    keywords::check_groups(&data::read_yaml(reader, file), &mut mistakes);
     mistakes
 }
 
 /// Returns `true` if a file from which no node was read is probably meant as an inventory for Kafka. Other programs have INI files, too.
-// RENAME is_meant_as_kafka_inventory
-pub(in super::super) fn is_for_kafka(
+pub(in super::super) fn is_meant_as_kafka_inventory(
     reader: &Reader<'_>,
     inventory: &InventoryFile,
     is_only_inventory: bool,
 ) -> bool {
-    let source = reader.sources.file(inventory.sign.file);
+    let source = reader.sources.file(inventory.anchor.file);
     let name = reader.names.below_root(source.name());
     let is_copied_to_hosts = name.split('/').any(|folder| matches!(folder, "files" | "templates"));
     if is_copied_to_hosts || !inventories::has_typical_path(name) {
         return false;
     }
 
-    let mentions_nodes = |text: &str| kafka_signs::says_kafka(text) || text.contains("broker");
+    let mentions_nodes = |text: &str| kafka_signs::mentions_kafka_or_kraft(text) || text.contains("broker");
     is_only_inventory || kafka_signs::lines(source.bytes()).any(|line| mentions_nodes(line.text))
 }
 
@@ -54,21 +52,21 @@ pub(super) fn mistakes_in_yaml_file(
     repository: &mut AnsibleRepository<'_, '_>,
     file: FileId,
 ) -> Vec<TemplateMistake> {
-    if let Some(cached) = repository.slips.get(&file) {
+    if let Some(cached) = repository.mistake_cache.get(&file) {
         return cached.clone();
     }
 
     let mut mistakes = yaml_syntax_mistakes(repository.reader, file);
     let name = repository.reader.sources.name(file).to_owned();
-    keywords::check_plays_or_tasks(&repository.value(&name), &mut mistakes);
-    repository.slips.insert(file, mistakes.clone());
+    keywords::check_plays_or_tasks(&repository.read_yaml(&name), &mut mistakes);
+    repository.mistake_cache.insert(file, mistakes.clone());
     mistakes
 }
 
 /// Returns the mistake in the encoding of an INI inventory, or else the mistakes in its lines.
 fn ini_file_mistakes(sources: &Sources, file: FileId) -> Vec<TemplateMistake> {
     let source = sources.file(file);
-    if source.content().is_full_of_nuls() {
+    if source.content().looks_like_unmarked_utf16() {
         return Vec::new();
     }
     if let Some(mistake) = utf16_mistake(sources, file) {
@@ -76,11 +74,11 @@ fn ini_file_mistakes(sources: &Sources, file: FileId) -> Vec<TemplateMistake> {
     }
 
     // Ansible reads a byte order mark and the `[group]` after it as the name of a host.
-    if source.content().mark_len() > 0 && source.content().body().starts_with('[') {
+    if source.content().byte_order_mark_len() > 0 && source.content().body().starts_with('[') {
         let mistake =
             TemplateMistakeKind::Ini("it starts with a byte order mark; save it as UTF-8 without one");
         let end = source.as_str().find(char::is_whitespace).unwrap_or(source.bytes().len());
-        return vec![TemplateMistake { span: Span::new(file, 0..end), mistake }];
+        return vec![TemplateMistake { span: Span::new(file, 0..end), kind: mistake }];
     }
     ini::find_mistakes(&script::text_of(file, source.as_str()))
 }
@@ -106,8 +104,8 @@ fn utf16_mistake(sources: &Sources, file: FileId) -> Option<TemplateMistake> {
     if !content.encoding().is_utf16() {
         return None;
     }
-    let span = Span::new(file, 0..content.mark_len());
-    Some(TemplateMistake { span, mistake: TemplateMistakeKind::Encoding(content.encoding()) })
+    let span = Span::new(file, 0..content.byte_order_mark_len());
+    Some(TemplateMistake { span, kind: TemplateMistakeKind::Encoding(content.encoding()) })
 }
 
 /// Returns a mistake at the `---` that starts a second document, which Ansible rejects.
@@ -116,7 +114,7 @@ fn second_document_mistake(tree: &YamlTree) -> Option<TemplateMistake> {
     let start = tree.source().get(..second_document.range().start)?.rfind("\n---")? + 1;
     let mistake =
         TemplateMistakeKind::Yaml("a file may only have one document; remove this `---`".to_owned());
-    Some(TemplateMistake { span: Span::new(tree.file(), start..start + "---".len()), mistake })
+    Some(TemplateMistake { span: Span::new(tree.file(), start..start + "---".len()), kind: mistake })
 }
 
 /// Hides the secrets in the files that have `mistakes`, line by line.
@@ -125,11 +123,11 @@ fn second_document_mistake(tree: &YamlTree) -> Option<TemplateMistake> {
 pub(in super::super) fn hide_secrets(sources: &mut Sources, mistakes: &[TemplateMistake]) {
     let files: HashSet<FileId> = mistakes.iter().map(|mistake| mistake.span.file).collect();
     for file in files {
-        let has_only_secrets = data::is_vault(sources.name(file));
+        let has_only_secrets = data::is_secrets_file(sources.name(file));
         let text = script::text_of(file, sources.file(file).as_str());
         for line in words::lines(&text) {
             let (key, value) = split_key_and_value(line);
-            let is_secret = has_only_secrets || data::is_secret(key.as_str());
+            let is_secret = has_only_secrets || data::is_secret_name(key.as_str());
             let is_reference = value.as_str().contains("{{");
             if is_secret && !value.is_empty() && !is_reference {
                 sources.hide(value.span());

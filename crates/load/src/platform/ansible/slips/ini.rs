@@ -147,8 +147,9 @@ impl<'t> Checker<'t> {
             && previous.value.as_str() != value.as_str()
         {
             let key = name.as_str().to_owned();
-            let mistake = TemplateMistakeKind::Repeated { key, first: previous.name.span(), is_same: false };
-            self.mistakes.push(TemplateMistake { span: name.span(), mistake });
+            let mistake =
+                TemplateMistakeKind::DuplicateKey { key, first: previous.name.span(), has_same_value: false };
+            self.mistakes.push(TemplateMistake { span: name.span(), kind: mistake });
         }
         Ok(())
     }
@@ -173,7 +174,7 @@ impl<'t> Checker<'t> {
 }
 
 fn syntax_error(text: Slice<'_>, message: &'static str) -> TemplateMistake {
-    TemplateMistake { span: text.span(), mistake: TemplateMistakeKind::Ini(message) }
+    TemplateMistake { span: text.span(), kind: TemplateMistakeKind::Ini(message) }
 }
 
 fn has_unclosed_quote(word: &str) -> bool {

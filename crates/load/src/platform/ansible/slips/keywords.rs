@@ -24,7 +24,7 @@ const TASK_LIST_KEYWORDS: [&str; 7] =
 /// Adds the misspelt keywords in a `list` of plays or tasks, and in the tasks nested in it, to `mistakes`.
 pub(super) fn check_plays_or_tasks(list: &JinjaValue, mistakes: &mut Vec<TemplateMistake>) {
     let JinjaValue::List(_) = list else { return };
-    for entry in list.listed() {
+    for entry in list.as_list() {
         let keywords = if entry.get("hosts").is_some() { PLAY_KEYWORDS } else { TASK_KEYWORDS };
         mistakes.extend(entry.entries().filter_map(|(key, _)| misspelling(NameKind::Keyword, key, keywords)));
         for tasks in TASK_LIST_KEYWORDS.iter().filter_map(|key| entry.get(key)) {
@@ -37,7 +37,7 @@ pub(super) fn check_plays_or_tasks(list: &JinjaValue, mistakes: &mut Vec<Templat
 pub(super) fn check_groups(groups: &JinjaValue, mistakes: &mut Vec<TemplateMistake>) {
     for (key, value) in groups.entries().flat_map(|(_, group)| group.entries()) {
         mistakes.extend(misspelling(NameKind::KeyOfGroup, key, GROUP_KEYS));
-        if key.source() == "children" {
+        if key.raw_text() == "children" {
             check_groups(value, mistakes);
         }
     }
@@ -46,5 +46,5 @@ pub(super) fn check_groups(groups: &JinjaValue, mistakes: &mut Vec<TemplateMista
 /// Returns a mistake if `key` is a misspelling of one of the space-separated `keywords`.
 fn misspelling(kind: NameKind, key: &JinjaValue, keywords: &str) -> Option<TemplateMistake> {
     let intended = spelling::intended_word(key.as_str()?, keywords)?;
-    Some(TemplateMistake::misspelt(kind, key.place()?, key.source(), intended))
+    Some(TemplateMistake::misspelt(kind, key.place()?, key.raw_text(), intended))
 }

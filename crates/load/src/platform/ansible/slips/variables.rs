@@ -32,7 +32,9 @@ pub(super) fn missing_variables(
     let mut reported = HashSet::default();
 
     for &evaluating_host in hosts {
-        for undefined in run.setups.get(evaluating_host).into_iter().flat_map(|setup| &setup.missing) {
+        for undefined in
+            run.setups.get(evaluating_host).into_iter().flat_map(|setup| &setup.undefined_variables)
+        {
             // With `hostvars[peer].node_id`, the variable is missing on another host than the one that renders the template.
             let host = undefined.host.unwrap_or(evaluating_host);
             if let Some(definition) = definitions.get(undefined.name.as_str())
@@ -60,20 +62,23 @@ fn missing_variable_mistake(
         return None;
     }
 
-    let host_name = &run.world.inventory.hosts.get(host)?.name;
+    let host_name = &run.state.inventory.hosts.get(host)?.name;
     let is_typo =
         |name: &str| spelling::is_near(name, &undefined.name) && !has_variable(run, definition.host, name);
     let mut names = known_dictionaries(run, host).flat_map(JinjaValue::entries).map(|(name, _)| name);
-    let typo = names.find(|name| is_typo(name.source()));
+    let typo = names.find(|name| is_typo(name.raw_text()));
 
-    let mistake = TemplateMistakeKind::Lacks {
+    let mistake = TemplateMistakeKind::MissingVariable {
         host: host_name.as_str().to_owned(),
         variable: undefined.name.clone(),
         used: undefined.place?,
-        elsewhere: definition.place,
+        other_definition: definition.place,
         is_misspelt: typo.is_some(),
     };
-    Some(TemplateMistake { span: typo.and_then(JinjaValue::place).unwrap_or(host_name.place()), mistake })
+    Some(TemplateMistake {
+        span: typo.and_then(JinjaValue::place).unwrap_or(host_name.place()),
+        kind: mistake,
+    })
 }
 
 /// Returns a mistake for each variable of `hosts` that nothing uses, if `files` use one with nearly the same name.
@@ -92,7 +97,7 @@ pub(super) fn misspelt_variables(
 
     let mut mistakes = BTreeMap::new();
     for (name, definition) in definitions.iter().filter(|(name, _)| !used_names.contains(*name)) {
-        if !run.budget.spend(used_names.len() / COMPARISONS_PER_STEP) {
+        if !run.budget.spend_steps(used_names.len() / COMPARISONS_PER_STEP) {
             break;
         }
         let is_intended =
@@ -122,7 +127,7 @@ fn first_definitions<'r>(run: &'r PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> B
                 if !visited_places.insert(place) {
                     break;
                 }
-                definitions.entry(name.source()).or_insert(Definition { host, place });
+                definitions.entry(name.raw_text()).or_insert(Definition { host, place });
             }
         }
     }
@@ -134,7 +139,7 @@ fn inventory_layers<'r>(
     run: &'r PlaybookRun<'_, '_, '_>,
     host: usize,
 ) -> impl Iterator<Item = &'r VariableLayer> {
-    run.world.hosts.get(host).into_iter().flat_map(|host| &host.written)
+    run.state.hosts.get(host).into_iter().flat_map(|host| &host.inventory_vars)
 }
 
 /// Returns the dictionaries among the [`inventory_layers`] of `host` that could be read and certainly apply.

@@ -26,7 +26,8 @@ pub(super) fn drop_superseded(
         {
             let assumed_bases = later.related.iter().filter(|earlier| earlier.recorded.is_assumed);
             superseded.extend(assumed_bases.map(|base| base.project));
-            lost_stage_names.extend(earlier_stages.all.get(&predecessor.project).map(|stage| &stage.name));
+            lost_stage_names
+                .extend(earlier_stages.by_project.get(&predecessor.project).map(|stage| &stage.name));
         }
     }
 
@@ -38,7 +39,7 @@ pub(super) fn drop_superseded(
     }
 
     // Hosts that never had the overlay were copied for its stage. Those copies have no starts, and go away with the stage.
-    for (project, stage) in &earlier_stages.all {
+    for (project, stage) in &earlier_stages.by_project {
         if lost_stage_names.contains(&stage.name)
             && !stage.name.is_empty()
             && !earlier_stages.starts.contains_key(project)
@@ -92,7 +93,7 @@ pub(super) fn find_never_started(
     };
 
     let mut never_started = HashSet::default();
-    for later in later_starts.iter().filter(|later| later.start.basis == StartEvidence::BaseAlone) {
+    for later in later_starts.iter().filter(|later| later.start.evidence == StartEvidence::BaseAlone) {
         if !later.related.is_empty() && later.predecessor.is_none_or(is_continued_elsewhere) {
             never_started.insert(later.project_index);
         }

@@ -33,7 +33,7 @@ pub(super) fn link_to_each_predecessor(
 
         let linked = *started.earlier.get_or_insert(predecessor.project);
         if linked != predecessor.project {
-            let copy = started.again(reader, later.start.clone());
+            let copy = started.reread_for(reader, later.start.clone());
             projects.push(StartedProject { earlier: Some(predecessor.project), ..copy });
         }
     }
@@ -53,7 +53,7 @@ pub(super) fn carry_over_discontinued(
             None => continue,
         };
         let Some(started) = projects.get(closest.project_index) else { continue };
-        let copy = started.again(reader, start);
+        let copy = started.reread_for(reader, start);
         projects.push(StartedProject { earlier: Some(earlier_project), ..copy });
     }
 }
@@ -87,7 +87,7 @@ fn find_discontinued<'s, 'm>(
 
 /// Returns `true` if `later` is all that is left to start in place of `earlier`, for example because an overlay was deleted.
 fn is_all_that_remains(later: &LaterStart<'_>, earlier: &RecordedStart) -> bool {
-    let is_former_base = later.start.basis == StartEvidence::Stacked
+    let is_former_base = later.start.evidence == StartEvidence::Stacked
         && later
             .predecessor
             .is_some_and(|predecessor| predecessor.recorded.evidence == StartEvidence::BaseAlone);
@@ -113,9 +113,9 @@ pub(super) fn restore_start(
     }
 
     Some(ComposeStart {
-        basis: earlier.evidence,
+        evidence: earlier.evidence,
         folder: earlier.folder.clone(),
-        home: later.home.clone(),
+        working_directory: later.working_directory.clone(),
         files,
         env_files: earlier.env_files.clone(),
         has_trial_overlay: earlier.has_trial_overlay,

@@ -3,7 +3,7 @@
 use super::starts::{EarlierStart, LaterStart, most_similar};
 use crate::shared::prelude::*;
 use kraftlint_model::compose::stage::RecordedStart;
-use kraftlint_reading::compose::{StartEvidence, stage_in};
+use kraftlint_reading::compose::{StartEvidence, stage_in_name};
 
 /// Tells whether a later start, the second argument, may continue an earlier one, the first argument.
 type Criterion = fn(&RecordedStart, &RecordedStart) -> bool;
@@ -118,7 +118,7 @@ fn replaces_base(dotenv_start: &RecordedStart, base: &RecordedStart) -> bool {
     let has_no_command =
         matches!(base.evidence, StartEvidence::Mentioned | StartEvidence::Stacked | StartEvidence::StageName);
     let is_for_other_stage = |file: &String| {
-        !dotenv_start.files.contains(file) && stage_in(&path::relative(file, &base.folder)).is_some()
+        !dotenv_start.files.contains(file) && stage_in_name(&path::relative(file, &base.folder)).is_some()
     };
 
     applies_to_base && has_no_command && !base.has_trial_overlay && !base.files.iter().any(is_for_other_stage)

@@ -24,7 +24,8 @@ pub(super) fn link_projects(
 ) -> HashSet<DeploymentRef> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let earlier_stages = &earlier.model.compose.stages;
-    let mut later_starts = starts::collect_later_starts(&reader.sources, projects, &earlier_stages.recorded);
+    let mut later_starts =
+        starts::collect_later_starts(&reader.sources, projects, &earlier_stages.recorded_starts);
 
     matching::match_starts(&mut later_starts);
     matching::match_dotenv_with_base(&mut later_starts);
@@ -48,7 +49,10 @@ pub(super) fn sibling_stage(
     earlier_project: DeploymentRef,
     name: &str,
 ) -> Option<DeploymentRef> {
-    let stages = &reader.options.earlier?.model.compose.stages.all;
+    let stages = &reader.options.earlier?.model.compose.stages.by_project;
     let first = stages.get(&earlier_project)?.first_project;
-    stages.iter().find(|(_, stage)| stage.first_project == first && stage.name == name).map(|(project, _)| *project)
+    stages
+        .iter()
+        .find(|(_, stage)| stage.first_project == first && stage.name == name)
+        .map(|(project, _)| *project)
 }

@@ -68,7 +68,7 @@ pub(super) fn collect_later_starts<'m>(
 fn comparable_starts(started: &StartedProject) -> Vec<ComposeStart> {
     let is_copy_for_peer =
         started.stage.as_ref().is_some_and(|stage| !stage.name.is_empty()) && started.starts.all.is_empty();
-    let is_plain_start = started.starts.basis() == StartEvidence::Plain;
+    let is_plain_start = started.starts.strongest_evidence() == StartEvidence::Plain;
     if started.host.is_some()
         || is_copy_for_peer
         || is_plain_start
@@ -79,15 +79,15 @@ fn comparable_starts(started: &StartedProject) -> Vec<ComposeStart> {
 
     // A start of the base alone may have other values than those that the project was read with.
     let mut starts = started.starts.all.clone();
-    starts.retain(|start| start.basis != StartEvidence::BaseAlone);
-    if starts.is_empty() { vec![started.whole()] } else { starts }
+    starts.retain(|start| start.evidence != StartEvidence::BaseAlone);
+    if starts.is_empty() { vec![started.start_with_all_files()] } else { starts }
 }
 
 fn record_start(sources: &Sources, started: &StartedProject, start: &ComposeStart) -> RecordedStart {
     RecordedStart {
-        evidence: start.basis,
+        evidence: start.evidence,
         // If a `.env` names the files, its folder takes the place of the command's file.
-        routine: start.routine.clone().or(start.home.clone().map(|home| (home, String::new()))),
+        routine: start.routine.clone().or(start.working_directory.clone().map(|home| (home, String::new()))),
         folder: start.folder.clone(),
         files: start.files.iter().map(|file| sources.name(*file).to_owned()).collect(),
         env_files: start.env_files.clone(),

@@ -6,7 +6,7 @@ use crate::platform::compose::started_project::StartedProject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::RecordedStart;
-use kraftlint_reading::compose::{ComposeStart, StartEvidence, stage_in};
+use kraftlint_reading::compose::{ComposeStart, StartEvidence, stage_in_name};
 
 /// Looks for predecessors for the projects that have none yet. If only its command has changed, a project gets its earlier values back.
 pub(super) fn match_remaining(
@@ -19,13 +19,14 @@ pub(super) fn match_remaining(
     for later in later_starts.iter() {
         let Some(predecessor) = later.predecessor else { continue };
         matched_indices.insert(later.project_index);
-        if later.start.basis != StartEvidence::BaseAlone {
+        if later.start.evidence != StartEvidence::BaseAlone {
             continued.insert(predecessor.project);
         }
     }
 
     for later in later_starts {
-        if matched_indices.contains(&later.project_index) || later.start.basis == StartEvidence::BaseAlone {
+        if matched_indices.contains(&later.project_index) || later.start.evidence == StartEvidence::BaseAlone
+        {
             continue;
         }
         if related_in_use(later)
@@ -44,9 +45,12 @@ pub(super) fn match_remaining(
             && let Some(started) = projects.get_mut(later.project_index)
             && let Some(restored) = restore_start(reader, vanished.recorded, &later.start)
         {
-            let start =
-                ComposeStart { env_files: restored.env_files, variables: Vec::new(), ..started.whole() };
-            *started = started.again(reader, start);
+            let start = ComposeStart {
+                env_files: restored.env_files,
+                variables: Vec::new(),
+                ..started.start_with_all_files()
+            };
+            *started = started.reread_for(reader, start);
             continued.insert(vanished.project);
         }
     }
@@ -80,7 +84,7 @@ fn takes_over_from(reader: &Reader<'_>, later: &LaterStart<'_>, vanished: &Recor
 /// Returns the predecessor for a start that replaces no earlier one, but may be applied to a cluster that already runs.
 fn shared_predecessor<'m>(later: &LaterStart<'m>) -> Option<EarlierStart<'m>> {
     let had_several_stages = || distinct(related_in_use(later).map(|earlier| earlier.project)).len() > 1;
-    match later.start.basis {
+    match later.start.evidence {
         StartEvidence::Stacked if later.start.has_trial_overlay => {
             let candidates = related_in_use(later)
                 .filter(|earlier| extends_trial_start(earlier.recorded, &later.recorded));
@@ -104,7 +108,7 @@ fn differ_by_guessed_test_overlay(earlier: &RecordedStart, later: &RecordedStart
         if earlier.files.len() < later.files.len() { (earlier, later) } else { (later, earlier) };
     let is_test_overlay = |file: &String| {
         let name = path::relative(file, &longer.folder);
-        by_name::is_for_development(&name) && stage_in(&name).is_none()
+        by_name::is_for_development(&name) && stage_in_name(&name).is_none()
     };
     longer.evidence.is_guess()
         && shorter.files.len() < longer.files.len()
@@ -114,7 +118,7 @@ fn differ_by_guessed_test_overlay(earlier: &RecordedStart, later: &RecordedStart
 
 /// Returns `true` if `earlier` has a trial overlay, and `later` only adds overlays that name no stage, such as `compose.jmx.yml`.
 fn extends_trial_start(earlier: &RecordedStart, later: &RecordedStart) -> bool {
-    let names_stage = |file: &String| stage_in(&path::relative(file, &later.folder)).is_some();
+    let names_stage = |file: &String| stage_in_name(&path::relative(file, &later.folder)).is_some();
     earlier.has_trial_overlay
         && has_all_files_of(later, earlier)
         && !later.files.iter().filter(|file| !earlier.files.contains(file)).any(names_stage)

@@ -3,7 +3,7 @@
 use super::super::argo;
 use super::super::commands::DeployToolCall;
 use super::super::objects::KubernetesObject;
-use super::super::substitution::is_plain;
+use super::super::substitution::is_literal;
 use super::application_sets::{self, ApplicationParameters};
 use super::paths::YamlPaths;
 use crate::shared::prelude::*;
@@ -54,7 +54,7 @@ pub(super) fn from_object(paths: &YamlPaths<'_>, file: &str, object: &Kubernetes
     match object.deployer() {
         None => Vec::new(),
         Some(Deployer::Flux) => Vec::from_iter(from_flux_resource(file, object)),
-        Some(Deployer::Argo) if object.is("Application") => {
+        Some(Deployer::Argo) if object.is_kind("Application") => {
             from_application(file, &object.root, &ApplicationParameters::default())
         }
         Some(Deployer::Argo) => from_application_set(paths, file, &object.root),
@@ -63,12 +63,12 @@ pub(super) fn from_object(paths: &YamlPaths<'_>, file: &str, object: &Kubernetes
 
 /// Returns the path that a Flux Kustomization or HelmRelease applies, unless its source seems to be outside this repository.
 fn from_flux_resource(file: &str, object: &KubernetesObject) -> Option<AppliedPath> {
-    let spec = object.root.at("spec");
-    let is_release = object.is("HelmRelease");
+    let spec = object.root.lookup("spec");
+    let is_release = object.is_kind("HelmRelease");
     let (source, written_path) = if is_release {
-        (spec.at("chart.spec.sourceRef"), spec.str("chart.spec.chart"))
+        (spec.lookup("chart.spec.sourceRef"), spec.str("chart.spec.chart"))
     } else {
-        (spec.at("sourceRef"), spec.str("path"))
+        (spec.lookup("sourceRef"), spec.str("path"))
     };
     // `path: ./` exists in every repository, so only the source name `flux-system` shows that this repository is meant.
     let is_other_repository = path::normalise(written_path).is_empty() && source.str("name") != "flux-system";
@@ -96,7 +96,7 @@ fn from_flux_resource(file: &str, object: &KubernetesObject) -> Option<AppliedPa
 fn from_application_set(paths: &YamlPaths<'_>, file: &str, set: &YamlValue) -> Vec<AppliedPath> {
     let mut applied_paths = Vec::new();
     for parameters in application_sets::generate_parameters(paths, file, set) {
-        applied_paths.extend(from_application(file, set.at("spec.template"), &parameters));
+        applied_paths.extend(from_application(file, set.lookup("spec.template"), &parameters));
     }
     for applied_path in &mut applied_paths {
         applied_path.applier.prunes = !set.is_true("spec.syncPolicy.preserveResourcesOnDeletion");
@@ -113,7 +113,7 @@ fn from_application(
     let fill_text = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
     let name = parameters.fill(application.str("metadata.name"));
     let has_finalizer =
-        application.at("metadata.finalizers").texts_with("resources-finalizer").next().is_some();
+        application.lookup("metadata.finalizers").scalars_containing("resources-finalizer").next().is_some();
 
     let mut applied_paths = Vec::new();
     for source in argo::sources(application) {
@@ -121,7 +121,7 @@ fn from_application(
             continue;
         }
         // An unquoted `path: {{ path }}` is not a scalar. An empty tag marks that path as unknown.
-        let written_path = parameters.fill(source.at("path").scalar().map_or("{{}}", Text::as_str));
+        let written_path = parameters.fill(source.lookup("path").scalar().map_or("{{}}", Text::as_str));
         let release = match source.text("helm.releaseName") {
             Some(release) => parameters.fill(release.as_str()),
             None => name.clone(),
@@ -130,7 +130,7 @@ fn from_application(
             title: format!("the Application {name} in {file}"),
             file: file.to_owned(),
             deployer: Some(Deployer::Argo),
-            release: is_plain(&release).then_some(release),
+            release: is_literal(&release).then_some(release),
             prunes: has_finalizer && !path::normalise(&written_path).is_empty(),
             path: written_path,
             object: None,
@@ -158,13 +158,13 @@ fn parse_globs(pattern: &str) -> Vec<Glob> {
 
 /// Returns the paths that the `kubectl` and `oc` commands in a script or a pipeline apply.
 pub(super) fn from_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<AppliedPath> {
-    let scripts = reader.scripts_with(candidate.role, file, &["kubectl", "oc "]);
+    let scripts = reader.scripts_mentioning(candidate.role, file, &["kubectl", "oc "]);
     let commands = scripts.iter().flat_map(|script| &script.commands);
     commands.flat_map(|command| from_kubectl(&candidate.path, command)).collect()
 }
 
 fn from_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
-    let Some(call @ DeployToolCall { verb: "apply" | "create", .. }) = DeployToolCall::of_kubectl(command)
+    let Some(call @ DeployToolCall { verb: "apply" | "create", .. }) = DeployToolCall::parse_kubectl(command)
     else {
         return Vec::new();
     };
@@ -176,9 +176,9 @@ fn from_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
             path: written_path.as_str().to_owned(),
             ..ManifestApplier::default()
         },
-        default_namespace: call.all(&["-n", "--namespace"]).last().map(Slice::to_text),
+        default_namespace: call.option_values(&["-n", "--namespace"]).last().map(Slice::to_text),
         skips_subfolders: !command.has_word("-R") && !command.has_word("--recursive"),
         ..AppliedPath::default()
     };
-    call.all(&["-f", "--filename", "-k", "--kustomize"]).map(to_applied_path).collect()
+    call.option_values(&["-f", "--filename", "-k", "--kustomize"]).map(to_applied_path).collect()
 }

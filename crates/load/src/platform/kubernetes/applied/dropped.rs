@@ -5,13 +5,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::super::charts::deploy_kafka;
+use super::super::charts::files_deploy_kafka;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
 /// Returns the files that the change stops applying. Adds a doubt to `after` where the effect on Kafka's files is unclear.
-// RENAME find_dropped_files
-pub(crate) fn find(reader: &Reader<'_>, after: &mut AppliedManifests) -> HashSet<FileId> {
+pub(crate) fn find_dropped_files(reader: &Reader<'_>, after: &mut AppliedManifests) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let mut comparison = Comparison::new(reader, &earlier.model.applied, after);
 
@@ -28,13 +27,13 @@ pub(crate) fn find(reader: &Reader<'_>, after: &mut AppliedManifests) -> HashSet
 
     let Comparison { dropped_files, doubts, .. } = comparison;
     let dropped_files = dropped_files.iter().filter_map(|file| reader.sources.find(file)).collect();
-    after.doubts.extend(doubts);
+    after.assumptions.extend(doubts);
     dropped_files
 }
 
 /// Returns `true` if the change adds a Flux or Argo CD resource whose path is unknown, and which may therefore apply any file.
 pub(super) fn adds_deployer_with_unknown_path(before: &AppliedManifests, after: &AppliedManifests) -> bool {
-    !after.open_deployers.is_subset(&before.open_deployers)
+    !after.deployers_with_unknown_paths.is_subset(&before.deployers_with_unknown_paths)
 }
 
 /// Compares the appliers of each file in two revisions. Appliers are identified by their titles.
@@ -143,8 +142,11 @@ impl<'c> Comparison<'c> {
     /// Returns `true` if something else may be applied in place of `file`: a new reference of `applier` that could not be followed,
     /// another file with the same base name, or the unknown path of a new deployer.
     fn may_apply_replacement(&self, applier: &ManifestApplier, file: &str) -> bool {
-        let unfollowed =
-            self.after.unfollowed.get(&applier.title).zip(self.before.unfollowed.get(&applier.title));
+        let unfollowed = self
+            .after
+            .unfollowed_references
+            .get(&applier.title)
+            .zip(self.before.unfollowed_references.get(&applier.title));
         unfollowed.is_some_and(|(new, old)| !new.is_subset(old))
             || self.newly_applied.contains(&(applier.title.as_str(), path::file_name(file)))
             || adds_deployer_with_unknown_path(self.before, self.after)
@@ -153,7 +155,7 @@ impl<'c> Comparison<'c> {
 
 /// Returns `true` if `applier` exists in `revision`. Every applier has an entry in `unfollowed`, even if that is empty.
 fn has_applier(revision: &AppliedManifests, applier: &ManifestApplier) -> bool {
-    revision.unfollowed.contains_key(&applier.title)
+    revision.unfollowed_references.contains_key(&applier.title)
 }
 
 /// Returns `true` for a kustomization that is applied by hand. Only such an applier has the path of its file as its title.
@@ -162,14 +164,15 @@ fn is_kustomization(applier: &ManifestApplier) -> bool {
 }
 
 fn defines_nodes(reader: &Reader<'_>, name: &str) -> bool {
-    reader.sources.find(name).is_some_and(|file| deploy_kafka(reader, &[file]))
+    reader.sources.find(name).is_some_and(|file| files_deploy_kafka(reader, &[file]))
 }
 
 /// Returns `true` if the file defines Kafka nodes, or mentions Kafka and has a kind of object that can affect nodes.
 fn may_affect_nodes(reader: &Reader<'_>, name: &str) -> bool {
     const KINDS: [&str; 4] = ["kind: ConfigMap", "kind: Job", "kind: NetworkPolicy", "kind: Secret"];
     let Some(file) = reader.sources.find(name) else { return false };
-    defines_nodes(reader, name) || (reader.says(file, &KINDS) && reader.says(file, &["kafka"]))
+    defines_nodes(reader, name)
+        || (reader.code_contains(file, &KINDS) && reader.code_contains(file, &["kafka"]))
 }
 
 /// Returns the `appliers` that are not among `excluded`.

@@ -4,7 +4,7 @@
 //! so in that case the later revision reuses what the earlier revision was rendered with.
 
 use super::super::objects::ChartInstaller;
-use super::super::substitution::is_plain;
+use super::super::substitution::is_literal;
 use super::dropped::adds_deployer_with_unknown_path;
 use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
@@ -17,12 +17,10 @@ pub(crate) struct ReleaseInFiles<'w> {
     /// The files that give the release its values.
     pub(crate) values: &'w [FileId],
     /// The key of the release's values in an umbrella chart.
-    // RENAME umbrella_key
-    pub(crate) part: Option<String>,
+    pub(crate) umbrella_key: Option<String>,
     pub(crate) installer: Option<&'w ChartInstaller>,
     /// The name and namespace that the installation itself gives.
-    // RENAME explicit_name
-    pub(crate) own: ReleaseName,
+    pub(crate) explicit_name: ReleaseName,
 }
 
 impl ReleaseInFiles<'_> {
@@ -30,29 +28,30 @@ impl ReleaseInFiles<'_> {
     fn identity(&self, sources: &Sources) -> Vec<String> {
         let files = self.chart.iter().chain(self.values);
         let mut identity = distinct(files.map(|file| sources.name(*file).to_owned()));
-        identity.extend(self.part.clone());
+        identity.extend(self.umbrella_key.clone());
         identity
     }
 }
 
 /// Resolves and records the names of the Helm releases in one revision.
-// RENAME ReleaseNameResolver
-pub(crate) struct ReleasesInFiles<'r> {
-    // RENAME routes
-    pub(crate) ways: &'r ApplyRoutes,
+pub(crate) struct ReleaseNameResolver<'r> {
+    pub(crate) routes: &'r ApplyRoutes,
     pub(crate) applied: &'r mut AppliedManifests,
 }
 
-impl ReleasesInFiles<'_> {
+impl ReleaseNameResolver<'_> {
     /// Records a release, and returns the name and namespace to render it with.
     ///
     /// Returns `None` if the change removes the release's Flux or Argo CD resource, and only leaves its values behind.
-    // RENAME resolve
-    pub(crate) fn name(&mut self, reader: &Reader<'_>, written: &ReleaseInFiles<'_>) -> Option<ReleaseName> {
+    pub(crate) fn resolve(
+        &mut self,
+        reader: &Reader<'_>,
+        written: &ReleaseInFiles<'_>,
+    ) -> Option<ReleaseName> {
         let identity = written.identity(&reader.sources);
         let mut release = HelmRelease {
             stated: self.stated_name(&reader.sources, written),
-            used: written.own.clone(),
+            rendered_with: written.explicit_name.clone(),
             deployer: written.installer.and_then(|installer| installer.deployer),
         };
 
@@ -66,13 +65,13 @@ impl ReleasesInFiles<'_> {
             }
 
             let file = identity.first().map_or("", String::as_str);
-            release.used = ReleaseName {
+            release.rendered_with = ReleaseName {
                 name: self.choose_comparable(NamePart::Name, file, old_release, &release),
                 namespace: self.choose_comparable(NamePart::Namespace, file, old_release, &release),
             };
         }
 
-        let used = release.used.clone();
+        let used = release.rendered_with.clone();
         self.applied.releases.entry(identity).or_default().push(release);
         Some(used)
     }
@@ -84,18 +83,19 @@ impl ReleasesInFiles<'_> {
         written: &ReleaseInFiles<'_>,
         before: &AppliedManifests,
     ) -> bool {
-        let is_applied = written.chart.is_some_and(|file| !self.ways.for_file(sources.name(file)).is_empty());
+        let is_applied =
+            written.chart.is_some_and(|file| !self.routes.for_file(sources.name(file)).is_empty());
         written.installer.is_some() || is_applied || adds_deployer_with_unknown_path(before, self.applied)
     }
 
     /// Returns the name and namespace that the files give. The only applier of the chart, such as an ApplicationSet, fills in any gaps.
     fn stated_name(&self, sources: &Sources, written: &ReleaseInFiles<'_>) -> ReleaseName {
-        let explicit = written.own.clone();
-        let Some([route]) = written.chart.map(|file| self.ways.for_file(sources.name(file))) else {
+        let explicit = written.explicit_name.clone();
+        let Some([route]) = written.chart.map(|file| self.routes.for_file(sources.name(file))) else {
             return explicit;
         };
 
-        let namespace = route.default_namespace.as_ref().map(Text::to_string).filter(|name| is_plain(name));
+        let namespace = route.default_namespace.as_ref().map(Text::to_string).filter(|name| is_literal(name));
         ReleaseName {
             name: explicit.name.or_else(|| route.applier.release.clone()),
             namespace: explicit.namespace.or(namespace),
@@ -112,17 +112,17 @@ impl ReleasesInFiles<'_> {
     ) -> Option<String> {
         let old_stated = part.get(&old_release.stated);
         let new_stated = part.get(&new_release.stated);
-        let old_used = part.get(&old_release.used);
+        let old_used = part.get(&old_release.rendered_with);
         let are_both_stated = old_stated.is_some() && new_stated.is_some();
         if are_both_stated && old_used.is_some() {
             return new_stated.cloned();
         }
 
         let hides_change =
-            old_stated != new_stated && (are_both_stated || part.get(&new_release.used) != old_used);
+            old_stated != new_stated && (are_both_stated || part.get(&new_release.rendered_with) != old_used);
         if hides_change {
             let label = part.label();
-            self.applied.doubts.insert(format!(
+            self.applied.assumptions.insert(format!(
                 "{file}: the {label} of its release was not compared; with another one, the nodes start empty"
             ));
         }

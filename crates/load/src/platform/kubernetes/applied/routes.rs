@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::super::kustomization_slips::misspelt;
-use super::super::kustomize::entries;
+use super::super::kustomization_slips::misspelt_fields;
+use super::super::kustomize::referenced_paths;
 use super::super::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
-use super::super::substitution::is_plain;
+use super::super::substitution::is_literal;
 use super::applied_paths::{self, AppliedPath};
 use super::paths::YamlPaths;
 use crate::shared::prelude::*;
@@ -15,20 +15,19 @@ use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 /// Returns the routes by which each YAML file is applied, and records the appliers in `applied` for comparison with another revision.
 ///
 /// Commands and kustomizations that are applied by hand are only followed when revisions are compared.
-// RENAME find_routes
-pub(crate) fn find(
+pub(crate) fn find_routes(
     reader: &Reader<'_>,
     candidates: &[(Candidate, FileId)],
     objects: &KubernetesObjects,
     applied: &mut AppliedManifests,
 ) -> ApplyRoutes {
     let is_compared = reader.options.is_compared;
-    if !is_compared && objects.all.iter().all(|object| object.deployer().is_none()) {
+    if !is_compared && objects.written.iter().all(|object| object.deployer().is_none()) {
         return ApplyRoutes::default();
     }
 
     let mut search = Search::new(reader, candidates, objects, applied);
-    for object in &objects.all {
+    for object in &objects.written {
         search.follow_deployer(object);
     }
     if is_compared {
@@ -67,8 +66,7 @@ impl ApplyRoutes {
     }
 
     /// Removes the routes whose applier is defined in one of the `files`.
-    // RENAME remove_appliers_in
-    pub(crate) fn leave_out(&mut self, sources: &Sources, files: &HashSet<FileId>) {
+    pub(crate) fn remove_appliers_in(&mut self, sources: &Sources, files: &HashSet<FileId>) {
         for routes in self.0.values_mut() {
             routes
                 .retain(|route| sources.find(&route.applier.file).is_none_or(|file| !files.contains(&file)));
@@ -94,16 +92,18 @@ impl<'s> Search<'s> {
     ) -> Search<'s> {
         let sources = &reader.sources;
         let mut kustomizations_by_folder = BTreeMap::new();
-        for object in objects.all.iter().filter(|object| is_kustomization(sources.name(object.file()))) {
+        for object in objects.written.iter().filter(|object| is_kustomization(sources.name(object.file()))) {
             kustomizations_by_folder.entry(path::parent(sources.name(object.file()))).or_insert(object);
         }
 
         // An Argo CD or Flux resource in a file with errors may apply any path.
-        let files_with_errors: HashSet<FileId> = objects.errors.iter().map(|error| error.span.file).collect();
-        for file in
-            files_with_errors.iter().filter(|file| reader.says(**file, &["argoproj.io/v", "fluxcd.io/v"]))
+        let files_with_errors: HashSet<FileId> =
+            objects.syntax_errors.iter().map(|error| error.span.file).collect();
+        for file in files_with_errors
+            .iter()
+            .filter(|file| reader.code_contains(**file, &["argoproj.io/v", "fluxcd.io/v"]))
         {
-            applied.open_deployers.insert(sources.name(*file).to_owned());
+            applied.deployers_with_unknown_paths.insert(sources.name(*file).to_owned());
         }
 
         let paths = YamlPaths::new(reader.names.root, candidates);
@@ -121,14 +121,14 @@ impl<'s> Search<'s> {
     fn follow_deployer(&mut self, object: &KubernetesObject) {
         let file = self.sources.name(object.file());
         // With a wrong `apiVersion`, Flux neither applies nor prunes anything, so no file may be treated as dropped.
-        if object.is("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
-            self.applied.open_deployers.insert(file.to_owned());
+        if object.is_kind("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
+            self.applied.deployers_with_unknown_paths.insert(file.to_owned());
         }
 
         for mut start in applied_paths::from_object(&self.paths, file, object) {
             start.applier.object = Some(object.kind.span());
-            if !is_plain(&start.applier.path) {
-                self.applied.open_deployers.insert(file.to_owned());
+            if !is_literal(&start.applier.path) {
+                self.applied.deployers_with_unknown_paths.insert(file.to_owned());
             }
             self.follow(self.paths.resolve_from_root(file, &start.applier.path), &start);
         }
@@ -137,13 +137,15 @@ impl<'s> Search<'s> {
     /// Follows the kustomizations that no deployer and no other kustomization includes. They are assumed to be applied by hand.
     fn follow_outermost_kustomizations(&mut self) {
         let kustomizations = self.kustomizations_by_folder.clone();
-        let included: HashSet<String> =
-            kustomizations.iter().flat_map(|(folder, object)| entries(folder, &object.root)).collect();
+        let included: HashSet<String> = kustomizations
+            .iter()
+            .flat_map(|(folder, object)| referenced_paths(folder, &object.root))
+            .collect();
 
         for (folder, object) in kustomizations {
             let file = self.sources.name(object.file());
             // Even an empty entry records that the kustomization exists in this revision.
-            self.applied.unfollowed.entry(file.to_owned()).or_default();
+            self.applied.unfollowed_references.entry(file.to_owned()).or_default();
             let is_building_block = included.contains(folder) || object.root.str("kind") == "Component";
             if !is_building_block && self.routes.for_file(file).is_empty() {
                 self.follow(Some(folder.to_owned()), &applied_paths::from_kustomization(file));
@@ -157,7 +159,7 @@ impl<'s> Search<'s> {
             Some(resolved_path) => self.add_routes(resolved_path, start),
             None => vec![start.applier.path.clone()],
         };
-        self.applied.unfollowed.entry(start.applier.title.clone()).or_default().extend(unfollowed);
+        self.applied.unfollowed_references.entry(start.applier.title.clone()).or_default().extend(unfollowed);
     }
 
     /// Adds a route to each file that `start` reaches from `resolved_path`. Returns the paths that could not be followed.
@@ -204,10 +206,12 @@ impl<'s> Search<'s> {
 
     /// Returns the paths that the `kustomization` in `folder` names, and its own path. Returns none if it has errors or misspelt keys.
     fn kustomization_entries(&self, folder: &str, kustomization: &KubernetesObject) -> Vec<String> {
-        if self.files_with_errors.contains(&kustomization.file()) || !misspelt(kustomization).is_empty() {
+        if self.files_with_errors.contains(&kustomization.file())
+            || !misspelt_fields(kustomization).is_empty()
+        {
             return Vec::new();
         }
-        let mut paths = entries(folder, &kustomization.root);
+        let mut paths = referenced_paths(folder, &kustomization.root);
         paths.push(self.sources.name(kustomization.file()).to_owned());
         paths
     }

@@ -7,10 +7,9 @@ use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ObjectLocation, SecretSource, SecretUse};
 
 /// Adds the sources and the uses of Secrets among `objects` to `applied`.
-// RENAME record_secrets
-pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut AppliedManifests) {
+pub(crate) fn record_secrets(sources: &Sources, objects: &KubernetesObjects, applied: &mut AppliedManifests) {
     // The generated objects follow those that are written in the files.
-    let written_count = objects.plain().count();
+    let written_count = objects.applied_as_written().count();
     for (index, (folder, object)) in objects.applied(sources).enumerate() {
         let location = ObjectLocation {
             folder: folder.to_owned(),
@@ -20,15 +19,15 @@ pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut 
 
         if let Some(name) = created_secret(object) {
             let login = object.root.text("spec.authentication.type");
-            let cluster = object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str().to_owned();
+            let cluster = object.root.lookup("metadata.labels").get(CLUSTER_LABEL).as_str().to_owned();
             applied.secrets.entry(name.to_owned()).or_default().push(SecretSource {
                 location,
-                login,
+                authentication_type: login,
                 cluster,
             });
         } else if is_running_program(object) {
             for secret in referenced_secrets(object) {
-                let (program, secret) = (object.title(), secret.to_string());
+                let (program, secret) = (object.name_text(), secret.to_string());
                 applied.secret_uses.push(SecretUse { location: location.clone(), program, secret });
             }
         }
@@ -46,8 +45,8 @@ fn created_secret(object: &KubernetesObject) -> Option<&str> {
 
 /// Returns `true` for a workload or an operator's resource that keeps running, unlike a Job or a resource with `replicas: 0`.
 fn is_running_program(object: &KubernetesObject) -> bool {
-    let keeps_running = !object.is("Job") && object.root.str("spec.replicas") != "0";
-    keeps_running && (object.pod().is_some() || kinds::is_resource(object))
+    let keeps_running = !object.is_kind("Job") && object.root.str("spec.replicas") != "0";
+    keeps_running && (object.pod_template().is_some() || kinds::is_operator_resource(object))
 }
 
 /// Returns the names of the Secrets that `object` refers to anywhere in its fields.

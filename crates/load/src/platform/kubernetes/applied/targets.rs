@@ -4,26 +4,25 @@ use std::sync::Arc;
 
 use super::super::objects::{ChartInstaller, GeneratedObjects, KubernetesObject, KubernetesObjects};
 use super::super::operators::kinds;
-use super::super::substitution::is_plain;
+use super::super::substitution::is_literal;
 use super::routes::{ApplyRoute, ApplyRoutes};
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ApplyTarget, ManifestApplier, Placement};
 
 /// Adds a [`Placement`] to `applied` for each workload and operator resource among the written and generated `objects`.
-// RENAME record_placements
-pub(crate) fn add(
+pub(crate) fn record_placements(
     sources: &Sources,
     objects: &KubernetesObjects,
     routes: &ApplyRoutes,
     applied: &mut AppliedManifests,
 ) {
-    for object in objects.plain() {
+    for object in objects.applied_as_written() {
         let file = sources.name(object.file());
         record_placement(sources, path::parent(file), object, routes.for_file(file), applied);
     }
 
     let mut variant_files = HashMap::default();
-    for generated in &objects.made {
+    for generated in &objects.generated {
         variant_files
             .extend(generated.variant.outputs.iter().map(|output| (*output, generated.variant.file)));
         let generated_routes = routes_of_generated(sources, generated, routes, &variant_files);
@@ -40,10 +39,10 @@ fn record_placement(
     routes: &[ApplyRoute],
     applied: &mut AppliedManifests,
 ) {
-    if object.pod().is_some() || kinds::is_resource(object) {
+    if object.pod_template().is_some() || kinds::is_operator_resource(object) {
         let file = sources.name(sources.template_of(object.file())).to_owned();
         let targets = routes.iter().map(|route| apply_target(object, route)).collect();
-        applied.objects.insert((folder.to_owned(), object.title().span()), Placement { file, targets });
+        applied.objects.insert((folder.to_owned(), object.name_text().span()), Placement { file, targets });
     }
 }
 
@@ -64,7 +63,7 @@ fn routes_of_generated(
     for installer in &generated.installers {
         let file = sources.name(*variant_files.get(&installer.place.file).unwrap_or(&installer.place.file));
         let direct_route = installer_route(installer, file);
-        if !installer.follows_its_file || routes.for_file(file).is_empty() {
+        if !installer.inherits_namespace || routes.for_file(file).is_empty() {
             generated_routes.push(direct_route);
             continue;
         }
@@ -105,6 +104,6 @@ fn apply_target(object: &KubernetesObject, route: &ApplyRoute) -> ApplyTarget {
         None if object.root.has("metadata.namespace") => object.root.text("metadata.namespace"),
         None => route.default_namespace.clone(),
     };
-    let is_known = |name: &Text| !name.as_str().is_empty() && is_plain(name.as_str());
+    let is_known = |name: &Text| !name.as_str().is_empty() && is_literal(name.as_str());
     ApplyTarget { applier: Arc::clone(&route.applier), namespace: namespace.filter(is_known) }
 }

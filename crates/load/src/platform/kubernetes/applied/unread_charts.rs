@@ -7,8 +7,7 @@ use kraftlint_model::kubernetes::applied::{AppliedManifests, ReleaseName};
 use kraftlint_reading::source::role_of;
 
 /// Records the release and the values files of each of the `installs`, and adds a doubt if a release of the earlier revision is gone.
-// RENAME record_releases
-pub(crate) fn add(
+pub(crate) fn record_releases(
     reader: &Reader<'_>,
     charts: &ChartFolders,
     installs: Vec<ChartInstall>,
@@ -23,7 +22,8 @@ pub(crate) fn add(
 
     let applied = &mut model.applied;
     for install in installs {
-        let Some(folder) = install.chart_folders().into_iter().find(|folder| charts.is_for_kafka(folder))
+        let Some(folder) =
+            install.chart_folders().into_iter().find(|folder| charts.has_kafka_chart_at(folder))
         else {
             continue;
         };
@@ -66,7 +66,7 @@ fn add_doubts_for_lost_releases(before: &AppliedManifests, after: &mut AppliedMa
     for (chart, old_names) in &before.unread_releases {
         let Some(new_names) = after.unread_releases.get(chart) else { continue };
         if old_names.iter().any(|name| !new_names.contains(name)) {
-            after.doubts.insert(format!(
+            after.assumptions.insert(format!(
                 "{chart}: this Helm chart was not rendered, and a release of it loses its name or namespace"
             ));
         }

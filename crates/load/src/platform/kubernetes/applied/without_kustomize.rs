@@ -4,14 +4,13 @@ use std::cell::OnceCell;
 
 use super::super::commands::DeployToolCall;
 use super::super::objects::is_kustomization;
-use super::super::substitution::is_plain;
+use super::super::substitution::is_literal;
 use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 
 /// The routes in which a manifest may be applied without a kustomization that lists it.
-// RENAME NonKustomizeAppliers
-pub(crate) struct OtherAppliers<'a> {
+pub(crate) struct NonKustomizeAppliers<'a> {
     reader: &'a Reader<'a>,
     routes: &'a ApplyRoutes,
     /// Whether a Flux or Argo CD resource applies an unknown path, and so may apply any manifest.
@@ -20,13 +19,13 @@ pub(crate) struct OtherAppliers<'a> {
     named_paths: OnceCell<NamedPaths>,
 }
 
-impl<'a> OtherAppliers<'a> {
+impl<'a> NonKustomizeAppliers<'a> {
     pub(crate) fn new(
         reader: &'a Reader<'a>,
         routes: &'a ApplyRoutes,
         has_deployer_with_unknown_path: bool,
-    ) -> OtherAppliers<'a> {
-        OtherAppliers { reader, routes, has_deployer_with_unknown_path, named_paths: OnceCell::new() }
+    ) -> NonKustomizeAppliers<'a> {
+        NonKustomizeAppliers { reader, routes, has_deployer_with_unknown_path, named_paths: OnceCell::new() }
     }
 
     /// Returns `true` if a known route applies `manifest`, a file names it or one of its folders, or an unknown path is applied.
@@ -59,7 +58,7 @@ impl NamedPaths {
         let mut paths = NamedPaths::default();
         for name in reader.files.listed(&may_apply_manifests) {
             let Ok(content) = reader.content(&name) else { continue };
-            let code = comments::blank(&name, content.as_str()).replace("\\\n", " ");
+            let code = comments::blank_comments(&name, content.as_str()).replace("\\\n", " ");
             for line in code.lines() {
                 let command = extract_kubectl_command(line);
                 // A guide may mention a file without applying it, so only its commands count.
@@ -81,12 +80,14 @@ impl NamedPaths {
 
     fn add_kubectl_paths(&mut self, command: &Text) {
         let script = script::parse_words(command.slice());
-        let calls = script.commands.iter().filter_map(DeployToolCall::of_kubectl);
+        let calls = script.commands.iter().filter_map(DeployToolCall::parse_kubectl);
         for call in calls.filter(|call| matches!(call.verb, "apply" | "create" | "replace")) {
-            for local_path in call.all(&["-f", "--filename"]).filter(|path| !path.as_str().contains("://")) {
+            for local_path in
+                call.option_values(&["-f", "--filename"]).filter(|path| !path.as_str().contains("://"))
+            {
                 let base_name = path::file_name(local_path.as_str().trim_end_matches('/'));
                 self.has_unknown_path |=
-                    !is_plain(base_name) || base_name.contains(['*', '{']) || base_name.ends_with('.');
+                    !is_literal(base_name) || base_name.contains(['*', '{']) || base_name.ends_with('.');
                 self.base_names.insert(base_name.to_owned());
             }
         }

@@ -54,7 +54,7 @@ pub(super) fn install_from_values(reader: &Reader<'_>, name: &str, file: FileId)
 
     let (first_key, _) = values.entries().first()?;
     let mut install = ChartInstall::new(InstalledChart::Bitnami, first_key.span(), path::parent(name));
-    install.is_by_hand = true;
+    install.is_installed_manually = true;
     install.add_file(reader, file);
     Some(install)
 }
@@ -62,7 +62,7 @@ pub(super) fn install_from_values(reader: &Reader<'_>, name: &str, file: FileId)
 /// Returns `true` if the values of `install` show that its chart, which is not among the files, is Bitnami's, perhaps from a mirror.
 pub(super) fn has_bitnami_values(install: &ChartInstall) -> bool {
     if let InstalledChart::Local(chart_path) = &install.chart {
-        return kafka_signs::names_server(chart_path) && is_certainly_for_chart(&install.values);
+        return kafka_signs::is_server_chart_or_image(chart_path) && is_certainly_for_chart(&install.values);
     }
     is_certainly_for_chart(&install.values)
         || is_probably_for_chart(install.name.as_deref().unwrap_or(""), &install.values)
@@ -72,7 +72,7 @@ pub(super) fn has_bitnami_values(install: &ChartInstall) -> bool {
 fn is_certainly_for_chart(values: &YamlValue) -> bool {
     // `bitnamilegacy/kafka` is treated as `bitnami/kafka`.
     let repository = values.str("image.repository").replace("legacy", "");
-    let has_bitnami_image = InstalledChart::remote(&repository, "").is_some();
+    let has_bitnami_image = InstalledChart::from_repository(&repository, "").is_some();
     let has_typical_key = values.has("controller.replicaCount") || values.has("listeners.client");
     (has_bitnami_image && has_typical_key) || bitnami_chart::has_typical_keys(|key| values.has(key))
 }
@@ -98,7 +98,7 @@ fn is_for_kafka(name: &str, values: &YamlValue) -> bool {
     }
 
     let stem = path::file_name(name).split('.').next().unwrap_or(name).replace("values", "");
-    kafka_signs::names_server(&stem)
+    kafka_signs::is_server_chart_or_image(&stem)
         || has_any(&["kraft", "listeners.client"])
         || values
             .walk()

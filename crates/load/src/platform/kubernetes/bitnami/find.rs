@@ -45,14 +45,14 @@ pub(super) fn find_installs(
 
     // Charts and values that no file installs are assumed to be installed by hand.
     for (name, file) in yaml_files(candidates) {
-        if used_files.contains(&file) || !objects.of(file).is_empty() {
+        if used_files.contains(&file) || !objects.written_in(file).is_empty() {
             continue;
         }
         match path::folders_above(name).find_map(|folder| charts.get(folder)) {
             Some(LocalChart::Umbrella(umbrella)) => {
                 installs.extend(implied_installs(reader, umbrella, name, file))
             }
-            None if !objects.is_input(file) => {
+            None if !objects.is_excluded(file) => {
                 installs.extend(by_hand::install_from_values(reader, name, file))
             }
             Some(LocalChart::Unrelated) | None => {}

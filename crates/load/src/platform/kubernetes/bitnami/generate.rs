@@ -10,7 +10,7 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::ChartVersion;
 use kraftlint_model::{BitnamiRelease, MissingReleaseInput, Variant, VariantKind};
-use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
+use kraftlint_reading::budget::{Budget, BudgetLimit, over_limit_gap};
 
 /// The most pods that a StatefulSet may have. The chart builds lists with an entry for each pod, such as the voters.
 const MAX_PODS: usize = 256;
@@ -35,18 +35,20 @@ pub(super) fn add_objects(
 ) {
     if let Err(limit) = charge_budget(install, &release.versions, budget) {
         let consequence = "this release of Bitnami's chart was not checked";
-        reader.log.left_out.push(beyond(limit, install.place, consequence));
+        reader.log.left_out.push(over_limit_gap(limit, install.place, consequence));
         release.missing_input = None;
         return;
     }
 
     match generate(install, &release.versions, objects) {
         Outcome::Generated(generated) => {
-            objects.add(*generated);
-            release.folder = objects.made.last().map(|generated| generated.folder.clone());
+            objects.add_generated(*generated);
+            release.folder = objects.generated.last().map(|generated| generated.folder.clone());
         }
         Outcome::NoCommonPods => {}
-        Outcome::UnknownValue(span) => release.missing_input = Some(MissingReleaseInput::Values(span)),
+        Outcome::UnknownValue(span) => {
+            release.missing_input = Some(MissingReleaseInput::UnreadableValues(span))
+        }
     }
 }
 
@@ -67,7 +69,7 @@ fn charge_budget(
     if most_pods > MAX_PODS {
         return Err(TOO_MANY_PODS);
     }
-    copies::afford(budget, most_pods, || versions.len() * copies::BYTES_OF_NODE)
+    copies::charge_for_copies(budget, most_pods, || versions.len() * copies::BYTES_OF_NODE)
 }
 
 /// Builds the objects of the newest of `versions`, with holes where an older version gives a different result.
@@ -89,7 +91,7 @@ fn generate(install: &ChartInstall, versions: &[ChartVersion], objects: &Kuberne
 
     // Argo CD renders the chart at each sync, so a random cluster id changes each time.
     let redrawn_id =
-        if install.is_synced && older.is_empty() { chart::random_cluster_id(newest) } else { None };
+        if install.is_synced_by_argo && older.is_empty() { chart::random_cluster_id(newest) } else { None };
     let values_file = install.value_files.last().copied().unwrap_or(install.place.file);
     Outcome::Generated(Box::new(GeneratedObjects {
         variant: Variant::new(
@@ -100,9 +102,14 @@ fn generate(install: &ChartInstall, versions: &[ChartVersion], objects: &Kuberne
         ),
         folder: install.folder.clone(),
         installers: Vec::from_iter(install.installer()),
-        objects: manifests.into_iter().filter_map(KubernetesObject::of).collect(),
-        inputs: install.value_files.iter().copied().filter(|file| objects.of(*file).is_empty()).collect(),
-        redrawn: redrawn_id.into_iter().collect(),
+        objects: manifests.into_iter().filter_map(KubernetesObject::from_value).collect(),
+        inputs: install
+            .value_files
+            .iter()
+            .copied()
+            .filter(|file| objects.written_in(*file).is_empty())
+            .collect(),
+        random_values: redrawn_id.into_iter().collect(),
     }))
 }
 

@@ -48,7 +48,7 @@ struct InitContainer<'m> {
 impl<'m> InitContainer<'m> {
     /// Returns the completed file, or `None` if its ConfigMap is not among the manifests.
     fn server_properties(&self) -> Option<Text> {
-        let config_map = self.volume(CONFIG_MAP_VOLUME).at("configMap.name");
+        let config_map = self.volume(CONFIG_MAP_VOLUME).lookup("configMap.name");
         let template = self.file_in("ConfigMap", config_map, "server.properties")?;
         let mut properties = LayeredProperties::default();
         properties.add_file(&self.replace_placeholders(&template));
@@ -83,7 +83,7 @@ impl<'m> InitContainer<'m> {
 
     /// Appends the settings from the pod's Secret, or a hole if the pod names a Secret that is not among the manifests.
     fn append_secret_config(&self, properties: &mut LayeredProperties) {
-        let secret_name = self.volume(SECRET_CONFIG_VOLUME).at("secret.secretName");
+        let secret_name = self.volume(SECRET_CONFIG_VOLUME).lookup("secret.secretName");
         if let Some(file) = self.file_in("Secret", secret_name, "server-secret.properties") {
             properties.add_file(&file);
         } else if let Some(span) = secret_name.place() {
@@ -98,14 +98,14 @@ impl<'m> InitContainer<'m> {
 
     /// Returns the content of a file in the ConfigMap or Secret called `object_name`.
     fn file_in(&self, kind: &'m str, object_name: &'m YamlValue, file_name: &str) -> Option<Text> {
-        let data = self.workload.group.data(kind, object_name.scalar()?.as_str())?;
+        let data = self.workload.group.plain_text_data(kind, object_name.scalar()?.as_str())?;
         data.into_iter().find(|(key, _)| key.as_str() == file_name).map(|(_, content)| content)
     }
 
     /// Replaces [`ADDRESS_PLACEHOLDER`] with the pod's host name, and words such as `password-placeholder-0` with holes.
     fn replace_placeholders(&self, template: &Text) -> Text {
         let is_word_char = |c: char| c.is_ascii_alphanumeric() || c == '-';
-        let mut replaced = Text::at(template.place());
+        let mut replaced = Text::empty_at(template.place());
         let mut rest = template.slice();
         while let Some(offset) = rest.as_str().find("-placeholder") {
             let (before, after) = rest.as_str().split_at(offset);
@@ -141,7 +141,7 @@ impl<'m> InitContainer<'m> {
     /// Returns what follows the Service's name in the init script, which is where versions before 32 have the domain.
     fn domain_in_script(&self) -> Option<String> {
         let script =
-            self.file_in("ConfigMap", self.volume("scripts").at("configMap.name"), "kafka-init.sh")?;
+            self.file_in("ConfigMap", self.volume("scripts").lookup("configMap.name"), "kafka-init.sh")?;
         let (_, after_service) = script.as_str().split_once("-headless.")?;
         after_service.split('"').next().map(str::to_owned)
     }
@@ -227,5 +227,5 @@ fn external_listener_name(properties: &LayeredProperties) -> Option<String> {
 
 /// Returns the literal `value` of a variable in the container's `env`.
 fn env_value<'v>(container: &'v YamlValue, name: &str) -> Option<&'v Text> {
-    container.items("env").iter().find(|entry| entry.str("name") == name)?.at("value").scalar()
+    container.items("env").iter().find(|entry| entry.str("name") == name)?.lookup("value").scalar()
 }

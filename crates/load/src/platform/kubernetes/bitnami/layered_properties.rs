@@ -43,7 +43,7 @@ impl LayeredProperties {
 
     /// Returns the content of the file.
     pub(super) fn to_text(&self) -> Text {
-        let mut text = Text::at(self.lines.first().map_or(Span::new(FileId(0), 0..0), Text::span));
+        let mut text = Text::empty_at(self.lines.first().map_or(Span::new(FileId(0), 0..0), Text::span));
         for line in &self.lines {
             text.push(line.slice());
             text.push_decoded("\n", line.span());

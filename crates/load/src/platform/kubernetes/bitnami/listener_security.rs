@@ -85,7 +85,7 @@ pub(super) fn add_sasl_settings(
 fn attach_span(jaas_config: &str, span: Span) -> Text {
     let empty_span = Span { end: span.start, ..span };
     let alternating_spans = [span, empty_span].into_iter().cycle();
-    let mut text = Text::at(span);
+    let mut text = Text::empty_at(span);
     for (part, part_span) in jaas_config.split_inclusive('"').zip(alternating_spans) {
         text.push(generated_text(part, part_span).slice());
     }

@@ -21,7 +21,7 @@ mod texts;
 mod umbrella;
 mod values;
 
-use super::applied::releases::{ReleaseInFiles, ReleasesInFiles};
+use super::applied::releases::{ReleaseInFiles, ReleaseNameResolver};
 use super::installs::{ChartInstall, slips};
 use super::kustomize::KustomizeOverlays;
 use super::objects::{ChartInput, KubernetesObjects};
@@ -34,29 +34,29 @@ use kraftlint_reading::budget::Budget;
 /// Finds the releases of the chart, adds their objects to `objects`, and returns the releases.
 ///
 /// `rendered_charts` has each `Chart.yaml` that Helm itself has rendered. The objects of those charts exist already.
-// RENAME read_releases
-pub(super) fn read(
+pub(super) fn read_releases(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     rendered_charts: &HashSet<FileId>,
     overlays: &KustomizeOverlays,
     objects: &mut KubernetesObjects,
     budget: &Budget,
-    names: &mut ReleasesInFiles<'_>,
+    names: &mut ReleaseNameResolver<'_>,
 ) -> Vec<BitnamiRelease> {
     let installs = find::find_installs(reader, candidates, overlays, objects);
-    let earlier_inputs: HashSet<FileId> = objects.made.iter().flat_map(|made| made.inputs.clone()).collect();
+    let earlier_inputs: HashSet<FileId> =
+        objects.generated.iter().flat_map(|made| made.inputs.clone()).collect();
     let mut logged_files = HashSet::default();
     let mut releases = Vec::new();
     for mut install in installs {
         let Some(ReleaseName { name, namespace }) = resolve_name(reader, &install, names) else {
-            objects.leave_out(&install.files.iter().copied().collect());
+            objects.exclude_files(&install.files.iter().copied().collect());
             continue;
         };
         (install.name, install.namespace) = (name, namespace);
         install.is_rendered = rendered_charts.contains(&install.place.file);
-        install.has_passwords = reader.options.is_compared;
-        slips::of_install(reader, &install);
+        install.uses_passwords = reader.options.is_compared;
+        slips::record_for_install(reader, &install);
 
         let mut release = release::describe(&install);
         if install.is_rendered {
@@ -70,14 +70,15 @@ pub(super) fn read(
             reader.log.note(&name, true, "a release of Bitnami's chart, or its values");
 
             // The comments of manifests and of the inputs of earlier generated objects are collected elsewhere.
-            let has_only_values = objects.of(file).is_empty() && install.value_files.contains(&file);
+            let has_only_values = objects.written_in(file).is_empty() && install.value_files.contains(&file);
             if has_only_values && !earlier_inputs.contains(&file) {
                 reader.log.comments.extend(reader.yaml(file).comments().to_vec());
             }
         }
 
         if let (Some(folder), Some(&newest)) = (&release.folder, release.versions.last()) {
-            let input = ChartInput { version: install.version, newest, values: install.values };
+            let input =
+                ChartInput { version: install.version, newest_version: newest, values: install.values };
             objects.chart_inputs.insert(folder.clone(), input);
         }
         releases.push(release);
@@ -89,23 +90,22 @@ pub(super) fn read(
 fn resolve_name(
     reader: &Reader<'_>,
     install: &ChartInstall,
-    names: &mut ReleasesInFiles<'_>,
+    names: &mut ReleaseNameResolver<'_>,
 ) -> Option<ReleaseName> {
     let installer = install.installer();
     let installing_file = [install.place.file];
     let release = ReleaseInFiles {
         chart: install.parent_key.is_some().then_some(install.place.file),
         values: if install.value_files.is_empty() { &installing_file } else { &install.value_files },
-        part: install.parent_key.clone(),
+        umbrella_key: install.parent_key.clone(),
         installer: installer.as_ref(),
-        own: ReleaseName { name: install.name.clone(), namespace: install.namespace.clone() },
+        explicit_name: ReleaseName { name: install.name.clone(), namespace: install.namespace.clone() },
     };
-    names.name(reader, &release)
+    names.resolve(reader, &release)
 }
 
 /// Applies the effects of the chart's start scripts to the main process of a pod, if the workload comes from the chart.
-// RENAME apply_start_scripts
-pub(super) fn prepare<'m>(workload: &'m WorkloadObject<'m>, process: &mut Process) {
+pub(super) fn apply_start_scripts<'m>(workload: &'m WorkloadObject<'m>, process: &mut Process) {
     let ordinal = process.instance.ordinal.and_then(|ordinal| ordinal.try_into().ok());
     init::mount_server_properties(workload, ordinal, process);
     setup::export_variables(ordinal, process);

@@ -21,8 +21,8 @@ pub(super) fn describe(install: &ChartInstall) -> BitnamiRelease {
         folder: None,
         files: install.files.clone(),
         place: install.version.as_ref().map_or(install.place, Text::span),
-        is_unnamed: install.name.is_none() || install.namespace.is_none(),
-        is_installed_by_hand: install.is_by_hand,
+        has_unknown_name: install.name.is_none() || install.namespace.is_none(),
+        is_installed_by_hand: install.is_installed_manually,
         versions,
         parent_key: install.parent_key.clone(),
         values,
@@ -61,12 +61,13 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
     let mut versions = ChartVersion::allowed_by(install.version.as_ref().map_or("", Text::as_str));
 
     // Without a pinned version, Helm takes the newest, which is no older than the version that the values were written for.
-    let oldest_with_all_keys = values.iter().map(|value| bitnami_chart::first_version_with(&value.path)).max();
+    let oldest_with_all_keys =
+        values.iter().map(|value| bitnami_chart::first_version_with(&value.path)).max();
     if versions.last().copied() >= oldest_with_all_keys {
         versions.retain(|version| Some(*version) >= oldest_with_all_keys);
     }
 
-    if install.is_by_hand {
+    if install.is_installed_manually {
         by_hand::retain_best_matching_versions(&mut versions, values);
     }
     versions
@@ -75,12 +76,16 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
 /// Returns the reason why the nodes of the release are not fully known, if there is one.
 fn missing_input(install: &ChartInstall, versions: &[ChartVersion]) -> Option<MissingReleaseInput> {
     if versions.is_empty() {
-        return Some(MissingReleaseInput::Knowledge);
+        return Some(MissingReleaseInput::UnsupportedVersion);
     }
-    if let Some(span) = install.hidden.or(install.open_end).or_else(|| unknown_section(&install.values)) {
-        return Some(MissingReleaseInput::Values(span));
+    if let Some(span) = install
+        .unreadable_values
+        .or(install.possible_extra_values)
+        .or_else(|| unknown_section(&install.values))
+    {
+        return Some(MissingReleaseInput::UnreadableValues(span));
     }
-    (versions.len() > 1).then_some(MissingReleaseInput::Version)
+    (versions.len() > 1).then_some(MissingReleaseInput::UnpinnedVersion)
 }
 
 /// Returns the span of a variable that stands for a whole section, as in `controller: ${CONTROLLER}`.
@@ -88,6 +93,6 @@ fn unknown_section(values: &YamlValue) -> Option<Span> {
     ["controller", "broker", "kraft", "listeners"]
         .into_iter()
         .filter_map(|key| values.get(key).scalar())
-        .find(|text| text.slice().is_all_hole() && text.known().is_none())
+        .find(|text| text.slice().is_all_hole() && text.known_str().is_none())
         .map(Text::span)
 }

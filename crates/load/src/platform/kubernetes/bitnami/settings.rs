@@ -59,7 +59,7 @@ fn add_user_settings(values: &BitnamiValues<'_>, settings: &YamlValue, propertie
 
 /// Returns the value of an entry in a mapping of settings, or a hole if it is not a scalar.
 fn setting_value(key: &Text, value: &YamlValue) -> Text {
-    match value.parsed() {
+    match value.canonical_scalar() {
         Some(text) => substitution::with_holes(&text),
         None => Text::hole(value.place().unwrap_or(key.span())),
     }

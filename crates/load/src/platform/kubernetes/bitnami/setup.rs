@@ -18,7 +18,7 @@ pub(super) fn export_variables(ordinal: Option<usize>, process: &mut Process) {
     }
     // `KAFKA_LOG_DIR` is the directory of the image's log files, and must not be reported as a misspelt setting.
     process.environment.retain(|variable| variable.name.as_str() != "KAFKA_LOG_DIR");
-    (process.entrypoint, process.parsed) = Default::default();
+    (process.entrypoint, process.parsed_commands) = Default::default();
 }
 
 /// Returns the names and values that the start script exports, or `None` if `process` does not run a script of the expected form.

@@ -10,7 +10,7 @@ const FIRST_NUMBER_WITH_EXPONENT: u64 = 1_000_000;
 
 /// Returns `content` as a text that corresponds to `span` as a whole. Each [`HOLE`] character becomes a hole.
 pub(super) fn generated_text(content: &str, span: Span) -> Text {
-    let mut text = Text::at(span);
+    let mut text = Text::empty_at(span);
     for (index, part) in content.split(HOLE).enumerate() {
         if index > 0 {
             text.push_hole(span);
@@ -43,7 +43,7 @@ pub(super) fn join_list_items(list: &YamlValue) -> Option<Text> {
 ///
 /// Helm reads each number in a values file as a float, so an unquoted `1048576` is printed as `1.048576e+06`.
 pub(super) fn as_helm_prints(value: &YamlValue) -> Option<Text> {
-    let text = value.parsed()?;
+    let text = value.canonical_scalar()?;
     if let Some(number) = text.number::<u64>()
         && number >= FIRST_NUMBER_WITH_EXPONENT
         && value.kind() != Some(KubernetesType::Text)

@@ -41,7 +41,7 @@ impl UmbrellaChart {
     /// Returns `true` if `values`, which are for the umbrella chart, have a key for one of its Kafka dependencies.
     pub(super) fn has_kafka_values(&self, values: &YamlValue) -> bool {
         self.kafka_dependencies.iter().any(|dependency| {
-            let key = dependencies::key(dependency);
+            let key = dependencies::values_key(dependency);
             values.get(key).place().is_some() || !dotted_entries(values, key).is_empty()
         })
     }
@@ -68,7 +68,7 @@ impl UmbrellaChart {
 
     /// Returns the installation of one dependency, which gets the values below its key in `parent` and those below `global`.
     fn dependency_install(&self, dependency: &YamlValue, parent: &ChartInstall) -> Option<ChartInstall> {
-        let key = dependencies::key(dependency);
+        let key = dependencies::values_key(dependency);
         let place = dependency.span("name")?;
 
         let section = parent.values.entries().iter().find(|(name, _)| name.as_str() == key);
@@ -98,7 +98,7 @@ impl UmbrellaChart {
 
 /// Returns the entries for Bitnami's chart in the `dependencies` of a `Chart.yaml` or `Chart.lock`.
 fn read_kafka_dependencies(reader: &Reader<'_>, file: FileId) -> Vec<YamlValue> {
-    let chart = tree::document(&reader.yaml(file)).unwrap_or(YamlValue::Missing);
+    let chart = tree::read_values(&reader.yaml(file)).unwrap_or(YamlValue::Missing);
     chart.items("dependencies").iter().filter(|entry| is_bitnami_kafka(entry)).cloned().collect()
 }
 

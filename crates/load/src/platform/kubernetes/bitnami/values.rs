@@ -66,7 +66,7 @@ impl<'v> BitnamiValues<'v> {
         let sections = path.match_indices('.').filter_map(|(end, _)| path.get(..end));
         let is_ignored =
             sections.chain([path]).any(|key| bitnami_chart::why_unread(key, self.version).is_some());
-        if is_ignored { &MISSING } else { self.install.values.at(path) }
+        if is_ignored { &MISSING } else { self.install.values.lookup(path) }
     }
 
     /// Returns the span of the scalar at `path`, or else of the last written key on that path, or else the installation's anchor.
@@ -95,7 +95,7 @@ impl<'v> BitnamiValues<'v> {
     /// Returns the scalar at `path`, or else its default, which is empty if the chart has none.
     pub(super) fn text(&self, path: &str) -> Text {
         let default = || self.generated(bitnami_chart::default_value(path, self.version), path);
-        self.written(path).parsed().unwrap_or_else(default)
+        self.written(path).canonical_scalar().unwrap_or_else(default)
     }
 
     /// Like [`Self::text`], for a key that was renamed in chart version 24.
@@ -113,7 +113,7 @@ impl<'v> BitnamiValues<'v> {
     /// Returns `None` if the passwords are not to be used, come from an existing Secret, are left to the chart to generate,
     /// or would need escaping in a JAAS configuration.
     pub(super) fn passwords(&self, path: &str) -> Option<Text> {
-        if !self.install.has_passwords || self.non_empty("sasl.existingSecret").is_some() {
+        if !self.install.uses_passwords || self.non_empty("sasl.existingSecret").is_some() {
             return None;
         }
         self.comma_separated(path).filter(|text| !text.as_str().contains(['"', '\\', '\n']))
@@ -149,7 +149,7 @@ impl<'v> BitnamiValues<'v> {
     /// Like [`Self::text`], for a value that decides which objects exist. Records the value if it is unknown.
     fn deciding_text(&self, path: &str) -> Text {
         let text = self.text(path);
-        if text.known().is_none() {
+        if text.known_str().is_none() {
             self.unknown_deciding_value.set(Some(text.span()));
         }
         text
@@ -219,7 +219,7 @@ impl<'v> BitnamiValues<'v> {
     /// Returns the prefix of every object's name.
     pub(super) fn full_name(&self) -> String {
         if let Some(name_override) = self.non_empty("fullnameOverride")
-            && let Some(name) = name_override.known()
+            && let Some(name) = name_override.known_str()
         {
             return name.to_owned();
         }
@@ -239,7 +239,7 @@ impl<'v> BitnamiValues<'v> {
     /// Returns the namespace of the objects, or `None` if the files do not show it.
     pub(super) fn namespace(&self) -> Option<String> {
         self.non_empty("namespaceOverride")
-            .and_then(|name| name.known().map(str::to_owned))
+            .and_then(|name| name.known_str().map(str::to_owned))
             .or_else(|| self.install.namespace.clone())
             .or_else(|| Some(self.names_in_voters()?.namespace))
     }
@@ -253,7 +253,7 @@ impl<'v> BitnamiValues<'v> {
     /// Infers the full name and the namespace from the host of the first explicit voter.
     fn names_in_voters(&self) -> Option<NamesInVoters> {
         let voters = self.explicit_voters()?;
-        let first_host = voters.known()?.split([',', ':']).next()?;
+        let first_host = voters.known_str()?.split([',', ':']).next()?;
         let mut labels_after_pod = first_host.split('.').skip(1);
         let stateful_set = labels_after_pod.next()?.strip_suffix("-headless")?;
         Some(NamesInVoters {

@@ -42,8 +42,8 @@ impl<'o> FluxReferences<'o> {
         if object.root.has("sops") {
             return None;
         }
-        let data_key = if object.is("Secret") { "stringData" } else { "data" };
-        object.root.at(data_key).get(key).scalar()
+        let data_key = if object.is_kind("Secret") { "stringData" } else { "data" };
+        object.root.lookup(data_key).get(key).scalar()
     }
 
     /// Returns the file from which the kustomization in `folder` generates `key` of the ConfigMap or Secret `name`.
@@ -74,7 +74,7 @@ pub(super) fn read_release<'o>(
     folder: &str,
     release: &'o KubernetesObject,
 ) -> Option<ChartInstall> {
-    let spec = release.root.at("spec");
+    let spec = release.root.lookup("spec");
     let target_namespace = spec.str("targetNamespace");
     let name = match (spec.str("releaseName"), target_namespace) {
         ("", "") => release.name().to_owned(),
@@ -82,7 +82,7 @@ pub(super) fn read_release<'o>(
         (name, _) => name.to_owned(),
     };
     let namespace = if target_namespace.is_empty() { release.namespace() } else { target_namespace };
-    let mut install = read_chart(references, folder, spec)?.named(&name, namespace);
+    let mut install = read_chart(references, folder, spec)?.with_release_name(&name, namespace);
     install.files.extend(install.version.as_ref().map(Text::file));
 
     // `valuesFiles` are part of the chart, so only those of a local chart can be read.
@@ -101,7 +101,7 @@ pub(super) fn read_release<'o>(
             None => add_referenced_values(reader, references, folder, &mut install, reference, &name),
         }
     }
-    install.add_values(spec.at("values"));
+    install.add_values(spec.lookup("values"));
     for (path, value) in &target_paths {
         install.set(path.slice(), value.slice());
     }
@@ -116,11 +116,11 @@ fn read_chart<'o>(
     folder: &str,
     spec: &'o YamlValue,
 ) -> Option<ChartInstall> {
-    let chart_spec = spec.at("chart.spec");
+    let chart_spec = spec.lookup("chart.spec");
     if matches!(chart_spec, YamlValue::Missing) {
-        let source = references.resolve(folder, spec.at("chartRef"))?.root.at("spec");
+        let source = references.resolve(folder, spec.lookup("chartRef"))?.root.lookup("spec");
         let version = source.text("ref.semver").or_else(|| source.text("ref.tag"));
-        let chart = InstalledChart::remote(source.str("url"), "")?;
+        let chart = InstalledChart::from_repository(source.str("url"), "")?;
         return Some(ChartInstall {
             version,
             ..ChartInstall::new(chart, spec.span("chartRef.name")?, folder)
@@ -128,12 +128,12 @@ fn read_chart<'o>(
     }
 
     let name = chart_spec.text("chart")?;
-    let source = chart_spec.at("sourceRef");
+    let source = chart_spec.lookup("sourceRef");
     let chart = if source.str("kind") == "HelmRepository" {
         // If the repository is not among the files, its name may still be `bitnami`.
         let repository = references.resolve(folder, source);
         let address = repository.map_or(source.str("name"), |repository| repository.root.str("spec.url"));
-        InstalledChart::remote(address, name.as_str())?
+        InstalledChart::from_repository(address, name.as_str())?
     } else {
         InstalledChart::Local(name.as_str().to_owned())
     };
@@ -154,7 +154,7 @@ fn add_referenced_values<'o>(
 ) {
     // The templates of a local chart may print a secret anywhere, where nothing shows that it must be masked.
     if reference.str("kind") == "Secret" && install.chart != InstalledChart::Bitnami {
-        install.hidden = Some(name.span());
+        install.unreadable_values = Some(name.span());
         return;
     }
 
@@ -168,6 +168,6 @@ fn add_referenced_values<'o>(
     } else if let Some(file) = references.generator_file(folder, name.as_str(), key) {
         install.add_file_by_path(reader, folder, &file);
     } else {
-        install.hidden = Some(name.span());
+        install.unreadable_values = Some(name.span());
     }
 }

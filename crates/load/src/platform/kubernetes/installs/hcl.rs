@@ -107,7 +107,7 @@ impl<'t> Parser<'t> {
         let value = self.expression();
 
         match names.as_slice() {
-            [key] => key.known().is_some().then(|| (key.clone(), value)),
+            [key] => key.known_str().is_some().then(|| (key.clone(), value)),
             // `{ for key, value in … }` also starts with several names.
             [kind, label, ..] if !is_assigned && kind.as_str() != "for" => {
                 Some((Text::decoded(format!("{kind} {label}"), kind.span()), value))
@@ -211,7 +211,7 @@ impl<'t> Parser<'t> {
     ///
     /// Returns `None` if the string is not closed, or has a `%{…}` directive or an escape other than `\n`, `\"` and `\\`.
     fn string(&mut self) -> Option<YamlValue> {
-        let mut text = Text::at(self.consumed_since(self.offset).span());
+        let mut text = Text::empty_at(self.consumed_since(self.offset).span());
         let content_start = self.offset;
         let mut is_known = true;
         loop {
@@ -219,7 +219,8 @@ impl<'t> Parser<'t> {
             let start = self.offset;
             if self.eat("\"") {
                 let place = self.text.range(content_start..start).span();
-                return is_known.then(|| YamlValue::Scalar(text.placed(place), Some(KubernetesType::Text)));
+                return is_known
+                    .then(|| YamlValue::Scalar(text.with_place(place), Some(KubernetesType::Text)));
             }
 
             is_known &= !self.rest().starts_with("%{");
@@ -258,7 +259,7 @@ impl<'t> Parser<'t> {
 
         let indents = lines.iter().filter_map(|line| line.as_str().find(|c| c != ' ' && c != '\t'));
         let indent = if is_indented { indents.min().unwrap_or(0) } else { 0 };
-        let mut text = Text::at(self.consumed_since(start).span());
+        let mut text = Text::empty_at(self.consumed_since(start).span());
         for line in lines {
             let end = line.as_str().len();
             text.push(line.range(indent..end));

@@ -9,7 +9,7 @@ use crate::shared::yaml::value::YamlValue;
 pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<ChartInstall> {
     let folder = path::parent(reader.sources.name(file)).to_owned();
     let yaml = reader.yaml(file);
-    if tree::document(&yaml).is_none() {
+    if tree::read_values(&yaml).is_none() {
         return Vec::new();
     }
 
@@ -31,13 +31,13 @@ fn read_release(
     let reference = release.text("chart")?;
     let chart = resolve_chart(documents, reference.as_str())?;
     let mut install = ChartInstall::new(chart, reference.span(), folder)
-        .named(release.str("name"), release.str("namespace"));
+        .with_release_name(release.str("name"), release.str("namespace"));
     install.version = release.text("version");
 
     for values in release.items("values").iter().chain(release.items("secrets")) {
         match values.scalar() {
             // Helmfile renders such a file as a Go template first.
-            Some(file) if file.as_str().ends_with(".gotmpl") => install.hidden = Some(file.span()),
+            Some(file) if file.as_str().ends_with(".gotmpl") => install.unreadable_values = Some(file.span()),
             Some(file) => install.add_file_by_path(reader, folder, file),
             None => install.add_values(values),
         }
@@ -51,7 +51,7 @@ fn resolve_chart(documents: &[YamlValue], reference: &str) -> Option<InstalledCh
     let (alias, name) = reference.split_once('/').unwrap_or_default();
     let mut repositories = documents.iter().flat_map(|document| document.items("repositories"));
     match repositories.find(|repository| repository.str("name") == alias) {
-        Some(repository) => InstalledChart::remote(repository.str("url"), name),
+        Some(repository) => InstalledChart::from_repository(repository.str("url"), name),
         None => InstalledChart::resolve("", reference),
     }
 }

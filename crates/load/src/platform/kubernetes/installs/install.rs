@@ -23,8 +23,7 @@ impl InstalledChart {
     /// Returns [`InstalledChart::Bitnami`] if the chart `name` in `repository` is Bitnami's chart for Kafka.
     ///
     /// `name` may be empty if the address ends with it, as `oci://registry-1.docker.io/bitnamicharts/kafka` does.
-    // RENAME from_repository
-    pub(crate) fn remote(repository: &str, name: &str) -> Option<InstalledChart> {
+    pub(crate) fn from_repository(repository: &str, name: &str) -> Option<InstalledChart> {
         let address = format!("{repository}/{name}");
         let (repository, name) = address.trim_end_matches(['/', '.']).rsplit_once('/')?;
         (name == "kafka" && is_repository(repository)).then_some(InstalledChart::Bitnami)
@@ -36,12 +35,12 @@ impl InstalledChart {
     pub(crate) fn resolve(repository: &str, name: &str) -> Option<InstalledChart> {
         let has_variable = repository.contains([HOLE, '{']) || path::file_name(name).contains([HOLE, '{']);
         if has_variable {
-            return InstalledChart::remote(repository, name).or(Some(InstalledChart::Unknown));
+            return InstalledChart::from_repository(repository, name).or(Some(InstalledChart::Unknown));
         }
         if !repository.is_empty() {
-            return InstalledChart::remote(repository, name);
+            return InstalledChart::from_repository(repository, name);
         }
-        match InstalledChart::remote(name, "") {
+        match InstalledChart::from_repository(name, "") {
             // `./bitnami/kafka` is a local copy.
             Some(chart) if !name.starts_with('.') => Some(chart),
             _ => Some(InstalledChart::Local(name.to_owned())),
@@ -64,15 +63,13 @@ pub(crate) struct ChartInstall {
     pub(crate) installed_at: Option<Span>,
     pub(crate) deployer: Option<Deployer>,
     /// Whether the release goes to the namespace to which the installing resource is applied.
-    // RENAME inherits_namespace
-    pub(crate) follows_its_file: bool,
+    pub(crate) inherits_namespace: bool,
     /// The key below which an umbrella chart has these values.
     pub(crate) parent_key: Option<String>,
     /// The merged values, without nulls, and with holes for the parts that a template or a variable fills in.
     pub(crate) values: YamlValue,
     /// The merged values to pass to Helm. Those from files keep their nulls, and the template actions that a chart may expand.
-    // RENAME raw_values
-    pub(crate) written: YamlValue,
+    pub(crate) raw_values: YamlValue,
     /// Whether some values do not come straight from a values file.
     pub(crate) has_inline_values: bool,
     /// Each mapping or YAML string with values that is written where the chart is installed.
@@ -80,14 +77,11 @@ pub(crate) struct ChartInstall {
     /// The location of findings about the chart's defaults.
     pub(crate) anchor: Span,
     /// A source of values that cannot be read, such as a missing or encrypted file.
-    // RENAME unreadable_values
-    pub(crate) hidden: Option<Span>,
+    pub(crate) unreadable_values: Option<Span>,
     /// An argument that may add further values, such as `--reuse-values` or `"$@"`.
-    // RENAME possible_extra_values
-    pub(crate) open_end: Option<Span>,
+    pub(crate) possible_extra_values: Option<Span>,
     /// Whether no file installs the chart, and its values file was only recognised by its keys.
-    // RENAME is_installed_manually
-    pub(crate) is_by_hand: bool,
+    pub(crate) is_installed_manually: bool,
     /// The folder that the deployment is named after.
     pub(crate) folder: String,
     /// All files that contribute to the installation.
@@ -95,13 +89,11 @@ pub(crate) struct ChartInstall {
     /// The values files among `files`.
     pub(crate) value_files: Vec<FileId>,
     /// Whether Argo CD renders the chart at each sync, so that the chart cannot look up the random values that it generated before.
-    // RENAME is_synced_by_argo
-    pub(crate) is_synced: bool,
+    pub(crate) is_synced_by_argo: bool,
     /// Whether Helm has rendered the chart to objects.
     pub(crate) is_rendered: bool,
     /// Whether the passwords in the values are used. They only are in a comparison, since a pipeline often replaces them.
-    // RENAME uses_passwords
-    pub(crate) has_passwords: bool,
+    pub(crate) uses_passwords: bool,
 }
 
 impl ChartInstall {
@@ -114,28 +106,27 @@ impl ChartInstall {
             namespace: None,
             installed_at: None,
             deployer: None,
-            follows_its_file: false,
+            inherits_namespace: false,
             parent_key: None,
             values: YamlValue::Missing,
-            written: YamlValue::Missing,
+            raw_values: YamlValue::Missing,
             has_inline_values: false,
             inline_parts: Vec::new(),
-            open_end: None,
-            is_by_hand: false,
+            possible_extra_values: None,
+            is_installed_manually: false,
             anchor: place,
-            hidden: None,
+            unreadable_values: None,
             folder: folder.to_owned(),
             files: vec![place.file],
             value_files: Vec::new(),
-            is_synced: false,
+            is_synced_by_argo: false,
             is_rendered: false,
-            has_passwords: false,
+            uses_passwords: false,
         }
     }
 
     /// Sets the name and the namespace of the release, unless they are empty or contain a variable.
-    // RENAME with_release_name
-    pub(crate) fn named(mut self, name: &str, namespace: &str) -> ChartInstall {
+    pub(crate) fn with_release_name(mut self, name: &str, namespace: &str) -> ChartInstall {
         self.name = literal_name(name);
         self.namespace = literal_name(namespace);
         self
@@ -147,7 +138,7 @@ impl ChartInstall {
             place: self.installed_at?,
             deployer: self.deployer,
             namespace: self.namespace.clone(),
-            follows_its_file: self.follows_its_file,
+            inherits_namespace: self.inherits_namespace,
         })
     }
 
@@ -169,16 +160,16 @@ impl ChartInstall {
             YamlValue::Scalar(text, _) => {
                 match tree::values_in_string(text).filter(|values| values.place().is_some()) {
                     Some(values) => self.add_values(&values),
-                    None => self.hidden = Some(text.span()),
+                    None => self.unreadable_values = Some(text.span()),
                 }
             }
             YamlValue::Map(entries, _) => {
                 let values = tree::with_placeholder_holes(values);
-                tree::merge(&mut self.written, values.clone());
+                tree::merge(&mut self.raw_values, values.clone());
                 tree::merge(&mut self.values, values);
                 self.has_inline_values |= !entries.is_empty();
             }
-            YamlValue::List(_, place) | YamlValue::Unknown(place) => self.hidden = Some(*place),
+            YamlValue::List(_, place) | YamlValue::Unknown(place) => self.unreadable_values = Some(*place),
         }
     }
 
@@ -188,7 +179,7 @@ impl ChartInstall {
         let mut folders = path::upwards(folder).chain([""]);
         match folders.find_map(|above| reader.open(&path::join(above, relative_path)).ok()) {
             Some(file) => self.add_file(reader, file),
-            None => self.hidden = Some(name.span()),
+            None => self.unreadable_values = Some(name.span()),
         }
     }
 
@@ -197,12 +188,12 @@ impl ChartInstall {
         self.files.push(file);
         self.value_files.push(file);
         // A top-level `sops` key means that SOPS has encrypted each value.
-        match tree::document(&reader.yaml(file)).filter(|values| !values.has("sops")) {
+        match tree::read_values(&reader.yaml(file)).filter(|values| !values.has("sops")) {
             Some(values) => {
                 tree::merge(&mut self.values, tree::with_placeholder_holes(&values));
-                tree::merge(&mut self.written, values);
+                tree::merge(&mut self.raw_values, values);
             }
-            None => self.hidden = Some(Span::new(file, 0..0)),
+            None => self.unreadable_values = Some(Span::new(file, 0..0)),
         }
     }
 
@@ -238,11 +229,11 @@ impl ChartInstall {
 
     fn set_value(&mut self, path: Slice<'_>, value: &YamlValue) {
         if path.has_hole() {
-            self.hidden = Some(path.span());
+            self.unreadable_values = Some(path.span());
             return;
         }
         tree::set(&mut self.values, path, tree::with_placeholder_holes(value));
-        tree::set(&mut self.written, path, tree::with_placeholder_holes(value));
+        tree::set(&mut self.raw_values, path, tree::with_placeholder_holes(value));
         self.has_inline_values = true;
     }
 
@@ -250,11 +241,11 @@ impl ChartInstall {
     pub(crate) fn set_entries(&mut self, entries: &[YamlValue]) {
         for entry in entries {
             let Some(name) = entry.text("name") else {
-                self.hidden = entry.place();
+                self.unreadable_values = entry.place();
                 continue;
             };
             let is_string = entry.is_true("forceString") || entry.str("type") == "string";
-            match entry.at("value") {
+            match entry.lookup("value") {
                 YamlValue::Scalar(text, _) if is_string => self.set_string(name.slice(), text.slice()),
                 YamlValue::Missing => self.set_yaml(name.slice(), &YamlValue::Unknown(name.span())),
                 value => self.set_yaml(name.slice(), value),

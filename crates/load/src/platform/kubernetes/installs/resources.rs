@@ -25,13 +25,13 @@ pub(super) fn find(
 ) -> Vec<ChartInstall> {
     // The folder names are copied, because `reader` is borrowed mutably below to open values files.
     let handwritten: Vec<(String, &KubernetesObject)> = objects
-        .plain()
-        .filter(|object| INSTALLER_KINDS.iter().chain(&REFERENCED_KINDS).any(|kind| object.is(kind)))
+        .applied_as_written()
+        .filter(|object| INSTALLER_KINDS.iter().chain(&REFERENCED_KINDS).any(|kind| object.is_kind(kind)))
         .map(|object| (path::parent(reader.sources.name(object.file())).to_owned(), object))
         .collect();
     let mut with_folders =
         Vec::from_iter(handwritten.iter().map(|(folder, object)| (folder.as_str(), *object)));
-    for generated in &objects.made {
+    for generated in &objects.generated {
         with_folders.extend(generated.objects.iter().map(|object| (generated.folder.as_str(), object)));
     }
     let references = FluxReferences::new(&with_folders);
@@ -56,7 +56,7 @@ fn installs_of_object<'o>(
     match object.kind.as_str() {
         "HelmRelease" => Vec::from_iter(flux::read_release(reader, references, folder, object)),
         "Application" => read_argo_application(reader, folder, root),
-        "ApplicationSet" => read_argo_application(reader, folder, root.at("spec.template")),
+        "ApplicationSet" => read_argo_application(reader, folder, root.lookup("spec.template")),
         "HelmChart" => Vec::from_iter(read_k3s_chart(folder, object)),
         "Kustomization" => {
             let charts = root.items("helmCharts").iter();
@@ -72,17 +72,18 @@ fn add_installer_details(
     object: &KubernetesObject,
     overlays: &KustomizeOverlays,
 ) {
-    let is_kustomization = object.is("Kustomization");
+    let is_kustomization = object.is_kind("Kustomization");
     install.deployer = object.deployer();
-    install.follows_its_file =
-        is_kustomization || (object.is("HelmRelease") && !object.root.has("spec.targetNamespace"));
-    if is_kustomization || install.hidden.is_some() {
+    install.inherits_namespace =
+        is_kustomization || (object.is_kind("HelmRelease") && !object.root.has("spec.targetNamespace"));
+    if is_kustomization || install.unreadable_values.is_some() {
         return;
     }
 
-    let overlay = overlays.of([object.file()]).into_iter().find(|overlay| overlay.may_edit(object));
-    let patches = overlay.and_then(|overlay| overlay.patches);
-    install.hidden = patches.or(object.is_broken.then(|| object.kind.span()));
+    let overlay =
+        overlays.including_files([object.file()]).into_iter().find(|overlay| overlay.may_edit(object));
+    let patches = overlay.and_then(|overlay| overlay.first_change);
+    install.unreadable_values = patches.or(object.has_syntax_error.then(|| object.kind.span()));
 }
 
 fn read_argo_application(
@@ -102,26 +103,26 @@ fn read_argo_source(
     source: &YamlValue,
 ) -> Option<ChartInstall> {
     let repository = source.text("repoURL")?;
-    let chart = match InstalledChart::remote(repository.as_str(), source.str("chart")) {
+    let chart = match InstalledChart::from_repository(repository.as_str(), source.str("chart")) {
         Some(chart) => chart,
         None => InstalledChart::Local(source.text("path")?.as_str().to_owned()),
     };
-    let helm = source.at("helm");
+    let helm = source.lookup("helm");
     let name = match helm.str("releaseName") {
         "" => application.str("metadata.name"),
         name => name,
     };
     let span = source.span("chart").unwrap_or(repository.span());
-    let mut install =
-        ChartInstall::new(chart, span, folder).named(name, application.str("spec.destination.namespace"));
+    let mut install = ChartInstall::new(chart, span, folder)
+        .with_release_name(name, application.str("spec.destination.namespace"));
     install.version = source.text("targetRevision");
-    install.is_synced = true;
+    install.is_synced_by_argo = true;
 
     for file in helm.texts("valueFiles") {
         install.add_file_by_path(reader, folder, &argo_values_path(source, &file));
     }
     let values_key = if helm.has("valuesObject") { "valuesObject" } else { "values" };
-    install.add_values(helm.at(values_key));
+    install.add_values(helm.lookup(values_key));
     install.set_entries(helm.items("parameters"));
     install.set_entries(helm.items("fileParameters"));
     install.anchor = key_span(helm, values_key).unwrap_or(install.anchor);
@@ -141,17 +142,17 @@ fn argo_values_path(source: &YamlValue, file: &Text) -> Text {
 
 /// Reads a `HelmChart` of K3s, if it installs Bitnami's chart.
 fn read_k3s_chart(folder: &str, object: &KubernetesObject) -> Option<ChartInstall> {
-    let spec = object.root.at("spec");
+    let spec = object.root.lookup("spec");
     let chart = InstalledChart::resolve(spec.str("repo"), spec.str("chart"))?;
     if chart != InstalledChart::Bitnami {
         return None;
     }
 
     let mut install = ChartInstall::new(chart, spec.span("chart")?, folder)
-        .named(object.name(), spec.str("targetNamespace"));
+        .with_release_name(object.name(), spec.str("targetNamespace"));
     install.version = spec.text("version");
-    install.hidden = key_span(spec, "valuesSecrets");
-    install.add_values(spec.at("valuesContent"));
+    install.unreadable_values = key_span(spec, "valuesSecrets");
+    install.add_values(spec.lookup("valuesContent"));
     for (key, value) in spec.pairs("set") {
         install.set(key.slice(), value.slice());
     }
@@ -165,18 +166,18 @@ fn read_kustomize_chart(
     kustomization: &YamlValue,
     entry: &YamlValue,
 ) -> Option<ChartInstall> {
-    let chart = InstalledChart::remote(entry.str("repo"), entry.str("name"))?;
+    let chart = InstalledChart::from_repository(entry.str("repo"), entry.str("name"))?;
     let mut install = ChartInstall::new(chart, entry.span("name")?, folder)
-        .named(entry.str("releaseName"), entry.str("namespace"));
+        .with_release_name(entry.str("releaseName"), entry.str("namespace"));
     install.version = entry.text("version");
 
     if let Some(file) = entry.text("valuesFile") {
         install.add_file_by_path(reader, folder, &file);
     }
-    install.add_values(entry.at("valuesInline"));
+    install.add_values(entry.lookup("valuesInline"));
     for file in entry.texts("additionalValuesFiles") {
         install.add_file_by_path(reader, folder, &file);
     }
-    install.hidden = install.hidden.or_else(|| key_span(kustomization, "patches"));
+    install.unreadable_values = install.unreadable_values.or_else(|| key_span(kustomization, "patches"));
     Some(install)
 }

@@ -49,7 +49,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     for (candidate, file) in candidates {
         // The space keeps out the many manifests that have a label with `helm.sh`.
         let keyword = if candidate.role == Role::Yaml { "helm " } else { "helm" };
-        for script in reader.scripts_with(candidate.role, *file, &[keyword]) {
+        for script in reader.scripts_mentioning(candidate.role, *file, &[keyword]) {
             scripts.push((path::parent(&candidate.path), script));
         }
     }
@@ -70,7 +70,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 }
 
 fn parse_helm_command(command: &Command) -> Option<DeployToolCall<'_>> {
-    DeployToolCall::with(command, &["helm", "helm3"], |option| !FLAGS.contains(&option))
+    DeployToolCall::parse_with_options(command, &["helm", "helm3"], |option| !FLAGS.contains(&option))
 }
 
 /// Reads `helm install NAME CHART` or `helm upgrade NAME CHART`. Returns `None` for other commands, and for irrelevant charts.
@@ -83,7 +83,7 @@ fn read_install(
     if !matches!(parsed.verb, "install" | "upgrade") {
         return None;
     }
-    let has_generated_name = parsed.all(&["--generate-name", "-g"]).next().is_some();
+    let has_generated_name = parsed.option_values(&["--generate-name", "-g"]).next().is_some();
     let (name, reference, extra_arguments) = match parsed.arguments.as_slice() {
         [chart, rest @ ..] if has_generated_name => ("", chart, rest),
         [name, chart, rest @ ..] => (name.as_str(), chart, rest),
@@ -91,15 +91,16 @@ fn read_install(
     };
 
     let chart = resolve_chart(parsed, reference.as_str(), repositories)?;
-    let namespace = parsed.all(&["-n", "--namespace"]).last().map_or("", Slice::as_str);
-    let mut install = ChartInstall::new(chart, reference.span(), call.folder).named(name, namespace);
-    install.version = parsed.all(&["--version"]).last().map(Slice::to_text);
+    let namespace = parsed.option_values(&["-n", "--namespace"]).last().map_or("", Slice::as_str);
+    let mut install =
+        ChartInstall::new(chart, reference.span(), call.folder).with_release_name(name, namespace);
+    install.version = parsed.option_values(&["--version"]).last().map(Slice::to_text);
     add_values_files(reader, &mut install, call);
     apply_set_options(&mut install, parsed);
 
     // Further values may come from the running release, or from options in a variable.
-    let reuse_flag = parsed.all(&["--reuse-values", "--reset-then-reuse-values"]).next();
-    install.open_end = reuse_flag.or(extra_arguments.first().copied()).map(Slice::span);
+    let reuse_flag = parsed.option_values(&["--reuse-values", "--reset-then-reuse-values"]).next();
+    install.possible_extra_values = reuse_flag.or(extra_arguments.first().copied()).map(Slice::span);
     Some(install)
 }
 
@@ -109,19 +110,19 @@ fn resolve_chart(
     reference: &str,
     repositories: &Repositories<'_>,
 ) -> Option<InstalledChart> {
-    if let Some(address) = call.all(&["--repo"]).last() {
-        return InstalledChart::remote(address.as_str(), reference);
+    if let Some(address) = call.option_values(&["--repo"]).last() {
+        return InstalledChart::from_repository(address.as_str(), reference);
     }
     if let Some((alias, name)) = reference.split_once('/')
         && let Some(address) = repositories.get(alias)
     {
-        return InstalledChart::remote(address, name);
+        return InstalledChart::from_repository(address, name);
     }
     InstalledChart::resolve("", reference)
 }
 
 fn add_values_files(reader: &mut Reader<'_>, install: &mut ChartInstall, call: &HelmCall<'_>) {
-    for file in call.parsed.all(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
+    for file in call.parsed.option_values(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
         match &call.command.input {
             // `helm install -f - <<EOF`
             Some(CommandInput::Text(text)) if file.as_str() == "-" => {
@@ -134,19 +135,19 @@ fn add_values_files(reader: &mut Reader<'_>, install: &mut ChartInstall, call: &
 
 /// Applies `--set` and its variants. The values of `--set-file`, `--set-json` and `--set-literal` are left unknown.
 fn apply_set_options(install: &mut ChartInstall, call: &DeployToolCall<'_>) {
-    for pair in call.all(&["--set"]).flat_map(|pairs| tree::split(pairs, b',')) {
+    for pair in call.option_values(&["--set"]).flat_map(|pairs| tree::split(pairs, b',')) {
         match pair.split_once(b'=') {
             Some((key, value)) => install.set(key, value),
-            None => install.hidden = Some(pair.span()),
+            None => install.unreadable_values = Some(pair.span()),
         }
     }
-    for pair in call.all(&["--set-string"]).flat_map(|pairs| tree::split(pairs, b',')) {
+    for pair in call.option_values(&["--set-string"]).flat_map(|pairs| tree::split(pairs, b',')) {
         match pair.split_once(b'=') {
             Some((key, value)) => install.set_string(key, value),
-            None => install.hidden = Some(pair.span()),
+            None => install.unreadable_values = Some(pair.span()),
         }
     }
-    for pair in call.all(&["--set-file", "--set-json", "--set-literal"]) {
+    for pair in call.option_values(&["--set-file", "--set-json", "--set-literal"]) {
         if let Some((key, value)) = pair.split_once(b'=') {
             install.set(key, Text::hole(value.span()).slice());
         }

@@ -14,34 +14,36 @@ use kraftlint_reading::source::role_of;
 const TEMPLATE_TAGS: [&str; 5] = ["{{", "{%", "${", "%{", "<%"];
 
 /// Records the mistakes in the values files and the inline values of `install`.
-// RENAME record_for_install
-pub(crate) fn of_install(reader: &mut Reader<'_>, install: &ChartInstall) {
-    of_files(reader, &install.value_files);
+pub(crate) fn record_for_install(reader: &mut Reader<'_>, install: &ChartInstall) {
+    record_for_files(reader, &install.value_files);
     let mistakes = install.inline_parts.iter().flat_map(|values| in_inline_values(reader, values)).collect();
     record(reader, mistakes);
 }
 
 /// Records the mistakes in the values `files`.
-// RENAME record_for_files
-pub(crate) fn of_files(reader: &mut Reader<'_>, files: &[FileId]) {
+pub(crate) fn record_for_files(reader: &mut Reader<'_>, files: &[FileId]) {
     let mistakes = files.iter().flat_map(|file| in_file(reader, *file)).collect();
     record(reader, mistakes);
 }
 
 fn record(reader: &mut Reader<'_>, all: Vec<TemplateMistake>) {
     if !all.is_empty() {
-        reader.log.slips.push(TemplateMistakes { program: "Helm", inventory: None, all });
+        reader.log.template_mistakes.push(TemplateMistakes {
+            program: "Helm",
+            inventory: None,
+            mistakes: all,
+        });
     }
 }
 
 fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
     let content = reader.sources.file(file).content();
-    match content.first_invalid() {
+    match content.first_invalid_byte() {
         // A binary file is probably encrypted, for example by git-crypt.
         Some(_) if content.is_binary() => Vec::new(),
         Some(invalid) => {
             let mistake = TemplateMistakeKind::Yaml("this is not UTF-8 text; save it as UTF-8".to_owned());
-            vec![TemplateMistake { span: Span::new(file, invalid), mistake }]
+            vec![TemplateMistake { span: Span::new(file, invalid), kind: mistake }]
         }
         None => in_tree(&reader.yaml(file)),
     }
@@ -75,7 +77,7 @@ fn in_inline_values(reader: &Reader<'_>, values: &YamlValue) -> Vec<TemplateMist
             let in_whole_file = yaml_mistakes::repeated_keys(&reader.yaml(place.file));
             in_whole_file.into_iter().filter(|mistake| place.contains(mistake.span)).collect()
         }
-        YamlValue::Scalar(text, _) if text.known().is_some() => in_text(text),
+        YamlValue::Scalar(text, _) if text.known_str().is_some() => in_text(text),
         _ => Vec::new(),
     }
 }
@@ -86,7 +88,7 @@ fn in_text(text: &Text) -> Vec<TemplateMistake> {
     let span_in_file = |span: Span| text.slice().range(span.range()).span();
     for mistake in &mut mistakes {
         mistake.span = span_in_file(mistake.span);
-        if let TemplateMistakeKind::Repeated { first, .. } = &mut mistake.mistake {
+        if let TemplateMistakeKind::DuplicateKey { first, .. } = &mut mistake.kind {
             *first = span_in_file(*first);
         }
     }

@@ -34,9 +34,9 @@ fn read_ansible_task(reader: &mut Reader<'_>, folder: &str, task: &YamlValue) ->
     let name = task.text("chart_ref")?;
     let chart = InstalledChart::resolve(task.str("chart_repo_url"), name.as_str())?;
     let mut install = ChartInstall::new(chart, name.span(), folder)
-        .named(option("name").as_str(), option("namespace").as_str());
+        .with_release_name(option("name").as_str(), option("namespace").as_str());
     install.version = task.text("chart_version");
-    install.hidden = task.span("set_values");
+    install.unreadable_values = task.span("set_values");
     for file in task.texts("values_files").into_iter().chain(task.text("values_files")) {
         install.add_file_by_path(reader, folder, &file);
     }
@@ -47,15 +47,17 @@ fn read_ansible_task(reader: &mut Reader<'_>, folder: &str, task: &YamlValue) ->
 fn read_skaffold_release(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> Option<ChartInstall> {
     let name = release.text("remoteChart").or_else(|| release.text("chartPath"))?;
     let chart = InstalledChart::resolve(release.str("repo"), name.as_str())?;
-    let mut install =
-        ChartInstall::new(chart, name.span(), folder).named(release.str("name"), release.str("namespace"));
+    let mut install = ChartInstall::new(chart, name.span(), folder)
+        .with_release_name(release.str("name"), release.str("namespace"));
     install.version = release.text("version");
     for file in release.texts("valuesFiles") {
         install.add_file_by_path(reader, folder, &file);
     }
-    install.add_values(release.at("overrides"));
+    install.add_values(release.lookup("overrides"));
 
-    for (key, value) in ["setValues", "setValueTemplates"].iter().flat_map(|key| release.at(key).entries()) {
+    for (key, value) in
+        ["setValues", "setValueTemplates"].iter().flat_map(|key| release.lookup(key).entries())
+    {
         install.set_yaml(key.slice(), value);
     }
     for (key, name) in release.pairs("setFiles") {

@@ -2,7 +2,7 @@
 
 use super::install::{ChartInstall, InstalledChart};
 use super::{hcl, tree};
-use crate::shared::files::reader::has_any;
+use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
@@ -12,11 +12,11 @@ pub(super) fn find(reader: &mut Reader<'_>) -> Vec<ChartInstall> {
     let mut installs = Vec::new();
     for name in files.listed(&|name| name.ends_with(".tf")) {
         let has_release =
-            reader.content(&name).is_ok_and(|content| has_any(content.bytes(), &["helm_release"]));
+            reader.content(&name).is_ok_and(|content| contains_any_word(content.bytes(), &["helm_release"]));
         if !has_release || files.is_ignored(&name) {
             continue;
         }
-        let Some(text) = reader.text(&name) else { continue };
+        let Some(text) = reader.read_text(&name) else { continue };
         for release in blocks(&hcl::parse(&text), "resource helm_release") {
             installs.extend(read_release(reader, path::parent(&name), &release));
         }
@@ -45,7 +45,7 @@ fn read_release(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> O
         ["repository", "chart"].map(|key| tree::with_placeholder_holes(release.get(key)));
     let chart = InstalledChart::resolve(repository.as_str(), name.as_str())?;
     let mut install = ChartInstall::new(chart, name.scalar()?.span(), folder)
-        .named(release.str("name"), release.str("namespace"));
+        .with_release_name(release.str("name"), release.str("namespace"));
     install.version = release.text("version");
 
     for values in blocks(release, "values") {
@@ -61,7 +61,7 @@ fn read_release(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> O
 
     // `dynamic "set" { for_each = … }` may set any value.
     let dynamic_block = release.entries().iter().find(|(key, _)| key.as_str().starts_with("dynamic set"));
-    install.hidden = install.hidden.or(dynamic_block.map(|(key, _)| key.span()));
+    install.unreadable_values = install.unreadable_values.or(dynamic_block.map(|(key, _)| key.span()));
     Some(install)
 }
 
@@ -73,11 +73,11 @@ fn add_values_entry(reader: &mut Reader<'_>, install: &mut ChartInstall, values:
     install.add_file_by_path(reader, &install.folder.clone(), name);
     if function.as_str() == "templatefile()" {
         // Terraform fills in each `${…}`, so Helm must get holes in their place.
-        install.written = tree::with_placeholder_holes(&install.written);
+        install.raw_values = tree::with_placeholder_holes(&install.raw_values);
         install.has_inline_values = true;
         // A directive such as `%{ if … }` may add or remove any value.
         if install.value_files.last().is_some_and(|file| reader.mentions(*file, &["%{"])) {
-            install.hidden = Some(name.span());
+            install.unreadable_values = Some(name.span());
         }
     }
 }

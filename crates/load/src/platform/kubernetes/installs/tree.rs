@@ -1,7 +1,7 @@
 //! Builds, parses and merges trees of Helm values.
 
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::without_references;
+use crate::shared::search::variable_references::replace_references_with_holes;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::source::FileContent;
@@ -81,7 +81,7 @@ pub(crate) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
 
 /// Returns a part of a `--set` argument without its backslashes.
 pub(crate) fn unescaped(text: Slice<'_>) -> Text {
-    let mut out = Text::at(text.span());
+    let mut out = Text::empty_at(text.span());
     text.split(b'\\').for_each(|part| out.push(part));
     out
 }
@@ -171,15 +171,15 @@ fn map_tree(
 /// Returns `values` without nulls, and with a hole for each `{{ … }}` and `${…}` that Helm, Flux or a pipeline fills in.
 pub(crate) fn with_placeholder_holes(values: &YamlValue) -> YamlValue {
     let replace_placeholders = |text: &Text| {
-        let text = jinja::with_holes(text);
-        if text.as_str().contains("${") { without_references(&text, "${", "}") } else { text }
+        let text = jinja::replace_tags_with_holes(text);
+        if text.as_str().contains("${") { replace_references_with_holes(&text, "${", "}") } else { text }
     };
     map_tree(values, &replace_placeholders, &|span| span)
 }
 
 /// Returns the values in a string that contains YAML, with spans that point into the file. Returns `None` if the YAML is not valid.
 pub(crate) fn values_in_string(string: &Text) -> Option<YamlValue> {
-    let values = document(&parse_string(string))?;
+    let values = read_values(&parse_string(string))?;
     let span_in_file = |span: Span| string.slice().range(span.range()).span();
     Some(map_tree(&values, &|text| locate_in_string(text, string), &span_in_file))
 }
@@ -193,7 +193,7 @@ pub(super) fn parse_string(string: &Text) -> YamlTree {
 /// Returns `text`, which was parsed from `string`, with the spans that its lines have in the file.
 fn locate_in_string(text: &Text, string: &Text) -> Text {
     let source_at = |span: Span| string.slice().range(span.range());
-    let mut located = Text::at(source_at(text.place()).span());
+    let mut located = Text::empty_at(source_at(text.place()).span());
     for (index, line) in text.slice().split(b'\n').enumerate() {
         let source = source_at(line.span());
         let line_break = if index > 0 { "\n" } else { "" };
@@ -208,8 +208,7 @@ fn locate_in_string(text: &Text, string: &Text) -> Text {
 }
 
 /// Returns the first mapping among the documents of a values file, or `None` if the file is not valid YAML.
-// RENAME read_values
-pub(crate) fn document(tree: &YamlTree) -> Option<YamlValue> {
+pub(crate) fn read_values(tree: &YamlTree) -> Option<YamlValue> {
     if tree.problems().iter().any(|problem| matches!(problem, yaml::YamlProblem::Syntax { .. })) {
         return None;
     }

@@ -11,9 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use super::operators::kinds;
 use crate::shared::prelude::*;
-pub(crate) use overlay::{HARMLESS, KustomizeOverlay, PATCHES};
+pub(crate) use overlay::{HARMLESS_KEYS, KustomizeOverlay, PATCH_KEYS};
 pub(crate) use patch_target::PatchTarget;
-pub(crate) use references::{bodies, components, entries};
+pub(crate) use references::{patch_bodies, referenced_paths, resolve_components};
 
 /// All overlays, and the files that each one includes.
 #[derive(Default)]
@@ -27,7 +27,7 @@ impl KustomizeOverlays {
     pub(super) fn find(reader: &Reader<'_>, objects: &KubernetesObjects) -> KustomizeOverlays {
         let paths = PathIndex::new(&reader.sources, objects);
         let mut overlays = KustomizeOverlays::default();
-        for object in &objects.all {
+        for object in &objects.written {
             if let Some((overlay, roots)) = read_overlay(reader, objects, object) {
                 overlays.add(overlay, roots, &paths);
             }
@@ -62,7 +62,7 @@ impl KustomizeOverlays {
 
     /// Gives each rendered file the Flux and Argo CD overlays of its template, because these may still change what Kustomize has built.
     fn link_rendered_files(&mut self, sources: &Sources, objects: &KubernetesObjects) {
-        for file in objects.made.iter().flat_map(|set| &set.objects).map(KubernetesObject::file) {
+        for file in objects.generated.iter().flat_map(|set| &set.objects).map(KubernetesObject::file) {
             let Some(rendering) = sources.file(file).rendering() else { continue };
             let is_flux_or_argo =
                 |index: &usize| self.overlays.get(*index).is_some_and(|overlay| overlay.folder.is_none());
@@ -73,8 +73,7 @@ impl KustomizeOverlays {
     }
 
     /// Returns the overlays that include any of `files`, in the order in which they were found.
-    // RENAME including_files
-    pub(crate) fn of(&self, files: impl IntoIterator<Item = FileId>) -> Vec<&KustomizeOverlay> {
+    pub(crate) fn including_files(&self, files: impl IntoIterator<Item = FileId>) -> Vec<&KustomizeOverlay> {
         let files: HashSet<FileId> = files.into_iter().collect();
         let mut indices: Vec<usize> =
             files.iter().filter_map(|file| self.by_file.get(file)).flatten().copied().collect();
@@ -85,7 +84,7 @@ impl KustomizeOverlays {
 
     /// Returns the overlays that include the file of `object`.
     pub(super) fn including_object(&self, object: &KubernetesObject) -> Vec<&KustomizeOverlay> {
-        self.of([object.file()])
+        self.including_files([object.file()])
     }
 
     /// Returns `true` if `object` is a patch that only looks like a manifest.
@@ -96,12 +95,13 @@ impl KustomizeOverlays {
     /// Returns the patch files that look like an operator's cluster resource, but have no setting, id or disk for a rule to check.
     pub(super) fn patches_without_settings(&self, objects: &KubernetesObjects) -> HashSet<FileId> {
         let is_cluster_without_settings = |object: &KubernetesObject| {
-            kinds::has_nodes(object) && patch_scope::leaves_settings_unchanged(&object.root)
+            kinds::defines_nodes(object) && patch_scope::leaves_settings_unchanged(&object.root)
         };
         let patch_files = self.overlays.iter().flat_map(|overlay| &overlay.patch_files).copied();
         patch_files
             .filter(|file| {
-                !objects.of(*file).is_empty() && objects.of(*file).iter().all(is_cluster_without_settings)
+                !objects.written_in(*file).is_empty()
+                    && objects.written_in(*file).iter().all(is_cluster_without_settings)
             })
             .collect()
     }
@@ -109,7 +109,7 @@ impl KustomizeOverlays {
     /// Returns the locations of the values that never take effect, because they are replaced whichever overlay is applied.
     pub(super) fn replaced_values(&self, objects: &KubernetesObjects) -> BTreeSet<Span> {
         let mut places = BTreeSet::new();
-        for object in objects.plain() {
+        for object in objects.applied_as_written() {
             if !self.including_object(object).iter().any(|overlay| overlay.may_edit(object)) {
                 continue;
             }
@@ -155,13 +155,13 @@ struct PathIndex<'a> {
 impl<'a> PathIndex<'a> {
     fn new(sources: &'a Sources, objects: &KubernetesObjects) -> PathIndex<'a> {
         let manifests =
-            objects.all.iter().map(|object| (sources.name(object.file()), object.file())).collect();
+            objects.written.iter().map(|object| (sources.name(object.file()), object.file())).collect();
         let mut references_by_folder = HashMap::default();
-        for object in &objects.all {
+        for object in &objects.written {
             let file_path = sources.name(object.file());
             if is_kustomization(file_path) {
                 let folder = path::parent(file_path);
-                references_by_folder.insert(folder, entries(folder, &object.root));
+                references_by_folder.insert(folder, referenced_paths(folder, &object.root));
             }
         }
         PathIndex { manifests, references_by_folder }
@@ -184,14 +184,14 @@ fn read_overlay(
     }
 
     if root.str("apiVersion").starts_with("kustomize.toolkit.fluxcd.io/") {
-        let overlay = KustomizeOverlay::read(reader, objects, root.at("spec"), None);
+        let overlay = KustomizeOverlay::read(reader, objects, root.lookup("spec"), None);
         return Some((overlay, resolve_from_any_root(folder, root.str("spec.path"))));
     }
 
     let options = root.span("spec.source.kustomize")?;
-    let mut overlay = KustomizeOverlay::read(reader, objects, root.at("spec.source.kustomize"), None);
+    let mut overlay = KustomizeOverlay::read(reader, objects, root.lookup("spec.source.kustomize"), None);
     // Argo CD has option names of its own, so any of them is assumed to change containers.
-    overlay.patches = Some(options);
+    overlay.first_change = Some(options);
     overlay.may_change_any_container = true;
     Some((overlay, resolve_from_any_root(folder, root.str("spec.source.path"))))
 }

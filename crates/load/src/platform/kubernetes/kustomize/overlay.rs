@@ -1,7 +1,7 @@
 //! Summarises what one kustomization may change in the manifests that it includes, without building it.
 
 use super::patch_target::PatchTarget;
-use super::references::{bodies, components};
+use super::references::{patch_bodies, resolve_components};
 use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects};
 use crate::platform::kubernetes::operators::kinds;
 use crate::shared::prelude::*;
@@ -10,8 +10,7 @@ use kraftlint_knowledge::neighbour;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 
 /// The keys of a kustomization that leave containers unchanged.
-// RENAME HARMLESS_KEYS
-pub(crate) const HARMLESS: [&str; 9] = [
+pub(crate) const HARMLESS_KEYS: [&str; 9] = [
     "apiVersion",
     "kind",
     "metadata",
@@ -30,8 +29,7 @@ const NON_PATCHING_KEYS: [&str; 3] = ["configMapGenerator", "generatorOptions", 
 const TARGETED_KEYS: [&str; 3] = ["replicas", "secretGenerator", "components"];
 
 /// The keys that list patches.
-// RENAME PATCH_KEYS
-pub(crate) const PATCHES: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
+pub(crate) const PATCH_KEYS: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 
 /// The keys with which a Flux `Kustomization` changes the manifests that it applies.
 const FLUX_CHANGE_KEYS: [&str; 9] = [
@@ -56,17 +54,14 @@ pub(crate) struct KustomizeOverlay {
     /// Whether the overlay adds labels to selectors or pod templates.
     pub(crate) adds_labels: bool,
     /// Whether the overlay may give resources the label `strimzi.io/cluster`.
-    // RENAME may_add_cluster_label
-    pub(crate) names_cluster_label: bool,
+    pub(crate) may_add_cluster_label: bool,
     pub(crate) adds_annotations: bool,
     /// Whether Flux replaces each `${NAME}`, because of `postBuild`.
     pub(crate) substitutes_variables: bool,
     /// The location of an entry such as `namePrefix` that renames Services or adds unknown ones.
-    // RENAME renaming_entry
-    pub(crate) renames: Option<Span>,
+    pub(crate) renaming_entry: Option<Span>,
     /// The location of the first entry that may change a container.
-    // RENAME first_change
-    pub(crate) patches: Option<Span>,
+    pub(crate) first_change: Option<Span>,
     /// The data of each ConfigMap that is generated from `literals`, by name. Empty if the overlay may also patch objects.
     pub(crate) generated_config_maps: HashMap<String, Vec<(Text, Text)>>,
     /// The folders of all kustomizations that the overlay applies, including its own.
@@ -88,13 +83,13 @@ impl KustomizeOverlay {
         folder: Option<&str>,
     ) -> KustomizeOverlay {
         let mut overlay = KustomizeOverlay::read_without_components(reader, objects, kustomization, folder);
-        let components = components(reader, objects, kustomization, folder);
+        let components = resolve_components(reader, objects, kustomization, folder);
         if components.has_unresolved {
             overlay.targets.push(PatchTarget::default());
             overlay.may_change_any_container = true;
         }
 
-        for (folder, component) in components.here {
+        for (folder, component) in components.resolved {
             overlay.merge_component(KustomizeOverlay::read_without_components(
                 reader,
                 objects,
@@ -112,7 +107,7 @@ impl KustomizeOverlay {
         folder: Option<&str>,
     ) -> KustomizeOverlay {
         let is_change = |key: &str| {
-            if folder.is_some() { !HARMLESS.contains(&key) } else { FLUX_CHANGE_KEYS.contains(&key) }
+            if folder.is_some() { !HARMLESS_KEYS.contains(&key) } else { FLUX_CHANGE_KEYS.contains(&key) }
         };
         let changes = || kustomization.entries().iter().filter(|(key, _)| is_change(key.as_str()));
         let only_generates = changes().all(|(key, _)| NON_PATCHING_KEYS.contains(&key.as_str()));
@@ -123,13 +118,13 @@ impl KustomizeOverlay {
             resources: kustomization.texts("resources"),
             namespace: kustomization.text("namespace").map(|name| name.as_str().to_owned()),
             adds_labels: adds_pod_labels(kustomization),
-            names_cluster_label: kustomization.walk().any(|(key, _)| key == CLUSTER_LABEL),
+            may_add_cluster_label: kustomization.walk().any(|(key, _)| key == CLUSTER_LABEL),
             adds_annotations: kustomization.has("commonAnnotations") || kustomization.has("commonMetadata"),
             substitutes_variables: kustomization.has("postBuild"),
-            renames: ["namePrefix", "nameSuffix", "helmCharts"]
+            renaming_entry: ["namePrefix", "nameSuffix", "helmCharts"]
                 .iter()
                 .find_map(|key| kustomization.span(key)),
-            patches: changes().next().map(|(key, _)| key.place()),
+            first_change: changes().next().map(|(key, _)| key.place()),
             generated_config_maps: generators.iter().filter_map(literal_config_map).collect(),
             layers: Vec::new(),
             patch_files: HashSet::default(),
@@ -152,11 +147,11 @@ impl KustomizeOverlay {
             );
         }
 
-        for patch in PATCHES.into_iter().flat_map(|key| kustomization.items(key)) {
-            for body in bodies(reader, objects, self.folder.as_deref().unwrap_or(""), patch) {
-                let target = PatchTarget::of_patch(patch, &body);
-                let may_be_for_node = !target.spares_nodes && !target.may_be_client();
-                self.may_change_kafka |= may_be_for_node && (patch.says_kafka() || body.says_kafka());
+        for patch in PATCH_KEYS.into_iter().flat_map(|key| kustomization.items(key)) {
+            for body in patch_bodies(reader, objects, self.folder.as_deref().unwrap_or(""), patch) {
+                let target = PatchTarget::from_patch(patch, &body);
+                let may_be_for_node = !target.leaves_nodes_unchanged && !target.may_be_client();
+                self.may_change_kafka |= may_be_for_node && (patch.mentions_kafka() || body.mentions_kafka());
                 self.patch_files.extend(body.place().map(|place| place.file));
                 self.targets.push(target);
             }
@@ -169,15 +164,15 @@ impl KustomizeOverlay {
             }
         }
         self.may_change_any_container |=
-            self.targets.iter().any(|target| target.name.is_empty() && !target.spares_nodes);
+            self.targets.iter().any(|target| target.name.is_empty() && !target.leaves_nodes_unchanged);
     }
 
     fn merge_component(&mut self, component: KustomizeOverlay) {
         self.targets.extend(component.targets);
         self.patch_files.extend(component.patch_files);
-        self.renames = self.renames.or(component.renames);
+        self.renaming_entry = self.renaming_entry.or(component.renaming_entry);
         self.adds_labels |= component.adds_labels;
-        self.names_cluster_label |= component.names_cluster_label;
+        self.may_add_cluster_label |= component.may_add_cluster_label;
         self.adds_annotations |= component.adds_annotations;
         self.may_change_any_container |= component.may_change_any_container || component.namespace.is_some();
         self.may_change_kafka |= component.may_change_kafka;
@@ -197,7 +192,7 @@ impl KustomizeOverlay {
     /// For an operator's resource, only changes to settings, ids and disks are considered.
     pub(crate) fn may_edit(&self, object: &KubernetesObject) -> bool {
         // A patch file may look like an operator's resource, but is never a complete one.
-        let is_operator_resource = kinds::is_resource(object) && !self.uses_as_patch(object);
+        let is_operator_resource = kinds::is_operator_resource(object) && !self.uses_as_patch(object);
         self.targets_matching(object)
             .any(|target| !(is_operator_resource && target.leaves_settings_unchanged))
     }
@@ -229,7 +224,7 @@ impl KustomizeOverlay {
 
 /// Returns `true` if the value of `key` shows which objects it changes.
 fn has_known_effect(key: &str) -> bool {
-    NON_PATCHING_KEYS.contains(&key) || TARGETED_KEYS.contains(&key) || PATCHES.contains(&key)
+    NON_PATCHING_KEYS.contains(&key) || TARGETED_KEYS.contains(&key) || PATCH_KEYS.contains(&key)
 }
 
 fn adds_pod_labels(kustomization: &YamlValue) -> bool {
@@ -241,7 +236,7 @@ fn adds_pod_labels(kustomization: &YamlValue) -> bool {
 /// Returns `true` if a top-level entry of a kustomization mentions Kafka, or modifies an existing ConfigMap or Secret with `behavior`.
 fn entry_may_change_kafka(key: &str, value: &YamlValue) -> bool {
     // Components and patches are read and checked one by one.
-    if key == "components" || PATCHES.contains(&key) {
+    if key == "components" || PATCH_KEYS.contains(&key) {
         return false;
     }
     // An image such as `kafka-ui` mentions Kafka, but is not that of a node.
@@ -249,9 +244,9 @@ fn entry_may_change_kafka(key: &str, value: &YamlValue) -> bool {
         return value
             .list()
             .iter()
-            .any(|image| image.says_kafka() && neighbour::of_image(image.str("name")).is_none());
+            .any(|image| image.mentions_kafka() && neighbour::of_image(image.str("name")).is_none());
     }
-    value.says_kafka() || value.list().iter().any(|generator| generator.has("behavior"))
+    value.mentions_kafka() || value.list().iter().any(|generator| generator.has("behavior"))
 }
 
 /// Returns the name and data of the ConfigMap that an entry of `configMapGenerator` creates, if all its data is in `literals`.
@@ -261,7 +256,7 @@ fn literal_config_map(generator: &YamlValue) -> Option<(String, Vec<(Text, Text)
     }
 
     let mut data = Vec::new();
-    for literal in &generator.words("literals")?.words {
+    for literal in &generator.command_words("literals")?.words {
         let (key, value) = literal.slice().split_once(b'=')?;
         data.push((key.to_text(), without_quotes(value).to_text()));
     }

@@ -48,7 +48,7 @@ fn changed_paths(patch: &YamlValue) -> Vec<String> {
     let mut paths = Vec::new();
     if let YamlValue::List(operations, _) = patch {
         for operation in operations {
-            add_leaf_paths(format!("{}/", operation.str("path")), operation.at("value"), &mut paths);
+            add_leaf_paths(format!("{}/", operation.str("path")), operation.lookup("value"), &mut paths);
             paths.extend(operation.text("from").map(|from| format!("{from}/")));
         }
     } else {

@@ -4,7 +4,7 @@ use super::patch_scope;
 use super::replaced_settings::ReplacedSettings;
 use crate::platform::kubernetes::objects::KubernetesObject;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::neighbour;
 
@@ -36,8 +36,7 @@ pub(crate) struct PatchTarget {
     /// The name of the objects; empty if any name may match.
     pub(crate) name: String,
     /// Whether the kind or the changed fields show that no node is affected.
-    // RENAME leaves_nodes_unchanged
-    pub(crate) spares_nodes: bool,
+    pub(crate) leaves_nodes_unchanged: bool,
     /// Whether the settings, ids and disks in an operator's resource stay as they are.
     pub(super) leaves_settings_unchanged: bool,
     pub(super) sets_replicas: bool,
@@ -48,15 +47,14 @@ pub(crate) struct PatchTarget {
 
 impl PatchTarget {
     /// Reads the target of `body`, which is one document of the entry `patch` in a list such as `patches`.
-    // RENAME from_patch
-    pub(crate) fn of_patch(patch: &YamlValue, body: &YamlValue) -> PatchTarget {
-        let mut target = match patch.at("target") {
+    pub(crate) fn from_patch(patch: &YamlValue, body: &YamlValue) -> PatchTarget {
+        let mut target = match patch.lookup("target") {
             YamlValue::Missing => PatchTarget::new(body.str("kind"), body.str("metadata.name"), body),
             selector => PatchTarget::new(selector.str("kind"), selector.str("name"), body),
         };
         target.sets_replicas = body.has("spec.replicas")
             || body.list().iter().any(|operation| operation.str("path") == "/spec/replicas");
-        target.spares_nodes =
+        target.leaves_nodes_unchanged =
             UNRELATED_KINDS.contains(&target.kind.as_str()) || patch_scope::leaves_nodes_unchanged(body);
         target.leaves_settings_unchanged = patch_scope::leaves_settings_unchanged(body);
         target
@@ -71,7 +69,7 @@ impl PatchTarget {
         PatchTarget {
             kind: literal_or_empty(kind),
             name: literal_or_empty(name),
-            spares_nodes: false,
+            leaves_nodes_unchanged: false,
             leaves_settings_unchanged: false,
             sets_replicas: false,
             keys: named_keys(body),
@@ -80,7 +78,7 @@ impl PatchTarget {
     }
 
     pub(super) fn matches(&self, object: &KubernetesObject) -> bool {
-        let matches_kind = self.kind.is_empty() || object.is(&self.kind);
+        let matches_kind = self.kind.is_empty() || object.is_kind(&self.kind);
         matches_kind && (self.name.is_empty() || self.name == object.name())
     }
 
@@ -90,7 +88,7 @@ impl PatchTarget {
 
     /// Returns `true` for a Deployment that is not named after Kafka. Its patch may mention Kafka only to configure a client.
     pub(super) fn may_be_client(&self) -> bool {
-        self.kind == "Deployment" && !self.name.is_empty() && !names_server(&self.name)
+        self.kind == "Deployment" && !self.name.is_empty() && !is_server_chart_or_image(&self.name)
     }
 
     /// Returns `true` if the target may be the node called `node_name`, or an object that is named after it.
@@ -100,7 +98,7 @@ impl PatchTarget {
         // The Deployment `kafka-ui` contains the node name `kafka`, but runs another program.
         let is_neighbour =
             self.name != node_name && self.may_be_client() && neighbour::of_image(&self.name).is_some();
-        !self.spares_nodes && !is_neighbour && self.name.contains(node_name)
+        !self.leaves_nodes_unchanged && !is_neighbour && self.name.contains(node_name)
     }
 }
 

@@ -11,15 +11,13 @@ use kraftlint_reading::yaml;
 /// The components that a kustomization includes, directly or through other components.
 pub(crate) struct KustomizeComponents<'o> {
     /// The folder and the kustomization of each component that is among the input files.
-    // RENAME resolved
-    pub(crate) here: Vec<(String, &'o YamlValue)>,
+    pub(crate) resolved: Vec<(String, &'o YamlValue)>,
     /// Whether some component was not found, for example because it is in another repository.
     pub(super) has_unresolved: bool,
 }
 
 /// Returns the files and folders that the kustomization in `folder` refers to. Patch files are included, as they look like manifests.
-// RENAME referenced_paths
-pub(crate) fn entries(folder: &str, kustomization: &YamlValue) -> Vec<String> {
+pub(crate) fn referenced_paths(folder: &str, kustomization: &YamlValue) -> Vec<String> {
     const PATH_KEYS: [&str; 5] = ["resources", "bases", "components", "path", "patchesStrategicMerge"];
     let paths =
         kustomization.walk().filter(|(key, value)| value.scalar().is_some() && PATH_KEYS.contains(key));
@@ -29,30 +27,29 @@ pub(crate) fn entries(folder: &str, kustomization: &YamlValue) -> Vec<String> {
 /// Finds the components of the kustomization in `folder`.
 ///
 /// `folder` is `None` for a resource of Flux or Argo CD, whose components are not followed.
-// RENAME resolve_components
-pub(crate) fn components<'o>(
+pub(crate) fn resolve_components<'o>(
     reader: &Reader<'_>,
     objects: &'o KubernetesObjects,
     kustomization: &YamlValue,
     folder: Option<&str>,
 ) -> KustomizeComponents<'o> {
     let Some(folder) = folder else {
-        return KustomizeComponents { here: Vec::new(), has_unresolved: kustomization.has("components") };
+        return KustomizeComponents { resolved: Vec::new(), has_unresolved: kustomization.has("components") };
     };
 
-    let mut components = KustomizeComponents { here: Vec::new(), has_unresolved: false };
+    let mut components = KustomizeComponents { resolved: Vec::new(), has_unresolved: false };
     let mut pending = component_folders(folder, kustomization);
     let mut visited = HashSet::default();
     while let Some(folder) = pending.pop() {
         let file =
             by_name::KUSTOMIZATIONS.iter().find_map(|name| reader.sources.find(&path::child(&folder, name)));
-        let Some(component) = file.and_then(|file| objects.of(file).first()) else {
+        let Some(component) = file.and_then(|file| objects.written_in(file).first()) else {
             components.has_unresolved = true;
             continue;
         };
         if visited.insert(component.file()) {
             pending.extend(component_folders(&folder, &component.root));
-            components.here.push((folder, &component.root));
+            components.resolved.push((folder, &component.root));
         }
     }
     components
@@ -65,21 +62,20 @@ fn component_folders(folder: &str, kustomization: &YamlValue) -> Vec<String> {
 /// Returns the documents of `patch`, which is an entry in a list such as `patches`. They may be inline, or in a file relative to `folder`.
 ///
 /// A patch without any document yields a single [`YamlValue::Missing`].
-// RENAME patch_bodies
-pub(crate) fn bodies(
+pub(crate) fn patch_bodies(
     reader: &Reader<'_>,
     objects: &KubernetesObjects,
     folder: &str,
     patch: &YamlValue,
 ) -> Vec<YamlValue> {
     let Some(path_or_yaml) =
-        [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(YamlValue::scalar)
+        [patch, patch.lookup("path"), patch.lookup("patch")].into_iter().find_map(YamlValue::scalar)
     else {
         return vec![YamlValue::Missing];
     };
 
     let documents = match reader.sources.find(&path::join(folder, path_or_yaml.as_str())) {
-        Some(file) => objects.values(reader, file).into_iter().map(Cow::into_owned).collect(),
+        Some(file) => objects.documents_in(reader, file).into_iter().map(Cow::into_owned).collect(),
         None => YamlValue::documents(&yaml::parse(
             path_or_yaml.file(),
             &FileContent::utf8(path_or_yaml.as_str()),

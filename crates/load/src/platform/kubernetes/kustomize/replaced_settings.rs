@@ -58,7 +58,7 @@ pub(super) fn settings_in(object: &KubernetesObject) -> Vec<(String, &YamlValue)
         }
         for (position, variable) in value.items("env").iter().enumerate() {
             let names = [variable.str("name").to_owned(), format!("env/{position}")];
-            settings.extend(names.map(|name| (name, variable.at("value"))));
+            settings.extend(names.map(|name| (name, variable.lookup("value"))));
         }
     }
     settings

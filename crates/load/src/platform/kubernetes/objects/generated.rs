@@ -17,8 +17,7 @@ pub(crate) struct GeneratedObjects {
     /// The files that the objects are generated from. These files are not applied as written.
     pub(crate) inputs: Vec<FileId>,
     /// The locations of the values that the chart generates at random each time that it is applied.
-    // RENAME random_values
-    pub(crate) redrawn: Vec<Span>,
+    pub(crate) random_values: Vec<Span>,
     pub(crate) variant: kraftlint_model::Variant,
     pub(crate) installers: Vec<ChartInstaller>,
 }
@@ -30,8 +29,7 @@ pub(crate) struct ChartInstaller {
     pub(crate) deployer: Option<Deployer>,
     pub(crate) namespace: Option<String>,
     /// Whether the release is installed in whichever namespace the installer's own file is applied to.
-    // RENAME inherits_namespace
-    pub(crate) follows_its_file: bool,
+    pub(crate) inherits_namespace: bool,
 }
 
 /// The version with which a chart is installed, and its merged values.
@@ -39,7 +37,6 @@ pub(crate) struct ChartInput {
     /// The version as the user wrote it, if any.
     pub(crate) version: Option<Text>,
     /// The newest version of the chart that may be installed, whose default values are assumed.
-    // RENAME newest_version
-    pub(crate) newest: ChartVersion,
+    pub(crate) newest_version: ChartVersion,
     pub(crate) values: YamlValue,
 }

@@ -12,8 +12,7 @@ pub(crate) struct ManifestSyntaxError {
     pub(crate) span: Span,
     pub(crate) message: String,
     /// The YAML construct that contains the error.
-    // RENAME enclosing
-    pub(crate) inside: Option<Span>,
+    pub(crate) enclosing: Option<Span>,
 }
 
 pub(super) fn parse_yaml(file: FileId, source: &File) -> YamlTree {
@@ -50,7 +49,7 @@ pub(super) fn read_objects(tree: &YamlTree, file_path: &str) -> Vec<KubernetesOb
     if !broken_documents.is_empty() {
         for kind in unparsed_kinds(tree, &objects) {
             objects.push(KubernetesObject {
-                is_broken: true,
+                has_syntax_error: true,
                 ..KubernetesObject::new(kind, YamlValue::Missing)
             });
         }
@@ -61,10 +60,9 @@ pub(super) fn read_objects(tree: &YamlTree, file_path: &str) -> Vec<KubernetesOb
 /// Returns the objects in the output of Helm or Kustomize.
 ///
 /// Any `{{ … }}` that is left is meant for another program, so only an object with a syntax error is treated as a template.
-// RENAME read_rendered_objects
-pub(crate) fn in_file(sources: &Sources, file: FileId) -> Vec<KubernetesObject> {
+pub(crate) fn read_rendered_objects(sources: &Sources, file: FileId) -> Vec<KubernetesObject> {
     let objects = read_objects(&parse_yaml(file, sources.file(file)), "").into_iter();
-    objects.map(|object| KubernetesObject { is_template: object.is_broken, ..object }).collect()
+    objects.map(|object| KubernetesObject { is_template: object.has_syntax_error, ..object }).collect()
 }
 
 pub(crate) fn is_kustomization(file_path: &str) -> bool {
@@ -103,8 +101,9 @@ fn unpack_lists(
                 }
             }
         }
-        (_, value) => objects
-            .push(KubernetesObject { is_broken: has_syntax_error, ..KubernetesObject::new(kind, value) }),
+        (_, value) => {
+            objects.push(KubernetesObject { has_syntax_error, ..KubernetesObject::new(kind, value) })
+        }
     }
 }
 
@@ -145,10 +144,6 @@ pub(super) fn syntax_errors(tree: &YamlTree) -> impl Iterator<Item = ManifestSyn
             YamlProblem::Refused { message, is_tab: true, .. } => (message.as_str(), None),
             _ => return None,
         };
-        Some(ManifestSyntaxError {
-            span: tree.place(problem),
-            message: message.to_owned(),
-            inside: enclosing,
-        })
+        Some(ManifestSyntaxError { span: tree.problem_span(problem), message: message.to_owned(), enclosing })
     })
 }

@@ -12,22 +12,19 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 pub(crate) use generated::{ChartInput, ChartInstaller, GeneratedObjects};
 use kraftlint_reading::parallel;
-pub(crate) use manifest::{ManifestSyntaxError, in_file, is_kustomization};
+pub(crate) use manifest::{ManifestSyntaxError, is_kustomization, read_rendered_objects};
 pub(crate) use object::KubernetesObject;
 
 /// The objects of all manifests, and the objects that were generated from other files.
 #[derive(Default)]
 pub(crate) struct KubernetesObjects {
     /// The objects that are written in the files, in the order of their paths.
-    // RENAME written
-    pub(crate) all: Vec<KubernetesObject>,
-    // RENAME generated
-    pub(crate) made: Vec<GeneratedObjects>,
+    pub(crate) written: Vec<KubernetesObject>,
+    pub(crate) generated: Vec<GeneratedObjects>,
     /// The version and values of each Bitnami chart that kraftlint emulates rather than renders, by the folder of its generated set.
     pub(crate) chart_inputs: HashMap<String, ChartInput>,
     /// The first syntax error of each manifest that has one.
-    // RENAME syntax_errors
-    pub(crate) errors: Vec<ManifestSyntaxError>,
+    pub(crate) syntax_errors: Vec<ManifestSyntaxError>,
     /// The files that are not applied as written, such as the inputs of generated sets.
     excluded_files: HashSet<FileId>,
     /// The number of generated sets that have requested each folder.
@@ -57,12 +54,14 @@ impl KubernetesObjects {
 
         let mut objects = KubernetesObjects::default();
         for (file, (file_objects, first_error, comments)) in files.into_iter().zip(parsed) {
-            objects.errors.extend(first_error);
+            objects.syntax_errors.extend(first_error);
             if !file_objects.is_empty() {
                 reader.log.note(sources.name(file), false, "Kubernetes manifests without a node");
                 reader.log.comments.extend(comments);
-                objects.by_file.insert(file, objects.all.len()..objects.all.len() + file_objects.len());
-                objects.all.extend(file_objects);
+                objects
+                    .by_file
+                    .insert(file, objects.written.len()..objects.written.len() + file_objects.len());
+                objects.written.extend(file_objects);
             }
         }
         objects.index_config_maps(sources);
@@ -70,7 +69,7 @@ impl KubernetesObjects {
     }
 
     fn index_config_maps(&mut self, sources: &Sources) {
-        for (index, object) in self.all.iter().enumerate() {
+        for (index, object) in self.written.iter().enumerate() {
             let folder = path::parent(sources.name(object.file()));
             for name in config_map_names(object) {
                 self.by_config_map.entry(path::child(folder, name)).or_default().push(index);
@@ -79,33 +78,29 @@ impl KubernetesObjects {
     }
 
     /// Adds a generated set, and excludes its input files. If an earlier set has the same folder, a suffix such as `#2` is appended.
-    // RENAME add_generated
-    pub(super) fn add(&mut self, mut set: GeneratedObjects) {
+    pub(super) fn add_generated(&mut self, mut set: GeneratedObjects) {
         let count = self.sets_per_folder.entry(set.folder.clone()).or_default();
         *count += 1;
         if *count > 1 {
             set.folder = format!("{}#{count}", set.folder);
         }
         self.excluded_files.extend(&set.inputs);
-        self.made.push(set);
+        self.generated.push(set);
     }
 
     /// Marks `files` as not being applied as written.
-    // RENAME exclude_files
-    pub(super) fn leave_out(&mut self, files: &HashSet<FileId>) {
+    pub(super) fn exclude_files(&mut self, files: &HashSet<FileId>) {
         self.excluded_files.extend(files);
     }
 
     /// Returns `true` if `file` is not applied as written, for example because a set was generated from it.
-    // RENAME is_excluded
-    pub(crate) fn is_input(&self, file: FileId) -> bool {
+    pub(crate) fn is_excluded(&self, file: FileId) -> bool {
         self.excluded_files.contains(&file)
     }
 
     /// Returns the written objects that are not in an excluded file.
-    // RENAME applied_as_written
-    pub(crate) fn plain(&self) -> impl Iterator<Item = &KubernetesObject> + Clone {
-        self.all.iter().filter(|object| !self.is_input(object.file()))
+    pub(crate) fn applied_as_written(&self) -> impl Iterator<Item = &KubernetesObject> + Clone {
+        self.written.iter().filter(|object| !self.is_excluded(object.file()))
     }
 
     /// Returns the objects that are applied as written, followed by the generated ones. Each comes with its folder.
@@ -113,23 +108,24 @@ impl KubernetesObjects {
         &'o self,
         sources: &'o Sources,
     ) -> impl Iterator<Item = (&'o str, &'o KubernetesObject)> + Clone {
-        let written = self.plain().map(|object| (path::parent(sources.name(object.file())), object));
-        let generated =
-            self.made.iter().flat_map(|set| set.objects.iter().map(|object| (set.folder.as_str(), object)));
+        let written =
+            self.applied_as_written().map(|object| (path::parent(sources.name(object.file())), object));
+        let generated = self
+            .generated
+            .iter()
+            .flat_map(|set| set.objects.iter().map(|object| (set.folder.as_str(), object)));
         written.chain(generated)
     }
 
     /// Returns the objects that are written in `file`.
-    // RENAME written_in
-    pub(crate) fn of(&self, file: FileId) -> &[KubernetesObject] {
-        self.by_file.get(&file).and_then(|range| self.all.get(range.clone())).unwrap_or_default()
+    pub(crate) fn written_in(&self, file: FileId) -> &[KubernetesObject] {
+        self.by_file.get(&file).and_then(|range| self.written.get(range.clone())).unwrap_or_default()
     }
 
     /// Returns the objects in `file`, and the objects in its folder that are at most two ConfigMap mounts away from them.
     ///
     /// For a file with a ConfigMap, these are the workloads that mount it, and the other ConfigMaps that they mount.
-    // RENAME linked_by_config_maps
-    pub(crate) fn used_with(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
+    pub(crate) fn linked_by_config_maps(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
         let folder = path::parent(reader.sources.name(file));
         let linked_indices = |object| {
             config_map_names(object)
@@ -138,16 +134,18 @@ impl KubernetesObjects {
         };
 
         let mut indices: BTreeSet<usize> = self.by_file.get(&file).cloned().unwrap_or_default().collect();
-        let directly_linked =
-            self.of(file).iter().flat_map(linked_indices).filter_map(|index| self.all.get(*index));
+        let directly_linked = self
+            .written_in(file)
+            .iter()
+            .flat_map(linked_indices)
+            .filter_map(|index| self.written.get(*index));
         indices.extend(directly_linked.flat_map(linked_indices));
-        indices.into_iter().filter_map(|index| Some(Cow::Borrowed(&self.all.get(index)?.root))).collect()
+        indices.into_iter().filter_map(|index| Some(Cow::Borrowed(&self.written.get(index)?.root))).collect()
     }
 
     /// Returns the objects in a YAML file, or its documents if it is not a manifest.
-    // RENAME documents_in
-    pub(crate) fn values(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
-        match self.of(file) {
+    pub(crate) fn documents_in(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
+        match self.written_in(file) {
             [] => YamlValue::documents(&reader.yaml(file)).into_iter().map(Cow::Owned).collect(),
             objects => objects.iter().map(|object| Cow::Borrowed(&object.root)).collect(),
         }
@@ -156,9 +154,9 @@ impl KubernetesObjects {
 
 /// Returns the name of `object` if it is a ConfigMap, or the names of the ConfigMaps among its volumes if it is a workload.
 fn config_map_names(object: &KubernetesObject) -> impl Iterator<Item = &str> {
-    let volumes = object.pod().into_iter().flat_map(|pod| pod.items("spec.volumes"));
+    let volumes = object.pod_template().into_iter().flat_map(|pod| pod.items("spec.volumes"));
     volumes
         .map(|volume| volume.str("configMap.name"))
-        .chain(object.is("ConfigMap").then(|| object.name()))
+        .chain(object.is_kind("ConfigMap").then(|| object.name()))
         .filter(|name| !name.is_empty())
 }

@@ -12,8 +12,7 @@ pub(crate) struct KubernetesObject {
     /// Whether a template engine or a generator fills in a part of the object.
     pub(crate) is_template: bool,
     /// Whether the object has a syntax error, so that the rest of it is unknown.
-    // RENAME has_syntax_error
-    pub(crate) is_broken: bool,
+    pub(crate) has_syntax_error: bool,
     pub(crate) repeated_keys: Vec<RepeatedObjectKey>,
 }
 
@@ -28,12 +27,11 @@ impl KubernetesObject {
         let is_template = root
             .walk()
             .any(|(_, value)| matches!(value, YamlValue::Unknown(_)) || value.as_str().contains("{{"));
-        KubernetesObject { kind, root, is_template, is_broken: false, repeated_keys: Vec::new() }
+        KubernetesObject { kind, root, is_template, has_syntax_error: false, repeated_keys: Vec::new() }
     }
 
     /// Creates an object from a value that kraftlint has built itself. Returns `None` if the value has no `kind`.
-    // RENAME from_value
-    pub(crate) fn of(root: YamlValue) -> Option<KubernetesObject> {
+    pub(crate) fn from_value(root: YamlValue) -> Option<KubernetesObject> {
         Some(KubernetesObject::new(root.text("kind")?, root))
     }
 
@@ -41,8 +39,7 @@ impl KubernetesObject {
         self.kind.file()
     }
 
-    // RENAME is_kind
-    pub(crate) fn is(&self, kind: &str) -> bool {
+    pub(crate) fn is_kind(&self, kind: &str) -> bool {
         self.kind.as_str() == kind
     }
 
@@ -52,8 +49,7 @@ impl KubernetesObject {
     }
 
     /// Returns `metadata.name` with its location, or a hole at the object's kind if there is no name.
-    // RENAME name_text
-    pub(crate) fn title(&self) -> Text {
+    pub(crate) fn name_text(&self) -> Text {
         self.root.text("metadata.name").unwrap_or_else(|| Text::hole(self.kind.span()))
     }
 
@@ -63,8 +59,7 @@ impl KubernetesObject {
     }
 
     /// Removes `metadata.namespace`, for an object that was rendered with an assumed namespace.
-    // RENAME remove_namespace
-    pub(crate) fn forget_namespace(&mut self) {
+    pub(crate) fn remove_namespace(&mut self) {
         let YamlValue::Map(entries, _) = &mut self.root else { return };
         if let Some((_, YamlValue::Map(metadata, _))) =
             entries.iter_mut().find(|(key, _)| key.as_str() == "metadata")
@@ -85,21 +80,22 @@ impl KubernetesObject {
     }
 
     /// Returns `true` if the object is not a template and has no syntax error.
-    // RENAME is_complete
-    pub(crate) fn is_whole(&self) -> bool {
-        !self.is_template && !self.is_broken
+    pub(crate) fn is_complete(&self) -> bool {
+        !self.is_template && !self.has_syntax_error
     }
 
     /// Returns the mapping with the `metadata` and `spec` of the object's pods, or `None` if the object is not a workload.
-    // RENAME pod_template
-    pub(crate) fn pod(&self) -> Option<&YamlValue> {
-        let candidates =
-            [self.root.at("spec.template"), self.root.at("spec.jobTemplate.spec.template"), &self.root];
+    pub(crate) fn pod_template(&self) -> Option<&YamlValue> {
+        let candidates = [
+            self.root.lookup("spec.template"),
+            self.root.lookup("spec.jobTemplate.spec.template"),
+            &self.root,
+        ];
         candidates.into_iter().find(|pod| pod.has("spec.containers"))
     }
 
     /// Returns the containers of a workload, without its init containers.
     pub(crate) fn containers(&self) -> &[YamlValue] {
-        self.pod().map(|pod| pod.items("spec.containers")).unwrap_or_default()
+        self.pod_template().map(|pod| pod.items("spec.containers")).unwrap_or_default()
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn add_clusters(resources: &[OperatorResource<'_>], builder: &mut Ope
     let mut used_quorums = HashSet::default();
     for kafka in &clusters.all {
         let quorum_index =
-            resolve_reference(&quorums, kafka, kafka.spec.at("dependencies.kRaftController.clusterRef"));
+            resolve_reference(&quorums, kafka, kafka.spec.lookup("dependencies.kRaftController.clusterRef"));
         used_quorums.extend(quorum_index);
         let quorum = quorum_index.and_then(|index| quorums.all.get(index)).copied();
         first_nodes.push(add_cluster(kafka, quorum, builder));
@@ -33,7 +33,7 @@ pub(super) fn add_clusters(resources: &[OperatorResource<'_>], builder: &mut Ope
         );
     }
 
-    for topic in resources.iter().filter(|resource| resource.object.is("KafkaTopic")) {
+    for topic in resources.iter().filter(|resource| resource.object.is_kind("KafkaTopic")) {
         let owner = cluster_of_topic(&clusters, topic).and_then(|index| first_nodes.get(index)).copied();
         topics::add_topic(topic, Operator::Confluent, owner, builder.model);
     }
@@ -65,7 +65,7 @@ fn cluster_of_topic<'r, 'm>(
     clusters: &ResourcesByName<'r, 'm>,
     topic: &'r OperatorResource<'m>,
 ) -> Option<usize> {
-    if let Some(index) = resolve_reference(clusters, topic, topic.spec.at("kafkaClusterRef")) {
+    if let Some(index) = resolve_reference(clusters, topic, topic.spec.lookup("kafkaClusterRef")) {
         return Some(index);
     }
 
@@ -83,6 +83,6 @@ fn resolve_reference<'r, 'm>(
     referrer: &'r OperatorResource<'m>,
     reference: &'r YamlValue,
 ) -> Option<usize> {
-    let namespace = reference.at("namespace").scalar().or(referrer.namespace.as_ref());
+    let namespace = reference.lookup("namespace").scalar().or(referrer.namespace.as_ref());
     targets.resolve(referrer, reference.str("name"), namespace)
 }

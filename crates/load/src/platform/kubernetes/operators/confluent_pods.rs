@@ -44,8 +44,8 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         builder: &mut OperatorNodeBuilder<'_>,
     ) -> Self {
         let OperatorResource { group, object, spec, .. } = resource;
-        let may_be_scaled =
-            group.all.may_set(object, "replicas") || group.all.commands.have(&["scale"], object);
+        let may_be_scaled = group.context.may_set_key(object, "replicas")
+            || group.context.scripts.has_kubectl_call(&["scale"], object);
         let size =
             spec.str("replicas").parse().ok().filter(|size| !may_be_scaled && (1..=MAX_PODS).contains(size));
         builder.report_oversized_pool(spec.text("replicas").as_ref());
@@ -73,7 +73,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     }
 
     fn is_controllers(&self) -> bool {
-        self.resource.object.is("KRaftController")
+        self.resource.object.is_kind("KRaftController")
     }
 
     fn node_count(&self) -> u32 {
@@ -82,7 +82,8 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
 
     /// Returns the id of the first pod, if the files decide it.
     fn first_id(&self) -> Option<u32> {
-        if self.size.is_none() || self.resource.group.all.may_set(self.resource.object, ID_OFFSET_ANNOTATION)
+        if self.size.is_none()
+            || self.resource.group.context.may_set_key(self.resource.object, ID_OFFSET_ANNOTATION)
         {
             return None;
         }
@@ -163,7 +164,8 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     fn release(&self) -> OperatorPodRelease {
         let OperatorResource { group, spec, .. } = self.resource;
         if let Some(reference) = spec.text("image.application") {
-            let image = image::recognise(&reference, group.all.reader.options.at([group.folder]).images);
+            let image =
+                image::recognise(&reference, group.context.reader.options.for_homes([group.folder]).images);
             if image.is_version_from_tag && !image.is_before_3_0 {
                 return OperatorPodRelease { versions: image.versions, named_by: Some(reference) };
             }
@@ -218,7 +220,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
 
     /// Returns the entries for the built-in listeners and for those in `listeners.custom`.
     fn listener_lists(&self, ordinal: u32) -> PodListenerLists {
-        let listeners = self.resource.spec.at("listeners");
+        let listeners = self.resource.spec.lookup("listeners");
         let built_in = if self.is_controllers() { CONTROLLER_LISTENERS } else { BROKER_LISTENERS };
         let built_in = built_in.iter().map(|(name, port)| (*name, *port, listeners.get(name)));
         let custom = listeners.items("custom").iter().map(|spec| (spec.str("name"), spec.str("port"), spec));

@@ -23,8 +23,9 @@ impl<'m> RunningNodes<'m> {
         }
 
         // A name with several first nodes belongs to alternative clusters, and it is unknown which of them runs.
-        by_cluster
-            .retain(|_, nodes| nodes.iter().filter(|(node, member)| member.first_node == node.node_ref).count() == 1);
+        by_cluster.retain(|_, nodes| {
+            nodes.iter().filter(|(node, member)| member.first_node == node.node_ref).count() == 1
+        });
         RunningNodes { by_cluster }
     }
 

@@ -3,20 +3,18 @@
 use crate::platform::kubernetes::objects::KubernetesObject;
 
 /// Returns `true` for a resource from which an operator creates brokers or controllers.
-// RENAME defines_nodes
-pub(crate) fn has_nodes(object: &KubernetesObject) -> bool {
-    (object.is("Kafka") || object.is("KRaftController")) && is_resource(object)
+pub(crate) fn defines_nodes(object: &KubernetesObject) -> bool {
+    (object.is_kind("Kafka") || object.is_kind("KRaftController")) && is_operator_resource(object)
 }
 
 /// Returns `true` for a resource that is checked together with a cluster, such as a node pool or a topic.
 pub(crate) fn belongs_to_cluster(object: &KubernetesObject) -> bool {
     let kinds = ["KafkaNodePool", "KafkaTopic", "KafkaUser", "KafkaConnector", "Connector"];
-    kinds.contains(&object.kind.as_str()) && is_resource(object)
+    kinds.contains(&object.kind.as_str()) && is_operator_resource(object)
 }
 
 /// Returns `true` for a custom resource of either operator.
-// RENAME is_operator_resource
-pub(crate) fn is_resource(object: &KubernetesObject) -> bool {
+pub(crate) fn is_operator_resource(object: &KubernetesObject) -> bool {
     is_for_strimzi(object) || is_for_confluent(object)
 }
 

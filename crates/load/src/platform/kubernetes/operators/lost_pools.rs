@@ -1,11 +1,11 @@
 //! Finds the node pools that a Strimzi cluster needs but never gets, because they lack its label or its kustomization omits them.
 
-use super::super::applied::without_kustomize::OtherAppliers;
-use super::super::substitution::is_plain;
+use super::super::applied::without_kustomize::NonKustomizeAppliers;
+use super::super::substitution::is_literal;
 use super::resource::{OperatorResource, ResourcesByName};
 use super::strimzi_pools::ClusterPools;
 use crate::shared::prelude::*;
-use kraftlint_model::kubernetes::strimzi_details::{LostPool, OmittedPoolReason};
+use kraftlint_model::kubernetes::strimzi_details::{OmittedPool, OmittedPoolReason};
 
 /// Returns the lost pools of `cluster` that have a role which none of its other pools has. Any other lost pool may be a spare.
 ///
@@ -14,16 +14,16 @@ pub(super) fn find_lost_pools(
     cluster: &OperatorResource<'_>,
     pools: &ClusterPools<'_, '_>,
     unlabelled: &[&OperatorResource<'_>],
-    other_appliers: &OtherAppliers<'_>,
-) -> Vec<LostPool> {
+    other_appliers: &NonKustomizeAppliers<'_>,
+) -> Vec<OmittedPool> {
     if pools.is_ambiguous
         || cluster.spec.has("zookeeper")
-        || cluster.group.all.overlays.is_patch(cluster.object)
+        || cluster.group.context.overlays.is_patch(cluster.object)
     {
         return Vec::new();
     }
 
-    let mut lost = Vec::from_iter(unlabelled.iter().map(|pool| (*pool, OmittedPoolReason::Label)));
+    let mut lost = Vec::from_iter(unlabelled.iter().map(|pool| (*pool, OmittedPoolReason::MissingLabel)));
     let mut missing_roles = vec!["controller", "broker"];
     for pool in pools.all.iter().map(|entry| entry.resource) {
         match missing_kustomization_entry(cluster, pool, other_appliers) {
@@ -39,7 +39,9 @@ pub(super) fn find_lost_pools(
     }
 
     lost.retain(|(pool, _)| missing_roles.iter().any(|role| has_role(pool, role)));
-    lost.into_iter().map(|(pool, omission)| LostPool { name: pool.name.clone(), omission }).collect()
+    lost.into_iter()
+        .map(|(pool, omission)| OmittedPool { name: pool.name.clone(), reason: omission })
+        .collect()
 }
 
 /// Returns, for each of the `clusters`, the pools without a cluster label that were probably meant for it.
@@ -58,7 +60,7 @@ pub(super) fn unlabelled_pools_by_cluster<'r, 'm>(
 
     let mut pools_by_cluster = vec![Vec::new(); clusters.all.len()];
     for pool in
-        resources.iter().filter(|resource| resource.object.is("KafkaNodePool") && lacks_label(resource))
+        resources.iter().filter(|resource| resource.object.is_kind("KafkaNodePool") && lacks_label(resource))
     {
         let nearest_clusters = clusters_by_file
             .get(&pool.object.file())
@@ -77,26 +79,26 @@ pub(super) fn unlabelled_pools_by_cluster<'r, 'm>(
 /// Returns `true` if `pool` has no cluster label, and no template, kustomization or command may add one.
 fn lacks_label(pool: &OperatorResource<'_>) -> bool {
     let object = pool.object;
-    let labels = object.root.at("metadata.labels");
-    if pool.cluster_label().scalar().is_some() || !is_plain(labels.as_str()) || !object.is_whole() {
+    let labels = object.root.lookup("metadata.labels");
+    if pool.cluster_label().scalar().is_some() || !is_literal(labels.as_str()) || !object.is_complete() {
         return false;
     }
 
-    let manifests = pool.group.all;
-    !manifests.overlays.of([object.file()]).iter().any(|overlay| overlay.names_cluster_label)
+    let manifests = pool.group.context;
+    !manifests.overlays.including_files([object.file()]).iter().any(|overlay| overlay.may_add_cluster_label)
         && !manifests.overlays.is_patch(object)
-        && !manifests.may_set(object, "labels")
-        && !manifests.commands.have(&["label"], object)
+        && !manifests.may_set_key(object, "labels")
+        && !manifests.scripts.has_kubectl_call(&["label"], object)
 }
 
 /// Returns `true` if a label with the name of `cluster`, as it is written, would make `pool` a part of that cluster.
 ///
 /// That is not so if a variable or Kustomize's `namePrefix` changes the name, or if the namespaces differ.
 fn label_would_attach(cluster: &OperatorResource<'_>, pool: &OperatorResource<'_>) -> bool {
-    let overlays = cluster.group.all.overlays.of([cluster.object.file()]);
+    let overlays = cluster.group.context.overlays.including_files([cluster.object.file()]);
     let namespaces = cluster.namespace.as_ref().zip(pool.namespace.as_ref());
-    is_plain(cluster.name.as_str())
-        && overlays.iter().all(|overlay| overlay.renames.is_none())
+    is_literal(cluster.name.as_str())
+        && overlays.iter().all(|overlay| overlay.renaming_entry.is_none())
         && namespaces.is_none_or(|(of_cluster, of_pool)| of_cluster.as_str() == of_pool.as_str())
 }
 
@@ -107,9 +109,9 @@ fn has_role(pool: &OperatorResource<'_>, role: &str) -> bool {
 /// Returns `true` if `pool` has `role`, or if a template, a variable or a patch may give it that role.
 fn may_have_role(pool: &OperatorResource<'_>, role: &str) -> bool {
     has_role(pool, role)
-        || !pool.object.is_whole()
-        || pool.spec.at("roles").walk().any(|(_, item)| !is_plain(item.as_str()))
-        || pool.group.all.may_set(pool.object, "roles")
+        || !pool.object.is_complete()
+        || pool.spec.lookup("roles").walk().any(|(_, item)| !is_literal(item.as_str()))
+        || pool.group.context.may_set_key(pool.object, "roles")
 }
 
 /// Returns the entry for `pool` that is missing from the `resources` of the cluster's kustomization.
@@ -118,18 +120,21 @@ fn may_have_role(pool: &OperatorResource<'_>, role: &str) -> bool {
 fn missing_kustomization_entry(
     cluster: &OperatorResource<'_>,
     pool: &OperatorResource<'_>,
-    other_appliers: &OtherAppliers<'_>,
+    other_appliers: &NonKustomizeAppliers<'_>,
 ) -> Option<OmittedPoolReason> {
-    let (overlays, sources) = (pool.group.all.overlays, &pool.group.all.reader.sources);
+    let (overlays, sources) = (pool.group.context.overlays, &pool.group.context.reader.sources);
     let pool_file = pool.object.file();
     let pool_path = sources.name(pool_file);
-    let is_listed = overlays.of([pool_file]).iter().any(|overlay| overlay.folder.is_some());
-    if is_listed || pool.group.made.is_some() || by_name::is_spare(path::file_name(pool_path)) {
+    let is_listed = overlays.including_files([pool_file]).iter().any(|overlay| overlay.folder.is_some());
+    if is_listed
+        || pool.group.generated.is_some()
+        || by_name::is_sample_backup_or_note(path::file_name(pool_path))
+    {
         return None;
     }
 
     let cluster_file = sources.template_of(cluster.object.file());
-    let omission = overlays.of([cluster_file]).into_iter().find_map(|overlay| {
+    let omission = overlays.including_files([cluster_file]).into_iter().find_map(|overlay| {
         let folder = overlay.folder.as_deref()?;
         // A remote resource may contain the pools.
         if overlay.resources.iter().any(is_remote_resource) {
@@ -137,7 +142,7 @@ fn missing_kustomization_entry(
         }
         let is_cluster_entry =
             |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(cluster_file);
-        Some(OmittedPoolReason::Resource {
+        Some(OmittedPoolReason::NotInKustomization {
             path: pool_path.strip_prefix(&path::child(folder, ""))?.to_owned(),
             after: overlay.resources.iter().find(is_cluster_entry)?.clone(),
         })

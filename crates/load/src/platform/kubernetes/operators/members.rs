@@ -13,7 +13,7 @@ use kraftlint_model::{
     Endpoint, EndpointKind, Instance, NetworkStack, Networking, ObjectName, Operator, OperatorMember,
     ProcessPhase, ReleaseEvidence, ReleaseEvidenceKind, Workload,
 };
-use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, over_limit_gap};
 use kraftlint_reading::text::HOLE;
 
 /// The most pods of a pool that are checked individually. A larger pool gets one node, which stands for all of its pods.
@@ -83,7 +83,7 @@ impl<'m> OperatorNodeBuilder<'m> {
         let Some(replicas) = replicas else { return };
         if replicas.number::<u64>().is_some_and(|count| count > MAX_PODS.into()) {
             let consequence = "the pods of this pool were not checked individually";
-            self.gaps.push(beyond(TOO_MANY_PODS, replicas.span(), consequence));
+            self.gaps.push(over_limit_gap(TOO_MANY_PODS, replicas.span(), consequence));
         }
     }
 
@@ -95,9 +95,11 @@ impl<'m> OperatorNodeBuilder<'m> {
         sample: impl FnOnce() -> OperatorPod,
     ) -> bool {
         let bytes_per_pod = || copies::bytes_of_node(&sample().settings.kafka);
-        let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes_per_pod) else { return true };
+        let Err(limit) = copies::charge_for_copies(cluster.group.context.budget, count, bytes_per_pod) else {
+            return true;
+        };
         let consequence = "the pods of this cluster were not checked individually";
-        self.gaps.push(beyond(limit, cluster.name.span(), consequence));
+        self.gaps.push(over_limit_gap(limit, cluster.name.span(), consequence));
         false
     }
 
@@ -128,7 +130,7 @@ impl<'m> OperatorNodeBuilder<'m> {
                 has_all_nodes: is_whole,
                 keeps_data: pod.keeps_data,
             };
-            self.model.add(build_node(cluster, pod, &name, process, member));
+            self.model.add_node(build_node(cluster, pod, &name, process, member));
         }
         first_node
     }
@@ -146,7 +148,7 @@ impl<'m> OperatorNodeBuilder<'m> {
 
     /// Returns an unused node name for a pod, since another file or namespace in the folder may have a pod of the same name.
     fn claim_unique_name(&mut self, cluster: &OperatorResource<'_>, pod_name: &str) -> String {
-        let file = path::file_name(cluster.group.all.reader.sources.name(cluster.object.file()));
+        let file = path::file_name(cluster.group.context.reader.sources.name(cluster.object.file()));
         let candidates = [
             pod_name.to_owned(),
             format!("{file}:{pod_name}"),
@@ -192,7 +194,7 @@ fn build_node(
     }
 
     // These facts are only needed to compare two revisions.
-    if cluster.group.all.reader.options.is_compared {
+    if cluster.group.context.reader.options.is_compared {
         node.cluster_ids.extend(pod.cluster_id.map(explicit_cluster_id));
         node.deploy_effects.is_on_hold = pod.is_paused;
         // Confluent's init container is tagged with the release of the operator.
@@ -211,15 +213,24 @@ fn heap_options(size: &Text) -> Variable {
     let mut value = Text::decoded("-Xmx", size.span());
     value.push(substitution::with_holes(size).slice());
     let name = Text::decoded("KAFKA_HEAP_OPTS", size.span());
-    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+    Variable {
+        name,
+        value: Some(value),
+        is_from_env_file: false,
+        is_list_entry: false,
+        overrides: Vec::new(),
+    }
 }
 
 fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
     let span = pod.anchor.span();
     let replicas = pod.zero_replicas.clone().or_else(|| pod.has_unknown_count.then(|| Text::hole(span)));
     let workload = Workload::new(pod.anchor.clone(), replicas);
-    let mut instance =
-        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::from_workload(workload) };
+    let mut instance = Instance {
+        networking: Networking::Flat,
+        may_have_more_ports: true,
+        ..Instance::from_workload(workload)
+    };
 
     let namespace = cluster.namespace.as_ref().map_or("default", Text::as_str);
     for host in pod.hosts.iter().filter(|host| !host.contains(HOLE)) {

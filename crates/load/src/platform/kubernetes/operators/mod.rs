@@ -20,7 +20,7 @@ mod strimzi_pods;
 mod strimzi_pools;
 mod topics;
 
-use super::applied::without_kustomize::OtherAppliers;
+use super::applied::without_kustomize::NonKustomizeAppliers;
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
@@ -31,10 +31,9 @@ use resource::OperatorResource;
 /// Adds the nodes, topics and clients of all operator resources to `model`. Each of the `groups` comes with its deployment.
 ///
 /// Clusters that are too large to check pod by pod are reported in `gaps`.
-// RENAME add_resources
-pub(super) fn add(
+pub(super) fn add_resources(
     groups: &[(DeploymentRef, &ObjectGroup<'_>)],
-    other_appliers: &OtherAppliers<'_>,
+    other_appliers: &NonKustomizeAppliers<'_>,
     model: &mut Model,
     gaps: &mut Vec<InputGap>,
 ) {
@@ -45,7 +44,7 @@ pub(super) fn add(
         &mut builder,
     );
     confluent::add_clusters(&select_resources(groups, kinds::is_for_confluent), &mut builder);
-    programs::add_clients(&select_resources(groups, kinds::is_resource), model);
+    programs::add_clients(&select_resources(groups, kinds::is_operator_resource), model);
 }
 
 /// Returns the objects of `groups` that satisfy `predicate` and have a name.
@@ -55,7 +54,7 @@ fn select_resources<'m>(
 ) -> Vec<OperatorResource<'m>> {
     let mut resources = Vec::new();
     for &(deployment, group) in groups {
-        let selected = group.own.iter().filter(|object| predicate(object));
+        let selected = group.members.iter().filter(|object| predicate(object));
         resources.extend(selected.filter_map(|object| OperatorResource::new(deployment, group, object)));
     }
     resources

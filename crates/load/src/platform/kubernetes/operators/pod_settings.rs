@@ -18,7 +18,7 @@ impl PodSettings {
 
     /// Sets a value that the operator generates. Each [`HOLE`] character in `value` becomes a hole.
     pub(super) fn set(&mut self, key: impl AsRef<str>, value: impl AsRef<str>) {
-        let mut text = Text::at(self.anchor);
+        let mut text = Text::empty_at(self.anchor);
         for (index, part) in value.as_ref().split(HOLE).enumerate() {
             if index > 0 {
                 text.push_hole(self.anchor);

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::resource::{OperatorResource, ResourcesByName, config_overrides, settings_in};
 use crate::shared::prelude::*;
-use crate::shared::programs::program::by_kind;
-use crate::shared::search::variable_references::without_references;
+use crate::shared::programs::program::group_by_client_kind;
+use crate::shared::search::variable_references::replace_references_with_holes;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::neighbour::clients::ClientSetting;
@@ -98,7 +98,7 @@ impl Connection {
 
 /// Replaces template tags and `${…}` with holes, since a deployment tool or a configuration provider fills them in.
 fn placeholders_to_holes(value: &Text) -> Text {
-    without_references(&jinja::with_holes(value), "${", "}")
+    replace_references_with_holes(&jinja::replace_tags_with_holes(value), "${", "}")
 }
 
 /// Returns the connections of the program that `resource` describes, or none if it is not a client.
@@ -131,16 +131,16 @@ fn connections<'r, 'm>(
             spec.items("mirrors").iter().flat_map(|mirror| mirror_connections(spec, mirror)).collect()
         }
         "KafkaMirrorMaker" => vec![
-            Connection::new(spec.get("producer")).with_config(spec.at("producer.config"), "", PRODUCER),
+            Connection::new(spec.get("producer")).with_config(spec.lookup("producer.config"), "", PRODUCER),
             Connection::mirror_source(spec.get("consumer")).with_config(
-                spec.at("consumer.config"),
+                spec.lookup("consumer.config"),
                 "",
                 CONSUMER,
             ),
         ],
         "KafkaBridge" => {
-            let bridge = Connection::new(spec).with_config(spec.at("producer.config"), "", PRODUCER);
-            vec![bridge.with_config(spec.at("consumer.config"), "", CONSUMER)]
+            let bridge = Connection::new(spec).with_config(spec.lookup("producer.config"), "", PRODUCER);
+            vec![bridge.with_config(spec.lookup("consumer.config"), "", CONSUMER)]
         }
         _ => Vec::new(),
     }
@@ -154,7 +154,7 @@ fn worker_connection(spec: &YamlValue) -> Connection {
     } else {
         Connection {
             discovers_cluster: !spec.has("dependencies.kafka.discovery"),
-            ..Connection::new(spec.at("dependencies.kafka"))
+            ..Connection::new(spec.lookup("dependencies.kafka"))
         }
     };
     connection.with_settings(&entries, "producer.", PRODUCER).with_settings(&entries, "consumer.", CONSUMER)
@@ -172,7 +172,7 @@ fn connector_connection<'r, 'm>(
     }
 
     let namespace =
-        connector.spec.at("connectClusterRef.namespace").scalar().or(connector.namespace.as_ref());
+        connector.spec.lookup("connectClusterRef.namespace").scalar().or(connector.namespace.as_ref());
     let inherited = match workers.resolve(connector, worker_name, namespace) {
         Some(index) => worker_connection(workers.all.get(index)?.spec),
         None => Connection::new(&MISSING),
@@ -195,7 +195,7 @@ fn mirror_connections(spec: &YamlValue, mirror: &YamlValue) -> [Connection; 2] {
     let target = if spec.has("target") { spec.get("target") } else { cluster_named_by("targetCluster") };
     let source = if mirror.has("source") { mirror.get("source") } else { cluster_named_by("sourceCluster") };
 
-    let config = mirror.at("sourceConnector.config");
+    let config = mirror.lookup("sourceConnector.config");
     let to_target = Connection::new(target)
         .with_config(target.get("config"), "producer.", PRODUCER)
         .with_config(config, "producer.override.", PRODUCER);
@@ -220,7 +220,7 @@ fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connect
         None => vec![(Text::decoded("bootstrapServers", anchor), Text::hole(anchor))],
     };
     let mut client = Client::of_process(name, process_ref, (deployment, &process), bootstrap);
-    client.embedded_clients = by_kind(connection.settings);
+    client.embedded_clients = group_by_client_kind(connection.settings);
     client.output.topics.extend(connection.output_topic);
     if connection.is_mirror_source {
         client.kind = ClientKind::Consumer;
@@ -239,8 +239,11 @@ fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connect
 
 fn build_process(resource: &OperatorResource<'_>) -> Process {
     let workload = Workload::new(resource.name.clone(), None);
-    let instance =
-        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::from_workload(workload) };
+    let instance = Instance {
+        networking: Networking::Flat,
+        may_have_more_ports: true,
+        ..Instance::from_workload(workload)
+    };
     let process =
         Process::named(resource.name.clone(), resource.object.file(), Arc::new(instance), ProcessPhase::Main);
     Process { is_created_by_operator: true, ..process }

@@ -42,7 +42,7 @@ impl InstalledOperators {
         candidates: &[(Candidate, FileId)],
         objects: &KubernetesObjects,
     ) -> InstalledOperators {
-        let clusters = objects.applied(&reader.sources).filter(|(_, object)| object.is("Kafka"));
+        let clusters = objects.applied(&reader.sources).filter(|(_, object)| object.is_kind("Kafka"));
         let folders_with_clusters: HashSet<&str> =
             clusters.flat_map(|(folder, _)| path::upwards(folder)).collect();
         let mut installed = InstalledOperators { by_folder: HashMap::default() };
@@ -73,8 +73,7 @@ impl InstalledOperators {
     }
 
     /// Returns the release that the files nearest to `folder` install, or `None` if there are no such files or they disagree.
-    // RENAME release_near
-    pub(crate) fn near(&self, folder: &str) -> Option<&Text> {
+    pub(crate) fn release_near(&self, folder: &str) -> Option<&Text> {
         match path::upwards(folder).chain([""]).find_map(|ancestor| self.by_folder.get(ancestor))? {
             InstalledRelease::Unique(release) => Some(release),
             InstalledRelease::Conflicting => None,
@@ -90,12 +89,12 @@ fn releases_in_file(
     role: Role,
     file: FileId,
 ) -> Vec<Text> {
-    let scripts = reader.scripts_with(role, file, &[names.chart, "strimzi.io/install/"]);
+    let scripts = reader.scripts_mentioning(role, file, &[names.chart, "strimzi.io/install/"]);
     let commands = scripts.iter().flat_map(|script| &script.commands);
     let mut releases = Vec::from_iter(commands.filter_map(|command| release_in_command(names, command)));
 
     if role == Role::Yaml && reader.mentions(file, &[names.chart, names.image_prefix]) {
-        for root in objects.values(reader, file) {
+        for root in objects.documents_in(reader, file) {
             releases.extend(root.walk().filter_map(|(_, value)| release_in_yaml(names, value)));
         }
     }

@@ -27,22 +27,29 @@ impl<'m> OperatorResource<'m> {
         object: &'m KubernetesObject,
     ) -> Option<OperatorResource<'m>> {
         let name = object.root.text("metadata.name")?;
-        let namespace = fixed::name_of(group, object).namespace;
-        Some(OperatorResource { deployment, group, object, spec: object.root.at("spec"), name, namespace })
+        let namespace = fixed::object_identity(group, object).namespace;
+        Some(OperatorResource {
+            deployment,
+            group,
+            object,
+            spec: object.root.lookup("spec"),
+            name,
+            namespace,
+        })
     }
 
     pub(super) fn annotation(&self, name: &str) -> &'m YamlValue {
-        self.object.root.at("metadata.annotations").get(name)
+        self.object.root.lookup("metadata.annotations").get(name)
     }
 
     /// Returns the label `strimzi.io/cluster`, which names the Kafka or Connect cluster that the resource belongs to.
     pub(super) fn cluster_label(&self) -> &'m YamlValue {
-        self.object.root.at("metadata.labels").get(CLUSTER_LABEL)
+        self.object.root.lookup("metadata.labels").get(CLUSTER_LABEL)
     }
 
     /// Returns `true` if no template or patch changes the resource.
     pub(super) fn is_final(&self) -> bool {
-        self.object.is_whole() && !self.group.all.is_patched(self.object)
+        self.object.is_complete() && !self.group.context.may_be_patched(self.object)
     }
 
     /// Returns the name of the resource, qualified with its folder in the same way as the name of a node.
@@ -52,7 +59,7 @@ impl<'m> OperatorResource<'m> {
 
     /// Returns the Kafka releases that the user's options choose for the folder of the resource.
     pub(super) fn configured_kafka_version(&self) -> Option<VersionSet> {
-        self.group.all.reader.options.at([self.group.folder]).kafka_version
+        self.group.context.reader.options.for_homes([self.group.folder]).kafka_version
     }
 }
 
@@ -62,7 +69,7 @@ impl<'m> OperatorResource<'m> {
 pub(super) fn settings_in(mapping: &YamlValue) -> Vec<(Text, Text)> {
     let mut settings = Vec::new();
     for (key, value) in mapping.entries() {
-        let received = match value.parsed() {
+        let received = match value.canonical_scalar() {
             Some(_) if value.kind().is_none() => None,
             Some(text) => Some(substitution::with_holes(&text)),
             None => value.place().map(Text::hole),
@@ -95,7 +102,7 @@ pub(super) struct ResourcesByName<'r, 'm> {
 
 impl<'r, 'm> ResourcesByName<'r, 'm> {
     pub(super) fn new(resources: &'r [OperatorResource<'m>], kind: &str) -> ResourcesByName<'r, 'm> {
-        let all = Vec::from_iter(resources.iter().filter(|resource| resource.object.is(kind)));
+        let all = Vec::from_iter(resources.iter().filter(|resource| resource.object.is_kind(kind)));
         let mut by_name_and_folder: HashMap<_, Vec<usize>> = HashMap::default();
         for (index, resource) in all.iter().enumerate() {
             for folder in enclosing_folders(resource) {
@@ -165,7 +172,7 @@ fn may_refer_to(
         return false;
     }
 
-    let are_both_generated = referrer.group.made.is_some() && target.group.made.is_some();
+    let are_both_generated = referrer.group.generated.is_some() && target.group.generated.is_some();
     !are_both_generated || referrer.group.folder == target.group.folder
 }
 

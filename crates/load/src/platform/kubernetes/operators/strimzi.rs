@@ -19,10 +19,9 @@ use kraftlint_model::{
 };
 
 /// Reads the Strimzi resources of `group`, except for `Kafka` resources, which are added with their nodes once all pools are known.
-// RENAME read_resources
-pub(in super::super) fn read(group: &ObjectGroup<'_>) -> StrimziResources {
+pub(in super::super) fn read_resources(group: &ObjectGroup<'_>) -> StrimziResources {
     let mut resources = StrimziResources::default();
-    for object in group.own.iter().filter(|object| kinds::is_for_strimzi(object)) {
+    for object in group.members.iter().filter(|object| kinds::is_for_strimzi(object)) {
         let resource = StrimziObject::new(group, object);
         match object.kind.as_str() {
             "KafkaNodePool" => resources.pools.extend(resource.read_pool().map(Arc::new)),
@@ -46,7 +45,7 @@ pub(super) struct StrimziObject<'m> {
 
 impl<'m> StrimziObject<'m> {
     pub(super) fn new(group: &'m ObjectGroup<'m>, object: &'m KubernetesObject) -> StrimziObject<'m> {
-        StrimziObject { group, object, root: &object.root, is_patched: group.all.is_patched(object) }
+        StrimziObject { group, object, root: &object.root, is_patched: group.context.may_be_patched(object) }
     }
 
     fn namespace(&self) -> Option<String> {
@@ -55,11 +54,11 @@ impl<'m> StrimziObject<'m> {
 
     /// Returns the name of the Kafka or Connect cluster that the resource belongs to.
     fn cluster_label(&self) -> Option<Text> {
-        self.root.at("metadata.labels").get(CLUSTER_LABEL).scalar().cloned()
+        self.root.lookup("metadata.labels").get(CLUSTER_LABEL).scalar().cloned()
     }
 
     fn annotation(&self, name: &str) -> Option<&Text> {
-        self.root.at("metadata.annotations").get(name).scalar()
+        self.root.lookup("metadata.annotations").get(name).scalar()
     }
 
     /// Returns `true` if the manifest is neither patched nor a template.
@@ -69,14 +68,18 @@ impl<'m> StrimziObject<'m> {
 
     /// Returns `true` if a kustomization or `kubectl annotate` may add annotations.
     fn may_get_annotations(&self) -> bool {
-        let manifests = self.group.all;
-        manifests.overlays.of([self.object.file()]).iter().any(|overlay| overlay.adds_annotations)
-            || manifests.commands.have(&["annotate"], self.object)
+        let manifests = self.group.context;
+        manifests
+            .overlays
+            .including_files([self.object.file()])
+            .iter()
+            .any(|overlay| overlay.adds_annotations)
+            || manifests.scripts.has_kubectl_call(&["annotate"], self.object)
     }
 
     /// Reads a `Kafka` resource. Its node, pools, details and clients are filled in later.
     pub(super) fn read_cluster(&self, name: Text) -> StrimziCluster {
-        let kafka = self.root.at("spec.kafka");
+        let kafka = self.root.lookup("spec.kafka");
         let rebalance_modes = self.root.items("spec.cruiseControl.autoRebalance");
         let skip_check = self.annotation("strimzi.io/skip-broker-scaledown-check");
         let mode = self.annotation("strimzi.io/kraft");
@@ -87,15 +90,15 @@ impl<'m> StrimziObject<'m> {
             pools: Vec::new(),
             owns_pools: false,
             details: StrimziDetails::default(),
-            api: self.api_version_without_group(),
+            api_version: self.api_version_without_group(),
             version: kafka.text("version"),
             metadata_version: kafka.text("metadataVersion"),
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
-            object: fixed::name_of(self.group, self.object),
+            object: fixed::object_identity(self.group, self.object),
             drains_brokers: rebalance_modes.iter().any(|entry| entry.str("mode") == "remove-brokers"),
             skips_scale_down_check: skip_check.is_some_and(|value| value.as_str() == "true"),
-            config: settings_in(kafka.at("config")),
+            config: settings_in(kafka.lookup("config")),
             has_kraft_annotations: mode.is_some() && self.annotation("strimzi.io/node-pools").is_some(),
             may_get_annotations: !self.is_final() || self.may_get_annotations(),
             has_zookeeper: self.root.has("spec.zookeeper"),
@@ -103,23 +106,23 @@ impl<'m> StrimziObject<'m> {
             kraft_annotation: mode.cloned(),
             authorization: kafka.has("authorization").then(authorization_type),
             super_users: kafka.texts("authorization.superUsers"),
-            operator: self.group.all.strimzi.near(self.group.folder).cloned(),
+            operator_version: self.group.context.strimzi.release_near(self.group.folder).cloned(),
             clients: Default::default(),
             is_patched: self.is_patched,
-            is_unpatched: self.is_final(),
+            is_applied_as_written: self.is_final(),
             name,
         }
     }
 
     /// Returns `v1beta2` for `apiVersion: kafka.strimzi.io/v1beta2`.
     fn api_version_without_group(&self) -> Option<Text> {
-        let (_, version) = self.root.at("apiVersion").scalar()?.slice().split_once(b'/')?;
+        let (_, version) = self.root.lookup("apiVersion").scalar()?.slice().split_once(b'/')?;
         Some(version.to_text())
     }
 
     /// Reads a `KafkaNodePool` resource. Returns `None` if it has no roles, no name or no cluster label.
     pub(super) fn read_pool(&self) -> Option<NodePool> {
-        let spec = self.root.at("spec");
+        let spec = self.root.lookup("spec");
         if !spec.has("roles") {
             return None;
         }
@@ -137,19 +140,19 @@ impl<'m> StrimziObject<'m> {
 
         let name = Text::decoded("kafka", cluster_name.span());
         let roles = vec![Text::decoded("broker", cluster_name.span())];
-        Some(self.pool_from_spec(self.root.at("spec.kafka"), name, cluster_name.clone(), roles))
+        Some(self.pool_from_spec(self.root.lookup("spec.kafka"), name, cluster_name.clone(), roles))
     }
 
     fn pool_from_spec(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
-        let may_patch_storage = self.group.all.may_set(self.object, "storage");
+        let may_patch_storage = self.group.context.may_set_key(self.object, "storage");
         NodePool {
             name,
             cluster,
             folder: self.group.folder.to_owned(),
-            object: fixed::name_of(self.group, self.object),
-            storage: if may_patch_storage { None } else { fixed::of_pool(spec.at("storage")) },
-            has_claims: spec.at("storage").texts_with("persistent-claim").next().is_some(),
-            has_open_size: roles.is_empty() || self.has_uncertain_roles(spec) || self.may_be_scaled(),
+            object: fixed::object_identity(self.group, self.object),
+            storage: if may_patch_storage { None } else { fixed::pool_storage(spec.lookup("storage")) },
+            has_claims: spec.lookup("storage").scalars_containing("persistent-claim").next().is_some(),
+            has_unknown_size: roles.is_empty() || self.has_uncertain_roles(spec) || self.may_be_scaled(),
             replicas: spec.text("replicas"),
             roles,
             ephemeral: spec.text("storage.type").filter(|kind| kind.as_str() == "ephemeral"),
@@ -160,20 +163,20 @@ impl<'m> StrimziObject<'m> {
 
     /// Returns `true` if the pool's `roles` have an unknown part, or a patch may set them.
     fn has_uncertain_roles(&self, spec: &YamlValue) -> bool {
-        fixed::uniform(spec.at("roles"), &self.object.kind).known().is_none()
-            || self.group.all.may_set(self.object, "roles")
+        fixed::canonical_text(spec.lookup("roles"), &self.object.kind).known_str().is_none()
+            || self.group.context.may_set_key(self.object, "roles")
     }
 
     /// Returns `true` if a kustomization, a patch or `kubectl scale` may change the number of replicas.
     fn may_be_scaled(&self) -> bool {
-        let (manifests, object) = (self.group.all, self.object);
-        manifests.overlays.of([object.file()]).iter().any(|overlay| overlay.may_scale(object))
-            || manifests.may_set(object, "replicas")
-            || manifests.commands.have(&["scale"], object)
+        let (manifests, object) = (self.group.context, self.object);
+        manifests.overlays.including_files([object.file()]).iter().any(|overlay| overlay.may_scale(object))
+            || manifests.may_set_key(object, "replicas")
+            || manifests.scripts.has_kubectl_call(&["scale"], object)
     }
 
     fn read_topic_or_user(&self) -> Option<TopicOrUser> {
-        let spec = self.root.at("spec");
+        let spec = self.root.lookup("spec");
         let has_acls = !spec.items("authorization.acls").is_empty();
         Some(TopicOrUser {
             name: spec.text("topicName").or_else(|| self.root.text("metadata.name"))?,
@@ -188,14 +191,14 @@ impl<'m> StrimziObject<'m> {
 
     /// Reads a `KafkaConnect` resource.
     fn read_worker(&self) -> StrimziWorker {
-        let setting = |key: &str| self.root.at("spec.config").get(key).scalar().cloned();
+        let setting = |key: &str| self.root.lookup("spec.config").get(key).scalar().cloned();
         let factor_keys =
             ["config", "offset", "status"].map(|topic| format!("{topic}.storage.replication.factor"));
         let uses_connector_resources = self
             .annotation("strimzi.io/use-connector-resources")
             .is_some_and(|value| value.as_str() != "false");
         StrimziWorker {
-            name: self.object.title(),
+            name: self.object.name_text(),
             namespace: self.namespace(),
             servers: self.root.text("spec.bootstrapServers"),
             uses_connector_resources: uses_connector_resources || self.may_get_annotations(),
@@ -215,7 +218,7 @@ impl<'m> StrimziObject<'m> {
 
     /// Reads the cluster aliases that a `KafkaMirrorMaker2` resource defines and uses.
     fn read_mirror(&self) -> StrimziMirror {
-        let spec = self.root.at("spec");
+        let spec = self.root.lookup("spec");
         let field_of_items =
             |list: &str, key: &'static str| spec.items(list).iter().filter_map(move |item| item.text(key));
         let used_aliases = spec
@@ -241,16 +244,16 @@ fn read_listeners(entries: &[YamlValue]) -> Option<Vec<StrimziListener>> {
 
 /// Reads one listener. Returns `None` if its `type`, `port` or `tls` is missing or unknown.
 fn read_listener(entry: &YamlValue) -> Option<StrimziListener> {
-    let configuration = entry.at("configuration");
+    let configuration = entry.lookup("configuration");
     let sections =
-        [configuration, configuration.at("bootstrap")].into_iter().chain(configuration.items("brokers"));
+        [configuration, configuration.lookup("bootstrap")].into_iter().chain(configuration.items("brokers"));
     Some(StrimziListener {
-        name: entry.text("name").filter(|name| !substitution::is_in(name.as_str())),
-        kind: entry.text("type").filter(|kind| !substitution::is_in(kind.as_str()))?,
+        name: entry.text("name").filter(|name| !substitution::has_placeholder(name.as_str())),
+        kind: entry.text("type").filter(|kind| !substitution::has_placeholder(kind.as_str()))?,
         options: sections.flat_map(YamlValue::entries).map(|(key, _)| key.clone()).collect(),
         number: entry.port("port")?,
         port: entry.text("port")?,
-        has_tls: schema::boolean(entry.str("tls"))?,
+        has_tls: schema::parse_yaml_boolean(entry.str("tls"))?,
         authentication: entry.text("authentication.type"),
     })
 }

@@ -11,8 +11,7 @@ use kraftlint_model::{StrimziClient, StrimziClientResource, StrimziCluster};
 const SERVICE_SUFFIX: &str = "-kafka-bootstrap";
 
 /// Gives each cluster the addresses in YAML files that have its name. If there is only one cluster, it gets all addresses.
-// RENAME assign_to_clusters
-pub(in super::super) fn add(
+pub(in super::super) fn assign_to_clusters(
     reader: &Reader<'_>,
     objects: &KubernetesObjects,
     candidates: &[(Candidate, FileId)],
@@ -30,7 +29,7 @@ pub(in super::super) fn add(
         if candidate.role != Role::Yaml || !reader.mentions(*file, &[SERVICE_SUFFIX]) {
             continue;
         }
-        for root in objects.values(reader, *file).iter().filter(|root| !is_strimzi_component(root)) {
+        for root in objects.documents_in(reader, *file).iter().filter(|root| !is_strimzi_component(root)) {
             for client in clients_in(root) {
                 groups.entry(group_key(&client.cluster)).or_default().push(client);
             }
@@ -46,7 +45,7 @@ pub(in super::super) fn add(
 
 /// Returns `true` if a document deploys one of Strimzi's own operators, which have the certificates for the reserved ports.
 fn is_strimzi_component(root: &YamlValue) -> bool {
-    root.texts_with("STRIMZI_").next().is_some()
+    root.scalars_containing("STRIMZI_").next().is_some()
 }
 
 /// Returns a client for each address of a bootstrap Service in the scalars of a document.
@@ -107,10 +106,10 @@ fn client_resource(root: &YamlValue, servers: &Text) -> Option<StrimziClientReso
         return None;
     }
 
-    let spec = root.at("spec");
-    let mirror_sources = spec.items("mirrors").iter().map(|mirror| mirror.at("source"));
+    let spec = root.lookup("spec");
+    let mirror_sources = spec.items("mirrors").iter().map(|mirror| mirror.lookup("source"));
     let mut sections =
-        [spec, spec.at("target")].into_iter().chain(spec.items("clusters")).chain(mirror_sources);
+        [spec, spec.lookup("target")].into_iter().chain(spec.items("clusters")).chain(mirror_sources);
     let section = sections.find(|section| section.span("bootstrapServers") == Some(servers.place()))?;
     Some(StrimziClientResource {
         name: root.str("metadata.name").to_owned(),

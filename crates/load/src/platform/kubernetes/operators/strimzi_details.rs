@@ -4,7 +4,7 @@ use super::resource::OperatorResource;
 use super::strimzi_pools::{ClusterPool, ClusterPools};
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::kubernetes::strimzi_details::{
-    BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
+    BrokerEntry, ListenerHosts, MissingStorageField, StorageField, StrimziDetails,
 };
 
 /// Reads the details of `cluster` and its `pools`, skipping resources that a template or a patch may change.
@@ -17,10 +17,10 @@ pub(super) fn read_details(cluster: &OperatorResource<'_>, pools: &ClusterPools<
 
     for ClusterPool { resource, pool } in &pools.all {
         if resource.is_final()
-            && let Some((section, field)) = missing_storage_field(resource.spec.at("storage"))
+            && let Some((section, field)) = missing_storage_field(resource.spec.lookup("storage"))
             && let Some(storage_type) = section.text("type")
         {
-            details.storage_gaps.push(StorageGap {
+            details.missing_storage_fields.push(MissingStorageField {
                 pool: pool.name.clone(),
                 place: storage_type.span(),
                 field,
@@ -32,8 +32,8 @@ pub(super) fn read_details(cluster: &OperatorResource<'_>, pools: &ClusterPools<
 
 /// Returns which hosts a listener configures, or `None` if a section is a placeholder, or the port or a broker id is not a number.
 fn listener_hosts(listener: &YamlValue) -> Option<ListenerHosts> {
-    let configuration = listener.at("configuration");
-    let sections = [configuration, configuration.at("bootstrap"), configuration.at("brokers")];
+    let configuration = listener.lookup("configuration");
+    let sections = [configuration, configuration.lookup("bootstrap"), configuration.lookup("brokers")];
     if sections.into_iter().any(is_placeholder) {
         return None;
     }
@@ -57,7 +57,7 @@ fn missing_storage_field(storage: &YamlValue) -> Option<(&YamlValue, StorageFiel
         return is_claim_without_size(storage).then_some((storage, StorageField::Size));
     }
 
-    let volumes = storage.at("volumes");
+    let volumes = storage.lookup("volumes");
     if volumes.list().is_empty() && !is_placeholder(volumes) {
         return Some((storage, StorageField::Volumes));
     }

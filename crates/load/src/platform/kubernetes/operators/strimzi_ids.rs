@@ -50,7 +50,7 @@ fn preferred_ids(ClusterPool { resource, pool }: &ClusterPool<'_, '_>) -> Option
 
 /// Returns the number of pods in `pool`, if it is certain and at most [`MAX_PODS`].
 pub(super) fn pool_size(pool: &NodePool) -> Option<u32> {
-    pool.replicas.as_ref()?.number().filter(|size| !pool.has_open_size && *size <= MAX_PODS)
+    pool.replicas.as_ref()?.number().filter(|size| !pool.has_unknown_size && *size <= MAX_PODS)
 }
 
 /// Returns the ids that a pool gives up first when it shrinks.

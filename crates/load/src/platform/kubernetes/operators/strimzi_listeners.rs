@@ -93,7 +93,7 @@ impl StrimziNodeListeners<'_> {
             let name = format!("{}-{port}", listener.str("name").to_uppercase());
             // Keys such as `advertisedHost` and `advertisedPort` replace the pod's own address.
             let overrides_address =
-                listener.at("configuration").walk().any(|(key, _)| key.starts_with("advertised"));
+                listener.lookup("configuration").walk().any(|(key, _)| key.starts_with("advertised"));
             lists.opened.push(format!("{name}://0.0.0.0:{port}"));
             lists.advertised.push(if listener.str("type") == "internal" && !overrides_address {
                 format!("{name}://{}:{port}", self.host)

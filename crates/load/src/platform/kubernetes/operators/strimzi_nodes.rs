@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::super::applied::without_kustomize::OtherAppliers;
+use super::super::applied::without_kustomize::NonKustomizeAppliers;
 use super::kept_ids::RunningNodes;
 use super::lost_pools::{find_lost_pools, unlabelled_pools_by_cluster};
 use super::members::{OperatorClusterPods, OperatorNodeBuilder};
@@ -19,12 +19,12 @@ use kraftlint_model::{Operator, Platform, StrimziCluster};
 /// Adds the clusters among `resources`, with their nodes and topics.
 pub(super) fn add_clusters(
     resources: &[OperatorResource<'_>],
-    other_appliers: &OtherAppliers<'_>,
+    other_appliers: &NonKustomizeAppliers<'_>,
     builder: &mut OperatorNodeBuilder<'_>,
 ) {
     let clusters = ResourcesByName::new(resources, "Kafka");
     let earlier_model =
-        resources.first().and_then(|resource| Some(resource.group.all.reader.options.earlier?.model));
+        resources.first().and_then(|resource| Some(resource.group.context.reader.options.earlier?.model));
     let running = RunningNodes::new(earlier_model);
     let pools_by_cluster = assign_pools(resources, &clusters);
     let unlabelled_by_cluster = unlabelled_pools_by_cluster(resources, &clusters);
@@ -41,11 +41,11 @@ pub(super) fn add_clusters(
         first_nodes.push(cluster.node);
 
         let lost_pools = find_lost_pools(kafka, &pools, &unlabelled, other_appliers);
-        cluster.details = StrimziDetails { lost_pools, ..read_details(kafka, &pools) };
+        cluster.details = StrimziDetails { omitted_pools: lost_pools, ..read_details(kafka, &pools) };
         record_cluster(kafka, cluster, builder.model);
     }
 
-    for topic in resources.iter().filter(|resource| resource.object.is("KafkaTopic")) {
+    for topic in resources.iter().filter(|resource| resource.object.is_kind("KafkaTopic")) {
         let cluster_index = clusters.resolve(topic, topic.cluster_label().as_str(), topic.namespace.as_ref());
         let owner = cluster_index.and_then(|index| first_nodes.get(index)).copied();
         topics::add_topic(topic, Operator::Strimzi, owner, builder.model);
@@ -88,6 +88,6 @@ fn record_cluster(kafka: &OperatorResource<'_>, cluster: StrimziCluster, model: 
 /// Returns `true` if a `Kafka` resource is not itself a patch, does not use ZooKeeper, and no patch may change that or its release.
 fn patches_keep_version_and_mode(OperatorResource { group, object, .. }: &OperatorResource<'_>) -> bool {
     let may_change =
-        ["version", "image", "zookeeper", "$patch"].iter().any(|key| group.all.may_set(object, key));
-    !may_change && !group.all.overlays.is_patch(object) && !object.root.has("spec.zookeeper")
+        ["version", "image", "zookeeper", "$patch"].iter().any(|key| group.context.may_set_key(object, key));
+    !may_change && !group.context.overlays.is_patch(object) && !object.root.has("spec.zookeeper")
 }

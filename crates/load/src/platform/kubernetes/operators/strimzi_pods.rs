@@ -36,7 +36,7 @@ impl<'c> StrimziPodFactory<'c> {
         StrimziPodFactory {
             resource,
             cluster,
-            kafka_spec: resource.spec.at("kafka"),
+            kafka_spec: resource.spec.lookup("kafka"),
             release: kafka_release(cluster),
         }
     }
@@ -139,9 +139,9 @@ impl<'c> StrimziPodFactory<'c> {
         let pool = node.pool;
         // A pool inherits the resources and JVM options of its cluster, unless it has its own.
         let section = |key: &str| {
-            if node.pool_spec.has(key) { node.pool_spec.at(key) } else { self.kafka_spec.at(key) }
+            if node.pool_spec.has(key) { node.pool_spec.lookup(key) } else { self.kafka_spec.lookup(key) }
         };
-        let is_final = self.cluster.is_unpatched && !pool.is_patched;
+        let is_final = self.cluster.is_applied_as_written && !pool.is_patched;
         OperatorPod {
             pool: pool.name.as_str().to_owned(),
             ordinal: node.ordinal,
@@ -306,17 +306,17 @@ fn kafka_release(cluster: &StrimziCluster) -> OperatorPodRelease {
     }
 
     // The operators that serve the API `v1` only run Kafka 4.0 or later.
-    let is_v1 = cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1");
+    let is_v1 = cluster.api_version.as_ref().is_some_and(|api| api.as_str() == "v1");
     let versions = if is_v1 { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
     OperatorPodRelease { versions, named_by: None }
 }
 
 /// Returns the newest Kafka release of the installed operator, unless a template or a patch may choose another.
 fn operator_default_version(cluster: &StrimziCluster) -> Option<VersionSet> {
-    if !cluster.is_unpatched {
+    if !cluster.is_applied_as_written {
         return None;
     }
-    let operator = StrimziRelease::named(cluster.operator.as_ref()?.as_str())?;
+    let operator = StrimziRelease::named(cluster.operator_version.as_ref()?.as_str())?;
     Some(VersionSet::parse(operator.kafka_releases().last()?))
 }
 

@@ -29,7 +29,7 @@ pub(super) fn assign_pools<'r, 'm>(
     clusters: &ResourcesByName<'r, 'm>,
 ) -> Vec<ClusterPools<'r, 'm>> {
     let mut pools_by_cluster = vec![ClusterPools::default(); clusters.all.len()];
-    for resource in resources.iter().filter(|resource| resource.object.is("KafkaNodePool")) {
+    for resource in resources.iter().filter(|resource| resource.object.is_kind("KafkaNodePool")) {
         let Some(pool) = StrimziObject::new(resource.group, resource.object).read_pool().map(Arc::new) else {
             continue;
         };
@@ -45,7 +45,7 @@ pub(super) fn assign_pools<'r, 'm>(
 
     for (pools, cluster) in pools_by_cluster.iter_mut().zip(&clusters.all) {
         keep_nearest_of_each_name(pools, cluster);
-        pools.is_ambiguous |= pools.all.iter().any(|entry| entry.pool.object.name.known().is_none());
+        pools.is_ambiguous |= pools.all.iter().any(|entry| entry.pool.object.name.known_str().is_none());
     }
     pools_by_cluster
 }
@@ -56,7 +56,7 @@ fn keep_nearest_of_each_name(pools: &mut ClusterPools<'_, '_>, cluster: &Operato
     pools.all.order_by_key(|entry| {
         let resource = entry.resource;
         let is_in_other_file = resource.object.file() != cluster.object.file();
-        let shared_path_length = path::common(resource.group.folder, cluster.group.folder).len();
+        let shared_path_length = path::common_folder(resource.group.folder, cluster.group.folder).len();
         (resource.name.as_str(), is_in_other_file, Reverse(shared_path_length), resource.group.folder.len())
     });
     pools.all.dedup_by_key(|entry| entry.resource.name.as_str());

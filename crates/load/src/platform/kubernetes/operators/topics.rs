@@ -30,7 +30,7 @@ pub(super) fn add_topic(
         });
     }
 
-    if !resource.group.all.overlays.is_patch(resource.object) {
+    if !resource.group.context.overlays.is_patch(resource.object) {
         model.topic_resources.push(topic);
     }
 }
@@ -53,7 +53,7 @@ fn read_topic(resource: &OperatorResource<'_>, operator: Operator, owner: Option
         Operator::Confluent => true,
     };
 
-    let object_name = fixed::uniform(resource.object.root.at("metadata.name"), &resource.name);
+    let object_name = fixed::canonical_text(resource.object.root.lookup("metadata.name"), &resource.name);
     TopicResource {
         operator,
         object: ObjectName { name: object_name, namespace: resource.namespace.clone() },
@@ -63,7 +63,7 @@ fn read_topic(resource: &OperatorResource<'_>, operator: Operator, owner: Option
         cluster,
         owner,
         partitions: spec.text(partitions_key),
-        configs: settings_in(spec.at(config_key)),
+        configs: settings_in(spec.lookup(config_key)),
         is_managed,
         is_unpatched: resource.is_final(),
     }

@@ -24,8 +24,9 @@ pub(super) fn read_container<'m>(
 
     process.image = container.text("image");
     process.build = workload::image_build(workload.group, container).cloned().map(Box::new);
-    process.entrypoint = container.words("command").map(|command| expand_command(command, &environment));
-    process.command = container.words("args").map(|args| expand_command(args, &environment));
+    process.entrypoint =
+        container.command_words("command").map(|command| expand_command(command, &environment));
+    process.command = container.command_words("args").map(|args| expand_command(args, &environment));
 
     let mounted_volumes = || volumes::mounted_in(workload, container);
     process.mounts = mounted_volumes().flat_map(MountedVolume::into_mounts).collect();
@@ -48,7 +49,7 @@ pub(super) fn read_container<'m>(
         is_kafka && process.build.is_none() && workload::has_custom_entrypoint(workload.group, container);
     hidden_settings::hide_reassigned_values(&process, &mut environment.variables, has_unread_entrypoint);
     process.environment = environment.variables;
-    bitnami::prepare(workload, &mut process);
+    bitnami::apply_start_scripts(workload, &mut process);
 
     let has_hidden_settings = hidden_settings::may_exist(workload, &process, is_kafka);
     if has_hidden_settings || !environment.is_complete {
@@ -65,7 +66,7 @@ fn expand_command(command: CommandWords, environment: &PodEnvironment) -> Comman
 }
 
 fn expand_word(word: &Text, environment: &PodEnvironment) -> Text {
-    let word = jinja::with_holes(&environment.expand_references(word));
+    let word = jinja::replace_tags_with_holes(&environment.expand_references(word));
     // Only a word such as `node.id=${ID}` is searched for placeholders. In a script, `${ID}` is a shell variable.
     let is_setting = word.as_str().contains('=') && !word.as_str().contains(char::is_whitespace);
     if !is_setting {
@@ -102,7 +103,7 @@ fn runtime_names<'m>(workload: &'m WorkloadObject<'m>, environment: &[Variable])
 
     let mut names = HashSet::default();
     for text in texts {
-        let without_comments = comments::blank("script.sh", text.as_str());
+        let without_comments = comments::blank_comments("script.sh", text.as_str());
         names.extend(without_comments.split(|c| !substitution::is_name_char(c)).map(str::to_owned));
     }
 
@@ -118,7 +119,8 @@ fn runtime_names<'m>(workload: &'m WorkloadObject<'m>, environment: &[Variable])
 fn run_as_user(pod_spec: &YamlValue, container: &YamlValue) -> Option<Text> {
     // The container's `securityContext` overrides that of the pod.
     let security_option = |key: &str| {
-        let mut values = [container, pod_spec].into_iter().map(|parent| parent.at("securityContext").at(key));
+        let mut values =
+            [container, pod_spec].into_iter().map(|parent| parent.lookup("securityContext").lookup(key));
         values.find(|value| value.place().is_some())
     };
     let user = security_option("runAsUser")?.scalar()?;

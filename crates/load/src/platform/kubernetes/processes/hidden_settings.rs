@@ -15,7 +15,7 @@ pub(super) fn may_exist(workload: &WorkloadObject<'_>, process: &Process, is_kaf
     // For programs other than Kafka, every patch is assumed to matter, because it may change one of their ConfigMaps.
     let mut overlays = workload.group.patching_overlays();
     let may_be_patched = overlays.any(|overlay| !is_kafka || overlay.may_change_node(process.name.as_str()));
-    !workload.object.is_whole() || may_be_patched || (is_kafka && !is_startup_fully_visible(process))
+    !workload.object.is_complete() || may_be_patched || (is_kafka && !is_startup_fully_visible(process))
 }
 
 /// Returns the gap that explains why the variables of `container` are incomplete, or `None` if it has no `image` to point to.
@@ -24,7 +24,7 @@ pub(super) fn environment_gap(
     container: &YamlValue,
     has_hidden_settings: bool,
 ) -> Option<InputGap> {
-    let (cause, reason) = if workload.is_broken && !workload.is_template {
+    let (cause, reason) = if workload.has_syntax_error && !workload.is_template {
         (GapCause::PartialFile, "its file is not valid YAML")
     } else if !has_hidden_settings && container.has("envFrom") {
         (GapCause::UnreadEnvFrom, "it takes variables from a ConfigMap or Secret that was not read")

@@ -13,7 +13,7 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use container::read_container;
 use kraftlint_model::{Endpoint, EndpointKind, Instance, Networking, ProcessPhase, Workload};
-use kraftlint_reading::budget::beyond;
+use kraftlint_reading::budget::over_limit_gap;
 
 /// Whether an autoscaler changes the number of a workload's pods.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,9 +42,9 @@ pub(super) fn read_by_pod<'m>(
     };
 
     let bytes_per_pod = || copies::bytes_of_process(&main_process(workload, &new_instance(None)));
-    if let Err(limit) = copies::afford(group.all.budget, ordinals.len(), bytes_per_pod) {
+    if let Err(limit) = copies::charge_for_copies(group.context.budget, ordinals.len(), bytes_per_pod) {
         let place = object.root.span("spec.replicas").unwrap_or(name.span());
-        gaps.push(beyond(limit, place, "the pods of this StatefulSet were not checked individually"));
+        gaps.push(over_limit_gap(limit, place, "the pods of this StatefulSet were not checked individually"));
         ordinals = vec![None];
     }
 
@@ -72,7 +72,7 @@ fn replica_count(workload: &WorkloadObject<'_>, scaling: Scaling) -> Option<Text
 fn add_networking<'m>(workload: &WorkloadObject<'m>, services: &GroupServices<'m>, instance: &mut Instance) {
     let WorkloadObject { object, name, spec, .. } = workload;
     // Services, not the pod, decide which ports are published.
-    instance.ports_incomplete = true;
+    instance.may_have_more_ports = true;
     if spec.is_true("hostNetwork") {
         instance.networking = Networking::Host(Text::decoded("host", name.span()));
     } else {
@@ -96,7 +96,7 @@ fn main_process<'m>(workload: &'m WorkloadObject<'m>, instance: &Arc<Instance>) 
     let mut process = read_container(workload, main, new_process(ProcessPhase::Main));
     if is_kafka(group, main) && !group.has_patches() {
         let init_containers = spec.items("initContainers").iter().filter(|container| !is_sidecar(container));
-        process.preparations = init_containers
+        process.init_containers = init_containers
             .map(|container| read_container(workload, container, new_process(ProcessPhase::Init)))
             .collect();
     }

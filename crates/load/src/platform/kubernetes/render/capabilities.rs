@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::charts::deploy_kafka;
+use super::super::charts::files_deploy_kafka;
 use super::package::ChartPackage;
 use super::template::{self, TemplatePart};
 use super::values::{self, ChartValues};
@@ -47,7 +47,7 @@ pub(super) fn queries_hiding_nodes(
         let values = ChartValues::new(values::nested(&defaults, chart_keys));
         for (name, file) in package.files_with_prefix(format!("{folder}/templates/")) {
             let is_manifest = !path::file_name(name).starts_with('_') && name != "NOTES.txt";
-            if is_manifest && !rendered_templates.contains(&file) && deploy_kafka(reader, &[file]) {
+            if is_manifest && !rendered_templates.contains(&file) && files_deploy_kafka(reader, &[file]) {
                 queries.extend(first_query(&template::file_text(&reader.sources, file), &patterns, &values));
             }
         }

@@ -1,7 +1,7 @@
 //! Renders each release of each Helm chart that deploys Kafka, and records what could not be rendered.
 
-use super::super::applied::releases::ReleasesInFiles;
-use super::super::charts::{ChartFolder, ChartFolders, deploy_kafka};
+use super::super::applied::releases::ReleaseNameResolver;
+use super::super::charts::{ChartFolder, ChartFolders, files_deploy_kafka};
 use super::super::dependencies::is_bitnami_kafka;
 use super::super::installs::{ChartInstall, slips};
 use super::super::objects::GeneratedObjects;
@@ -19,7 +19,7 @@ pub(super) fn render(
     tools: &mut RenderTools<'_>,
     charts: &ChartFolders,
     installs: Vec<ChartInstall>,
-    release_names: &mut ReleasesInFiles<'_>,
+    release_names: &mut ReleaseNameResolver<'_>,
     results: &mut RenderResults,
 ) -> Vec<GeneratedObjects> {
     let plans = plan_charts(reader, charts, installs, release_names, results);
@@ -42,16 +42,18 @@ fn plan_charts(
     reader: &mut Reader<'_>,
     charts: &ChartFolders,
     installs: Vec<ChartInstall>,
-    release_names: &mut ReleasesInFiles<'_>,
+    release_names: &mut ReleaseNameResolver<'_>,
     results: &mut RenderResults,
 ) -> Vec<ChartPlan> {
     let mut installs_by_chart = releases::group_by_chart(charts, installs);
     let mut discovered_paths = Vec::new();
     let mut plans = Vec::new();
-    for (chart, anchor) in charts.to_install(reader.options.releases) {
+    for (chart, anchor) in charts.charts_to_render(reader.options.releases) {
         let installs = installs_by_chart.remove(&chart.folder).unwrap_or_default();
-        results.tried.extend(installs.iter().map(|install| install.place.file).chain([chart.file]));
-        results.tried.extend(charts.inside(chart).map(|subchart| subchart.file));
+        results
+            .attempted_files
+            .extend(installs.iter().map(|install| install.place.file).chain([chart.chart_yaml]));
+        results.attempted_files.extend(charts.subcharts(chart).map(|subchart| subchart.chart_yaml));
 
         let mut package = ChartPackage::default();
         let collected = package.collect(reader, &mut discovered_paths, &chart.folder);
@@ -88,8 +90,11 @@ fn find_releases(
     let defaults = package.default_values(reader);
     let mut renderable = Vec::new();
     for install in installs {
-        slips::of_install(reader, &install);
-        match install.hidden.or_else(|| releases::find_non_string_hole(&install.written, &defaults)) {
+        slips::record_for_install(reader, &install);
+        match install
+            .unreadable_values
+            .or_else(|| releases::find_non_string_hole(&install.raw_values, &defaults))
+        {
             Some(place) => {
                 results.add_failure(place, "installation", "its values are not known".to_owned(), &[])
             }
@@ -126,7 +131,7 @@ impl ChartPlan {
         let mut object_sets = Vec::new();
         let mut failures = Vec::new();
         for release in std::mem::take(&mut self.releases) {
-            slips::of_files(reader, &release.values_files);
+            slips::record_for_files(reader, &release.values_files);
             let first_attempt = outcomes.take(helm::pass_count(&self.package, &release)).collect();
             let outputs = self.retry_without_failing_templates(reader, tools, &release, first_attempt);
 
@@ -196,7 +201,7 @@ impl ChartPlan {
         missing::report_omissions(reader, package, &values, results);
         if release.uses_guessed_name(reader, package) {
             if let Some(span) = release.find_mismatched_pod_name(reader, package) {
-                results.other_names.insert(generated.folder.clone(), span);
+                results.mismatched_pod_names.insert(generated.folder.clone(), span);
             }
             results.guessed_names.insert(generated.folder.clone(), release.name.clone());
         }
@@ -238,7 +243,7 @@ impl ChartPlan {
             .chart_folders
             .values()
             .filter_map(|folder| package.files.get(&path::child(folder, "Chart.yaml")));
-        results.with_bitnami.extend(chart_files.filter(|file| !incomplete.contains(file)));
+        results.charts_not_missing_bitnami.extend(chart_files.filter(|file| !incomplete.contains(file)));
     }
 
     /// Reports the conditions that query the cluster in templates whose Kafka nodes are in none of the `object_sets`.
@@ -249,7 +254,7 @@ impl ChartPlan {
         results: &mut RenderResults,
     ) {
         let outputs = object_sets.iter().flat_map(|set| &set.objects).map(|object| object.file());
-        let outputs_with_nodes = outputs.filter(|file| deploy_kafka(reader, &[*file]));
+        let outputs_with_nodes = outputs.filter(|file| files_deploy_kafka(reader, &[*file]));
         let rendered_templates = outputs_with_nodes.map(|file| reader.sources.template_of(file)).collect();
 
         for place in capabilities::queries_hiding_nodes(reader, &self.package, &rendered_templates) {

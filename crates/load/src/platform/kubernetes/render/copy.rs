@@ -87,5 +87,5 @@ pub(super) fn size_on_disk(bytes: &[u8]) -> usize {
 
 /// Returns the contents of a file in its original encoding.
 pub(super) fn file_bytes(sources: &Sources, file: FileId) -> Vec<u8> {
-    sources.file(file).content().to_disk()
+    sources.file(file).content().to_disk_bytes()
 }

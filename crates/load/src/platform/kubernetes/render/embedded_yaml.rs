@@ -31,7 +31,7 @@ fn relocate_value(value: YamlValue, outer: &Text) -> YamlValue {
 
 /// Converts the spans of `inner` line by line, because indentation separates the lines in the file.
 fn relocate_text(inner: &Text, outer: &Text) -> Text {
-    let mut text = Text::at(relocate_span(inner.place(), outer));
+    let mut text = Text::empty_at(relocate_span(inner.place(), outer));
     for (index, line) in inner.slice().split(b'\n').enumerate() {
         let span = relocate_span(line.span(), outer);
         let separator = if index == 0 { "" } else { "\n" };

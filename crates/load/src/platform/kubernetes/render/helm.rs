@@ -31,7 +31,7 @@ pub(super) fn job(sources: &Sources, package: &ChartPackage, release: &ReleaseWi
     }
 
     let from_files = release.values_files.iter().map(|file| copy::file_bytes(sources, *file));
-    let inline = release.inline_install.iter().map(|install| values::serialize(&install.written, pass));
+    let inline = release.inline_install.iter().map(|install| values::serialize(&install.raw_values, pass));
     let values_contents = Vec::from_iter(from_files.chain(inline));
     let values_paths = Vec::from_iter((1..=values_contents.len()).map(values::name_in_copy));
     files.extend(values_paths.iter().cloned().zip(values_contents));
@@ -71,12 +71,12 @@ pub(super) fn read_outputs(
     let by_template = add_documents(reader, package, release, chart_file, &documents, &mut generated);
 
     if holes_may_be_stable(reader, package, release) {
-        generated.redrawn.clear();
+        generated.random_values.clear();
     }
     if release.namespace.is_none() {
         // `default` was only a placeholder for the unknown namespace.
         for object in generated.objects.iter_mut().filter(|object| object.namespace() == DEFAULT_NAMESPACE) {
-            object.forget_namespace();
+            object.remove_namespace();
         }
     }
     generated.installers.clone_from(&release.installers);
@@ -117,9 +117,9 @@ fn add_documents<'p>(
 
         let file = reader.sources.add_rendered(template.map_or(chart_file, |template| template.file), text);
         reader.sources.set_origins(file, variant_file, Vec::new());
-        generated.objects.extend(objects::in_file(&reader.sources, file));
+        generated.objects.extend(objects::read_rendered_objects(&reader.sources, file));
         for (start, hole) in text.match_indices(HOLE) {
-            generated.redrawn.push(Span::new(file, start..start + hole.len()));
+            generated.random_values.push(Span::new(file, start..start + hole.len()));
         }
         if let Some(template) = template {
             by_template.entry(template).or_default().push(file);

@@ -3,13 +3,13 @@
 //! Helm gets an empty chart in place of each missing dependency. A template that fails as a result is skipped, unless the Kafka
 //! nodes need it.
 
-use super::super::charts::deploy_kafka;
+use super::super::charts::files_deploy_kafka;
 use super::super::dependencies::is_enabled;
 use super::missing_dependency::MissingDependency;
 use super::package::ChartPackage;
 use super::{RenderResults, template};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use crate::shared::yaml::value::YamlValue;
 
 /// The maximum number of skipped templates in a chart. Each one costs another run of Helm.
@@ -28,7 +28,7 @@ pub(super) fn only_wraps_bitnami(reader: &Reader<'_>, package: &ChartPackage) ->
             .missing
             .iter()
             .all(|dependency| dependency.is_read_without_helm() || !dependency.is_kafka())
-        && !package.templates().any(|file| reader.says(file, &KAFKA_SPELLINGS))
+        && !package.templates().any(|file| reader.code_contains(file, &KAFKA_SPELLINGS))
 }
 
 /// Returns the template that Helm's error `message` names, if rendering can be retried without that template.
@@ -58,9 +58,12 @@ fn is_needed_by_nodes(reader: &Reader<'_>, template: FileId) -> bool {
     }
 
     let may_support_nodes = reader
-        .says(template, &["kind: Service", "kind: StatefulSet", "kind: NetworkPolicy"])
-        && (reader.says(template, &KAFKA_SPELLINGS) || reader.says(template, &["clusterIP: None", "9092"]));
-    name.split(['/', '.']).any(names_server) || may_support_nodes || deploy_kafka(reader, &[template])
+        .code_contains(template, &["kind: Service", "kind: StatefulSet", "kind: NetworkPolicy"])
+        && (reader.code_contains(template, &KAFKA_SPELLINGS)
+            || reader.code_contains(template, &["clusterIP: None", "9092"]));
+    name.split(['/', '.']).any(is_server_chart_or_image)
+        || may_support_nodes
+        || files_deploy_kafka(reader, &[template])
 }
 
 /// Prefixes Helm's error `message` with the missing dependencies, if they may have caused it.
@@ -85,7 +88,7 @@ pub(super) fn check_required_defaults(
 
         let parent_templates =
             package.files_with_prefix(path::join(&dependency.copy_folder, "../../templates") + "/");
-        let node_templates = parent_templates.filter(|(_, file)| deploy_kafka(reader, &[*file]));
+        let node_templates = parent_templates.filter(|(_, file)| files_deploy_kafka(reader, &[*file]));
         let mut read_paths =
             node_templates.flat_map(|(_, file)| template::value_paths(&reader.sources, file));
         if read_paths.any(|path| may_provide_value(dependency, &path) && !parent_values.has(&path)) {
@@ -115,7 +118,7 @@ pub(super) fn report_omissions(
         }
         let Some(name) = dependency.entry.text("name") else { continue };
         if !dependency.is_kafka() {
-            results.notes.left_out.push(name);
+            results.notes.missing_dependencies.push(name);
         } else if !dependency.is_read_without_helm() {
             results.add_failure(name.span(), "dependency", describe_missing([dependency]), &inputs);
         }

@@ -3,7 +3,7 @@
 use super::super::dependencies::is_bitnami_kafka;
 use super::values;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
 use crate::shared::yaml::value::YamlValue;
 
 pub(super) struct MissingDependency {
@@ -25,7 +25,7 @@ impl MissingDependency {
 
     /// Returns `true` if the name or alias of the dependency suggests that it deploys Kafka nodes.
     pub(super) fn is_kafka(&self) -> bool {
-        ["name", "alias"].iter().any(|key| names_server(self.entry.str(key)))
+        ["name", "alias"].iter().any(|key| is_server_chart_or_image(self.entry.str(key)))
     }
 
     /// Returns `true` for a direct dependency on Bitnami's Kafka chart, whose nodes kraftlint derives from the values alone.

@@ -31,7 +31,7 @@ mod trace_values;
 mod values;
 mod values_schema;
 
-use super::applied::releases::ReleasesInFiles;
+use super::applied::releases::ReleaseNameResolver;
 use super::charts::ChartFolders;
 use super::installs;
 use super::kustomize::KustomizeOverlays;
@@ -41,13 +41,12 @@ use crate::shared::prelude::*;
 use kraftlint_model::{ChartNotes, UnreadDeployment, UnreadKind, Variant};
 
 /// Renders each overlay and each Helm release, and adds the resulting objects to `objects`. Does nothing without a renderer.
-// RENAME render_charts_and_overlays
-pub(super) fn all(
+pub(super) fn render_charts_and_overlays(
     reader: &mut Reader<'_>,
     objects: &mut KubernetesObjects,
     charts: &ChartFolders,
     candidates: &[(Candidate, FileId)],
-    release_names: &mut ReleasesInFiles<'_>,
+    release_names: &mut ReleaseNameResolver<'_>,
 ) -> RenderResults {
     let mut results = RenderResults::default();
     let Some(renderer) = reader.options.renderer else { return results };
@@ -65,7 +64,7 @@ pub(super) fn all(
     results.outputs.dedup();
     // Releases that share a file each add the same notes about it.
     let mut noted_spans = HashSet::default();
-    results.notes.left_out.retain(|name| noted_spans.insert(name.span()));
+    results.notes.missing_dependencies.retain(|name| noted_spans.insert(name.span()));
     results.notes.misspelt.retain(|value| noted_spans.insert(value.key.span()));
     results
 }
@@ -78,17 +77,14 @@ pub(crate) struct RenderResults {
     /// The manifests that the tools printed.
     pub(crate) outputs: Vec<FileId>,
     /// The `Chart.yaml` of each chart that was considered for rendering, and the files that install the chart.
-    // RENAME attempted_files
-    pub(crate) tried: HashSet<FileId>,
+    pub(crate) attempted_files: HashSet<FileId>,
     /// Pod host names in the values that do not match the guessed release name, by [`GeneratedObjects::folder`].
-    // RENAME mismatched_pod_names
-    pub(super) other_names: HashMap<String, Span>,
+    pub(super) mismatched_pod_names: HashMap<String, Span>,
     /// The release names that were guessed and that a template uses, by [`GeneratedObjects::folder`].
     pub(super) guessed_names: HashMap<String, String>,
     pub(crate) failures: Vec<UnreadDeployment>,
     /// The `Chart.yaml` of each rendered chart, except for charts whose dependency on Bitnami's Kafka chart is missing.
-    // RENAME charts_not_missing_bitnami
-    pub(super) with_bitnami: HashSet<FileId>,
+    pub(super) charts_not_missing_bitnami: HashSet<FileId>,
     pub(super) notes: ChartNotes,
 }
 
@@ -109,12 +105,11 @@ impl RenderResults {
 
         generated.variant.outputs = generated.objects.iter().map(|object| object.file()).collect();
         self.outputs.extend(&generated.variant.outputs);
-        objects.add(generated);
+        objects.add_generated(generated);
     }
 
     /// Returns the `candidates` without the files that were rendered, followed by the manifests that the tools printed.
-    // RENAME replace_inputs_with_outputs
-    pub(crate) fn instead_of_inputs(
+    pub(crate) fn replace_inputs_with_outputs(
         &self,
         sources: &Sources,
         candidates: &[(Candidate, FileId)],
@@ -141,7 +136,7 @@ impl RenderResults {
     fn add_failure(&mut self, span: Span, subject: &'static str, reason: String, inputs: &[FileId]) {
         self.failures.push(UnreadDeployment {
             span,
-            kind: UnreadKind::NotRendered { what: subject, reason, inputs: inputs.to_vec() },
+            kind: UnreadKind::NotRendered { input_kind: subject, reason, inputs: inputs.to_vec() },
         });
     }
 }
@@ -152,7 +147,7 @@ fn empty_object_set(variant: Variant) -> GeneratedObjects {
         folder: variant.name.clone(),
         objects: Vec::new(),
         inputs: variant.inputs.clone(),
-        redrawn: Vec::new(),
+        random_values: Vec::new(),
         variant,
         installers: Vec::new(),
     }

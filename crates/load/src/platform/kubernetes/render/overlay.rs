@@ -1,7 +1,7 @@
 //! Builds each overlay that deploys Kafka with Kustomize, and reads the objects that Kustomize prints.
 
-use super::super::charts::{ChartFolders, deploy_kafka};
-use super::super::kustomize::{HARMLESS, entries};
+use super::super::charts::{ChartFolders, files_deploy_kafka};
+use super::super::kustomize::{HARMLESS_KEYS, referenced_paths};
 use super::super::objects::{self, GeneratedObjects, KubernetesObjects, is_kustomization};
 use super::jobs::RenderTools;
 use super::overlay_copy::OverlayCopy;
@@ -24,7 +24,7 @@ pub(super) fn render(
     charts: &ChartFolders,
     results: &mut RenderResults,
 ) -> Vec<GeneratedObjects> {
-    let kafka_chart_names = charts.for_kafka().map(|chart| path::file_name(&chart.folder)).collect();
+    let kafka_chart_names = charts.kafka_charts().map(|chart| path::file_name(&chart.folder)).collect();
     let mut overlays = Vec::new();
     for (folder, root) in outermost_kustomizations(&reader.sources, objects) {
         let Some(anchor) = find_anchor(root) else { continue };
@@ -56,7 +56,7 @@ fn outermost_kustomizations<'o>(
 ) -> Vec<(String, &'o YamlValue)> {
     let mut kustomizations = Vec::new();
     let mut folders = HashSet::default();
-    for object in objects.plain() {
+    for object in objects.applied_as_written() {
         let name = sources.name(object.file());
         if is_kustomization(name) && folders.insert(path::parent(name)) {
             kustomizations.push((path::parent(name).to_owned(), &object.root));
@@ -65,7 +65,7 @@ fn outermost_kustomizations<'o>(
 
     let mut included = HashSet::default();
     for (folder, root) in &kustomizations {
-        included.extend(entries(folder, root).into_iter().filter(|entry| entry != folder));
+        included.extend(referenced_paths(folder, root).into_iter().filter(|entry| entry != folder));
     }
     kustomizations.retain(|(folder, root)| !included.contains(folder) && root.str("kind") != "Component");
     kustomizations
@@ -80,20 +80,21 @@ fn find_anchor(root: &YamlValue) -> Option<Span> {
 /// Returns `true` if the overlay includes no other kustomization and changes no container, so that it can be read without Kustomize.
 fn only_lists_manifests(overlay: &OverlayCopy, root: &YamlValue) -> bool {
     overlay.kustomizations.len() == 1
-        && root.entries().iter().all(|(key, _)| HARMLESS.contains(&key.as_str()))
+        && root.entries().iter().all(|(key, _)| HARMLESS_KEYS.contains(&key.as_str()))
 }
 
 /// Returns `true` if the overlay defines Kafka nodes, or installs a chart that does.
 fn deploys_kafka(reader: &Reader<'_>, overlay: &OverlayCopy, kafka_chart_names: &HashSet<&str>) -> bool {
-    deploy_kafka(reader, &overlay.files)
+    files_deploy_kafka(reader, &overlay.files)
         || overlay.files.iter().any(|file| installs_kafka_chart(reader, *file, kafka_chart_names))
 }
 
 /// Returns `true` if `file` has a line such as `chart: kafka`, or a `chart` or `path` that ends in one of the `kafka_chart_names`.
 fn installs_kafka_chart(reader: &Reader<'_>, file: FileId, kafka_chart_names: &HashSet<&str>) -> bool {
-    let mut pairs = kafka_signs::lines(reader.sources.file(file).bytes()).filter_map(|line| line.pair());
+    let mut pairs =
+        kafka_signs::lines(reader.sources.file(file).bytes()).filter_map(|line| line.key_and_value());
     pairs.any(|(key, value)| match key {
-        "chart" if kafka_signs::names_server(value) => true,
+        "chart" if kafka_signs::is_server_chart_or_image(value) => true,
         "chart" | "path" => !value.is_empty() && kafka_chart_names.contains(path::file_name(value)),
         _ => false,
     })
@@ -116,7 +117,7 @@ fn read_output(
     for document in split_documents(output) {
         let base_file = annotated_origin(document, &files_by_copy_path);
         let file = reader.sources.add_rendered(base_file.unwrap_or(overlay_file), document);
-        let objects = objects::in_file(&reader.sources, file);
+        let objects = objects::read_rendered_objects(&reader.sources, file);
         let origins = objects
             .iter()
             .flat_map(|object| trace_overlay::origins(&patches, object, base_file, overlay_file))

@@ -137,7 +137,7 @@ impl OverlayPatches {
     /// Adds one entry of a list of patches. The entry is a path, an inline patch, or a mapping with either.
     fn add_patch_entry(&mut self, reader: &Reader<'_>, kustomization: &Kustomization, entry: &YamlValue) {
         let Some(path_or_patch) =
-            [entry, entry.at("path"), entry.at("patch")].into_iter().find_map(YamlValue::scalar)
+            [entry, entry.lookup("path"), entry.lookup("patch")].into_iter().find_map(YamlValue::scalar)
         else {
             return;
         };
@@ -147,7 +147,7 @@ impl OverlayPatches {
         };
 
         // A JSON patch is a list of operations, and a strategic merge patch is a mapping.
-        let target = entry.at("target");
+        let target = entry.lookup("target");
         for body in bodies {
             for operation in body.list() {
                 let path = parse_json_pointer(operation.str("path"));
@@ -155,7 +155,7 @@ impl OverlayPatches {
                     kustomization,
                     PatchSelector::for_patch(target, &body),
                     path,
-                    operation.at("value").clone(),
+                    operation.lookup("value").clone(),
                 );
             }
             if !body.entries().is_empty() {
@@ -173,11 +173,11 @@ impl OverlayPatches {
                 kustomization,
                 selector,
                 parse_json_pointer("/spec/replicas"),
-                entry.at("count").clone(),
+                entry.lookup("count").clone(),
             );
         }
 
-        let namespace = root.at("namespace").clone();
+        let namespace = root.lookup("namespace").clone();
         self.add(
             kustomization,
             PatchSelector::default(),

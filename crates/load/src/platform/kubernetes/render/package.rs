@@ -125,13 +125,13 @@ impl ChartPackage {
         parent: &ChartLocation,
     ) -> Result<(), String> {
         let mut unpacked = self.unpacked_subfolders(reader, parent);
-        let declared = dependencies::of(reader, &parent.folder);
+        let declared = dependencies::read(reader, &parent.folder);
         for entry in &declared {
             let name = path::file_name(entry.str("name"));
-            let chart_keys = parent.dependency_keys(dependencies::key(entry).to_owned());
+            let chart_keys = parent.dependency_keys(dependencies::values_key(entry).to_owned());
             let copy_folder = format!("{}/charts/{name}", parent.copy_folder);
             // A `file://` dependency needs no download, so it is copied from its own folder.
-            let local_folder = dependencies::local(entry, &parent.folder)
+            let local_folder = dependencies::local_folder(entry, &parent.folder)
                 .filter(|folder| reader.files.kind(&path::child(folder, "Chart.yaml")) == Kind::File);
             if matches!(name, "" | "." | "..") {
                 continue;

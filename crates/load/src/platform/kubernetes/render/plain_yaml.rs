@@ -17,7 +17,7 @@ pub(super) fn find_ambiguity(tree: &YamlTree) -> Option<&'static str> {
         None => {}
     }
 
-    for node in yaml_fields::nodes(tree) {
+    for node in yaml_fields::all_nodes(tree) {
         if tree.tag(node).is_some() {
             return Some("has a YAML tag, such as `!!binary`");
         }
@@ -38,11 +38,11 @@ fn is_overridden_by_merge(tree: &YamlTree, mapping: NodeId) -> bool {
     let YamlKind::Mapping(pairs) = tree.kind(mapping) else { return false };
     let mut earlier_keys = Vec::new();
     for (key, value) in pairs {
-        if tree.plain(*key) != Some(ScalarType::Merge) {
+        if tree.scalar_type(*key) != Some(ScalarType::Merge) {
             earlier_keys.extend(tree.str(*key));
             continue;
         }
-        for source in tree.listed(value) {
+        for source in tree.items_or_self(value) {
             if earlier_keys.iter().any(|key| tree.get(*source, key).is_some()) {
                 return true;
             }
@@ -54,7 +54,7 @@ fn is_overridden_by_merge(tree: &YamlTree, mapping: NodeId) -> bool {
 /// Converts a YAML scalar to a JSON boolean or number if it has that `kind` and parses as one, and to a string otherwise.
 pub(super) fn scalar_to_json(text: &str, kind: Option<KubernetesType>) -> Json {
     let typed = match kind {
-        Some(KubernetesType::Boolean) => schema::boolean(text).map(Json::Bool),
+        Some(KubernetesType::Boolean) => schema::parse_yaml_boolean(text).map(Json::Bool),
         Some(KubernetesType::Number) => text.parse().ok().map(Json::Number),
         _ => None,
     };

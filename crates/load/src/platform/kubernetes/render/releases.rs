@@ -2,7 +2,7 @@
 //!
 //! Releases come from kraftlint's settings, or else from the files that install the chart and from the chart's unused values files.
 
-use super::super::applied::releases::{ReleaseInFiles, ReleasesInFiles};
+use super::super::applied::releases::{ReleaseInFiles, ReleaseNameResolver};
 use super::super::charts::{ChartFolder, ChartFolders};
 use super::super::installs::{ChartInstall, tree};
 use super::super::objects::ChartInstaller;
@@ -75,19 +75,19 @@ impl ReleaseWithFiles {
         &mut self,
         reader: &Reader<'_>,
         chart: &ChartFolder,
-        release_names: &mut ReleasesInFiles<'_>,
+        release_names: &mut ReleaseNameResolver<'_>,
     ) {
         let written = ReleaseInFiles {
-            chart: Some(chart.file),
+            chart: Some(chart.chart_yaml),
             values: &self.values_files,
-            part: None,
+            umbrella_key: None,
             installer: self.installers.first(),
-            own: ReleaseName {
+            explicit_name: ReleaseName {
                 name: self.is_name_known.then(|| self.name.clone()),
                 namespace: self.namespace.clone(),
             },
         };
-        let Some(ReleaseName { name, namespace }) = release_names.name(reader, &written) else { return };
+        let Some(ReleaseName { name, namespace }) = release_names.resolve(reader, &written) else { return };
 
         self.is_name_known = name.is_some();
         self.name = name.unwrap_or_else(|| guess_release_name(reader, chart));
@@ -109,7 +109,7 @@ impl ReleaseWithFiles {
     pub(super) fn has_holes(&self) -> bool {
         self.inline_install
             .as_ref()
-            .is_some_and(|install| install.written.walk().any(|(_, value)| has_hole(value)))
+            .is_some_and(|install| install.raw_values.walk().any(|(_, value)| has_hole(value)))
     }
 
     /// Returns the values that the chart at `chart_keys` sees: its defaults, overridden by each parent chart and then by the release.
@@ -131,7 +131,7 @@ impl ReleaseWithFiles {
             merged = merge_layer(merged, &values::read(reader, *file), chart_keys);
         }
         if let Some(install) = &self.inline_install {
-            merged = merge_layer(merged, &install.written, chart_keys);
+            merged = merge_layer(merged, &install.raw_values, chart_keys);
         }
         merged
     }
@@ -154,7 +154,7 @@ impl ReleaseWithFiles {
 
         let values = self.merged_values(reader, package, &[]);
         values
-            .texts_with("-0.")
+            .scalars_containing("-0.")
             .find(|text| text.as_str().split(is_separator).any(is_mismatched_pod))
             .map(Text::span)
     }
@@ -175,7 +175,7 @@ pub(super) fn group_by_chart(
 ) -> HashMap<String, Vec<ChartInstall>> {
     let mut by_folder: HashMap<String, Vec<ChartInstall>> = HashMap::default();
     for install in installs {
-        if let Some(folder) = install.chart_folders().into_iter().find(|folder| charts.is_at(folder)) {
+        if let Some(folder) = install.chart_folders().into_iter().find(|folder| charts.has_chart_at(folder)) {
             by_folder.entry(folder).or_default().push(install);
         }
     }
@@ -219,7 +219,7 @@ pub(super) fn infer_from_files(
         .flat_map(|release| release.values_files.iter().copied())
         .chain(defaults_file)
         .collect();
-    for &file in &chart.parts {
+    for &file in &chart.yaml_files {
         if !used_files.contains(&file) && is_values_file(reader, chart, &defaults, file) {
             releases.push(ReleaseWithFiles::new(reader, chart, name.clone(), vec![file]));
         }
@@ -238,7 +238,7 @@ fn distinct_releases(
     for install in installs {
         let release = ReleaseWithFiles::from_install(reader, chart, install);
         let inline_values =
-            release.inline_install.as_ref().map(|install| values::serialize(&install.written, 0));
+            release.inline_install.as_ref().map(|install| values::serialize(&install.raw_values, 0));
         let index: usize =
             *index_by_values.entry((release.values_files.clone(), inline_values)).or_insert(releases.len());
         if index == releases.len() {
@@ -264,12 +264,12 @@ pub(super) fn find_non_string_hole(values: &YamlValue, defaults: &YamlValue) -> 
 }
 
 fn has_hole(value: &YamlValue) -> bool {
-    value.scalar().is_some_and(|text| text.known().is_none())
+    value.scalar().is_some_and(|text| text.known_str().is_none())
 }
 
 /// Returns the name of the chart, in lower case and with `-` for `_`, as a release name requires.
 fn guess_release_name(reader: &Reader<'_>, chart: &ChartFolder) -> String {
-    values::read(reader, chart.file).str("name").to_ascii_lowercase().replace('_', "-")
+    values::read(reader, chart.chart_yaml).str("name").to_ascii_lowercase().replace('_', "-")
 }
 
 fn default_values_file(reader: &Reader<'_>, chart: &ChartFolder) -> Option<FileId> {
@@ -286,12 +286,12 @@ fn is_values_file(reader: &Reader<'_>, chart: &ChartFolder, defaults: &YamlValue
     let relative = reader.sources.name(file).get(chart.folder.len()..).unwrap_or("").trim_start_matches('/');
     let is_in_excluded_folder =
         relative.split('/').next().is_some_and(|folder| FOLDERS_WITHOUT_VALUES.contains(&folder));
-    if file == chart.file || is_in_excluded_folder {
+    if file == chart.chart_yaml || is_in_excluded_folder {
         return false;
     }
 
     let has_values_in_path = relative.contains("values");
-    let Some(values) = tree::document(&reader.yaml(file)) else { return has_values_in_path };
+    let Some(values) = tree::read_values(&reader.yaml(file)) else { return has_values_in_path };
     // `apiVersion` marks a manifest, and `sops` a file whose values are encrypted.
     if values.entries().is_empty() || values.has("apiVersion") || values.has("sops") {
         return false;

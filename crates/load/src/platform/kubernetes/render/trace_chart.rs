@@ -123,11 +123,11 @@ fn trace_aligned_line(
     let Some(rendered) = document.line(line_index) else { return Vec::new() };
 
     let mut origins =
-        vec![RenderedOrigin { rendered: rendered.span(), source: template_line.span, through: None }];
+        vec![RenderedOrigin { rendered: rendered.span(), source: template_line.span, use_in_template: None }];
     for (part, output) in
         template_line.parts.iter().zip(template_line.split_output(rendered).unwrap_or_default())
     {
-        origins.push(RenderedOrigin { rendered: output.span(), source: part.span, through: None });
+        origins.push(RenderedOrigin { rendered: output.span(), source: part.span, use_in_template: None });
         if part.is_action {
             let output = unquoted(output);
             origins.extend(trace_helper::origins(part, output, document.named_templates, document.values));
@@ -136,7 +136,8 @@ fn trace_aligned_line(
     }
 
     // A loop body such as `{{ $key }}: {{ $value }}` also matches the lines that a `toYaml` next to the loop printed.
-    let is_unconfirmed = !block.scopes.is_empty() && origins.iter().all(|origin| origin.through.is_none());
+    let is_unconfirmed =
+        !block.scopes.is_empty() && origins.iter().all(|origin| origin.use_in_template.is_none());
     if is_unconfirmed && template_line.parts.iter().any(|part| part.is_action) {
         let copied = trace_values::copied_line_origins(document, line_index, blocks);
         if !copied.is_empty() {
@@ -159,7 +160,7 @@ fn trace_unaligned_line(
         && let [TemplateBlock { multiline_action: Some(action), .. }] = candidates
         && let Some(line) = document.line(line_index)
     {
-        origins.push(RenderedOrigin { rendered: line.span(), source: action.span, through: None });
+        origins.push(RenderedOrigin { rendered: line.span(), source: action.span, use_in_template: None });
     }
     origins
 }

@@ -25,7 +25,7 @@ pub(super) fn origins(
     let lines = helper_lines(helper, named_templates);
     let paths: HashSet<&str> = lines.iter().copied().flatten().flat_map(TemplatePart::value_paths).collect();
     let trace_to_value = |text: Slice<'_>| {
-        let scalars = paths.iter().filter_map(|path| values.root.at(path).scalar());
+        let scalars = paths.iter().filter_map(|path| values.root.lookup(path).scalar());
         let source = exactly_one(scalars.filter(|scalar| scalar.as_str() == text.as_str()))?;
         Some(origin_through(action, text, source.span()))
     };

@@ -154,7 +154,7 @@ impl<'p> FieldTracer<'p> {
     }
 
     fn add(&mut self, rendered: Span, source: Span) {
-        self.origins.push(RenderedOrigin { rendered, source, through: None });
+        self.origins.push(RenderedOrigin { rendered, source, use_in_template: None });
     }
 }
 

@@ -136,7 +136,7 @@ impl<'a> PrintedAction<'a> {
             && origins.len() == self.output.split(b',').count()
         {
             let (parent, list_name) = match path.rsplit_once('.') {
-                Some((parent_path, list_name)) => (values.root.at(parent_path), list_name),
+                Some((parent_path, list_name)) => (values.root.lookup(parent_path), list_name),
                 None => (values.root, *path),
             };
             let entries = parent.entries().iter().filter(|(key, _)| key.as_str() == list_name);
@@ -150,7 +150,7 @@ impl<'a> PrintedAction<'a> {
         if !self.is_local || self.field.is_some() {
             return None;
         }
-        let entries = self.scopes.iter().flat_map(|scope| self.document.values.root.at(scope).entries());
+        let entries = self.scopes.iter().flat_map(|scope| self.document.values.root.lookup(scope).entries());
         let name = normalize_name(self.output.as_str());
         let (key, _) = exactly_one(entries.filter(|(key, _)| normalize_name(key.as_str()) == name))?;
 
@@ -225,7 +225,7 @@ fn child_around(parent: &YamlValue, span: Span) -> Option<&YamlValue> {
 
 /// Returns the origin of `rendered` text that `action` took from `source`.
 pub(super) fn origin_through(action: &TemplatePart<'_>, rendered: Slice<'_>, source: Span) -> RenderedOrigin {
-    RenderedOrigin { rendered: rendered.span(), source, through: Some(action.span) }
+    RenderedOrigin { rendered: rendered.span(), source, use_in_template: Some(action.span) }
 }
 
 /// Keeps only the letters and digits of a name, in lower case, so that `log.dirs` equals `LOG_DIRS`.

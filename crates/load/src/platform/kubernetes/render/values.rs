@@ -105,12 +105,12 @@ impl<'v> ChartValues<'v> {
 
     /// Returns the multi-line scalars at or below `path`.
     pub(super) fn multiline_texts(&self, path: &str) -> impl Iterator<Item = &'v Text> {
-        self.root.at(path).texts_with("\n")
+        self.root.lookup(path).scalars_containing("\n")
     }
 
     /// Returns whether a template's `if` treats the value at `path` as true, or `None` if the value is unknown.
     pub(super) fn is_truthy(&self, path: &str) -> Option<bool> {
-        match self.root.at(path) {
+        match self.root.lookup(path) {
             YamlValue::Unknown(_) => None,
             YamlValue::Missing | YamlValue::Scalar(_, None) => Some(false),
             YamlValue::List(items, _) => Some(!items.is_empty()),

@@ -5,10 +5,10 @@
 pub(super) mod sources;
 pub(super) mod unexpanded;
 
-use super::substitution::{self, is_plain};
+use super::substitution::{self, is_literal};
 use super::workload::{WorkloadObject, has_known_kafka_image};
 use crate::shared::prelude::*;
-use crate::shared::search::variable_references::{self, without_references};
+use crate::shared::search::variable_references::{self, replace_references_with_holes};
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::{POD_INDEX_LABEL, POD_NAME_LABEL};
 use kraftlint_knowledge::secret::is_secret_key;
@@ -35,20 +35,21 @@ pub(super) fn read_environment<'m>(
         };
         for (key, value) in data {
             // Kubernetes does not expand `$(NAME)` in a value from a ConfigMap or Secret.
-            builder.set(prefixed_name(entry, key), &without_references(&value, "$(", ")"));
+            builder.set(prefixed_name(entry, key), &replace_references_with_holes(&value, "$(", ")"));
         }
     }
 
     for entry in container.items("env") {
         let (Some(name), Some(place)) = (entry.text("name"), entry.place()) else { continue };
-        if substitution::is_in(name.as_str()) {
+        if substitution::has_placeholder(name.as_str()) {
             is_complete = false;
         }
         let value = entry
             .text("value")
             .or_else(|| downward_api_value(workload, instance, entry))
             .or_else(|| {
-                sources::printable_value(group, entry).map(|value| without_references(&value, "$(", ")"))
+                sources::printable_value(group, entry)
+                    .map(|value| replace_references_with_holes(&value, "$(", ")"))
             })
             .unwrap_or_else(|| Text::hole(place));
         builder.set(name, &value);
@@ -74,7 +75,7 @@ impl PodEnvironment {
     /// Replaces each `$(NAME)` in a word of `command` or `args` with the value of the variable, or with a hole if that is unknown.
     pub(super) fn expand_references(&self, word: &Text) -> Text {
         // The lookup returns `None` to keep a reference as written, and `Some(None)` for a hole.
-        variable_references::in_command(word, |name| {
+        variable_references::expand_pod_command_word(word, |name| {
             if let Some(variable) = self.get(name) {
                 return Some(non_secret_value(variable));
             }
@@ -103,10 +104,11 @@ impl EnvironmentBuilder {
             let variable = self.slots.get(*self.slot_by_name.get(referenced)?)?.as_ref()?;
             if is_secret_key(name.as_str()) { None } else { non_secret_value(variable) }
         };
-        let mut value = jinja::with_holes(&variable_references::expanded(value, earlier_value));
+        let mut value =
+            jinja::replace_tags_with_holes(&variable_references::expand_pod_env_value(value, earlier_value));
         // Programs other than Kafka may expand `${NAME}` themselves.
         if !self.has_kafka_image {
-            value = without_references(&value, "${", "}");
+            value = replace_references_with_holes(&value, "${", "}");
         }
 
         let old_index = self.slot_by_name.insert(name.as_str().to_owned(), self.slots.len());
@@ -122,7 +124,7 @@ fn prefixed_name(entry: &YamlValue, key: Text) -> Text {
     if !entry.has("prefix") {
         return key;
     }
-    let mut name = entry.text("prefix").unwrap_or_else(|| Text::at(key.span()));
+    let mut name = entry.text("prefix").unwrap_or_else(|| Text::empty_at(key.span()));
     name.push(key.slice());
     name
 }
@@ -144,12 +146,12 @@ fn hide_placeholders(workload: &WorkloadObject<'_>, variables: &mut [Variable]) 
             .iter()
             .filter_map(|variable| Some((variable.name.as_str(), variable.value.as_ref()?.as_str())))
     };
-    if !names_and_values().any(|(_, value)| substitution::is_in(value)) {
+    if !names_and_values().any(|(_, value)| substitution::has_placeholder(value)) {
         return;
     }
 
     let mut container_names = HashSet::default();
-    if !workload.group.all.is_substituted(workload.object) {
+    if !workload.group.context.is_substituted(workload.object) {
         // `name: ZONE` with `value: ${ZONE}` cannot refer to itself, so that value comes from a deployment tool.
         let defined_here =
             names_and_values().filter(|(name, value)| !substitution::is_first_placeholder(name, value));
@@ -174,11 +176,11 @@ fn downward_api_value(workload: &WorkloadObject<'_>, instance: &Instance, entry:
         (_, Some(POD_INDEX_LABEL)) => instance.ordinal?.to_string(),
         ("metadata.namespace", _) if is_metadata_final => object.root.text("metadata.namespace")?.to_string(),
         (_, Some(key)) if is_metadata_final => {
-            return object.pod()?.at("metadata.labels").get(key).scalar().cloned();
+            return object.pod_template()?.lookup("metadata.labels").get(key).scalar().cloned();
         }
         _ => return None,
     };
-    is_plain(&value).then(|| Text::decoded(value, field_path.span()))
+    is_literal(&value).then(|| Text::decoded(value, field_path.span()))
 }
 
 /// Returns the locations of the variables that hold the pod's uid or IP address. Their values are unknown, but differ in each pod.

@@ -3,7 +3,7 @@
 //! `kraftlint show` prints the values of variables, so most values in a Secret are treated as unknown. Server addresses are the exception.
 
 use crate::platform::kubernetes::groups::ObjectGroup;
-use crate::platform::kubernetes::substitution::is_plain;
+use crate::platform::kubernetes::substitution::is_literal;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes;
@@ -24,14 +24,14 @@ impl<'m> SourceReference<'m> {
     }
 
     fn in_env(entry: &'m YamlValue) -> Option<SourceReference<'m>> {
-        SourceReference::find(entry.at("valueFrom"), "configMapKeyRef", "secretKeyRef")
+        SourceReference::find(entry.lookup("valueFrom"), "configMapKeyRef", "secretKeyRef")
     }
 
     fn find(parent: &'m YamlValue, config_map_key: &str, secret_key: &str) -> Option<SourceReference<'m>> {
         let (kind, key) = [("ConfigMap", config_map_key), ("Secret", secret_key)]
             .into_iter()
             .find(|(_, key)| parent.has(key))?;
-        Some(SourceReference { kind, fields: parent.at(key) })
+        Some(SourceReference { kind, fields: parent.lookup(key) })
     }
 
     fn is_secret(&self) -> bool {
@@ -48,7 +48,7 @@ impl<'m> SourceReference<'m> {
 
     /// Returns the value of the referenced key. In a Secret, `stringData` overrides `data`.
     fn value(&self, group: &ObjectGroup<'m>) -> Option<Text> {
-        let plain_text = group.data(self.kind, self.name()).into_iter().flatten();
+        let plain_text = group.plain_text_data(self.kind, self.name()).into_iter().flatten();
         let mut entries = plain_text.chain(self.decoded_secret_data(group));
         entries.find(|(key, _)| key.as_str() == self.key()).map(|(_, value)| value)
     }
@@ -58,14 +58,15 @@ impl<'m> SourceReference<'m> {
     /// The result is empty for a ConfigMap, and for a Secret that is missing, has a syntax error or may be patched.
     fn decoded_secret_data(&self, group: &ObjectGroup<'m>) -> Vec<(Text, Text)> {
         let Some(object) = group.get(self.kind, self.name()) else { return Vec::new() };
-        if !self.is_secret() || object.is_broken || group.all.is_patched(object) {
+        if !self.is_secret() || object.has_syntax_error || group.context.may_be_patched(object) {
             return Vec::new();
         }
 
-        let decode = |(key, value): (Text, Text)| match value.known().and_then(kubernetes::decode_secret_value) {
-            Some(decoded) => (key, Text::decoded(decoded, value.span())),
-            None => (key, Text::hole(value.span())),
-        };
+        let decode =
+            |(key, value): (Text, Text)| match value.known_str().and_then(kubernetes::decode_secret_value) {
+                Some(decoded) => (key, Text::decoded(decoded, value.span())),
+                None => (key, Text::hole(value.span())),
+            };
         object.root.pairs("data").into_iter().map(decode).collect()
     }
 }
@@ -76,7 +77,7 @@ impl<'m> SourceReference<'m> {
 pub(super) fn env_from_data<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option<Vec<(Text, Text)>> {
     let source = SourceReference::in_env_from(entry)?;
     let mut data = source.decoded_secret_data(group);
-    let plain_text = group.data(source.kind, source.name());
+    let plain_text = group.plain_text_data(source.kind, source.name());
     if data.is_empty() {
         return plain_text;
     }
@@ -106,7 +107,7 @@ pub(super) fn keys_of_all_sources<'m>(group: &ObjectGroup<'m>, container: &'m Ya
     let fully_imported = container.items("envFrom").iter().filter_map(|entry| env_from_data(group, entry));
     let key_references = container.items("env").iter().filter_map(SourceReference::in_env);
     let sources = distinct(key_references.map(|source| (source.kind, source.name())));
-    let partly_imported = sources.into_iter().filter_map(|(kind, name)| group.data(kind, name));
+    let partly_imported = sources.into_iter().filter_map(|(kind, name)| group.plain_text_data(kind, name));
     fully_imported.chain(partly_imported).flatten().map(|(key, _)| key.as_str().to_owned()).collect()
 }
 
@@ -119,14 +120,14 @@ pub(crate) fn secret_cluster_id<'m>(
     let source = SourceReference::in_env(entry).filter(SourceReference::is_secret)?;
 
     // Any other Secret may be a stand-in for one that a script or an operator creates.
-    let is_unique = group.all.unique_object(source.kind, source.name()).is_some();
-    let is_generated = group.made.is_some() && group.get(source.kind, source.name()).is_some();
+    let is_unique = group.context.unique_object(source.kind, source.name()).is_some();
+    let is_generated = group.generated.is_some() && group.get(source.kind, source.name()).is_some();
     if !is_unique && !is_generated {
         return None;
     }
 
     let value = source.value(group)?;
-    let cluster_id = value.known().filter(|id| is_plain(id))?;
+    let cluster_id = value.known_str().filter(|id| is_literal(id))?;
     Some((source.fields.span("name")?, cluster_id.trim().to_owned()))
 }
 
@@ -141,16 +142,17 @@ fn check_key_exists<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option
         return None;
     }
 
-    let object = group.all.unique_object(source.kind, source.name())?;
+    let object = group.context.unique_object(source.kind, source.name())?;
     // A controller adds keys to a Secret with an annotation such as `secret-generator.v1.mittwald.de/autogenerate`.
-    let annotations = object.root.at("metadata.annotations").entries();
+    let annotations = object.root.lookup("metadata.annotations").entries();
     let has_generated_keys = annotations.iter().any(|(key, _)| key.as_str().ends_with("/autogenerate"));
-    if !object.is_whole() || has_generated_keys || !is_plain(source.key()) {
+    if !object.is_complete() || has_generated_keys || !is_literal(source.key()) {
         return None;
     }
 
-    let entries =
-        ["data", "stringData", "binaryData"].into_iter().flat_map(|field| object.root.at(field).entries());
+    let entries = ["data", "stringData", "binaryData"]
+        .into_iter()
+        .flat_map(|field| object.root.lookup(field).entries());
     let keys: Vec<String> = entries.map(|(key, _)| key.as_str().to_owned()).collect();
     // An object without any keys is assumed to be filled in later.
     if keys.is_empty() || keys.iter().any(|key| key == source.key()) {
@@ -160,7 +162,7 @@ fn check_key_exists<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option
         variable: entry.text("name")?,
         key: source.fields.text("key")?,
         kind: source.kind,
-        name: object.title(),
+        name: object.name_text(),
         keys,
     })
 }

@@ -26,7 +26,7 @@ pub(crate) fn find(workload: &WorkloadObject<'_>) -> Vec<Reference> {
     let mut references = find_in_env(main);
     references.extend(find_in_config_maps(group, main));
     // Flux and `envsubst` replace `${NAME}`, but not `$(NAME)`.
-    references.retain(|(_, text)| text.starts_with("$(") || !group.all.is_substituted(object));
+    references.retain(|(_, text)| text.starts_with("$(") || !group.context.is_substituted(object));
     references
 }
 
@@ -78,7 +78,7 @@ impl<'a> DefinedVariables<'a> {
             first_definitions: names.iter().rev().map(|name| (name.as_str(), name.span())).collect(),
             externally_filled: self_referring.map(|entry| entry.str("name")).collect(),
             is_complete: !container.has("envFrom")
-                && !names.iter().any(|name| substitution::is_in(name.as_str())),
+                && !names.iter().any(|name| substitution::has_placeholder(name.as_str())),
         }
     }
 

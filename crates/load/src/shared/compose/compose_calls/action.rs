@@ -11,10 +11,9 @@ pub(crate) enum RoutineAction {
 
 impl RoutineAction {
     /// Returns the environment that the command passes to Compose or to the called routine.
-    // RENAME environment
-    pub(crate) fn handover(&self) -> &PassedEnvironment {
+    pub(crate) fn environment(&self) -> &PassedEnvironment {
         match self {
-            RoutineAction::Compose(call) => &call.handover,
+            RoutineAction::Compose(call) => &call.environment,
             RoutineAction::Run(_, environment) => environment,
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::shared::shell::resolved::ShellDirectory;
 use crate::shared::shell::resolved::exports::ExportedVariables;
 use crate::shared::shell::resolved::variables::CommandVariables;
-use crate::shared::shell::routines::PROJECT_NAME;
+use crate::shared::shell::routines::PROJECT_NAME_VARIABLE;
 use kraftlint_knowledge::script::ShellWord;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::compose;
@@ -14,8 +14,7 @@ use kraftlint_reading::text::Text;
 
 /// One call of Compose, or of `docker stack deploy`.
 pub(crate) struct ComposeCall {
-    // RENAME environment
-    pub(crate) handover: PassedEnvironment,
+    pub(crate) environment: PassedEnvironment,
     /// The whole command.
     pub(crate) span: Span,
     pub(crate) origin: CommandOrigin,
@@ -37,14 +36,12 @@ pub(crate) struct ComposeCall {
     /// The working directory.
     pub(crate) folder: Rc<ShellDirectory>,
     /// The program is an unknown variable, as in `$(COMPOSE) up`. That variable may contain further options.
-    // RENAME is_called_through_variable
-    pub(crate) is_in_variable: bool,
+    pub(crate) is_called_through_variable: bool,
 }
 
 impl ComposeCall {
     /// Returns the values of `option`, which is `-f`, `--project-directory` or `--env-file`.
-    // RENAME option_values
-    pub(crate) fn values(&self, option: &str) -> impl Iterator<Item = &str> {
+    pub(crate) fn option_values(&self, option: &str) -> impl Iterator<Item = &str> {
         self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| value.as_str())
     }
 
@@ -81,6 +78,6 @@ impl PassedEnvironment {
     /// Returns the value of `COMPOSE_PROJECT_NAME`. An exported value overrides an inherited one.
     pub(crate) fn project_name(&self) -> Option<&Text> {
         let mut layers = [&self.exports, &self.inherited].into_iter();
-        layers.find_map(|exports| Some(&exports.variables.get(PROJECT_NAME)?.last()?.value))
+        layers.find_map(|exports| Some(&exports.variables.get(PROJECT_NAME_VARIABLE)?.last()?.value))
     }
 }

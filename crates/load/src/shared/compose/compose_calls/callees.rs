@@ -22,7 +22,7 @@ pub(super) fn called_routines(
     }
 
     let uses_other_makefile =
-        command.has_word("-C") || command.has_word("-f") || !resolved.folder.way.is_empty();
+        command.has_word("-C") || command.has_word("-f") || !resolved.folder.path_from_base.is_empty();
     if uses_other_makefile {
         return Vec::new();
     }
@@ -37,12 +37,15 @@ fn called_script_path(sources: &Sources, file: FileId, resolved: &ResolvedComman
         return None;
     }
 
-    let folders = resolved.folder.candidates(sources.name(file));
-    folders.iter().map(|folder| path_in(folder, script)).find(|path| is_shell_script(sources, path))
+    let folders = resolved.folder.candidate_folders(sources.name(file));
+    folders
+        .iter()
+        .map(|folder| resolve_written_path(folder, script))
+        .find(|path| is_shell_script(sources, path))
 }
 
 fn is_shell_script(sources: &Sources, path: &str) -> bool {
-    sources.find(path).is_some_and(|file| by_name::is_shell(sources.file(file)))
+    sources.find(path).is_some_and(|file| by_name::is_shell_script(sources.file(file)))
 }
 
 /// Returns `true` if the program is an unknown variable whose name contains the upper-case `name_part`, such as `$(MAKE)`.
@@ -51,15 +54,14 @@ pub(super) fn runs_unknown_variable(
     resolved: &ResolvedCommand<'_>,
     name_part: &str,
 ) -> bool {
-    let Some(program) = resolved.bare.program else { return false };
+    let Some(program) = resolved.unwrapped.program else { return false };
     program.text.slice().is_all_hole() && sources.text(program.span).to_ascii_uppercase().contains(name_part)
 }
 
 /// Resolves the path `written` relative to `folder`.
 ///
 /// An unknown first component, as in `$DIR/up.sh`, is assumed to be `folder`. It usually is the script's folder or the repository root.
-// RENAME resolve_written_path
-pub(crate) fn path_in(folder: &str, written: &str) -> String {
+pub(crate) fn resolve_written_path(folder: &str, written: &str) -> String {
     match written.strip_prefix(HOLE) {
         Some(rest) if rest.is_empty() || rest.starts_with('/') => {
             path::join(folder, rest.trim_start_matches('/'))

@@ -8,7 +8,7 @@ use super::callees::{called_routines, runs_unknown_variable};
 use super::copied_folders::CopiedFolders;
 use super::inputs;
 use super::running_projects::{RunningProjects, may_stop_containers};
-use crate::shared::shell::resolved::exports::{BYTES_OF_VARIABLE, ExportedVariables, VariableImport};
+use crate::shared::shell::resolved::exports::{BYTES_PER_VARIABLE, ExportedVariables, VariableImport};
 use crate::shared::shell::resolved::inherited::EnclosingFile;
 use crate::shared::shell::resolved::variables::{CommandVariables, VariableResolver};
 use crate::shared::shell::resolved::{self, ResolvedCommand, ShellDirectory};
@@ -63,7 +63,9 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         let (routine, budget) = (self.routine, self.budget);
         self.add_prerequisites();
         for shell in &routine.shells {
-            for command in resolved::commands_as_called(shell, budget).take_while(|_| budget.spend(1)) {
+            for command in
+                resolved::resolve_commands_with_callers(shell, budget).take_while(|_| budget.spend_steps(1))
+            {
                 self.add_command(shell, &command);
             }
             // The next step may be for another host.
@@ -75,8 +77,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     }
 
     /// Processes the next command of the routine, and returns its actions.
-    // RENAME process_command
-    pub(crate) fn actions_of(
+    pub(crate) fn process_command(
         &mut self,
         shell: &ShellSession,
         resolved: &ResolvedCommand<'_>,
@@ -87,7 +88,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
 
     /// Adds a call for each prerequisite of a make target, because make passes the target's variables on to them.
     fn add_prerequisites(&mut self) {
-        for target in &self.routine.needs {
+        for target in &self.routine.prerequisites {
             let is_conditional = false;
             let environment = self.passed_environment(self.routine.place, Rc::default(), is_conditional);
             self.actions.push(RoutineAction::Run(CalledRoutine::Target(target.clone()), environment));
@@ -100,7 +101,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
             return;
         }
 
-        for transfer in transfers::made_by(self.routine.file, resolved) {
+        for transfer in transfers::find_in_command(self.routine.file, resolved) {
             self.copied_folders.record(transfer);
         }
         self.has_switched_context |= resolved.command.has_word("context") && resolved.command.has_word("use");
@@ -131,7 +132,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         let mut exports = resolved.exports();
         // `make up TAG=1` passes `TAG` to the target.
         if matches!(first_callee, CalledRoutine::Target(_)) {
-            Rc::make_mut(&mut exports).add_arguments(resolved.command);
+            Rc::make_mut(&mut exports).add_make_arguments(resolved.command);
         }
         let environment = self.passed_environment(last_word.span, exports, resolved.is_conditional);
         self.actions
@@ -144,22 +145,22 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         shell: &ShellSession,
         resolved: &ResolvedCommand<'_>,
     ) -> Option<ComposeCall> {
-        let mut words = resolved.bare.texts();
+        let mut words = resolved.unwrapped.texts();
         let is_called_through_variable = runs_unknown_variable(self.sources, resolved, "COMPOSE");
         if is_called_through_variable {
             *words.first_mut()? = "compose";
         }
-        let is_message = matches!(resolved.bare.name(), "echo" | "printf");
-        let line =
-            CommandLine::of(&words).or_else(|| compose::stack_deploy_line(&words).filter(|_| !is_message))?;
+        let is_message = matches!(resolved.unwrapped.name(), "echo" | "printf");
+        let line = CommandLine::parse(&words)
+            .or_else(|| compose::parse_stack_deploy(&words).filter(|_| !is_message))?;
         // `line.verb` is an index into `words`, which also has the program.
-        let (verb, arguments) = resolved.bare.arguments.get(line.verb - 1..)?.split_first()?;
+        let (verb, arguments) = resolved.unwrapped.arguments.get(line.verb_index - 1..)?.split_first()?;
 
         let environment = self.passed_environment(verb.span, resolved.exports(), resolved.is_conditional);
         let variables = self.resolve_variables(&environment, &line, resolved);
         let mut command =
             ComposeCommand::new(&line, &words, self.start_evidence(&line, is_called_through_variable));
-        command.place = Some(verb.span);
+        command.verb_span = Some(verb.span);
         self.add_context(&mut command, shell, resolved, &variables);
 
         Some(ComposeCall {
@@ -172,10 +173,10 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
             options: inputs::path_options(&line),
             project_name: inputs::project_name(&line, &environment, is_called_through_variable),
             folder: Rc::clone(&resolved.folder),
-            handover: environment,
+            environment,
             command,
             variables,
-            is_in_variable: is_called_through_variable,
+            is_called_through_variable,
         })
     }
 
@@ -189,14 +190,14 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     ) {
         command.file = self.routine_path().to_owned();
         command.routine = self.routine.name.clone();
-        command.folders = self.folders(resolved);
+        command.working_directories = self.candidate_folders(resolved);
         if command.is_stack {
             self.resolve_piped_stack_file(command, resolved);
         }
 
         inputs::add_variables(command, variables, resolved.command.span);
         // A shell function with the name of the program may add further files.
-        command.has_unread_source |= shell.defines(resolved.bare.name());
+        command.has_unread_source |= shell.defines_function(resolved.unwrapped.name());
         command.is_remote = self.may_be_remote(shell, resolved, variables);
         command.hosts = resolved.hosts();
         command.is_in_test = self.routine.purpose == RoutinePurpose::Test;
@@ -205,7 +206,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     /// Finds the stack file in `cat stack.yml | docker stack deploy -c -` and in `docker stack deploy -c <(envsubst < stack.yml)`.
     fn resolve_piped_stack_file(&self, command: &mut ComposeCommand, resolved: &ResolvedCommand<'_>) {
         if let Some(input) = self.input_file(resolved) {
-            command.read_from_input(&input);
+            command.replace_stdin_with(&input);
         }
         if let ([only_file], Some(printed_file)) = (command.files.as_mut_slice(), &self.printed_file)
             && self.sources.text(resolved.command.span).contains("<(")
@@ -216,7 +217,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
 
     /// Returns the file that a command prints with its structure unchanged, as `cat stack.yml` and `envsubst < stack.yml` do.
     fn file_printed_by(&self, resolved: &ResolvedCommand<'_>) -> Option<String> {
-        match (resolved.bare.name(), resolved.bare.arguments) {
+        match (resolved.unwrapped.name(), resolved.unwrapped.arguments) {
             ("cat", [file]) => Some(file.text.to_string()),
             ("cat", []) | ("envsubst", _) => self.input_file(resolved),
             _ => None,
@@ -233,14 +234,13 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     }
 
     /// Returns the folders of the repository that a command may run in, with the most likely one first.
-    // RENAME candidate_folders
-    pub(crate) fn folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
+    pub(crate) fn candidate_folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
         let file = self.routine_path();
         let copied_from = match self.copied_folders.source_of(&resolved.folder.path) {
-            Some(source) => ShellDirectory::default().enter(source).candidates(file),
+            Some(source) => ShellDirectory::default().enter(source).candidate_folders(file),
             None => Vec::new(),
         };
-        [copied_from, resolved.folder.candidates(file)].concat()
+        [copied_from, resolved.folder.candidate_folders(file)].concat()
     }
 
     /// Builds the environment of the command at `place`, and charges its memory to the budget.
@@ -250,7 +250,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         exports: Rc<ExportedVariables>,
         is_conditional: bool,
     ) -> PassedEnvironment {
-        let inherited = if exports.is_cut_off {
+        let inherited = if exports.is_environment_cleared {
             Rc::default()
         } else {
             self.enclosing_file.exports_at(self.routine, place)
@@ -258,8 +258,8 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
 
         // Commands share a list of variables until something changes it, so each list is only charged once.
         for list in [&exports, &inherited] {
-            if self.resolver.is_new(list) {
-                self.budget.keep((list.variables.len() + list.loads.len()) * BYTES_OF_VARIABLE);
+            if self.resolver.register_exports(list) {
+                self.budget.spend_bytes((list.variables.len() + list.loads.len()) * BYTES_PER_VARIABLE);
             }
         }
         PassedEnvironment { place, exports, inherited, is_conditional }
@@ -277,14 +277,14 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         let is_default_env_file = |import: &VariableImport| {
             import.possible_paths(self.sources).first().is_some_and(|path| default_env_files.contains(path))
         };
-        let mut variables = self.resolver.variables(layers, &is_default_env_file);
-        self.budget.spend(layers.iter().map(|exports| self.resolver.count(exports)).sum());
-        self.budget.keep(variables.by_name.len() * BYTES_OF_VARIABLE);
+        let mut variables = self.resolver.resolve(layers, &is_default_env_file);
+        self.budget.spend_steps(layers.iter().map(|exports| self.resolver.resolution_cost(exports)).sum());
+        self.budget.spend_bytes(variables.by_name.len() * BYTES_PER_VARIABLE);
 
         // Another step of the job may replace an inherited value.
         if !environment.inherited.variables.is_empty() && !variables.by_name.is_empty() {
             let job = self.sources.text(self.routine.place);
-            variables.doubt(|name, _| {
+            variables.mark_uncertain(|name, _| {
                 !environment.exports.variables.contains_key(name)
                     && inputs::may_be_set_by_github_step(&job, name)
             });
@@ -304,7 +304,10 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
             || self.runs_on_server(shell)
             || !resolved.hosts().iter().all(|host| is_socket(host))
             || variables.by_name.contains_key("DOCKER_CONTEXT")
-            || variables.by_name.get("DOCKER_HOST").is_some_and(|host| !host.known().is_some_and(is_socket))
+            || variables
+                .by_name
+                .get("DOCKER_HOST")
+                .is_some_and(|host| !host.known_value().is_some_and(is_socket))
             || self.has_switched_context
     }
 

@@ -1,7 +1,7 @@
 //! Works out the inputs of a Compose call: its options, project name, `.env` file and variables.
 
 use super::call::PassedEnvironment;
-use super::callees::path_in;
+use super::callees::resolve_written_path;
 use crate::shared::shell::resolved::variables::{CommandVariable, CommandVariables};
 use crate::shared::shell::resolved::{self, ShellDirectory};
 use kraftlint_reading::compose::{self, CommandLine};
@@ -49,30 +49,30 @@ pub(super) fn default_env_files(
     let project_directory =
         line.values("--project-directory").last().or(folder_of_first_file).unwrap_or_default();
 
-    let likeliest_folder = working_directory.candidates(file).into_iter().next();
-    let in_repository = likeliest_folder.map(|folder| path_in(&folder, project_directory));
-    let on_host = resolved::path_on_host(&working_directory.path, project_directory);
+    let likeliest_folder = working_directory.candidate_folders(file).into_iter().next();
+    let in_repository = likeliest_folder.map(|folder| resolve_written_path(&folder, project_directory));
+    let on_host = resolved::resolve_shell_path(&working_directory.path, project_directory);
     in_repository.into_iter().chain([on_host]).map(|folder| path::child(&folder, ".env")).collect()
 }
 
 /// Adds the known values among `variables` to `command`, which is written at `span`, and records whether there may be others.
 pub(super) fn add_variables(command: &mut compose::ComposeCommand, variables: &CommandVariables, span: Span) {
-    command.has_unread_source = variables.unread.is_some();
-    command.has_open_variables = variables.unread.is_some()
-        || variables.absent.is_some()
+    command.has_unread_source = variables.unread_load.is_some();
+    command.has_open_variables = variables.unread_load.is_some()
+        || variables.missing_optional_file.is_some()
         || variables.by_name.values().any(|value| matches!(value, CommandVariable::MayBeLoaded(_)));
     for (key, value) in &variables.by_name {
         match value {
-            CommandVariable::Written { name, value, .. } if value.known().is_some() => {
-                command.set(key, value.as_str());
+            CommandVariable::Written { name, value, .. } if value.known_str().is_some() => {
+                command.apply_compose_variable(key, value.as_str());
                 command.variables.push((name.clone(), value.clone()));
             }
             // In `COMPOSE_FILE=$DIR/prod.yml docker compose up`, the known part of the value still helps to find the file.
             CommandVariable::Written { name, value, .. } if span.contains(name.span()) => {
-                command.set(key, value.as_str())
+                command.apply_compose_variable(key, value.as_str())
             }
             CommandVariable::Loaded(assignment) => {
-                command.set(key, &assignment.value);
+                command.apply_compose_variable(key, &assignment.value);
                 command.assignments.push(assignment.clone());
             }
             _ => command.has_unread_source |= key == "COMPOSE_FILE",

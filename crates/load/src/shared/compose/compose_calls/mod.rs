@@ -13,6 +13,6 @@ mod running_projects;
 
 pub(crate) use action::{CalledRoutine, RoutineAction};
 pub(crate) use call::{ComposeCall, PassedEnvironment};
-pub(crate) use callees::path_in;
+pub(crate) use callees::resolve_written_path;
 pub(crate) use finder::ComposeCallFinder;
 pub(crate) use routine_calls::RoutineCalls;

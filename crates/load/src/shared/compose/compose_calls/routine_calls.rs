@@ -35,8 +35,7 @@ impl RoutineCalls {
     }
 
     /// Returns `true` if the containers that the routine starts are meant to keep running, which is assumed unless it is a test.
-    // RENAME starts_lasting_containers
-    pub(crate) fn is_lasting(&self) -> bool {
+    pub(crate) fn starts_lasting_containers(&self) -> bool {
         self.routine.purpose != RoutinePurpose::Test
     }
 }

@@ -37,7 +37,7 @@ impl RunningProjects {
             folder: call.folder.path.clone(),
             hosts,
         };
-        let first_up = self.first_up_by_project.remove(&project).unwrap_or(call.handover.place);
+        let first_up = self.first_up_by_project.remove(&project).unwrap_or(call.environment.place);
 
         // After an `up` in the foreground, the script only continues once the containers have stopped.
         let is_detached =
@@ -55,5 +55,9 @@ impl RunningProjects {
 
 /// Returns `true` if a command has an argument such as `down` or `stop`, whatever its program is.
 pub(super) fn may_stop_containers(resolved: &ResolvedCommand<'_>) -> bool {
-    resolved.bare.arguments.iter().any(|word| matches!(word.text.as_str(), "down" | "kill" | "rm" | "stop"))
+    resolved
+        .unwrapped
+        .arguments
+        .iter()
+        .any(|word| matches!(word.text.as_str(), "down" | "kill" | "rm" | "stop"))
 }

@@ -21,8 +21,7 @@ const OTHER_OPTIONS_WITH_VALUE: [&str; 9] = [
 
 /// A command, split into its wrappers, the program that does the work, and that program's arguments.
 #[derive(Clone, Copy)]
-// RENAME UnwrappedCommand
-pub(crate) struct BareCommand<'c> {
+pub(crate) struct UnwrappedCommand<'c> {
     /// The words before the program, such as `sudo -u ops A=b` in `sudo -u ops A=b docker compose up`.
     pub(crate) wrappers: &'c [ShellWord],
     /// `None` if the command only has assignments.
@@ -33,11 +32,10 @@ pub(crate) struct BareCommand<'c> {
     pub(crate) engine: Option<&'c str>,
 }
 
-impl<'c> BareCommand<'c> {
-    // RENAME new
-    pub(crate) fn of(command: &'c Command) -> BareCommand<'c> {
+impl<'c> UnwrappedCommand<'c> {
+    pub(crate) fn new(command: &'c Command) -> UnwrappedCommand<'c> {
         let words = skip_to_container_tool(script::without_wrappers(&command.words));
-        let mut unwrapped = BareCommand {
+        let mut unwrapped = UnwrappedCommand {
             wrappers: command.words.get(..command.words.len() - words.len()).unwrap_or_default(),
             program: words.first(),
             arguments: words.get(1..).unwrap_or_default(),

@@ -9,8 +9,7 @@ use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::Text;
 
 /// The estimated memory of one stored variable, which is charged to the memory budget for each copy.
-// RENAME BYTES_PER_VARIABLE
-pub(crate) const BYTES_OF_VARIABLE: usize = 1000;
+pub(crate) const BYTES_PER_VARIABLE: usize = 1000;
 
 /// The variables that a command receives from its script.
 #[derive(Clone, Default)]
@@ -22,21 +21,19 @@ pub(crate) struct ExportedVariables {
     /// The names that the shell has unset, or assigned without `export`. A loaded file or the caller may have exported them.
     pub(super) changed_names: BTreeSet<String>,
     /// The names that make exports without assigning them. An included file or the caller may provide the values.
-    // RENAME exported_without_value
-    pub(crate) passed_on: BTreeSet<String>,
+    pub(crate) exported_without_value: BTreeSet<String>,
     /// A command such as `ssh` or `sudo` has dropped the variables that the script itself was started with.
-    // RENAME is_environment_cleared
-    pub(crate) is_cut_off: bool,
+    pub(crate) is_environment_cleared: bool,
 }
 
 impl ExportedVariables {
     /// Returns an empty environment that inherits nothing.
     pub(super) fn cleared() -> ExportedVariables {
-        ExportedVariables { is_cut_off: true, ..ExportedVariables::default() }
+        ExportedVariables { is_environment_cleared: true, ..ExportedVariables::default() }
     }
 
     pub(crate) fn is_exported(&self, name: &str) -> bool {
-        self.variables.contains_key(name) || self.passed_on.contains(name)
+        self.variables.contains_key(name) || self.exported_without_value.contains(name)
     }
 
     /// Returns the variables that the program of `command` receives, after its assignments and its `wrappers`, such as `env` or `sudo`.
@@ -71,8 +68,7 @@ impl ExportedVariables {
     }
 
     /// Adds the variables in a command such as `make up DIR=prod`, which make exports to its recipes.
-    // RENAME add_make_arguments
-    pub(crate) fn add_arguments(&mut self, make: &Command) {
+    pub(crate) fn add_make_arguments(&mut self, make: &Command) {
         for (name, value) in make.words.iter().filter_map(parse_assignment) {
             self.set_certain(name, value);
         }
@@ -246,12 +242,11 @@ pub(super) fn has_flag(word: &str, sign: char, letter: char) -> bool {
 /// Splits `NAME=value`.
 fn parse_assignment(word: &ShellWord) -> Option<(Text, Text)> {
     let (name, value) = word.text.slice().split_once(b'=')?;
-    is_name(name.as_str()).then(|| (name.to_text(), value.to_text()))
+    is_shell_variable_name(name.as_str()).then(|| (name.to_text(), value.to_text()))
 }
 
 /// Returns `true` if `name` is a valid name for a shell variable.
-// RENAME is_shell_variable_name
-pub(crate) fn is_name(name: &str) -> bool {
+pub(crate) fn is_shell_variable_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
 }

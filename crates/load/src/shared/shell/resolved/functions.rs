@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::exports::{BYTES_OF_VARIABLE, ExportedVariables};
-use super::shells::{ResolvedCommand, commands_of};
+use super::exports::{BYTES_PER_VARIABLE, ExportedVariables};
+use super::shells::{ResolvedCommand, resolve_commands};
 use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script;
 use kraftlint_reading::budget::Budget;
@@ -11,14 +11,13 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 
 /// Resolves the commands of `shell` in source order. A command in a function gets the merged variables of all calls of that function.
-// RENAME resolve_commands_with_callers
-pub(crate) fn commands_as_called<'s>(
+pub(crate) fn resolve_commands_with_callers<'s>(
     shell: &'s ShellSession,
     budget: &Budget,
 ) -> impl Iterator<Item = ResolvedCommand<'s>> + use<'s> {
     let call_graph = CallGraph::build(shell, budget);
     let mut current_scope: Option<FunctionScope<'_>> = None;
-    commands_of(shell).map(move |mut resolved| {
+    resolve_commands(shell).map(move |mut resolved| {
         let Some(name) = script::function_of(resolved.command) else { return resolved };
         if current_scope.as_ref().is_none_or(|scope| scope.name != name) {
             current_scope = call_graph.scope_of(name);
@@ -26,7 +25,7 @@ pub(crate) fn commands_as_called<'s>(
 
         // The variables of callers do not reach a command that runs through `ssh` or `sudo`.
         if let Some(scope) = &current_scope
-            && !resolved.shell_exports.is_cut_off
+            && !resolved.shell_exports.is_environment_cleared
         {
             resolved.shell_exports = scope.rebase_on_callers(&resolved.shell_exports);
         }
@@ -74,12 +73,12 @@ impl<'s> CallGraph<'s> {
             return graph;
         }
 
-        for resolved in commands_of(shell).take_while(|_| budget.spend(1)) {
+        for resolved in resolve_commands(shell).take_while(|_| budget.spend_steps(1)) {
             let function_count = graph.functions.len();
             graph.add_command(shell, &resolved);
             // Each new function keeps a copy of the variables at its definition.
             if graph.functions.len() > function_count {
-                budget.keep(graph.latest_exports.variables.len() * BYTES_OF_VARIABLE);
+                budget.spend_bytes(graph.latest_exports.variables.len() * BYTES_PER_VARIABLE);
             }
         }
         graph.drop_exports_of_entry_points();
@@ -97,7 +96,7 @@ impl<'s> CallGraph<'s> {
         if script::subshells_of(command).is_empty() && command.hosts.is_empty() {
             self.latest_exports = Rc::clone(&resolved.shell_exports);
         }
-        if !shell.defines(command.program()) {
+        if !shell.defines_function(command.program()) {
             return;
         }
 

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use super::exports::{ExportedValue, ExportedVariables};
 use super::make::MakeExports;
 use crate::shared::shell::routines::Routine;
-use crate::shared::yaml::yaml_fields::at;
-use crate::shared::yaml::yaml_parts::pairs;
+use crate::shared::yaml::yaml_fields::node_at_path;
+use crate::shared::yaml::yaml_parts::mapping_pairs;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -19,22 +19,20 @@ const VARIABLE_SECTIONS: [&str; 3] = ["env", "environment", "variables"];
 /// The file that contains a shell session, as a source of variables.
 pub(crate) enum EnclosingFile {
     /// A script or a systemd unit, which exports nothing besides what its commands do.
-    // RENAME Script
-    Plain,
+    Script,
     Pipeline(PipelineFile),
     Makefile(MakeExports),
 }
 
 impl EnclosingFile {
-    // RENAME from_pipeline
-    pub(crate) fn of_pipeline(tree: Rc<YamlTree>) -> EnclosingFile {
+    pub(crate) fn from_pipeline(tree: Rc<YamlTree>) -> EnclosingFile {
         EnclosingFile::Pipeline(PipelineFile { tree, exports_by_scopes: RefCell::default() })
     }
 
     /// Returns the variables that the command at `place` in `routine` inherits.
     pub(crate) fn exports_at(&self, routine: &Routine, place: Span) -> Rc<ExportedVariables> {
         match self {
-            EnclosingFile::Plain => Rc::default(),
+            EnclosingFile::Script => Rc::default(),
             EnclosingFile::Pipeline(pipeline) => pipeline.exports_at(routine, place),
             EnclosingFile::Makefile(exports) => exports.for_target(&routine.name),
         }
@@ -70,9 +68,9 @@ impl PipelineFile {
         let mut scopes = Vec::new();
         for &root in tree.documents() {
             for node in nodes_around(tree, root, place) {
-                if let Some(extends) = at(tree, node, &["extends"]) {
-                    let base_names = tree.listed(&extends).iter().filter_map(|base| tree.str(*base));
-                    scopes.extend(base_names.filter_map(|name| at(tree, root, &[name])));
+                if let Some(extends) = node_at_path(tree, node, &["extends"]) {
+                    let base_names = tree.items_or_self(&extends).iter().filter_map(|base| tree.str(*base));
+                    scopes.extend(base_names.filter_map(|name| node_at_path(tree, root, &[name])));
                 }
                 scopes.push(node);
             }
@@ -94,7 +92,7 @@ fn nodes_around(tree: &YamlTree, root: NodeId, place: Span) -> Vec<NodeId> {
     let mut next = contains_place(&root).then_some(root);
     while let Some(node) = next {
         nodes.push(node);
-        let values = pairs(tree, node).iter().map(|(_, value)| *value);
+        let values = mapping_pairs(tree, node).iter().map(|(_, value)| *value);
         next = values.chain(tree.items(node).iter().copied()).find(contains_place);
     }
     nodes
@@ -110,7 +108,7 @@ fn add_variables(tree: &YamlTree, scope: NodeId, exports: &mut ExportedVariables
             continue;
         }
 
-        for &(name, value) in pairs(tree, section) {
+        for &(name, value) in mapping_pairs(tree, section) {
             let Some(name) = tree.text(name) else { continue };
             let value = match tree.text(value) {
                 Some(value) if !value.as_str().contains(['$', '{']) => value,

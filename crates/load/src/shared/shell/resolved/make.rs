@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport, is_name};
+use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport, is_shell_variable_name};
 use kraftlint_knowledge::script::makefile::{self, MakeAssignment, MakeLine};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
@@ -61,7 +61,7 @@ fn global_exports(lines: &[MakeLine<'_>], exports_all: bool) -> ExportedVariable
                 }
                 Some(AssignedValue::Uncertain) => exports.add(unknown_value(name, place, &exports)),
                 None => {
-                    exports.passed_on.insert(name.to_owned());
+                    exports.exported_without_value.insert(name.to_owned());
                 }
             }
         }
@@ -111,7 +111,7 @@ fn target_specific_exports(
 ) -> HashMap<String, Vec<ExportedValue>> {
     let mut by_target: HashMap<String, Vec<ExportedValue>> = HashMap::default();
     for line in lines {
-        let Some((targets, assignment)) = line.for_targets() else { continue };
+        let Some((targets, assignment)) = line.split_targets() else { continue };
         let Some(export) = parse_assignment(assignment, global.loads.len()) else { continue };
         let name = export.name.as_str();
         let is_exported =
@@ -158,13 +158,13 @@ fn included_files(line: MakeLine<'_>, exports_all: bool) -> Vec<VariableImport> 
         exports_all,
         ..VariableImport::from_lines(line.text.span(), &Rc::default())
     };
-    line.included().map(load_file).collect()
+    line.included_files().map(load_file).collect()
 }
 
 /// Parses an assignment such as `export A ?= b` that follows `earlier_loads` included files. A computed value is a hole.
 fn parse_assignment(line: Slice<'_>, earlier_loads: usize) -> Option<ExportedValue> {
-    let MakeAssignment { name, value, is_default } = makefile::assignment(line)?;
-    if !is_name(name.as_str()) {
+    let MakeAssignment { name, value, is_default } = makefile::parse_make_assignment(line)?;
+    if !is_shell_variable_name(name.as_str()) {
         return None;
     }
     // An included file takes precedence over `?=`, whether it comes before or after it.
@@ -197,5 +197,5 @@ fn variable_names(names: Option<&str>) -> impl Iterator<Item = &str> {
     let names = names.unwrap_or_default().trim_end_matches([':', '?', '+', '!']);
     // A remaining colon means that the assignment is target-specific, as in `deploy: A = b`.
     let names = if names.contains(':') { "" } else { names };
-    names.split_whitespace().filter(|name| is_name(name))
+    names.split_whitespace().filter(|name| is_shell_variable_name(name))
 }

@@ -12,7 +12,7 @@ pub(crate) mod variables;
 mod working_directory;
 mod yaml_names;
 
-pub(crate) use bare::BareCommand;
-pub(crate) use functions::commands_as_called;
-pub(crate) use shells::{ResolvedCommand, commands_of, stays_in_folder};
-pub(crate) use working_directory::{ShellDirectory, is_on_host, path_on_host};
+pub(crate) use bare::UnwrappedCommand;
+pub(crate) use functions::resolve_commands_with_callers;
+pub(crate) use shells::{ResolvedCommand, resolve_commands, stays_in_folder};
+pub(crate) use working_directory::{ShellDirectory, is_on_host, resolve_shell_path};

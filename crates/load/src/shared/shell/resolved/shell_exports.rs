@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport, has_flag, is_name};
+use super::exports::{
+    ExportedValue, ExportedVariables, LoadKind, VariableImport, has_flag, is_shell_variable_name,
+};
 use super::working_directory::ShellDirectory;
 use kraftlint_knowledge::script::{self, Command};
 use kraftlint_reading::hash::HashMap;
@@ -134,7 +136,7 @@ impl ShellExports {
         // The parser only lists an assignment for `export NAME` if it knows the value, so each name first gets an unknown one.
         if is_export {
             for word in command.words.iter().skip(1) {
-                if is_name(word.text.as_str()) {
+                if is_shell_variable_name(word.text.as_str()) {
                     self.exports_mut().set(word.text.clone(), Text::hole(word.span), is_certain);
                 } else if word.text.slice().is_all_hole() {
                     self.load_output(command, folder);

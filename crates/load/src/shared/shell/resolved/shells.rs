@@ -3,7 +3,7 @@
 use std::mem::{replace, take};
 use std::rc::Rc;
 
-use super::bare::BareCommand;
+use super::bare::UnwrappedCommand;
 use super::exports::ExportedVariables;
 use super::shell_exports::ShellExports;
 use super::working_directory::{ShellDirectory, is_on_host};
@@ -15,8 +15,7 @@ use kraftlint_reading::text::HOLE;
 /// A command, with the working directory and the variables that its shell gives it.
 pub(crate) struct ResolvedCommand<'c> {
     pub(crate) command: &'c Command,
-    // RENAME unwrapped
-    pub(crate) bare: BareCommand<'c>,
+    pub(crate) unwrapped: UnwrappedCommand<'c>,
     pub(crate) folder: Rc<ShellDirectory>,
     /// The command may not run, or the shell that contains it may not, as with a conditional `ssh`.
     pub(crate) is_conditional: bool,
@@ -27,7 +26,7 @@ pub(crate) struct ResolvedCommand<'c> {
 impl ResolvedCommand<'_> {
     /// Returns the variables that reach the program, after prefixes such as `A=b`, `env` and `sudo` have been applied.
     pub(crate) fn exports(&self) -> Rc<ExportedVariables> {
-        self.shell_exports.passed_to_program(self.command, self.bare.wrappers, &self.folder)
+        self.shell_exports.passed_to_program(self.command, self.unwrapped.wrappers, &self.folder)
     }
 
     /// Returns the machines that `ssh`, Docker's variables, and `--context` or `-H` name, from the outside in. They may have holes.
@@ -38,14 +37,13 @@ impl ResolvedCommand<'_> {
 
         let mut hosts = Vec::from_iter(self.command.hosts.iter().map(|host| host.as_str().to_owned()));
         hosts.extend(docker_exports.flatten().map(|export| export.value.as_str().to_owned()));
-        hosts.extend(self.bare.engine.map(str::to_owned));
+        hosts.extend(self.unwrapped.engine.map(str::to_owned));
         hosts
     }
 }
 
 /// Resolves the commands of `session`, in order.
-// RENAME resolve_commands
-pub(crate) fn commands_of(session: &ShellSession) -> impl Iterator<Item = ResolvedCommand<'_>> {
+pub(crate) fn resolve_commands(session: &ShellSession) -> impl Iterator<Item = ResolvedCommand<'_>> {
     let outermost = if session.is_remote { Shell::remote_login() } else { Shell::in_folder(&session.folder) };
     let mut stack = ShellStack::new(Shell { is_conditional: session.is_optional(), ..outermost });
 
@@ -62,7 +60,7 @@ pub(crate) fn commands_of(session: &ShellSession) -> impl Iterator<Item = Resolv
 /// Returns `true` if all commands of `script` run in the folder in which it starts, or in that of `cd "$(dirname "$0")"`.
 pub(crate) fn stays_in_folder(script: &Script) -> bool {
     let mut stack = ShellStack::new(Shell::default());
-    script.commands.iter().all(|command| stack.run(command).folder.way.is_empty())
+    script.commands.iter().all(|command| stack.run(command).folder.path_from_base.is_empty())
 }
 
 /// The shell of a script, and its subshells that are still running.
@@ -97,7 +95,7 @@ impl ShellStack {
     /// Applies the next command to its shell, and resolves it.
     fn run<'c>(&mut self, command: &'c Command) -> ResolvedCommand<'c> {
         self.enter_shell_of(command);
-        let bare = BareCommand::of(command);
+        let bare = UnwrappedCommand::new(command);
         let depth = self.subshells.len();
         // `.` and `eval` run other commands, too, but do so in the current shell.
         let is_launcher = command.only_starts_commands && !matches!(command.program(), "." | "eval");
@@ -128,7 +126,7 @@ impl ShellStack {
         let is_conditional = shell.is_conditional || command.is_conditional;
         let resolved = ResolvedCommand {
             command,
-            bare,
+            unwrapped: bare,
             folder,
             is_conditional,
             shell_exports: Rc::clone(shell_exports),
@@ -236,7 +234,7 @@ impl Shell {
         folder.is_conditional |= cd.is_conditional;
         folder.place = cd.words.last().map(|word| word.text.span());
         if target.starts_with(HOLE) {
-            folder.unknown_start =
+            folder.unknown_base_span =
                 cd.words.last().map(|word| word.text.slice().range(0..HOLE.len_utf8()).span());
         }
 
@@ -252,7 +250,7 @@ impl Shell {
 }
 
 /// Returns the folder to which a wrapper changes, such as `kafka` in `env -C kafka` or `sudo --chdir=kafka`.
-fn folder_set_by_wrapper(command: BareCommand<'_>) -> Option<&str> {
+fn folder_set_by_wrapper(command: UnwrappedCommand<'_>) -> Option<&str> {
     let mut words = command.wrappers.iter().map(|word| word.text.as_str());
     let short_option = if words.clone().any(|word| word == "env") { "-C" } else { "-D" };
     let option = words.find(|word| *word == short_option || word.starts_with("--chdir"))?;

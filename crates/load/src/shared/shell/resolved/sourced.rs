@@ -68,9 +68,9 @@ impl VariableImport {
         // An unknown leading folder is usually derived from the script's location, so the working directory does not matter.
         let has_unknown_base = self.path.as_ref().is_some_and(|path| path.starts_with(HOLE));
         let folders = if has_unknown_base {
-            ShellDirectory::default().candidates(script)
+            ShellDirectory::default().candidate_folders(script)
         } else {
-            self.folder.candidates(script)
+            self.folder.candidate_folders(script)
         };
         folders.iter().map(|folder| path::join(folder, &written)).collect()
     }
@@ -150,7 +150,7 @@ impl<'f> SourcedFiles<'f> {
 
     fn open(&self, path: String, handling: ValueHandling) -> FileLookup {
         let content = self.files.content(&path).ok()?;
-        self.full_of_nuls.note(&path, &content);
+        self.full_of_nuls.record_if_affected(&path, &content);
         Some(Rc::new(SourcedFile::parse(path, content.as_str(), handling)))
     }
 }
@@ -207,14 +207,15 @@ fn is_unconditional_assignment(command: &Command) -> bool {
 
 /// Returns `value` without a trailing carriage return, or `None` if a part of it is unknown.
 fn literal_value(name: &Text, value: &Text) -> Option<SourcedValue> {
-    let text = value.known()?.trim_end_matches('\r');
+    let text = value.known_str()?.trim_end_matches('\r');
     Some(SourcedValue { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
 }
 
 /// Returns the assignment that make reads where `command` begins. `lines` are those of the command's file.
 fn make_assignment_at<'c>(lines: &[MakeLine<'c>], command: &Command) -> Option<MakeAssignment<'c>> {
     let line = lines.get(lines.partition_point(|line| line.text.span().end <= command.span.start))?;
-    makefile::assignment(line.text).filter(|assignment| command.span.contains(assignment.name.span()))
+    makefile::parse_make_assignment(line.text)
+        .filter(|assignment| command.span.contains(assignment.name.span()))
 }
 
 /// Returns `true` if the rest of the line after the variable `name` contains a quote.

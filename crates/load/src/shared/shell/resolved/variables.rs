@@ -38,25 +38,21 @@ pub(crate) struct CommandVariables {
     /// The variables by name. From a long list, only those that Compose may use are kept.
     pub(crate) by_name: BTreeMap<String, CommandVariable>,
     /// The span of a command that may set any other variable, from a file or a program that was not read.
-    // RENAME unread_load
-    pub(crate) unread: Option<Span>,
+    pub(crate) unread_load: Option<Span>,
     /// The path of a file that is loaded if it exists, and that is not in the repository.
-    // RENAME missing_optional_file
-    pub(crate) absent: Option<String>,
+    pub(crate) missing_optional_file: Option<String>,
     /// The shell loads the env file that Compose reads anyway, and that file is not in the repository.
-    // RENAME lacks_project_env_file
-    pub(crate) lacks_own_file: bool,
+    pub(crate) lacks_project_env_file: bool,
 }
 
 impl CommandVariables {
     /// Returns `true` if the program may get further variables from a file or a program that was not read.
     pub(crate) fn may_have_others(&self) -> bool {
-        self.unread.is_some() || self.absent.is_some() || self.lacks_own_file
+        self.unread_load.is_some() || self.missing_optional_file.is_some() || self.lacks_project_env_file
     }
 
     /// Forgets the value of each variable for which `may_be_replaced` returns `true`.
-    // RENAME mark_uncertain
-    pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &CommandVariable) -> bool) {
+    pub(crate) fn mark_uncertain(&mut self, may_be_replaced: impl Fn(&str, &CommandVariable) -> bool) {
         for (name, value) in &mut self.by_name {
             if may_be_replaced(name, value) {
                 *value = CommandVariable::MayBeWritten;
@@ -95,10 +91,9 @@ pub(crate) enum CommandVariable {
 
 impl CommandVariable {
     /// Returns the value, if all of it is known.
-    // RENAME known_value
-    pub(crate) fn known(&self) -> Option<&str> {
+    pub(crate) fn known_value(&self) -> Option<&str> {
         match self {
-            CommandVariable::Written { value, .. } => value.known(),
+            CommandVariable::Written { value, .. } => value.known_str(),
             CommandVariable::Loaded(assignment) => Some(&assignment.value),
             CommandVariable::MayBeWritten | CommandVariable::MayBeLoaded(_) => None,
         }
@@ -133,16 +128,14 @@ impl<'l> VariableResolver<'l> {
     }
 
     /// Registers a list of variables, and returns `true` if this allocation is new. That lets a shared list be charged only once.
-    // RENAME register_exports
-    pub(crate) fn is_new(&self, exports: &Rc<ExportedVariables>) -> bool {
+    pub(crate) fn register_exports(&self, exports: &Rc<ExportedVariables>) -> bool {
         self.registered_exports.borrow_mut().insert(Rc::as_ptr(exports))
     }
 
     /// Returns the variables that result from applying `layers` in order: first the inherited ones, and then those of the shell.
     ///
     /// `is_project_env_file` recognises a load of the env file that Compose reads anyway.
-    // RENAME resolve
-    pub(crate) fn variables(
+    pub(crate) fn resolve(
         &self,
         layers: [&ExportedVariables; 2],
         is_project_env_file: &dyn Fn(&VariableImport) -> bool,
@@ -155,12 +148,17 @@ impl<'l> VariableResolver<'l> {
                 while let Some(export) = assignments.next_if(|export| export.earlier_loads <= index) {
                     variables.set(export);
                 }
-                self.apply_load(load, is_project_env_file(load), &exports.passed_on, &mut variables);
+                self.apply_load(
+                    load,
+                    is_project_env_file(load),
+                    &exports.exported_without_value,
+                    &mut variables,
+                );
             }
             assignments.for_each(|export| variables.set(export));
 
             // `unset A` or `A=b` may have changed a value that a loaded file or the previous layer exported.
-            variables.doubt(|name, _| {
+            variables.mark_uncertain(|name, _| {
                 exports.changed_names.contains(name) && !exports.variables.contains_key(name)
             });
         }
@@ -168,11 +166,10 @@ impl<'l> VariableResolver<'l> {
     }
 
     /// Returns the number of variables and loads that [`VariableResolver::resolve`] has to visit for `exports`.
-    // RENAME resolution_cost
-    pub(crate) fn count(&self, exports: &ExportedVariables) -> usize {
+    pub(crate) fn resolution_cost(&self, exports: &ExportedVariables) -> usize {
         let loaded_files = exports.loads.iter().filter_map(|load| self.files.read(load));
         exports.variables.len()
-            + exports.passed_on.len()
+            + exports.exported_without_value.len()
             + exports.loads.len()
             + loaded_files.map(|file| file.variables.len()).sum::<usize>()
     }
@@ -198,7 +195,7 @@ impl<'l> VariableResolver<'l> {
         let Some(file) = self.files.read(load) else {
             if is_project_env_file {
                 // Compose looks for this file anyway, so loading it adds no further uncertainty.
-                variables.lacks_own_file = true;
+                variables.lacks_project_env_file = true;
             } else if !self.is_tool_setup(load) {
                 self.record_missing_file(load, exported_names, variables);
             }
@@ -245,7 +242,7 @@ impl<'l> VariableResolver<'l> {
         match load.written_path(self.sources) {
             Some(path) if load.is_optional => {
                 if load.may_export_any() || !exported_names.is_empty() {
-                    variables.absent = Some(path);
+                    variables.missing_optional_file = Some(path);
                 }
             }
             _ => self.record_unread_variables(load, exported_names, variables),
@@ -260,8 +257,8 @@ impl<'l> VariableResolver<'l> {
         variables: &mut CommandVariables,
     ) {
         if load.may_export_any() {
-            variables.unread = Some(load.place);
-            variables.doubt(|_, value| matches!(value, CommandVariable::Loaded(_)));
+            variables.unread_load = Some(load.place);
+            variables.mark_uncertain(|_, value| matches!(value, CommandVariable::Loaded(_)));
             return;
         }
 
@@ -288,7 +285,7 @@ fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool
             file: file.path.clone(),
             name: variable.name.clone(),
             value: literal.value.clone(),
-            places: Some(literal.places.clone()),
+            name_and_value_ranges: Some(literal.places.clone()),
         }),
         _ => CommandVariable::MayBeLoaded(file.path.clone()),
     }

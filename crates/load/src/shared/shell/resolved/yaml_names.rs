@@ -1,6 +1,6 @@
 //! Scans the text of the project's YAML files for the names of variables that they may use.
 
-use crate::shared::search::variable_references::is_in_name;
+use crate::shared::search::variable_references::is_variable_name_char;
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::HashSet;
@@ -13,7 +13,7 @@ pub(super) fn words_in_yaml(sources: &Sources) -> HashSet<String> {
         let name = sources.name(file);
         if role_of(name) == Some(Role::Yaml) && !by_name::has_commands(name) {
             let text = sources.file(file).as_str();
-            words.extend(text.split(|c| !is_in_name(c)).map(str::to_owned));
+            words.extend(text.split(|c| !is_variable_name_char(c)).map(str::to_owned));
         }
     }
     words

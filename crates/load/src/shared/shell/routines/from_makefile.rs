@@ -8,8 +8,12 @@ use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
 /// Returns a routine for each rule of a makefile. `script` has the commands of all recipes, and `code` is the text without comments.
-// RENAME from_make_targets
-pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &Text) -> Vec<Routine> {
+pub(crate) fn from_make_targets(
+    sources: &Sources,
+    file: FileId,
+    script: &Script,
+    code: &Text,
+) -> Vec<Routine> {
     let has_one_shell = makefile::has_one_shell(code.slice());
     let mut commands = script.commands.iter().peekable();
     let mut targets: Vec<Routine> = Vec::new();
@@ -22,7 +26,7 @@ pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &T
         if let Some((name, prerequisites)) = parse_rule(line) {
             let needs = prerequisites.split_whitespace().map(str::to_owned).collect();
             targets.push(Routine {
-                needs,
+                prerequisites: needs,
                 place,
                 ..Routine::new(sources, file, name, RoutinePurpose::Unknown)
             });
@@ -46,7 +50,7 @@ pub(crate) fn targets(sources: &Sources, file: FileId, script: &Script, code: &T
             target.shells.push(ShellSession { origin: CommandOrigin::Target, ..ShellSession::default() });
         }
         if let Some(shell) = target.shells.last_mut() {
-            shell.steps.push(RoutineStep::of(line_script));
+            shell.steps.push(RoutineStep::from_script(line_script));
         }
     }
     targets

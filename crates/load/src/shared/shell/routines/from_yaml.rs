@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::routine::{Routine, RoutinePurpose};
 use super::session::{RoutineStep, ShellSession, StepForm};
-use crate::shared::yaml::yaml_fields::{at, nodes_below};
-use crate::shared::yaml::yaml_parts::{is_command, pairs};
+use crate::shared::yaml::yaml_fields::{node_at_path, nodes_below};
+use crate::shared::yaml::yaml_parts::{is_command_key, mapping_pairs};
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Sources;
@@ -21,8 +21,7 @@ const WORKING_DIRECTORY_PATHS: [&[&str]; 3] =
 const RUNNER_KEYS: [&str; 5] = ["extends", "image", "runs-on", "services", "tags"];
 
 /// Returns a routine for each job of each document, and one more for any commands of a document that are outside its jobs.
-// RENAME from_yaml_documents
-pub(crate) fn in_yaml(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
+pub(crate) fn from_yaml_documents(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
     let mut finder = StepFinder { tree, steps_by_value: HashMap::default() };
     let mut routines = Vec::new();
     for &root in tree.documents() {
@@ -30,8 +29,9 @@ pub(crate) fn in_yaml(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
         let defaults = ShellSession { origin: CommandOrigin::Job, folder, ..ShellSession::default() };
 
         // GitHub has `jobs`, a Taskfile has `tasks`, and GitLab's jobs are at the top level.
-        let jobs = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
-        for &(key, job) in pairs(tree, jobs) {
+        let jobs =
+            node_at_path(tree, root, &["jobs"]).or(node_at_path(tree, root, &["tasks"])).unwrap_or(root);
+        for &(key, job) in mapping_pairs(tree, jobs) {
             routines.push(finder.job_routine(sources, key, job, &defaults));
         }
 
@@ -48,15 +48,15 @@ pub(crate) fn in_yaml(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
 /// Returns `true` if the containers that `job` starts end with the job.
 ///
 /// That holds for Docker-in-Docker and GitHub's Ubuntu runners, unless the job seems to reach the Docker daemon of another machine.
-// RENAME has_disposable_docker
-pub(crate) fn has_own_docker(tree: &YamlTree, job: NodeId) -> bool {
-    let mut runner_settings = RUNNER_KEYS.iter().filter_map(|key| at(tree, job, &[key]));
+pub(crate) fn has_disposable_docker(tree: &YamlTree, job: NodeId) -> bool {
+    let mut runner_settings = RUNNER_KEYS.iter().filter_map(|key| node_at_path(tree, job, &[key]));
     if runner_settings.any(|setting| mentions_any(tree, setting, &["dind"])) {
         // Docker-in-Docker itself needs `DOCKER_HOST`, so that variable does not point to another machine here.
         return !mentions_any(tree, job, &["ssh", "--context"]);
     }
 
-    let runner = at(tree, job, &["runs-on"]).and_then(|runner| tree.str(runner)).unwrap_or_default();
+    let runner =
+        node_at_path(tree, job, &["runs-on"]).and_then(|runner| tree.str(runner)).unwrap_or_default();
     runner.starts_with("ubuntu-") && !mentions_any(tree, job, &["ssh", "--context", "DOCKER_HOST"])
 }
 
@@ -90,7 +90,7 @@ impl StepFinder<'_> {
         }
 
         let default_purpose =
-            if has_own_docker(tree, job) { RoutinePurpose::Test } else { RoutinePurpose::Unknown };
+            if has_disposable_docker(tree, job) { RoutinePurpose::Test } else { RoutinePurpose::Unknown };
         let place = tree.span(key).cover(tree.span(job));
         Routine { place, shells, ..Routine::new(sources, tree.file(), name, default_purpose) }
     }
@@ -111,7 +111,7 @@ impl StepFinder<'_> {
             if let YamlKind::Sequence(items) = tree.kind(node) {
                 stack.extend(items.iter().rev().map(|item| (*item, outer.clone())));
             }
-            let entries = pairs(tree, node);
+            let entries = mapping_pairs(tree, node);
             if entries.is_empty() || Some(node) == skipped {
                 continue;
             }
@@ -119,7 +119,7 @@ impl StepFinder<'_> {
             let mut session = session_for_mapping(tree, node, &outer);
             // The `if` of a job decides whether the whole routine runs, so it does not make single sessions optional.
             if node != root
-                && let Some(condition) = at(tree, node, &["if"])
+                && let Some(condition) = node_at_path(tree, node, &["if"])
             {
                 session.conditions.push(Rc::from(tree.str(condition).unwrap_or_default()));
             }
@@ -145,9 +145,9 @@ impl StepFinder<'_> {
     /// Returns the step for a mapping entry, or `None` if its key does not hold commands.
     fn step(&mut self, key: NodeId, value: NodeId) -> Option<Rc<RoutineStep>> {
         let tree = self.tree;
-        let key = tree.str(key).filter(|key| is_command(key))?;
+        let key = tree.str(key).filter(|key| is_command_key(key))?;
         let step = self.steps_by_value.entry(tree.resolve(value)?).or_insert_with(|| {
-            let items = tree.listed(&value).iter().filter_map(|item| tree.text(*item)).collect();
+            let items = tree.items_or_self(&value).iter().filter_map(|item| tree.text(*item)).collect();
             let has_lines = !tree.is_sequence(value)
                 || key.ends_with("script")
                 || matches!(key, "cmds" | "commands" | "runcmd");
@@ -181,6 +181,7 @@ fn session_under_key(outer: &ShellSession, key: &str) -> ShellSession {
 
 /// Returns the working directory that `mapping` sets, with a hole in place of each `$`.
 fn working_directory(tree: &YamlTree, mapping: NodeId) -> Option<String> {
-    let folder = WORKING_DIRECTORY_PATHS.iter().find_map(|keys| tree.str(at(tree, mapping, keys)?))?;
+    let folder =
+        WORKING_DIRECTORY_PATHS.iter().find_map(|keys| tree.str(node_at_path(tree, mapping, keys)?))?;
     Some(folder.replace('$', &HOLE.to_string()))
 }

@@ -6,12 +6,11 @@ mod from_yaml;
 mod routine;
 mod session;
 
-pub(crate) use from_makefile::targets;
-pub(crate) use from_script::{unit, whole};
-pub(crate) use from_yaml::{has_own_docker, in_yaml};
-pub(crate) use routine::{Routine, RoutinePurpose, has_word};
+pub(crate) use from_makefile::from_make_targets;
+pub(crate) use from_script::{from_shell_script, from_systemd_unit};
+pub(crate) use from_yaml::{from_yaml_documents, has_disposable_docker};
+pub(crate) use routine::{Routine, RoutinePurpose, name_has_any_word};
 pub(crate) use session::{RoutineStep, ShellSession};
 
 /// The environment variable that sets the name of a Compose project.
-// RENAME PROJECT_NAME_VARIABLE
-pub(crate) const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
+pub(crate) const PROJECT_NAME_VARIABLE: &str = "COMPOSE_PROJECT_NAME";

@@ -32,8 +32,7 @@ pub(crate) struct Routine {
     pub(crate) name: String,
     pub(crate) purpose: RoutinePurpose,
     /// The targets that make runs first.
-    // RENAME prerequisites
-    pub(crate) needs: Vec<String>,
+    pub(crate) prerequisites: Vec<String>,
     pub(crate) shells: Vec<ShellSession>,
 }
 
@@ -47,10 +46,10 @@ impl Routine {
         name: &str,
         default_purpose: RoutinePurpose,
     ) -> Routine {
-        let file_purpose = RoutinePurpose::of(path::file_name(sources.name(file)));
-        let purpose = RoutinePurpose::of(name).or(file_purpose).unwrap_or(default_purpose);
+        let file_purpose = RoutinePurpose::from_name(path::file_name(sources.name(file)));
+        let purpose = RoutinePurpose::from_name(name).or(file_purpose).unwrap_or(default_purpose);
         let place = Span::new(file, 0..sources.file(file).bytes().len());
-        Routine { file, place, name: name.to_owned(), purpose, needs: Vec::new(), shells: Vec::new() }
+        Routine { file, place, name: name.to_owned(), purpose, prerequisites: Vec::new(), shells: Vec::new() }
     }
 
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
@@ -63,7 +62,7 @@ impl Routine {
         let name = if self.name.is_empty() { path::file_name(sources.name(self.file)) } else { &self.name };
         match self.purpose {
             RoutinePurpose::Test => true,
-            RoutinePurpose::Unknown => has_word(name, &TRIAL_WORDS),
+            RoutinePurpose::Unknown => name_has_any_word(name, &TRIAL_WORDS),
             RoutinePurpose::Reset | RoutinePurpose::Deploy => false,
         }
     }
@@ -74,8 +73,7 @@ impl Routine {
     }
 
     /// Returns `true` for a part of a pipeline from which jobs inherit variables or commands, such as `default` or `.template`.
-    // RENAME is_job_template
-    pub(crate) fn is_shared(&self) -> bool {
+    pub(crate) fn is_job_template(&self) -> bool {
         self.name.starts_with('.') || GITLAB_GLOBAL_KEYS.contains(&self.name.as_str())
     }
 
@@ -98,15 +96,13 @@ pub(crate) enum RoutinePurpose {
 
 impl RoutinePurpose {
     /// Returns the purpose that a word in `name` suggests, such as `Test` for `run-e2e.sh`.
-    // RENAME from_name
-    pub(crate) fn of(name: &str) -> Option<RoutinePurpose> {
-        let (purpose, _) = PURPOSE_WORDS.iter().find(|(_, words)| has_word(name, words))?;
+    pub(crate) fn from_name(name: &str) -> Option<RoutinePurpose> {
+        let (purpose, _) = PURPOSE_WORDS.iter().find(|(_, words)| name_has_any_word(name, words))?;
         Some(*purpose)
     }
 }
 
 /// Returns `true` if one of the alphanumeric runs in `name`, converted to lower case, is among `words`.
-// RENAME name_has_any_word
-pub(crate) fn has_word(name: &str, words: &[&str]) -> bool {
+pub(crate) fn name_has_any_word(name: &str, words: &[&str]) -> bool {
     name.to_ascii_lowercase().split(|c: char| !c.is_ascii_alphanumeric()).any(|word| words.contains(&word))
 }

@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::shared::search::variable_references::without_tags;
+use crate::shared::search::variable_references::replace_template_tags_with_holes;
 use kraftlint_knowledge::script::{self, Command, Script};
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::Text;
@@ -36,8 +36,7 @@ impl ShellSession {
     }
 
     /// Returns `true` if a step defines a shell function called `name`.
-    // RENAME defines_function
-    pub(crate) fn defines(&self, name: &str) -> bool {
+    pub(crate) fn defines_function(&self, name: &str) -> bool {
         self.steps.iter().any(|step| step.script().functions.contains(name))
     }
 }
@@ -65,14 +64,12 @@ impl RoutineStep {
     }
 
     /// Creates a step from the source text of a script.
-    // RENAME from_text
-    pub(crate) fn of_text(text: Text) -> Rc<RoutineStep> {
+    pub(crate) fn from_text(text: Text) -> Rc<RoutineStep> {
         RoutineStep::new(vec![text], StepForm::Lines)
     }
 
     /// Creates a step from a script that is already parsed.
-    // RENAME from_script
-    pub(crate) fn of(script: impl Into<Arc<Script>>) -> Rc<RoutineStep> {
+    pub(crate) fn from_script(script: impl Into<Arc<Script>>) -> Rc<RoutineStep> {
         Rc::new(RoutineStep {
             items: Vec::new(),
             form: StepForm::Lines,
@@ -90,16 +87,15 @@ impl RoutineStep {
     }
 
     /// Returns the source text with holes in place of template tags, or `None` if the step has none or is a list of words.
-    // RENAME script_text
-    pub(crate) fn lines(&self) -> Option<Text> {
+    pub(crate) fn script_text(&self) -> Option<Text> {
         match self.form {
-            StepForm::Lines => join_lines(self.items.iter().map(without_tags)),
+            StepForm::Lines => join_lines(self.items.iter().map(replace_template_tags_with_holes)),
             StepForm::Words => None,
         }
     }
 
     fn parse(&self) -> Script {
-        let mut items = Vec::from_iter(self.items.iter().map(without_tags));
+        let mut items = Vec::from_iter(self.items.iter().map(replace_template_tags_with_holes));
         if self.form == StepForm::Words {
             // For `args: [-c, …]`, the shell is named under another key, so any word with whitespace is treated as a script.
             let is_script = |item: &Text| item.as_str().contains(char::is_whitespace);

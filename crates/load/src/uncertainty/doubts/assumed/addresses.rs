@@ -17,7 +17,7 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
         "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
-    doubts.add(Doubt::assumed(DoubtedClaim::Together, text), in_other_folders(search, clusters));
+    doubts.add(Doubt::assumed(DoubtedClaim::BelongsToCluster, text), in_other_folders(search, clusters));
 }
 
 /// Returns the bootstrap addresses of the Kubernetes clients that are written in a folder without nodes.
@@ -68,7 +68,8 @@ fn add_alias_doubts(model: &Model, client: &Client, doubts: &mut Doubts) {
 
         let text =
             format!("kraftlint assumes that {host} is not an alias or a load balancer for the brokers.");
-        doubts.add(Doubt::assumed(DoubtedClaim::Together, text), [DoubtTarget::Text(servers.place())]);
+        doubts
+            .add(Doubt::assumed(DoubtedClaim::BelongsToCluster, text), [DoubtTarget::Text(servers.place())]);
     }
 }
 

@@ -10,7 +10,7 @@ const HELP: &str = "If the cluster has other brokers, pass their files to kraftl
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.is_declared) {
-        let in_doubt: HashSet<NodeRef> = model.files_in_doubt(doubts, cluster).into_iter().collect();
+        let in_doubt: HashSet<NodeRef> = model.dispensable_file_nodes(doubts, cluster).into_iter().collect();
         let certain = cluster.nodes.iter().filter(|at| !in_doubt.contains(at));
         let nodes = Vec::from_iter(certain.filter_map(|at| model.node(*at)));
         if nodes.iter().all(|node| node.operator_member.is_some()) || is_self_contained(model, &nodes) {

@@ -36,7 +36,7 @@ fn find_early_exits(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubt
     let sources = &search.reader.sources;
     for script in search.model.scripts.iter().filter(|script| runs_tool(&script.actions)) {
         let Some(ExitGuard { variable, guarded }) = exit_guard(sources, script) else { continue };
-        if budget.spend(sources.ids().count() * 4) && !is_set(search, &variable) {
+        if budget.spend_steps(sources.ids().count() * 4) && !is_set(search, &variable) {
             let text = format!(
                 "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
@@ -54,7 +54,7 @@ fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
     let assignments =
         [format!("{name}="), format!("{name}: "), format!("ENV {name} "), format!("read -r {name}")];
     variables.any(|variable| variable.name.as_str() == name)
-        || assignments.iter().any(|assignment| !search.places(assignment).is_empty())
+        || assignments.iter().any(|assignment| !search.find_uses(assignment).is_empty())
 }
 
 fn never_called(function: &str) -> Doubt {
@@ -84,7 +84,9 @@ fn add_unused_file_doubts(model: &Model, uncalled: &HashSet<Span>, doubts: &mut 
     }
     let mut is_used: HashMap<FileId, bool> = HashMap::default();
     for tool in &model.tools {
-        let Some(setting) = tool.file_settings().and_then(|settings| settings.iter().next()) else { continue };
+        let Some(setting) = tool.file_settings().and_then(|settings| settings.iter().next()) else {
+            continue;
+        };
         if setting.name.file() != tool.call.span.file {
             *is_used.entry(setting.name.file()).or_default() |= !uncalled.contains(&tool.call.span);
         }

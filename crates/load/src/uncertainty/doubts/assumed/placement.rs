@@ -8,35 +8,39 @@ use kraftlint_reading::source::Span;
 
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
-    if !assumed.left_empty.is_empty() {
+    if !assumed.keys_left_empty.is_empty() {
         let text = "If the start script takes this value from a variable, set that variable on the container instead; it is not set in these files.";
         doubts.add(
-            Doubt::assumed(DoubtedClaim::Placed, text),
-            assumed.left_empty.iter().copied().map(DoubtTarget::Text),
+            Doubt::assumed(DoubtedClaim::NodeGetsFiles, text),
+            assumed.keys_left_empty.iter().copied().map(DoubtTarget::Text),
         );
     }
     for node in &search.model.nodes {
         if let Some(text) = node.host.as_ref().and_then(|host| assumed.inventories.get(&host.inventory)) {
-            doubts.add(Doubt::assumed(DoubtedClaim::Placed, *text), [DoubtTarget::Node(node.node_ref)]);
+            doubts
+                .add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, *text), [DoubtTarget::Node(node.node_ref)]);
         }
         if let Some(gap) = &node.settings_gap
-            && assumed.rewritten.contains(&(node.process, node.anchor))
+            && assumed.rewritten_nodes.contains(&(node.process, node.anchor))
         {
             add_start_command_doubts(node, gap.span, doubts);
         }
         if let Some(text) = assumed_dockerfile(search.model, node) {
             doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.node_ref)]);
         }
-        if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
+        if let Some(file) = node.process.and_then(|at| assumed.mounted_files.get(&at)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
-            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), [DoubtTarget::Node(node.node_ref)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text), [DoubtTarget::Node(node.node_ref)]);
         }
     }
 }
 
 /// Records that the start command at `place`, which kraftlint cannot analyse, may change the node's settings.
 fn add_start_command_doubts(node: &Node, place: Span, doubts: &mut Doubts) {
-    doubts.add(DoubtCause::OtherTool.may_change(DoubtAspect::Settings, place), [DoubtTarget::Node(node.node_ref)]);
+    doubts.add(
+        DoubtCause::OtherTool.may_change(DoubtAspect::Settings, place),
+        [DoubtTarget::Node(node.node_ref)],
+    );
     let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
     let written = node
         .settings
@@ -45,13 +49,13 @@ fn add_start_command_doubts(node: &Node, place: Span, doubts: &mut Doubts) {
     let places = written.flat_map(|setting| {
         setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
     });
-    doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), places.map(DoubtTarget::Text));
+    doubts.add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text), places.map(DoubtTarget::Text));
 }
 
 /// Returns the text of the assumption, if kraftlint guessed which Dockerfile builds the node's image.
 fn assumed_dockerfile(model: &Model, node: &Node) -> Option<String> {
     let process = model.process_of(node).filter(|process| process.build_source == BuildSource::Guessed)?;
-    let dockerfile = process.build.as_ref()?.file()?;
+    let dockerfile = process.build.as_ref()?.dockerfile_path()?;
     Some(format!(
         "kraftlint assumes that the image is built from {dockerfile}. To confirm that, map the image to it under [images] in \
          kraftlint.toml."

@@ -8,7 +8,8 @@ use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Dou
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
-        let Some(starts) = model.compose.stages.starts.get(&at).filter(|starts| starts.guessed.len() > 1)
+        let Some(starts) =
+            model.compose.stages.starts.get(&at).filter(|starts| starts.guessed_files.len() > 1)
         else {
             continue;
         };
@@ -19,8 +20,8 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
             names.join(", ")
         );
         doubts.add(
-            Doubt::assumed(DoubtedClaim::Merged(starts.guessed.clone()), text),
-            starts.guessed.iter().copied().map(DoubtTarget::File),
+            Doubt::assumed(DoubtedClaim::Merged(starts.guessed_files.clone()), text),
+            starts.guessed_files.iter().copied().map(DoubtTarget::File),
         );
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
 }
 
 fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubts) {
-    let placed = Doubt::assumed(DoubtedClaim::Placed, provisional.assumption.clone());
+    let placed = Doubt::assumed(DoubtedClaim::NodeGetsFiles, provisional.assumption.clone());
     let may_differ = Doubt {
         about: DoubtedClaim::Aspect(DoubtAspect::Settings),
         place: Some(provisional.place),
@@ -38,7 +38,7 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
     }
     doubts.add_all(own, [DoubtTarget::Node(node.node_ref)]);
     doubts.add(
-        Doubt { about: DoubtedClaim::Example, ..placed.clone() },
+        Doubt { about: DoubtedClaim::ExampleIsLiteral, ..placed.clone() },
         provisional.file.map(DoubtTarget::File),
     );
     doubts.add(placed, provisional.file.map(DoubtTarget::File));

@@ -29,7 +29,7 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
     }
 
     for (at, client) in model.clients.iter().enumerate() {
-        let gap = client.settings_gap.as_ref().map(|gap| gap.why.as_str());
+        let gap = client.settings_gap.as_ref().map(|gap| gap.reason.as_str());
         if let Some(why) = why_variables_are_incomplete(model, client.process).or(gap) {
             doubts.add(
                 no_other_settings(DoubtedProgram::Client(at), &client.name, why),
@@ -68,7 +68,7 @@ fn why_settings_are_incomplete<'m>(model: &'m Model, node: &'m Node) -> Option<&
     let is_of_image =
         |gap: &&InputGap| gap.span == node.anchor && node.image.facts.is_kafka() && node.is_image_known;
     if let Some(gap) = node.gap_unless_installer().filter(|gap| !is_of_image(gap)) {
-        return Some(&gap.why);
+        return Some(&gap.reason);
     }
     if !node.is_image_known {
         return Some("its image is unknown");
@@ -81,7 +81,7 @@ fn why_settings_are_incomplete<'m>(model: &'m Model, node: &'m Node) -> Option<&
 }
 
 fn why_variables_are_incomplete(model: &Model, process: Option<ProcessRef>) -> Option<&str> {
-    Some(&model.process(process?)?.environment_gap.as_ref()?.why)
+    Some(&model.process(process?)?.environment_gap.as_ref()?.reason)
 }
 
 /// Adds a doubt about the cluster of a container whose roles or controllers are unknown. These settings decide which nodes form one

@@ -24,12 +24,12 @@ pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts)
         let followed = followed_names(model, at);
         // The nodes of a project repeat most variables, so the doubt is cached by the text of the reference.
         let mut cache = HashMap::default();
-        for usage in plain_values::usages(reader, &project.files, &project.env_files) {
+        for usage in plain_values::variable_usages(reader, &project.files, &project.env_files) {
             let doubt = cache.entry(reader.sources.text(usage.place)).or_insert_with(|| {
                 if followed.contains(usage.name.as_str()) {
                     return replaced_default_of_make(reader, &starts, &index, &usage);
                 }
-                starts.doubt(reader, &index, &usage, &project.env_files)
+                starts.doubt_about(reader, &index, &usage, &project.env_files)
             });
             if let Some(doubt) = doubt {
                 let mounted = mounted_through(&reader.sources, project, usage.place).map(DoubtTarget::File);
@@ -46,13 +46,13 @@ pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Dou
     let NameSearch { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
         let starts = model.compose.stages.starts.get(&at);
-        let Some(start) = starts.and_then(ComposeStarts::without_an_env_file) else { continue };
+        let Some(start) = starts.and_then(ComposeStarts::start_with_missing_env_file) else { continue };
         let Some((missing, earlier)) = start.missing_env_file() else { continue };
         let mut targets = Vec::from_iter(
             earlier.iter().filter_map(|name| reader.sources.find(name)).map(DoubtTarget::File),
         );
 
-        for usage in plain_values::usages(reader, &project.files, &project.env_files) {
+        for usage in plain_values::variable_usages(reader, &project.files, &project.env_files) {
             let is_given = start.variables.iter().any(|(own, _)| own.as_str() == usage.name);
             if !is_given && usage.source != PlainValueSource::EnvFile {
                 targets.push(DoubtTarget::Text(with_quotes(&reader.sources, usage.place)));
@@ -60,7 +60,7 @@ pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Dou
         }
         let missing = path::file_name(missing).replace(HOLE, "*");
         let text = format!("kraftlint assumes that {missing}, which is missing, does not set another value.");
-        doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), targets);
+        doubts.add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text), targets);
     }
 }
 
@@ -78,8 +78,11 @@ fn starts_by_project<'r>(
     }
     for at in model.deployments.refs() {
         let Some(starts) = stages.starts.get(&at) else { continue };
-        let owners =
-            if starts.basis() == StartEvidence::Plain { with_same_files(model, at) } else { vec![at] };
+        let owners = if starts.strongest_evidence() == StartEvidence::Plain {
+            with_same_files(model, at)
+        } else {
+            vec![at]
+        };
         for start in owners.iter().filter_map(|owner| stages.starts.get(owner)).flat_map(|own| &own.all) {
             all.entry(at).or_default().add(start, index);
         }
@@ -112,18 +115,18 @@ fn replaced_default_of_make(
             call.variables.by_name.get(&usage.name),
             Some(CommandVariable::Written { is_default: true, .. })
         );
-        is_default && (call.variables.unread.is_some() || call.variables.absent.is_some())
+        is_default && (call.variables.unread_load.is_some() || call.variables.missing_optional_file.is_some())
     };
     if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_be_overridden)) {
         let (name, file) = (&usage.name, path::file_name(&call.command.file));
         let text = format!(
             "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
         );
-        return Some(Doubt::assumed(DoubtedClaim::Placed, text));
+        return Some(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text));
     }
-    let callers = starts.calls.iter().map(|call| index.replaces_default(call, &usage.name));
+    let callers = starts.calls.iter().map(|call| index.file_overriding_default(call, &usage.name));
     let caller = *callers.collect::<Option<Vec<_>>>()?.first()?;
-    Some(plain_values::replaced_by(&usage.name, path::file_name(reader.sources.name(caller))))
+    Some(plain_values::replaced_value_doubt(&usage.name, path::file_name(reader.sources.name(caller))))
 }
 
 /// Extends `place` to the quotes around it. An empty value has no text of its own, so a finding points at all of `"${NAME:-}"`.

@@ -7,7 +7,7 @@ use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::shared::prelude::*;
 use crate::uncertainty::doubts::collector::{DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
-use kraftlint_model::{UnreadKind, cluster_of};
+use kraftlint_model::{UnreadKind, cluster_by_node};
 
 /// The commands with which scripts and templates edit a file.
 const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
@@ -34,9 +34,11 @@ fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
 /// machine image on each machine.
 fn edited_by_unread_files(collector: &mut DoubtCollector<'_>) {
     let DoubtCollector { reader, model, search, clusters, .. } = *collector;
-    let unread =
-        model.unread_deployments.iter().filter(|one| matches!(one.kind, UnreadKind::Template | UnreadKind::Settings));
-    let cluster_of = LazyCell::new(|| cluster_of(clusters, model));
+    let unread = model
+        .unread_deployments
+        .iter()
+        .filter(|one| matches!(one.kind, UnreadKind::Template | UnreadKind::Settings));
+    let cluster_of = LazyCell::new(|| cluster_by_node(clusters, model));
 
     for file in unread.map(|one| one.span.file) {
         let (name, code) = (reader.sources.name(file), reader.code(file));
@@ -54,7 +56,7 @@ fn edited_by_unread_files(collector: &mut DoubtCollector<'_>) {
         };
         for node in collector.nodes_near(&DoubtReach::All, Span::new(file, 0..0)).into_iter().filter(is_named)
         {
-            if !collector.budget.spend(code.as_str().len()) {
+            if !collector.budget.spend_steps(code.as_str().len()) {
                 return;
             }
             let doubts = &mut collector.doubts;

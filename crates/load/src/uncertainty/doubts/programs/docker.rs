@@ -2,7 +2,7 @@
 
 use super::edits;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::BareCommand;
+use crate::shared::shell::resolved::UnwrappedCommand;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_reading::text::HOLE;
 
@@ -27,7 +27,7 @@ pub(super) fn docker(collector: &mut DoubtCollector<'_>, command: &Command) {
         }
     }
 
-    if matches!(BareCommand::of(command).texts()[..], [_, "network", "connect", ..]) {
+    if matches!(UnwrappedCommand::new(command).texts()[..], [_, "network", "connect", ..]) {
         add_reachable_name(collector, command.words.last().map(|word| word.text.slice()));
     } else if command.value("--link").or(command.value("--pod")).is_some() {
         add_reachable_name(collector, command.value("--name").or(command.value("--link")));
@@ -67,7 +67,7 @@ pub(super) fn other_containers(collector: &mut DoubtCollector<'_>, script: &Scri
     for run in script.docker_runs() {
         add_reachable_name(
             collector,
-            run.name.as_ref().filter(|name| name.known().is_some()).map(Text::slice),
+            run.name.as_ref().filter(|name| name.known_str().is_some()).map(Text::slice),
         );
     }
 }
@@ -75,7 +75,7 @@ pub(super) fn other_containers(collector: &mut DoubtCollector<'_>, script: &Scri
 /// Records that other containers may reach a container as `NAME`. For the `NAME:ALIAS` of a link, the alias is ignored.
 fn add_reachable_name(collector: &mut DoubtCollector<'_>, name: Option<Slice<'_>>) {
     let Some(name) = name else { return };
-    let subject = name.known().and_then(|name| name.split(':').next());
+    let subject = name.known_str().and_then(|name| name.split(':').next());
     collector.add(
         DoubtReach::Containers,
         DoubtCause::Command.may_change(DoubtAspect::Names, name.span()).with_subject(subject),

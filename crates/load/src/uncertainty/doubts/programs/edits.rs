@@ -4,7 +4,7 @@ use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::uncertainty::doubts::keys;
-use kraftlint_model::uncertainty::doubts::KEYS;
+use kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS;
 
 /// Programs that are assumed not to edit settings, even if their arguments name a key.
 const READ_ONLY_PROGRAMS: [&str; 10] =
@@ -44,7 +44,7 @@ pub(super) fn in_templates(collector: &mut DoubtCollector<'_>) {
     for file in distinct(collector.other_tool_files.iter().copied()) {
         let source = reader.sources.file(file);
         let is_shell =
-            by_name::has_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
+            by_name::has_shell_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
         if is_shell && by_name::is_template(source.name()) && !collector.is_for_other_tool(file) {
             in_script(collector, &reader.script(file));
         }
@@ -160,7 +160,7 @@ fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
             .into_iter()
             .filter(|node| node.anchor.file != place.file)
         {
-            for key in KEYS {
+            for key in CLUSTER_CRITICAL_KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
                 let replaces = edit.is_sed() && edit.may_change(key, setting.value.as_str());
                 if (appends_file || replaces) && !collector.is_key_followed(place.file, key) {
@@ -186,7 +186,7 @@ fn find_yaml_replacements(collector: &mut DoubtCollector<'_>, script: &Script) {
             }
             let has_pattern =
                 |key: &&str| node.settings.get(key).is_some_and(|own| own.value.as_str().contains(&pattern));
-            for key in KEYS.into_iter().filter(has_pattern) {
+            for key in CLUSTER_CRITICAL_KEYS.into_iter().filter(has_pattern) {
                 collector.add_to_node(node, DoubtCause::Edit.may_set(key, place));
             }
         }

@@ -14,7 +14,7 @@ pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, cal
     match call.verb {
         "apply" | "create" | "replace" => edits::set_keys(collector, &DoubtReach::Pods, command, None),
         "autoscale" | "scale" => {
-            let count = command.value("--replicas").and_then(|count| count.known()?.parse().ok());
+            let count = command.value("--replicas").and_then(|count| count.known_str()?.parse().ok());
             for object in named_objects(call) {
                 scale(collector, command, object, count);
             }
@@ -26,14 +26,15 @@ pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, cal
             }
         }
         "expose" => {
-            let service =
-                command.value("--name").map_or(call.object().map(|(_, name)| name), |own| own.known());
+            let service = command
+                .value("--name")
+                .map_or(call.kind_and_name().map(|(_, name)| name), |own| own.known_str());
             collector.add(DoubtReach::Pods, doubt(DoubtAspect::Names).with_subject(service));
         }
         // The arguments are `LOCAL:REMOTE`. A client on the host may mean the forwarded port, whatever else listens there.
         "port-forward" => {
             for ports in call.arguments.iter().skip(1) {
-                let local = ports.known().and_then(|ports| ports.split(':').next());
+                let local = ports.known_str().and_then(|ports| ports.split(':').next());
                 collector.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).with_subject(local));
             }
         }
@@ -119,7 +120,7 @@ pub(super) fn helm(collector: &mut DoubtCollector<'_>, command: &Command, call: 
     edits::set_keys(collector, &DoubtReach::Pods, command, None);
     // The names of a chart's Services begin with the name of the release.
     if matches!(call.verb, "install" | "upgrade") {
-        let release = call.arguments.first().and_then(|name| name.known());
+        let release = call.arguments.first().and_then(|name| name.known_str());
         collector.add(
             DoubtReach::Pods,
             DoubtCause::Command.may_change(DoubtAspect::Names, command.span).with_subject(release),

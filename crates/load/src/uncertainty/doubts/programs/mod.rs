@@ -11,12 +11,12 @@ mod workloads;
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::BareCommand;
+use crate::shared::shell::resolved::UnwrappedCommand;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
 
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
-    let deployed = collector.model.files_of_deployments();
+    let deployed = collector.model.non_kubernetes_files();
     for (origin, script) in collector.model.all_scripts() {
         let Some(first) = script.commands.first() else { continue };
         for command in &script.commands {
@@ -39,13 +39,13 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 }
 
 fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
-    if let Some(call) = DeployToolCall::of_kubectl(command) {
+    if let Some(call) = DeployToolCall::parse_kubectl(command) {
         return kubernetes::kubectl(collector, command, &call);
     }
-    if let Some(call) = DeployToolCall::of(command, &["helm"]) {
+    if let Some(call) = DeployToolCall::parse(command, &["helm"]) {
         return kubernetes::helm(collector, command, &call);
     }
-    if BareCommand::of(command).runs_containers() {
+    if UnwrappedCommand::new(command).runs_containers() {
         return docker::docker(collector, command);
     }
     match command.program() {

@@ -28,7 +28,7 @@ pub(super) fn in_guides(collector: &mut DoubtCollector<'_>) {
 /// Finds the changes of modes in Dockerfiles. Changes of owners are skipped, because they do not apply to mounted folders.
 pub(super) fn in_images(collector: &mut DoubtCollector<'_>) {
     let model = collector.model;
-    let of_nodes = model.nodes.iter().filter_map(|node| Some((node.process?, node.built.as_deref()?)));
+    let of_nodes = model.nodes.iter().filter_map(|node| Some((node.process?, node.built_image.as_deref()?)));
     let of_others = model.processes().filter_map(|(at, process)| Some((at, process.built.as_deref()?)));
     for (at, built) in of_nodes.chain(of_others) {
         let workload = model.process(at).map(|process| process.name.as_str());

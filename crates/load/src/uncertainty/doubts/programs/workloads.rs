@@ -25,17 +25,17 @@ pub(super) struct NamedObject<'c> {
 /// Returns the objects in arguments such as `sts a b` or `sts/a deploy/b`. A command with only a file or a selector gives one object
 /// without a name.
 pub(super) fn named_objects<'c>(call: &DeployToolCall<'c>) -> Vec<NamedObject<'c>> {
-    let namespace = call.all(&["-n", "--namespace"]).last().and_then(|name| name.known());
+    let namespace = call.option_values(&["-n", "--namespace"]).last().and_then(|name| name.known_str());
     let (mut kind, mut found) = ("", Vec::new());
     // `set` has a subcommand before the objects, as in `kubectl set env sts/a KEY=value`.
     for word in call.arguments.iter().copied().skip(usize::from(call.verb == "set")) {
         match word.split_once(b'/') {
             _ if word.as_str().contains('=') => {}
             Some((own, name)) => {
-                found.push(NamedObject { kind: own.as_str(), name: name.known(), namespace })
+                found.push(NamedObject { kind: own.as_str(), name: name.known_str(), namespace })
             }
             None if kind.is_empty() => kind = word.as_str(),
-            None => found.push(NamedObject { kind, name: word.known(), namespace }),
+            None => found.push(NamedObject { kind, name: word.known_str(), namespace }),
         }
     }
     if found.is_empty() { vec![NamedObject { kind, name: None, namespace }] } else { found }

@@ -88,7 +88,7 @@ fn unread_chart_templates(sources: &Sources, model: &Model) -> Vec<FileId> {
         .filter(|file| {
             path::folders_above(sources.name(*file)).any(|folder| template_folders.contains(folder))
         })
-        .filter(|file| kafka_signs::server_settings(sources.file(*file).bytes()).is_some())
+        .filter(|file| kafka_signs::first_server_setting(sources.file(*file).bytes()).is_some())
         .collect()
 }
 
@@ -99,8 +99,9 @@ fn is_unfilled_template(reader: &Reader<'_>, node: &Node) -> bool {
     }
 
     let file = node.anchor.file;
-    let has_unknown_values = node.settings.iter().any(|setting| setting.value.known().is_none());
-    jinja::is_template(reader.sources.name(file)) || (has_unknown_values && reader.says(file, &["$", "{{"]))
+    let has_unknown_values = node.settings.iter().any(|setting| setting.value.known_str().is_none());
+    jinja::has_jinja_extension(reader.sources.name(file))
+        || (has_unknown_values && reader.code_contains(file, &["$", "{{"]))
 }
 
 /// Returns an excerpt for each group of settings in `file` that take effect together. `part_of` is the node that was read from the file.
@@ -123,7 +124,7 @@ fn excerpts_in_file(
             part_of,
             is_branch: part.is_branch,
             is_service: services_run_together && part.is_unconditional,
-            is_shared: !part.is_branch && context.is_shared_by_hosts(&node),
+            is_shared_by_hosts: !part.is_branch && context.is_shared_by_hosts(&node),
             may_forward: context.may_forward_to_controller_port(&node),
             node,
         });
@@ -134,7 +135,7 @@ fn excerpts_in_file(
 /// Returns the text of `file`. Only a script loses its comments and messages, because `#}` and `//` do not start comments in a template.
 fn searchable_text(reader: &Reader<'_>, file: FileId) -> Text {
     let source = reader.sources.file(file);
-    if by_name::is_script(source) {
+    if by_name::is_read_as_script(source) {
         return reader.code(file);
     }
     Text::literal(source.as_str(), Span::new(file, 0..source.bytes().len()), ValueEncoding::default())
@@ -146,12 +147,16 @@ fn incomplete_node(reader: &Reader<'_>, file: FileId, settings: KafkaSettings) -
     let anchor = Span::new(file, 0..0);
     Node {
         settings,
-        settings_gap: Some(InputGap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
+        settings_gap: Some(InputGap::new(
+            anchor,
+            GapCause::Placeholder,
+            "only its literal settings are known",
+        )),
         ..Node::new(
             reader.names.below_root(name),
             anchor,
             path::parent(name),
-            reader.options_in(file).versions(),
+            reader.options_of_file(file).default_versions(),
         )
     }
 }

@@ -119,7 +119,7 @@ fn find_settings(file: &Text, masked: &MaskedText) -> Option<Vec<ScopedSetting>>
 
     for (index, line) in lines.iter().enumerate() {
         let mention = values::find_mention(*line, lines.get(index + 1));
-        let start = mention.as_ref().map_or(line.place(""), KeyMention::range).start;
+        let start = mention.as_ref().map_or(line.range_of(""), KeyMention::range).start;
         while let Some(statement) = statements.next_if(|statement| statement.offset < start) {
             scope.apply(statement.effect, statement.offset);
         }

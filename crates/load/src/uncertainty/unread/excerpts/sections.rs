@@ -3,7 +3,7 @@
 use super::tags::{STATEMENT_MASK, VALUE_MASK};
 use super::values::KeyMention;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::BareLine;
+use crate::shared::search::kafka_signs::StrippedLine;
 
 /// Follows the lines of a file, and detects where a new section begins.
 #[derive(Default)]
@@ -18,11 +18,11 @@ impl<'t> SectionTracker<'t> {
     /// Moves on to `line` of `masked_text`, and returns `true` if it begins a new section. `setting` is the setting on that line.
     pub(super) fn advance(
         &mut self,
-        line: BareLine<'t>,
+        line: StrippedLine<'t>,
         masked_text: &str,
         setting: Option<&KeyMention>,
     ) -> bool {
-        let before_line = masked_text.get(..line.place("").start).unwrap_or_default();
+        let before_line = masked_text.get(..line.range_of("").start).unwrap_or_default();
         let indentation = before_line.len() - before_line.trim_end_matches([' ', '\t']).len();
 
         // Template tags may have any indentation, unless they form a key such as `{{ name }}:`.

@@ -29,13 +29,13 @@ impl<'a> ExcerptContext<'a> {
     pub(super) fn is_shared_by_hosts(&self, node: &Node) -> bool {
         // A path such as `broker1/server.properties.j2` is for a single host.
         let names_host =
-            |component: &str| by_name::names_host(component.split('.').next().unwrap_or(component));
+            |component: &str| by_name::is_host_name(component.split('.').next().unwrap_or(component));
         if node.id().is_none() || node.name.split('/').any(names_host) || !self.has_per_host_address(node) {
             return false;
         }
 
         let folder = node.folder.strip_suffix("templates").unwrap_or(&node.folder).trim_end_matches('/');
-        let searched_folder = path::parent(by_name::home(folder));
+        let searched_folder = path::parent(by_name::application_root(folder));
         let id_line_counts = self.id_line_counts.get_or_init(|| self.count_id_lines());
         id_line_counts.get(searched_folder).is_none_or(|count| *count == 1)
     }
@@ -61,7 +61,8 @@ impl<'a> ExcerptContext<'a> {
         let sources = &self.search.reader.sources;
         let mut counts = HashMap::default();
         let mut counted_lines = HashSet::default();
-        for place in ["node.id", "node\\.id", "_NODE_ID"].iter().flat_map(|name| self.search.places(name)) {
+        for place in ["node.id", "node\\.id", "_NODE_ID"].iter().flat_map(|name| self.search.find_uses(name))
+        {
             if !counted_lines.insert(sources.line(place)) {
                 continue;
             }
@@ -101,7 +102,7 @@ fn may_forward_to_port(text: &[u8], port: u16) -> bool {
     let mapping_to_port = format!(":{port}");
     let identity_mapping = format!("{port}:{port}");
 
-    kafka_signs::lines(text).any(|line| match line.pair() {
+    kafka_signs::lines(text).any(|line| match line.key_and_value() {
         Some(("target" | "to" | "internal", value)) => value.parse() == Ok(port),
         Some(("hostPort" | "nodePort", _)) => true,
         // A line with `://` has a listener or a URL, and not a port mapping.
@@ -115,7 +116,7 @@ fn may_forward_to_port(text: &[u8], port: u16) -> bool {
 
 /// Returns `true` if a Service manifest has a `targetPort` that is not one of its own ports. A headless Service forwards nothing.
 fn maps_to_other_port(manifest: &[u8]) -> bool {
-    let pairs = Vec::from_iter(kafka_signs::lines(manifest).filter_map(|line| line.pair()));
+    let pairs = Vec::from_iter(kafka_signs::lines(manifest).filter_map(|line| line.key_and_value()));
     let ports: HashSet<&str> =
         pairs.iter().filter(|(key, _)| *key == "port").map(|(_, port)| *port).collect();
 

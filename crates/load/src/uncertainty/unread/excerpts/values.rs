@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::tags::{STATEMENT_MASK, VALUE_MASK};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::BareLine;
+use crate::shared::search::kafka_signs::StrippedLine;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::kafka::placeholder;
 
@@ -70,7 +70,7 @@ impl KeyMention {
         let runs = masked_value
             .as_bytes()
             .chunk_by(|a, b| a == b || (!a.is_ascii_control() && !b.is_ascii_control()));
-        let mut value = Text::at(file.slice().range(range.clone()).span());
+        let mut value = Text::empty_at(file.slice().range(range.clone()).span());
         let mut start = range.start;
         for run in runs {
             let original = file.slice().range(start..start + run.len());
@@ -86,7 +86,10 @@ impl KeyMention {
 }
 
 /// Returns the last mention of a compared key in `line`. The last one is used because `sed s/old/new/` has the old value first.
-pub(super) fn find_mention(line: BareLine<'_>, next_line: Option<&BareLine<'_>>) -> Option<KeyMention> {
+pub(super) fn find_mention(
+    line: StrippedLine<'_>,
+    next_line: Option<&StrippedLine<'_>>,
+) -> Option<KeyMention> {
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '\\');
     let (name, key) =
         line.text.rsplit(|c| !is_in_name(c)).find_map(|name| Some((name, compared_key(name)?)))?;
@@ -128,8 +131,8 @@ fn compared_key(name: &str) -> Option<&'static str> {
 }
 
 /// Returns the offset in the file at which `suffix`, the end of `line`, starts.
-fn suffix_offset(line: BareLine<'_>, suffix: &str) -> usize {
-    line.place(line.text).end - suffix.len()
+fn suffix_offset(line: StrippedLine<'_>, suffix: &str) -> usize {
+    line.range_of(line.text).end - suffix.len()
 }
 
 /// Returns the text behind the `=`, `:` or `=>` that follows a name, or `None` if there is no such operator.
@@ -139,14 +142,14 @@ fn strip_assignment_operator(after_name: &str) -> Option<&str> {
 }
 
 /// Returns the range of the value in Kubernetes' `value: …`.
-fn value_field(line: BareLine<'_>) -> Option<Range<usize>> {
+fn value_field(line: StrippedLine<'_>) -> Option<Range<usize>> {
     let (_, after_name) = line.text.split_once("value")?;
     let is_edit = false;
     leading_value(line, strip_assignment_operator(after_name)?, is_edit)
 }
 
 /// Returns the range of the value at the start of `rest`, the end of `line`. Returns `None` if the value is empty or may continue.
-fn leading_value(line: BareLine<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
+fn leading_value(line: StrippedLine<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
     // In Terraform, unquoted text such as `var.node_id` is an expression.
     if starts_with_any(rest, &["var.", "local.", "each.", "count."]) {
         return None;

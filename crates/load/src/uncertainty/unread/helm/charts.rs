@@ -9,13 +9,13 @@ use kraftlint_model::{UnreadDeployment, UnreadKind};
 pub(crate) fn find_unrendered(reader: &Reader<'_>, manifests: &Manifests) -> Vec<UnreadDeployment> {
     let mut unread = Vec::new();
     for chart in manifests.charts.iter() {
-        let Some(span) = chart.sign else { continue };
-        if manifests.rendered.tried.contains(&chart.file) {
+        let Some(span) = chart.kafka_anchor else { continue };
+        if manifests.rendered.attempted_files.contains(&chart.chart_yaml) {
             continue;
         }
 
         let values_files = chart
-            .parts
+            .yaml_files
             .iter()
             .map(|part| reader.sources.name(*part))
             .filter(|name| is_values_file(name))
@@ -31,7 +31,7 @@ pub(crate) fn is_part_of_chart(charts: &ChartFolders, file: &str) -> bool {
     let is_template_or_values = |chart_folder: &str| {
         is_values_file(file) || path::is_below(file, &path::child(chart_folder, "templates"))
     };
-    path::folders_above(file).any(|folder| charts.is_for_kafka(folder) && is_template_or_values(folder))
+    path::folders_above(file).any(|folder| charts.has_kafka_chart_at(folder) && is_template_or_values(folder))
 }
 
 /// Returns the `Chart.yaml` of each chart whose own templates mention Kafka.
@@ -42,7 +42,7 @@ pub(crate) fn with_kafka_templates(
     let mut charts = HashSet::default();
     for (candidate, file) in candidates {
         if let Some(chart) = chart_of_template(&reader.sources, &candidate.path)
-            && reader.says(*file, &["kafka", "Kafka", "KAFKA"])
+            && reader.code_contains(*file, &["kafka", "Kafka", "KAFKA"])
         {
             charts.insert(chart);
         }

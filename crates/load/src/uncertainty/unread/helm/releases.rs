@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, BareLine, names_server};
+use crate::shared::search::kafka_signs::{self, StrippedLine, is_server_chart_or_image};
 
 /// A text that installs a Kafka chart contains at least one keyword from each group.
 const KEYWORD_GROUPS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "kraft", "cp-"]];
@@ -22,8 +22,9 @@ pub(super) fn find_in_file(reader: &Reader<'_>, file: FileId) -> Option<Span> {
 
 /// Returns the bytes of the first Kafka chart that `text` installs, such as `bitnami/kafka` in `helm install events bitnami/kafka`.
 pub(crate) fn find_installed_chart(text: &[u8]) -> Option<Range<usize>> {
-    let has_any_keyword =
-        |keywords: &&[&str]| keywords.iter().any(|keyword| kafka_signs::has_in_line(text, keyword));
+    let has_any_keyword = |keywords: &&[&str]| {
+        keywords.iter().any(|keyword| kafka_signs::contains_outside_comments(text, keyword))
+    };
     if !KEYWORD_GROUPS.iter().all(has_any_keyword) {
         return None;
     }
@@ -37,9 +38,9 @@ pub(crate) fn find_installed_chart(text: &[u8]) -> Option<Range<usize>> {
         let Some(chart) = reference else { continue };
 
         // A URL usually names a repository of charts. Only an OCI URL names the chart itself.
-        let is_url_field = line.pair().is_some_and(|(key, _)| matches!(key, "repoURL" | "url"));
-        if (!is_url_field || chart.starts_with("oci://")) && names_server(chart) {
-            return Some(line.place(chart));
+        let is_url_field = line.key_and_value().is_some_and(|(key, _)| matches!(key, "repoURL" | "url"));
+        if (!is_url_field || chart.starts_with("oci://")) && is_server_chart_or_image(chart) {
+            return Some(line.range_of(chart));
         }
     }
     None
@@ -54,12 +55,12 @@ fn runs_helm_install(line: &str) -> bool {
 /// Returns the Kafka chart in one line of a `helm install` command.
 fn chart_argument(line: &str) -> Option<&str> {
     // Without `--repo`, a word that has no slash is the name of the release or of its namespace.
-    words(line).find(|word| (word.contains('/') || line.contains("--repo")) && names_server(word))
+    words(line).find(|word| (word.contains('/') || line.contains("--repo")) && is_server_chart_or_image(word))
 }
 
 /// Returns the value of a field that may refer to a chart, such as `chart: bitnami/kafka`.
-fn chart_field(line: BareLine<'_>) -> Option<&str> {
-    match line.pair()? {
+fn chart_field(line: StrippedLine<'_>) -> Option<&str> {
+    match line.key_and_value()? {
         // `chart: kafka-32.4.3` is the label of a rendered object.
         ("chart", label) if label.ends_with(|c: char| c.is_ascii_digit()) && !label.contains('/') => None,
         ("chart" | "chart_ref" | "remoteChart" | "repoURL" | "url", chart) if !chart.starts_with("http") => {

@@ -1,8 +1,8 @@
 //! Recognises the values files of Kafka charts by their keys.
 
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::names_server;
-use crate::shared::yaml::yaml_fields::at;
+use crate::shared::search::kafka_signs::is_server_chart_or_image;
+use crate::shared::yaml::yaml_fields::node_at_path;
 use kraftlint_reading::yaml::NodeId;
 
 /// The paths of the keys that only a chart for Kafka has (bitnami/charts `kafka`, 22 to 32).
@@ -56,7 +56,7 @@ pub(super) fn find_in_file(
     }
 
     tree.entries(root).into_iter().find_map(|entry| {
-        let is_named_for_kafka = tree.str(entry.key).is_some_and(names_server);
+        let is_named_for_kafka = tree.str(entry.key).is_some_and(is_server_chart_or_image);
         find_kafka_key(&tree, entry.value, is_named_for_kafka)
     })
 }
@@ -73,17 +73,17 @@ fn may_have_values(reader: &Reader<'_>, file: FileId) -> bool {
 fn path_suggests_kafka(file: &str, release_folders: &HashSet<&str>) -> bool {
     let (folder, name) = (path::parent(file), path::file_name(file));
     let stem = name.split('.').next().unwrap_or(name).replace("values", "");
-    if names_server(&stem) {
+    if is_server_chart_or_image(&stem) {
         return true;
     }
-    name.starts_with("values") && (names_server(folder) || release_folders.contains(folder))
+    name.starts_with("values") && (is_server_chart_or_image(folder) || release_folders.contains(folder))
 }
 
 /// Returns the key of `mapping` which shows that it has values for Kafka.
 ///
 /// `is_named_for_kafka` says whether the path of the file, or the key of `mapping`, suggests Kafka.
 fn find_kafka_key(tree: &YamlTree, mapping: NodeId, is_named_for_kafka: bool) -> Option<Span> {
-    let is_set = |key_path: &&&[&str]| at(tree, mapping, key_path).is_some();
+    let is_set = |key_path: &&&[&str]| node_at_path(tree, mapping, key_path).is_some();
 
     let mut key_path = KAFKA_ONLY_KEYS.iter().find(is_set);
     if key_path.is_none() && generic_keys_are_for_kafka(tree, mapping, is_named_for_kafka) {
@@ -96,9 +96,13 @@ fn find_kafka_key(tree: &YamlTree, mapping: NodeId, is_named_for_kafka: bool) ->
 
 /// Returns `true` if `mapping` sets a Kafka image. Without an image, it must be named for Kafka or have both controllers and brokers.
 fn generic_keys_are_for_kafka(tree: &YamlTree, mapping: NodeId, is_named_for_kafka: bool) -> bool {
-    if let Some(image) = at(tree, mapping, &["image", "repository"]).and_then(|image| tree.str(image)) {
-        return names_server(image);
+    if let Some(image) =
+        node_at_path(tree, mapping, &["image", "repository"]).and_then(|image| tree.str(image))
+    {
+        return is_server_chart_or_image(image);
     }
     is_named_for_kafka
-        || ["controller", "broker"].iter().all(|role| at(tree, mapping, &[role, "replicaCount"]).is_some())
+        || ["controller", "broker"]
+            .iter()
+            .all(|role| node_at_path(tree, mapping, &[role, "replicaCount"]).is_some())
 }

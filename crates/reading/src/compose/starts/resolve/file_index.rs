@@ -8,7 +8,7 @@ use crate::budget::Budget;
 use crate::by_name;
 use crate::compose::commands::ComposeCommand;
 use crate::compose::load::LoadedProject;
-use crate::compose::recognise::OVERRIDE;
+use crate::compose::recognise::OVERRIDE_FILES;
 use crate::compose::start::{self, StartEvidence};
 use crate::hash::{HashMap, HashSet};
 use crate::sort::distinct;
@@ -84,8 +84,8 @@ impl<'f> ComposeFileIndex<'f> {
                 };
             }
             // The script is not known to run with this value.
-            if copy.basis == StartEvidence::Command {
-                copy.basis = StartEvidence::Described;
+            if copy.evidence == StartEvidence::Command {
+                copy.evidence = StartEvidence::Described;
             }
             expanded.push(copy);
         }
@@ -108,14 +108,14 @@ impl<'f> ComposeFileIndex<'f> {
             return Vec::new();
         }
 
-        for folder in &command.folders {
-            if !self.budget.spend(candidates.len()) {
+        for folder in &command.working_directories {
+            if !self.budget.spend_steps(candidates.len()) {
                 break;
             }
             let full_pattern = path::join(folder, pattern);
             let full_prefix = full_pattern.split(HOLE).next().unwrap_or_default();
             let mut matches = Vec::new();
-            for file in candidates.iter().filter(|file| text::fits(&full_pattern, file)) {
+            for file in candidates.iter().filter(|file| text::matches_with_holes(&full_pattern, file)) {
                 let Some(value) = file.strip_prefix(full_prefix).and_then(|rest| rest.strip_suffix(suffix))
                 else {
                     continue;
@@ -124,14 +124,14 @@ impl<'f> ComposeFileIndex<'f> {
                 let has_same_depth = file.matches('/').count() == full_pattern.matches('/').count();
                 if has_same_depth
                     && !command.files.contains(&written)
-                    && !OVERRIDE.contains(&path::file_name(file))
+                    && !OVERRIDE_FILES.contains(&path::file_name(file))
                 {
                     matches.push(PatternMatch { written, value: value.to_owned() });
                 }
             }
 
             // If `prod` and `staging` match, the variable is a stage, and `monitoring` is hardly meant.
-            let is_stage = |matched: &PatternMatch| start::stage_in(&matched.value).is_some();
+            let is_stage = |matched: &PatternMatch| start::stage_in_name(&matched.value).is_some();
             if matches.iter().any(is_stage) {
                 matches.retain(is_stage);
             }
@@ -150,7 +150,7 @@ impl<'f> ComposeFileIndex<'f> {
         }
         let env_paths = self.env_paths();
         let mut values = env_paths.iter().filter_map(|file| file.strip_prefix(prefix)?.strip_suffix(suffix));
-        self.budget.spend(env_paths.len()) && values.any(predicate)
+        self.budget.spend_steps(env_paths.len()) && values.any(predicate)
     }
 
     /// Returns the compose file below the folder `top` whose path ends in `relative`, if there is exactly one.
@@ -161,7 +161,7 @@ impl<'f> ComposeFileIndex<'f> {
         sources: &Sources,
     ) -> Option<LocatedFile> {
         let with_same_name = self.compose_files_by_name.get(path::file_name(relative))?;
-        if !self.budget.spend(with_same_name.len()) {
+        if !self.budget.spend_steps(with_same_name.len()) {
             return None;
         }
         let mut matches = with_same_name.iter().filter_map(|&file| {
@@ -190,7 +190,9 @@ impl<'f> ComposeFileIndex<'f> {
         self.env_paths.get_or_init(|| {
             let mut paths = self.files.listed(&|name| name.contains("env") || !name.contains('.'));
             paths.retain(|file| {
-                by_name::is_env_file(file) && !by_name::is_spare(file) && !self.files.is_ignored(file)
+                by_name::is_env_file(file)
+                    && !by_name::is_sample_backup_or_note(file)
+                    && !self.files.is_ignored(file)
             });
             paths
         })

@@ -9,7 +9,7 @@ use crate::compose::commands::{ComposeCommand, StartConventions};
 use crate::compose::finder::ProjectFinder;
 use crate::compose::load::LoadedProject;
 use crate::compose::options::ProjectSpec;
-use crate::compose::recognise::OVERRIDE;
+use crate::compose::recognise::OVERRIDE_FILES;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Kind, Sources, path};
 use crate::text::{HOLE, Holes as _};
@@ -36,13 +36,14 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
         let index = ComposeFileIndex::new(finder.files, finder.store.sources, stacks);
         let mut dotenv_starts = HashMap::default();
         for start in stacks.iter().flat_map(|stack| &stack.starts.all) {
-            if let Some(working_directory) = &start.home {
+            if let Some(working_directory) = &start.working_directory {
                 dotenv_starts.insert(working_directory.clone(), start.clone());
             }
         }
         CommandFileResolver {
             variables: StartVariableFilter::new(&conventions.commands),
-            folders_with_chooser: index.nearest_folders_with_compose_files(&conventions.choosers),
+            folders_with_chooser: index
+                .nearest_folders_with_compose_files(&conventions.files_selecting_compose_files),
             finder,
             index,
             dotenv_starts,
@@ -76,18 +77,19 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
     fn resolve_expanded(&mut self, command: &ComposeCommand) -> Option<ComposeStart> {
         let mut start = match command.files.first() {
             Some(first) => self.start_with_named_files(command, first)?,
-            None => {
-                command.folders.iter().find_map(|folder| self.start_with_default_files(command, folder))?
-            }
+            None => command
+                .working_directories
+                .iter()
+                .find_map(|folder| self.start_with_default_files(command, folder))?,
         };
         copy_command_details(command, &mut start);
 
         // A missing env file may choose other compose files, or complete a single one.
         let lacks_all_env_files = start.env_files.is_empty() && !command.env_files.is_empty();
-        start.basis = if lacks_all_env_files && command.files.len() < 2 {
+        start.evidence = if lacks_all_env_files && command.files.len() < 2 {
             StartEvidence::Mentioned
         } else {
-            command.basis
+            command.evidence
         };
         start.skips_dotenv = self.skips_dotenv(command, &start);
         start.variables = self.variables.used_by(command, &start, self.finder, &self.index);
@@ -110,13 +112,13 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
             is_below_chooser && self.files_listed_in_env_files(&start.folder, &start.env_files).is_none();
 
         command.files.is_empty()
-            && start.home.is_none()
+            && start.working_directory.is_none()
             && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file().is_some())
     }
 
     /// Returns `true` for a parsed `docker stack deploy` whose project directory has a `.env` that nothing loads.
     fn skips_dotenv(&self, command: &ComposeCommand, start: &ComposeStart) -> bool {
-        let is_parsed_stack_deploy = command.is_stack && command.place.is_some();
+        let is_parsed_stack_deploy = command.is_stack && command.verb_span.is_some();
         if !is_parsed_stack_deploy || command.has_open_variables || command.may_load_dotenv {
             return false;
         }
@@ -129,12 +131,13 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
     fn start_with_named_files(&self, command: &ComposeCommand, first: &str) -> Option<ComposeStart> {
         let has_all_files =
             |folder: &&String| command.files.iter().all(|written| self.find_in(folder, written).is_some());
-        let LocatedFile { file: base, working_directory } = match command.folders.iter().find(has_all_files) {
-            Some(folder) => {
-                LocatedFile { file: self.find_in(folder, first)?, working_directory: folder.clone() }
-            }
-            None => self.locate(command, first)?,
-        };
+        let LocatedFile { file: base, working_directory } =
+            match command.working_directories.iter().find(has_all_files) {
+                Some(folder) => {
+                    LocatedFile { file: self.find_in(folder, first)?, working_directory: folder.clone() }
+                }
+                None => self.locate(command, first)?,
+            };
 
         let mut files = vec![base];
         for written in command.files.iter().skip(1) {
@@ -178,7 +181,7 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
             let first_existing =
                 |names: [&str; 4]| names.iter().find_map(|name| sources.find(&path::child(&folder, name)));
             files.push(first_existing(COMPOSE_FILES)?);
-            files.extend(first_existing(OVERRIDE));
+            files.extend(first_existing(OVERRIDE_FILES));
         }
 
         let folder = path::parent(sources.name(*files.first()?)).to_owned();
@@ -205,13 +208,13 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
             env_files: env_files.to_vec(),
             ..ProjectSpec::default()
         };
-        self.finder.compose_file_of(&spec)
+        self.finder.compose_file_paths(&spec)
     }
 
     /// Finds the file that a path in `command` refers to, trying each folder in which the command may run.
     fn locate(&self, command: &ComposeCommand, written: &str) -> Option<LocatedFile> {
         let in_any_folder = |relative: &str| {
-            command.folders.iter().find_map(|folder| {
+            command.working_directories.iter().find_map(|folder| {
                 Some(LocatedFile { file: self.find_in(folder, relative)?, working_directory: folder.clone() })
             })
         };
@@ -243,15 +246,15 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
 /// Copies the facts about a command that do not depend on its files.
 fn copy_command_details(command: &ComposeCommand, start: &mut ComposeStart) {
     start.routine = Some((command.file.clone(), command.routine.clone()));
-    start.place = command.place;
-    start.series = command.series;
-    start.creates = command.creates;
+    start.verb_span = command.verb_span;
+    start.series_start = command.series;
+    start.created_containers = command.created_containers;
     start.profiles.clone_from(&command.profiles);
     start.services.clone_from(&command.services);
     start.hosts.clone_from(&command.hosts);
-    start.is_stack = command.is_stack;
+    start.is_stack_deploy = command.is_stack;
     start.is_remote = command.is_remote;
     start.is_in_test = command.is_in_test;
     start.is_in_prose = command.is_in_prose;
-    start.has_open_variables = command.has_open_variables;
+    start.may_have_unread_variables = command.has_open_variables;
 }

@@ -55,7 +55,8 @@ impl StartVariableFilter {
         // A variable that would hide env files is left unknown, so that each of them is checked as a host or a stage.
         // Only a script for one stage, with `STAGE=prod`, keeps its value.
         variables.retain(|(name, value)| {
-            let is_for_stage = command.basis == StartEvidence::Command && by_name::is_stage(value.as_str());
+            let is_for_stage =
+                command.evidence == StartEvidence::Command && by_name::is_stage(value.as_str());
             is_for_stage || !self.hides_env_files(name.as_str(), start, finder.store.sources, index)
         });
         variables
@@ -77,8 +78,10 @@ impl StartVariableFilter {
             texts.iter().flat_map(|text| text.split(|c: char| c.is_whitespace() || "\"'[],".contains(c)));
         let with_variable =
             words.filter(|word| word.contains('$') && contains_identifier(word.as_bytes(), name));
-        let patterns =
-            distinct(with_variable.map(|word| path::join(&start.folder, &commands::with_holes(word))));
+        let patterns = distinct(
+            with_variable
+                .map(|word| path::join(&start.folder, &commands::replace_placeholders_with_holes(word))),
+        );
 
         let is_never_assigned = |value: &str| !self.assigned.contains(&(name.to_owned(), value.to_owned()));
         patterns.iter().any(|pattern| index.any_env_file_matches(pattern, is_never_assigned))
@@ -96,7 +99,7 @@ pub(super) fn affects_start(name: &str, start: &ComposeStart, finder: &ProjectFi
 fn locate_assignment(assignment: &PlainAssignment, finder: &mut ProjectFinder<'_>) -> Option<(Text, Text)> {
     let PlainAssignment { name, value, .. } = assignment;
     let file = finder.store.open(&assignment.file).ok()?;
-    let [name_range, value_range] = match &assignment.places {
+    let [name_range, value_range] = match &assignment.name_and_value_ranges {
         Some(ranges) => ranges.clone(),
         None => {
             let bytes = finder.store.sources.file(file).bytes();
@@ -116,7 +119,7 @@ fn is_read_by_compose(file: &str, start: &ComposeStart) -> bool {
     if !start.env_files.is_empty() {
         return start.env_files.iter().any(|env_file| env_file == file);
     }
-    start.home.iter().chain([&start.folder]).any(|folder| path::child(folder, ".env") == file)
+    start.working_directory.iter().chain([&start.folder]).any(|folder| path::child(folder, ".env") == file)
 }
 
 /// Returns `true` if `text` contains `name`, other than as a part of a longer identifier.

@@ -10,7 +10,7 @@ use crate::source::disk::walk::{EntryVisibility, FolderEntry, WalkVisitor};
 use crate::source::disk::{DiskFiles, FolderFacts};
 use crate::source::glob::EntryType;
 use crate::source::locking::locked;
-use crate::source::{Candidate, ReadError, Role, may_be_tracked, native};
+use crate::source::{Candidate, ReadError, Role, native, tracking_unknown_error};
 
 /// Adds the files below the folder `root` to `results`, and returns the links there, which are not followed.
 pub(super) fn collect_tree(
@@ -104,7 +104,7 @@ impl WalkVisitor for SkippedFileReporter<'_> {
 
     fn visit(&mut self, entry: FolderEntry<'_>) {
         if entry.file_type.is_file() {
-            self.failed.push((entry.path.to_owned(), may_be_tracked()));
+            self.failed.push((entry.path.to_owned(), tracking_unknown_error()));
         } else if entry.file_type.is_dir() && entry.visibility == EntryVisibility::TrackingUnknown {
             // The walk that found this folder does not enter it.
             self.disk.walk(entry.path, None, self);

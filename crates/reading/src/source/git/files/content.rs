@@ -59,8 +59,7 @@ impl GitFiles {
     }
 
     /// Returns `true` if the file `name` was read from the disk, because Git LFS or git-crypt stores it.
-    // RENAME was_read_from_disk_for_filter
-    pub fn is_filtered(&self, name: &str) -> bool {
+    pub fn was_read_from_disk_for_filter(&self, name: &str) -> bool {
         locked(&self.read_from_disk_for_filter).contains(name)
     }
 
@@ -84,8 +83,7 @@ impl GitFiles {
 }
 
 /// Returns `true` if the file `name` was read and has changed, but only Git LFS or git-crypt knows its earlier content.
-// RENAME is_changed_behind_filter
-pub fn is_sealed(git: &GitFiles, name: &str) -> bool {
+pub fn is_changed_behind_filter(git: &GitFiles, name: &str) -> bool {
     locked(&git.changed_behind_filter).contains(name)
 }
 

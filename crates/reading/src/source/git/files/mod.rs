@@ -10,8 +10,8 @@ mod status;
 
 use std::sync::{Mutex, OnceLock};
 
-pub use content::is_sealed;
-pub use status::{is_in_git, is_unchanged, lacking_in};
+pub use content::is_changed_behind_filter;
+pub use status::{is_in_git, is_unchanged, missing_objects_in};
 
 use super::moves::MovedPaths;
 use super::repository::GitRepository;
@@ -51,8 +51,7 @@ impl GitFiles {
     ///
     /// # Errors
     /// The reason in one line: git is missing, there is no work tree, or this clone does not have the revision.
-    // RENAME at_revision
-    pub fn at(revision: &str, folder: &str, disk: DiskFiles) -> Result<GitFiles, String> {
+    pub fn at_revision(revision: &str, folder: &str, disk: DiskFiles) -> Result<GitFiles, String> {
         let working_directory = real_path(".")?;
         let revision = GitRevision::resolve(revision, folder, &working_directory)?;
         let commit_tree = read_commit_tree(&revision)?;

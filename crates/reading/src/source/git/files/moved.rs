@@ -13,8 +13,7 @@ impl GitFiles {
     /// Returns the roots to read in the commit: the current `roots`, and the locations from which files have moved into them.
     ///
     /// From then on, discovery skips the files at those locations that are now outside `roots`.
-    // RENAME follow_moved_roots
-    pub fn follow(&mut self, roots: &[String]) -> Vec<String> {
+    pub fn follow_moved_roots(&mut self, roots: &[String]) -> Vec<String> {
         if !roots.iter().any(|root| self.may_have_received_moves(root)) {
             return roots.to_vec();
         }
@@ -36,8 +35,7 @@ impl GitFiles {
     }
 
     /// Returns the current name of a file of the commit, if it has moved to a location outside `roots`.
-    // RENAME new_name_outside_roots
-    pub fn moved_out(&self, name: &str, roots: &[String]) -> Option<String> {
+    pub fn new_name_outside_roots(&self, name: &str, roots: &[String]) -> Option<String> {
         if self.disk.kind(name) != Kind::Missing {
             return None;
         }

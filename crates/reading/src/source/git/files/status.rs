@@ -62,11 +62,10 @@ impl GitFiles {
     }
 
     /// Returns the number of requested objects that this clone lacks, as a partial clone may. If there are any, the result is incomplete.
-    // RENAME missing_object_count
-    pub fn missing(&self) -> usize {
+    pub fn missing_object_count(&self) -> usize {
         // A sparse checkout only affects how an object is fetched, which does not matter for the count.
         let unreadable = self.commit_tree.missing_objects(&|_| false);
-        unreadable.iter().filter(|object| !matches!(object.why, ReadError::TooLarge(_))).count()
+        unreadable.iter().filter(|object| !matches!(object.error, ReadError::TooLarge(_))).count()
     }
 
     /// Returns the objects of `tree` that could not be read so far, with paths relative to the working directory.
@@ -96,8 +95,7 @@ pub fn is_in_git(git: &GitFiles, name: &str) -> bool {
 ///
 /// # Errors
 /// If git has failed to list the files of the work tree.
-// RENAME missing_objects_in
-pub fn lacking_in(git: &GitFiles) -> Result<Vec<MissingGitObject>, String> {
+pub fn missing_objects_in(git: &GitFiles) -> Result<Vec<MissingGitObject>, String> {
     git.work_tree.check_for_failures()?;
     Ok(git.missing_objects_of(&git.commit_tree))
 }

@@ -10,13 +10,11 @@ pub struct MissingGitObject {
     /// The path of the file or submodule.
     pub path: String,
     /// Why the object could not be read.
-    // RENAME error
-    pub why: ReadError,
+    pub error: ReadError,
     /// The folder in which to run git in order to fetch the object.
     pub repository: String,
     /// The arguments that make git fetch the object.
-    // RENAME fetch_arguments
-    pub fetch: String,
+    pub fetch_arguments: String,
 }
 
 /// A submodule that a path led into, but that could not be opened.
@@ -36,9 +34,9 @@ impl GitTree {
         let mut missing = Vec::new();
         for (path, error) in self.failures.snapshot() {
             missing.push(MissingGitObject {
-                fetch: self.fetch_arguments(&path, is_left_out(&path)),
+                fetch_arguments: self.fetch_arguments(&path, is_left_out(&path)),
                 path,
-                why: error,
+                error,
                 repository: self.repository.folder().to_owned(),
             });
         }
@@ -53,9 +51,9 @@ impl GitTree {
                 // The submodule is checked out but lacks the commit, so all its current files would look new.
                 (Some(None), Some(repository)) => missing.push(MissingGitObject {
                     path: folder.clone(),
-                    why: ReadError::Other("git cannot read that commit of the submodule".to_owned()),
+                    error: ReadError::Other("git cannot read that commit of the submodule".to_owned()),
                     repository,
-                    fetch: format!("fetch origin {commit}"),
+                    fetch_arguments: format!("fetch origin {commit}"),
                 }),
                 _ => {}
             }

@@ -185,7 +185,7 @@ impl FileWords {
                 let is_of_login =
                     word.text.ends_with("LoginModule") || word.previous.ends_with("LoginModule");
                 if !is_key && !is_of_login {
-                    self.add_secret(&stand_in::shown(word.text));
+                    self.add_secret(&stand_in::text_for_display(word.text));
                 }
             }
         }

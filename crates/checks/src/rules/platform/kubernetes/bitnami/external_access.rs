@@ -34,7 +34,7 @@ impl Access<'_> {
     fn is_on(&self, path: &str) -> Option<bool> {
         match self.value(path) {
             "" => Some(false),
-            value => schema::boolean(value),
+            value => schema::parse_yaml_boolean(value),
         }
     }
 

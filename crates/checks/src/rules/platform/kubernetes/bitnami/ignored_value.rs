@@ -105,7 +105,7 @@ fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         "{advice} Helm silently ignores values that the chart does not use. If the cluster already has \
          data, check the effect of your edit before you deploy it."
     ));
-    let finding = if release.missing_input == Some(MissingReleaseInput::Version) {
+    let finding = if release.missing_input == Some(MissingReleaseInput::UnpinnedVersion) {
         finding
     } else {
         finding.related(release.place, "the Helm release")
@@ -167,7 +167,7 @@ fn without_effect(lost: &IneffectiveKey<'_>) -> Option<Finding> {
 
 fn misspelt(lost: &IneffectiveKey<'_>) -> Option<Finding> {
     let IneffectiveKey { release, value, .. } = *lost;
-    let (meant, version) = (bitnami_chart::meant_key(&value.path)?, release.versions.last()?);
+    let (meant, version) = (bitnami_chart::intended_key(&value.path)?, release.versions.last()?);
     let right = match value.path.rsplit_once('.') {
         Some((section, _)) => format!("{section}.{meant}"),
         None => meant.to_owned(),
@@ -193,7 +193,7 @@ fn split_password(lost: &IneffectiveKey<'_>) -> Option<Finding> {
     // One text may have the passwords of several users.
     let users = release.get("sasl.client.users").map_or(1, |users| users.items.len());
     let written: Vec<&str> =
-        value.items.iter().chain(&value.value).map(Text::known).collect::<Option<_>>()?;
+        value.items.iter().chain(&value.value).map(Text::known_str).collect::<Option<_>>()?;
     let parts = written.iter().flat_map(|text| text.split([',', ';', ' '])).filter(|part| !part.is_empty());
     let meant = if value.items.is_empty() { written.first()?.split(',').count() } else { written.len() };
     if meant != users || parts.count() <= users {

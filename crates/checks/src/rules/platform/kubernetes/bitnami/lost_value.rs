@@ -26,7 +26,7 @@ impl IneffectiveKey<'_> {
 
         self.leaves().any(|leaf| {
             let rest = leaf.path.strip_prefix(&self.value.path).unwrap_or_default();
-            let wanted = leaf.value.as_ref().and_then(Text::known);
+            let wanted = leaf.value.as_ref().and_then(Text::known_str);
             match rest.strip_prefix('.') {
                 _ if !has_settings => self.is_costly_value(&format!("{right}{rest}"), wanted),
                 Some(key) => self.is_costly_setting(key, wanted),

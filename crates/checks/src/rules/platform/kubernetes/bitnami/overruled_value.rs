@@ -40,8 +40,8 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
     let role = ["controller", "broker"].into_iter().find(|role| process.name.as_str().ends_with(role))?;
     let own = format!("{role}.heapOpts");
     let default = bitnami_chart::default_value(&own, *release.versions.last()?);
-    let wanted = value.value.as_ref()?.known()?;
-    let actual = process.variable("KAFKA_HEAP_OPTS")?.value.as_ref()?.known().unwrap_or(default);
+    let wanted = value.value.as_ref()?.known_str()?;
+    let actual = process.variable("KAFKA_HEAP_OPTS")?.value.as_ref()?.known_str().unwrap_or(default);
     if release.get(&own).is_some() || actual != default || wanted == default {
         return None;
     }

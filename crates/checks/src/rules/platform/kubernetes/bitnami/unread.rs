@@ -13,23 +13,23 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn finding(cx: &Context<'_>, release: &BitnamiRelease) -> Option<Finding> {
     let (place, message, kind) = match release.missing_input? {
-        MissingReleaseInput::Version if release.folder.is_some() => (
+        MissingReleaseInput::UnpinnedVersion if release.folder.is_some() => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so settings that depend on it \
              were not checked",
             gap_kinds::chart_version(cx, release),
         ),
-        MissingReleaseInput::Version => (
+        MissingReleaseInput::UnpinnedVersion => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so its nodes are not known",
             gap_kinds::chart_version(cx, release),
         ),
-        MissingReleaseInput::Knowledge => (
+        MissingReleaseInput::UnsupportedVersion => (
             release.place,
             "this version of Bitnami's chart was not checked: kraftlint only supports versions 22 to 32",
             GapKind::UnsupportedChart,
         ),
-        MissingReleaseInput::Values(place) => (
+        MissingReleaseInput::UnreadableValues(place) => (
             place,
             "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that \
              are passed to it here",

@@ -20,7 +20,7 @@ pub(super) struct ObjectChange<'m> {
 impl<'m> ObjectChange<'m> {
     /// `None` if the values are the same, or one is unknown. `owner` follows the key, as in ` of volume 1`.
     pub(super) fn of(key: &'static str, owner: &str, old: &Text, new: &'m Text) -> Option<ObjectChange<'m>> {
-        let (was, is) = old.known().zip(new.known()).filter(|(was, is)| was != is)?;
+        let (was, is) = old.known_str().zip(new.known_str()).filter(|(was, is)| was != is)?;
         let [was, is] = [was, is].map(|value| if value.is_empty() { "unset" } else { value });
         let text = format!("{key}{owner} changes from {was} to {is}");
         Some(ObjectChange { key, place: new, text, label: format!("was {was}") })
@@ -37,7 +37,7 @@ pub(super) fn in_fields<'m>(
 
 /// How the new size compares with the old one, if both are known.
 pub(super) fn growth(old: &Text, new: &Text) -> Option<Ordering> {
-    let bytes = |size: &Text| SizeNotation::Kubernetes.bytes(size.known()?);
+    let bytes = |size: &Text| SizeNotation::Kubernetes.parse_bytes(size.known_str()?);
     Some(bytes(new)?.cmp(&bytes(old)?))
 }
 

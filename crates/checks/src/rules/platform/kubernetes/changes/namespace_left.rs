@@ -48,12 +48,12 @@ fn of_node(cx: &WholeChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
 /// If the manifests themselves show the move, KL952 and KL968 report it.
 fn seems_to_keep_claim(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     if let (Some(was), Some(is)) = (&old.operator_member, &new.operator_member) {
-        return was.keeps_data && !was.object.is_apart_from(&is.object);
+        return was.keeps_data && !was.object.is_in_other_namespace_than(&is.object);
     }
 
     let (mut claims, later) = (cx.before.model.data_dirs(old), cx.model.data_dirs(new));
     claims.retain(|dir| matches!(dir.disk, Disk::Claim(_)));
-    claims.iter().any(|claim| later.iter().any(|dir| claim.is_same(dir) != Some(false)))
+    claims.iter().any(|claim| later.iter().any(|dir| claim.holds_same_files(dir) != Some(false)))
 }
 
 fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {

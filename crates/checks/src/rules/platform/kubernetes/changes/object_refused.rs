@@ -11,7 +11,7 @@ use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::save_data::before_deleting_pods;
-use kraftlint_model::kubernetes::updates::FixedObject;
+use kraftlint_model::kubernetes::updates::RestrictedObject;
 
 /// If a claim leaves these out, the cluster fills them in. The new value may be that one.
 const FILLED_IN: [&str; 2] = ["storageClassName", "volumeName"];
@@ -35,10 +35,10 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn is_same_object(old: &FixedObject, new: &FixedObject) -> bool {
+fn is_same_object(old: &RestrictedObject, new: &RestrictedObject) -> bool {
     old.kind == new.kind
         && old.object.name.as_str() == new.object.name.as_str()
-        && !old.object.is_apart_from(&new.object)
+        && !old.object.is_in_other_namespace_than(&new.object)
 }
 
 /// Would a node start without its data if the files were just applied?
@@ -48,8 +48,8 @@ fn leaves_data(cx: &OneChange<'_>) -> bool {
 
 /// One object in both revisions.
 struct Update<'m> {
-    old: &'m FixedObject,
-    new: &'m FixedObject,
+    old: &'m RestrictedObject,
+    new: &'m RestrictedObject,
 }
 
 impl<'m> Update<'m> {
@@ -60,7 +60,7 @@ impl<'m> Update<'m> {
             "DaemonSet" | "Deployment" => self.of_selector(cx, pair),
             "ConfigMap" | "Secret" => self.of_data(),
             // Bitnami's chart always writes a type.
-            "StatefulSet" if !cx.before.model.is_from_values(pair.old) => self.of_strategy(pair.new),
+            "StatefulSet" if !cx.before.model.is_from_bitnami_values(pair.old) => self.of_strategy(pair.new),
             "KRaftController" | "Kafka" => self.of_capacity(),
             _ => None,
         }
@@ -170,7 +170,7 @@ impl<'m> Update<'m> {
     }
 
     fn replacement(&self, node: &Node, options: &str) -> Advice {
-        let FixedObject { kind, object, .. } = self.new;
+        let RestrictedObject { kind, object, .. } = self.new;
         let delete = format!(
             "{} delete {} {}{options}",
             kubectl(object),
@@ -185,7 +185,7 @@ impl<'m> Update<'m> {
 
     /// The old and the new value, if both are known.
     fn values(&self, key: &str) -> Option<(&'m str, &'m str)> {
-        self.old.field(key)?.known().zip(self.new.field(key)?.known())
+        self.old.field(key)?.known_str().zip(self.new.field(key)?.known_str())
     }
 
     fn difference(&self, key: &'static str) -> Option<ObjectChange<'m>> {

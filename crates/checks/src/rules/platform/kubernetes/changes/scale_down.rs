@@ -85,7 +85,7 @@ fn fewer_brokers(pools: &ComparedPools<'_>, old: &NodePool, new: &NodePool) -> O
 
 /// From 0.43 on, Strimzi does that itself.
 fn unregister(pools: &ComparedPools<'_>) -> Option<Advice> {
-    let release = StrimziRelease::named(pools.cluster.operator.as_ref()?.as_str())?;
+    let release = StrimziRelease::named(pools.cluster.operator_version.as_ref()?.as_str())?;
     if release.name >= "0.43" || pools.cluster.needs_zookeeper() {
         return None;
     }

@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let mut lists = Groups::default();
-    for connection in client_connections::of_cluster(&cx.before.model, cx.old_cluster) {
+    for connection in client_connections::connections_to_cluster(&cx.before.model, cx.old_cluster) {
         if connection.tool.is_none()
             && matches!(connection.target, AddressTarget::Broker(_) | AddressTarget::Unknown)
         {
@@ -50,12 +50,12 @@ struct Judge<'a, 'm> {
 
 impl Judge<'_, '_> {
     fn loss(&self, connection: &ClientConnection<'_>) -> Option<String> {
-        let asked = address::host_port(connection.address)?;
-        let (host, port) = (asked.host.known()?, asked.port()?);
+        let asked = address::parse_host_port(connection.address)?;
+        let (host, port) = (asked.host.known_str()?, asked.port()?);
         let name = host.split('.').next()?;
         let was = self.had.get(name).filter(|was| was.is_unpatched && has_port(was, port))?;
         // Such a name may be in another namespace, or outside.
-        if connection.answer().is_none() && name != host && !self.is_own_name(host) {
+        if connection.answering_broker().is_none() && name != host && !self.is_own_name(host) {
             return None;
         }
 
@@ -70,7 +70,7 @@ impl Judge<'_, '_> {
     fn is_own_name(&self, host: &str) -> bool {
         let deployments =
             self.cx.earlier().filter_map(|node| self.cx.before.model.deployment_of(node.process));
-        deployments.flat_map(|own| &own.other_endpoints).any(|endpoint| endpoint.host.as_str() == host)
+        deployments.flat_map(|own| &own.unresolved_endpoints).any(|endpoint| endpoint.host.as_str() == host)
     }
 
     /// What has become of a Service that selects no broker any more. `None` if it may still lead to one.
@@ -79,11 +79,12 @@ impl Judge<'_, '_> {
         let beside = &cx.later().find_map(|node| cx.model.resources_of(node))?.services;
         if let Some(is) = beside.iter().find(|is| is.name.as_str() == name) {
             // Other pods may be a proxy, or the next cluster.
-            return (is.is_unpatched && !is.stray_labels.is_empty()).then_some("no longer selects the brokers");
+            return (is.is_unpatched && !is.unmatched_labels.is_empty())
+                .then_some("no longer selects the brokers");
         }
 
         let has_moved = cx.model.services_named(name).len() >= cx.before.model.services_named(name).len();
-        let may_be_hidden = beside.iter().any(|is| is.name.known().is_none())
+        let may_be_hidden = beside.iter().any(|is| is.name.known_str().is_none())
             || cx.health.unread_since(&cx.before.health).next().is_some();
         (!has_moved && !may_be_hidden).then_some("is removed")
     }
@@ -99,7 +100,7 @@ fn still_asked<'m>(cx: &OneChange<'m>, connection: &ClientConnection<'_>) -> Opt
     let file = cx.before.report.sources.name(list.file());
 
     let of_clients = cx.model.clients.iter().flat_map(|client| &client.bootstrap).map(|(_, value)| value);
-    let variables = cx.model.processes().flat_map(|(_, process)| process.values());
+    let variables = cx.model.processes().flat_map(|(_, process)| process.variable_values());
     of_clients
         .chain(variables)
         .find(|value| value.as_str() == list.as_str() && cx.sources.name(value.file()) == file)

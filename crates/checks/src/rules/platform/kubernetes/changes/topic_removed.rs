@@ -15,7 +15,9 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     for topic in topics::of(cx) {
         let finding = match topic.new {
             None => deleted(cx, &topic),
-            Some(new) if new.is_managed && new.is_unpatched && topic.old.is_unpatched => changed(topic.old, new),
+            Some(new) if new.is_managed && new.is_unpatched && topic.old.is_unpatched => {
+                changed(topic.old, new)
+            }
             Some(_) => None,
         };
         out.extend(finding.map(|finding| topic.about_it(cx, finding)));

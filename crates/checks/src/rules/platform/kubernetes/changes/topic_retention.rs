@@ -26,7 +26,7 @@ impl<'m> Side<'m> {
 
     fn policy(self) -> Option<&'m str> {
         match self.topic.config(POLICY) {
-            Some(own) => own.known(),
+            Some(own) => own.known_str(),
             None => self.broker?.lookup("log.cleanup.policy").known(),
         }
     }

@@ -29,7 +29,7 @@ pub(super) fn of<'m>(cx: &WholeChange<'m>) -> Vec<TopicChange<'m>> {
     let (later, brokers) = (Later::new(cx), brokers(cx));
 
     let mut all = Vec::new();
-    for old in earlier.iter().filter(|old| old.is_managed && old.object.name.known().is_some()) {
+    for old in earlier.iter().filter(|old| old.is_managed && old.object.name.known_str().is_some()) {
         let broker = old.owner.and_then(|owner| brokers.get(&owner)).copied();
         let new = later.find(cx, old);
         let has_lost_cluster = old.owner.is_some() && broker.is_none();
@@ -47,8 +47,8 @@ fn brokers<'m>(cx: &WholeChange<'m>) -> HashMap<NodeRef, NodePair<'m>> {
         let (Some(old), Some(new)) = (node.before, node.after) else { continue };
         let (Some(was), Some(is)) = (&old.operator_member, &new.operator_member) else { continue };
 
-        let is_same =
-            was.object.name.as_str() == is.object.name.as_str() && !was.object.is_apart_from(&is.object);
+        let is_same = was.object.name.as_str() == is.object.name.as_str()
+            && !was.object.is_in_other_namespace_than(&is.object);
         if is_same && (old.is_broker() || !brokers.contains_key(&was.first_node)) {
             brokers.insert(was.first_node, NodePair { old, new });
         }
@@ -76,7 +76,7 @@ impl<'m> Later<'m> {
             later.by_place.entry(place(new)).or_default().push(new);
             if !old_places.contains(&place(new)) {
                 later.moved.entry(name).or_default().push(new);
-                later.has_new_template |= new.object.name.known().is_none();
+                later.has_new_template |= new.object.name.known_str().is_none();
             }
         }
         later
@@ -94,8 +94,9 @@ impl<'m> Later<'m> {
                 old.object.name.span().start == new.object.name.span().start,
             )
         };
-        let is_same =
-            |new: &&TopicResource| new.operator == old.operator && !new.object.is_apart_from(&old.object);
+        let is_same = |new: &&TopicResource| {
+            new.operator == old.operator && !new.object.is_in_other_namespace_than(&old.object)
+        };
         let best =
             |all: Option<&Vec<&'m TopicResource>>| all?.iter().copied().filter(is_same).max_by_key(likeness);
 

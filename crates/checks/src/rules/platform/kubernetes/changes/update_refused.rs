@@ -13,7 +13,7 @@ use crate::base::wording::generated::{GeneratedPart, input_of};
 use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::changes::save_data::before_deleting_pods;
 use kraftlint_model::storage::disks::{DataDir, Disk};
-use kraftlint_model::{ClaimTemplate, FixedSpec};
+use kraftlint_model::{ClaimTemplate, ImmutableSpec};
 
 const TEMPLATES: &str = "volumeClaimTemplates";
 
@@ -27,8 +27,11 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old: old_node, new: node } = pair;
-    let (old, new) = (cx.before.model.pod(old_node)?.fixed_spec.as_ref()?, cx.model.pod(node)?.fixed_spec.as_ref()?);
-    if old.object.name.as_str() != new.object.name.as_str() || old.object.is_apart_from(&new.object) {
+    let (old, new) =
+        (cx.before.model.pod(old_node)?.fixed_spec.as_ref()?, cx.model.pod(node)?.fixed_spec.as_ref()?);
+    if old.object.name.as_str() != new.object.name.as_str()
+        || old.object.is_in_other_namespace_than(&new.object)
+    {
         return None;
     }
     let dirs = cx.before.model.data_dirs(old_node);
@@ -112,12 +115,12 @@ fn of_claims(one: ObjectChange<'_>) -> ObjectChange<'_> {
 }
 
 /// Is one of the directories on a claim of this template, for any pod of the set?
-fn has_claim(dirs: &[DataDir<'_>], template: &ClaimTemplate, set: &FixedSpec) -> bool {
+fn has_claim(dirs: &[DataDir<'_>], template: &ClaimTemplate, set: &ImmutableSpec) -> bool {
     let start = format!("{}-{}-", template.name.as_str(), set.object.name.as_str());
     dirs.iter().any(|dir| matches!(&dir.disk, Disk::Claim(name) if path::file_name(name).starts_with(&start)))
 }
 
-fn claim_of(template: &ClaimTemplate, set: &FixedSpec) -> String {
+fn claim_of(template: &ClaimTemplate, set: &ImmutableSpec) -> String {
     format!("{}-{}", template.name.as_str(), set.first_pod)
 }
 
@@ -162,7 +165,12 @@ fn in_names<'m>(
 }
 
 /// How to put a new StatefulSet over the pods and claims of the old one.
-fn replacement(node: &Node, set: &FixedSpec, all: &[ObjectChange<'_>], grown: &[&ClaimTemplate]) -> Advice {
+fn replacement(
+    node: &Node,
+    set: &ImmutableSpec,
+    all: &[ObjectChange<'_>],
+    grown: &[&ClaimTemplate],
+) -> Advice {
     let changes = |key: &str| all.iter().any(|one| one.key == key);
     let (kubectl, name, pod) =
         (kubectl(&set.object), object_name(set.object.name.as_str()), object_name(&set.first_pod));
@@ -189,7 +197,7 @@ fn replacement(node: &Node, set: &FixedSpec, all: &[ObjectChange<'_>], grown: &[
     Advice::Steps(steps)
 }
 
-fn grow(set: &FixedSpec, template: &ClaimTemplate) -> Advice {
+fn grow(set: &ImmutableSpec, template: &ClaimTemplate) -> Advice {
     let patch = format!(r#"{{"spec":{{"resources":{{"requests":{{"storage":"{}"}}}}}}}}"#, template.size);
     let command = format!(
         "{} patch pvc {} -p {}",

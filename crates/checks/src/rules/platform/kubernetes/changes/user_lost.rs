@@ -31,17 +31,18 @@ fn may_meet(one: &ObjectLocation, other: &ObjectLocation) -> bool {
 
 /// Stages use the same names, so the nearest one counts.
 fn earlier_user<'m>(cx: &WholeChange<'m>, need: &SecretUse) -> Option<&'m SecretSource> {
-    let nearness = |source: &SecretSource| path::common(&source.location.folder, &need.location.folder).len();
+    let nearness =
+        |source: &SecretSource| path::common_folder(&source.location.folder, &need.location.folder).len();
     let all = sources(&cx.before.model, need);
     let most = all.iter().map(|source| nearness(source)).max()?;
 
     let mut nearest = all.into_iter().filter(|source| nearness(source) == most);
-    nearest.next().filter(|source| source.login.is_some() && nearest.next().is_none())
+    nearest.next().filter(|source| source.authentication_type.is_some() && nearest.next().is_none())
 }
 
 fn loss(cx: &WholeChange<'_>, need: &SecretUse, user: &SecretSource) -> Option<String> {
     let (earlier, later) = (sources(&cx.before.model, need), sources(cx.model, need));
-    let was = user.login.as_ref()?;
+    let was = user.authentication_type.as_ref()?;
     let is_heir = |is: &&SecretSource| {
         is.location == user.location || earlier.iter().all(|old| old.location != is.location)
     };
@@ -50,7 +51,7 @@ fn loss(cx: &WholeChange<'_>, need: &SecretUse, user: &SecretSource) -> Option<S
         let variant = cx.before.model.variants.generated.get(&user.location.folder);
         return (!cx.may_be_unread(&[was.file()], variant)).then(|| "is removed".to_owned());
     };
-    let (was, is) = (was.as_str(), heir.login.as_ref()?.as_str());
+    let (was, is) = (was.as_str(), heir.authentication_type.as_ref()?.as_str());
     (was != is && LOGINS.contains(&was) && LOGINS.contains(&is))
         .then(|| format!("changes from {was} to {is}"))
 }
@@ -66,7 +67,8 @@ fn finding(cx: &WholeChange<'_>, need: &SecretUse, user: &SecretSource, change: 
 
     let clusters = cx.model.strimzi().flat_map(|strimzi| &strimzi.clusters);
     let named = clusters.filter(|cluster| cluster.name.as_str() == user.cluster);
-    let nearest = named.max_by_key(|cluster| path::common(&cluster.folder, &user.location.folder).len());
+    let nearest =
+        named.max_by_key(|cluster| path::common_folder(&cluster.folder, &user.location.folder).len());
     finding.cluster = nearest.and_then(|cluster| cx.cluster_of(cx.model.node(cluster.node)?));
     finding
 }

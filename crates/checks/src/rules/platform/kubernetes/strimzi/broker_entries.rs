@@ -59,7 +59,9 @@ pub(super) fn hosts_of<'m>(
 /// Empty unless all of them are known.
 pub(super) fn brokers<'m>(cx: &Context<'m>, cluster: &StrimziCluster) -> Vec<&'m Node> {
     let is_member = |node: &&Node| {
-        node.operator_member.as_ref().is_some_and(|member| member.first_node == cluster.node && member.has_all_nodes)
+        node.operator_member
+            .as_ref()
+            .is_some_and(|member| member.first_node == cluster.node && member.has_all_nodes)
     };
     let members = cx.model.nodes.since(cluster.node).iter().take_while(is_member);
     members.filter(|node| node.serves_clients()).collect()

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(first) = all.first() else { continue };
         for client in first.clients.iter().filter(|client| client.is_bootstrap || client.port != METRICS) {
             if client.cluster == name {
-                let meant = all.iter().filter(|one| one.may_be_at(client.address.as_str()));
+                let meant = all.iter().filter(|one| one.may_have_address(client.address.as_str()));
                 let found: Option<Vec<Finding>> = meant.map(|one| judge(cx, client, one)).collect();
                 out.extend(found.into_iter().flatten().next());
             } else {
@@ -39,7 +39,8 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some((name, rest)) = connection.address.as_str().split_once(SERVICE) else { continue };
         let own = connection.credentials(cx.model, cx.cluster);
         let (Some(speaks), Some((_, port))) = (own.protocol.known(), rest.rsplit_once(':')) else { continue };
-        let mut named = clusters(cx).filter(|cluster| cluster.has_bootstrap_address(connection.address.as_str()));
+        let mut named =
+            clusters(cx).filter(|cluster| cluster.has_bootstrap_address(connection.address.as_str()));
         let (Some(cluster), None, CallerLocation::Container(_)) =
             (named.next(), named.next(), connection.location)
         else {
@@ -84,13 +85,13 @@ fn protocol(listener: &StrimziListener) -> Option<&'static str> {
 
 /// The only cluster here is in the namespace that the address names, but has another name.
 fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluster) -> Option<Finding> {
-    let (name, space) = (cluster.name.known()?, cluster.namespace.as_deref()?);
+    let (name, space) = (cluster.name.known_str()?, cluster.namespace.as_deref()?);
     let (_, domain) = client.address.as_str().rsplit_once(':')?.0.split_once('.')?;
     let is_there = matches!(domain.strip_prefix(space), Some("" | ".svc" | ".svc.cluster.local"));
     // An overlay, a chart or a Service of its own may have the other name.
     let service = format!("{}-kafka-bootstrap", client.cluster);
-    let is_free =
-        cluster.is_unpatched && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
+    let is_free = cluster.is_applied_as_written
+        && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
     (is_there && is_free && !name.contains(['$', '{'])).then(|| {
         let message =
             format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);
@@ -172,7 +173,7 @@ fn misfit(
         );
         return Some(at(&client.address, message).label("protocol mismatch").help(help));
     }
-    let is_custom = |kind: &Text| kind.known().is_none_or(|kind| kind == "custom");
+    let is_custom = |kind: &Text| kind.known_str().is_none_or(|kind| kind == "custom");
     match (&resource.authentication, &listener.authentication) {
         (Some(kind), _) | (_, Some(kind)) if is_custom(kind) => None,
         (None, Some(wanted)) => Some(

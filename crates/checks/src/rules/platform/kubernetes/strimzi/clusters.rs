@@ -66,9 +66,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             found.extend(several_disks(cluster, pools, versions));
         }
         // `lost_pool` reports the pool that has the missing role.
-        let mut lost = cluster.details.lost_pools.iter();
+        let mut lost = cluster.details.omitted_pools.iter();
         let has_all_pools = !lost.any(|pool| {
-            matches!(pool.omission, kraftlint_model::kubernetes::strimzi_details::OmittedPoolReason::Label)
+            matches!(
+                pool.reason,
+                kraftlint_model::kubernetes::strimzi_details::OmittedPoolReason::MissingLabel
+            )
         });
         if has_all_pools {
             found.extend(without_role(cluster, pools));
@@ -106,8 +109,11 @@ fn copies_of_worker(
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
     let number =
         |value: &Option<Text>| value.as_ref().map_or(Some(3), |value| value.as_str().parse::<u32>().ok());
-    let too_high: Vec<_> =
-        worker.replication_factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
+    let too_high: Vec<_> = worker
+        .replication_factors
+        .iter()
+        .filter(|(_, value)| number(value).is_some_and(|n| n > brokers))
+        .collect();
 
     let ((key, value), has) = (too_high.first()?, count(usize::try_from(brokers).ok()?, "broker"));
     let message =
@@ -150,7 +156,7 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
 /// How many nodes have a role; `None` if that is unknown.
 fn having(pools: &[&NodePool], role: &str) -> Option<u32> {
     let pools = pools.iter().filter(|pool| pool.roles.iter().any(|r| r.as_str() == role));
-    pools.map(|pool| pool.replicas.as_ref()?.known()?.trim().parse::<u32>().ok()).sum()
+    pools.map(|pool| pool.replicas.as_ref()?.known_str()?.trim().parse::<u32>().ok()).sum()
 }
 
 /// The settings that Strimzi itself compares with the number of brokers.
@@ -163,7 +169,7 @@ fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&NodePool]) -> Op
     ];
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
     let is_too_high = |(key, value): &&(Text, Text)| {
-        let factor = value.known().and_then(|value| value.trim().parse::<u32>().ok());
+        let factor = value.known_str().and_then(|value| value.trim().parse::<u32>().ok());
         KEYS.contains(&key.as_str()) && factor.is_some_and(|factor| factor > brokers)
     };
     // A factor says more than a number of replicas in sync.
@@ -290,8 +296,9 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding>
 
 /// KRaft mode has had several log directories since Kafka 3.7.
 fn several_disks(cluster: &StrimziCluster, pools: &[&NodePool], versions: VersionSet) -> Option<Finding> {
-    let is_old =
-        versions.is_subset_of(VersionSet::before((3, 7, 0))) && cluster.has_kraft_annotations && !cluster.has_zookeeper;
+    let is_old = versions.is_subset_of(VersionSet::before((3, 7, 0)))
+        && cluster.has_kraft_annotations
+        && !cluster.has_zookeeper;
     if !is_old {
         return None;
     }
@@ -314,7 +321,8 @@ fn several_disks(cluster: &StrimziCluster, pools: &[&NodePool], versions: Versio
 /// Every cluster needs both roles.
 fn without_role(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     let is_known = |pool: &&NodePool| {
-        !pool.roles.is_empty() && pool.roles.iter().all(|r| r.known().is_some_and(|role| !role.is_empty()))
+        !pool.roles.is_empty()
+            && pool.roles.iter().all(|r| r.known_str().is_some_and(|role| !role.is_empty()))
     };
     let first = pools.first()?;
     if cluster.has_zookeeper || !pools.iter().all(is_known) {
@@ -355,7 +363,7 @@ fn role_without_replicas(cluster: &StrimziCluster, pools: &[&NodePool]) -> Optio
 /// A pool in the same folder belongs to a cluster that does not exist, and this one has none.
 fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     let exists = |name: &Text| clusters(cx).any(|o| o.name.as_str() == name.as_str());
-    let is_plain = |text: &Text| text.known().is_some_and(|text| !text.contains(['{', '$']));
+    let is_plain = |text: &Text| text.known_str().is_some_and(|text| !text.contains(['{', '$']));
     if !pools.is_empty() {
         return None;
     }
@@ -387,7 +395,7 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
     }
 
     let mode = cluster.kraft_annotation.as_ref()?;
-    let value = mode.known()?;
+    let value = mode.known_str()?;
     let is_word = value.chars().all(char::is_alphabetic);
     if !is_word || MODES.iter().any(|known| known.eq_ignore_ascii_case(value)) {
         return None;
@@ -403,7 +411,8 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
 
 /// Until a migration starts, each pool must only have brokers (`validateZooKeeperBasedProcessRoles` in `NodePoolUtils.java`).
 fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
-    let is_disabled = cluster.kraft_annotation.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
+    let is_disabled =
+        cluster.kraft_annotation.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
     if !cluster.has_zookeeper || !is_disabled || cluster.may_get_annotations || !cluster.owns_pools {
         return None;
     }
@@ -433,13 +442,17 @@ fn without_annotations(
     pools: &[&NodePool],
     versions: VersionSet,
 ) -> Option<Finding> {
-    if cluster.has_kraft_annotations || cluster.may_get_annotations || cluster.has_zookeeper || pools.is_empty() {
+    if cluster.has_kraft_annotations
+        || cluster.may_get_annotations
+        || cluster.has_zookeeper
+        || pools.is_empty()
+    {
         return None;
     }
     // Strimzi 0.46 dropped Kafka 3.8.
     let by_kafka = versions.is_subset_of(VersionSet::before((3, 9, 0))).then_some("up to 0.45");
     let release =
-        cluster.operator.as_ref().map(Text::as_str).filter(|release| is_old(release)).or(by_kafka)?;
+        cluster.operator_version.as_ref().map(Text::as_str).filter(|release| is_old(release)).or(by_kafka)?;
     let message = format!(
         "Strimzi {release} looks for ZooKeeper, because {} lacks an annotation for KRaft",
         cluster.name

@@ -53,7 +53,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn is_plain(text: &Text) -> bool {
-    text.known().is_some_and(|text| !text.contains(['{', '$', '<']))
+    text.known_str().is_some_and(|text| !text.contains(['{', '$', '<']))
 }
 
 fn in_name<'m>(name: &'m Text, before: &[StrimziListener]) -> Option<Fault<'m>> {

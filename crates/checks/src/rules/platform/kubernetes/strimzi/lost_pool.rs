@@ -4,15 +4,15 @@ use super::resources::clusters;
 use crate::base::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::StrimziCluster;
-use kraftlint_model::kubernetes::strimzi_details::{LostPool, OmittedPoolReason};
+use kraftlint_model::kubernetes::strimzi_details::{OmittedPool, OmittedPoolReason};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
         let (mut found, mut unlabelled) = (Vec::new(), Vec::new());
-        for LostPool { name, omission } in &cluster.details.lost_pools {
+        for OmittedPool { name, reason: omission } in &cluster.details.omitted_pools {
             match omission {
-                OmittedPoolReason::Label => unlabelled.push(name),
-                OmittedPoolReason::Resource { path, after } => {
+                OmittedPoolReason::MissingLabel => unlabelled.push(name),
+                OmittedPoolReason::NotInKustomization { path, after } => {
                     found.push(not_listed(name, &cluster.name, path, after))
                 }
             }

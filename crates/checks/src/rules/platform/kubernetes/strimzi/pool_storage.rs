@@ -5,13 +5,13 @@
 use super::resources::clusters;
 use crate::base::prelude::*;
 use kraftlint_model::NodePool;
-use kraftlint_model::kubernetes::strimzi_details::{StorageField, StorageGap};
+use kraftlint_model::kubernetes::strimzi_details::{MissingStorageField, StorageField};
 
 const FROZEN: &str = "Strimzi ignores every change to the storage of such a pool.";
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
-        let mut found = Vec::from_iter(cluster.details.storage_gaps.iter().map(missing_field));
+        let mut found = Vec::from_iter(cluster.details.missing_storage_fields.iter().map(missing_field));
         for pool in &cluster.pools {
             found.extend(repeated_id(pool).or_else(|| second_metadata_volume(pool)));
         }
@@ -21,7 +21,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn missing_field(gap: &StorageGap) -> Finding {
+fn missing_field(gap: &MissingStorageField) -> Finding {
     let (what, advice) = match gap.field {
         StorageField::Volumes => ("jbod storage without volumes", "List at least one under `volumes`."),
         StorageField::Id => ("a volume without an id", "Give each volume its own `id`."),

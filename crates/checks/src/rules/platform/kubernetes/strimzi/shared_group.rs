@@ -14,7 +14,8 @@ const DEFAULT: &str = "connect-cluster";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut first: HashMap<_, &StrimziWorker> = HashMap::default();
-    let mut workers: Vec<_> = all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_unpatched).collect();
+    let mut workers: Vec<_> =
+        all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_unpatched).collect();
     // The order of the manifests does not decide which one is reported.
     workers.order_by_key(|worker| Reverse(worker.name.as_str()));
     for worker in workers {
@@ -25,7 +26,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // Files with the same name for it are alternatives, and so are those for different stages.
         let (name, others) = (worker.name.as_str(), other.name.as_str());
         let is_for_stage = |name: &str| name.split('-').any(by_name::is_stage);
-        if name == others || is_for_stage(name) || is_for_stage(others) || placeholder::has_placeholder(group) {
+        if name == others || is_for_stage(name) || is_for_stage(others) || placeholder::has_placeholder(group)
+        {
             continue;
         }
         let message =

@@ -31,7 +31,7 @@ fn is_meant_for(resource: &TopicOrUser, cluster: &StrimziCluster) -> bool {
     let is_elsewhere =
         resource.namespace.as_ref().zip(cluster.namespace.as_ref()).is_some_and(|(a, b)| a != b);
 
-    let may_change = resource.is_patched || !cluster.is_unpatched || is_open(label) || is_open(name);
+    let may_change = resource.is_patched || !cluster.is_applied_as_written || is_open(label) || is_open(name);
     !may_change && !is_renamed && !is_elsewhere
 }
 

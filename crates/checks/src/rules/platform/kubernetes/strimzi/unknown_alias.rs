@@ -10,7 +10,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn finding(mirror: &StrimziMirror) -> Option<Finding> {
     let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
-    let unknown = mirror.used_aliases.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
+    let unknown =
+        mirror.used_aliases.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
     // Flux or envsubst fill these in.
     if unknown.as_str().contains('$') || all.iter().any(|alias| alias.contains('$')) {
         return None;

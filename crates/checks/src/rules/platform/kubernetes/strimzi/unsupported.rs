@@ -85,7 +85,7 @@ fn by_kafka(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Fin
 
 /// Another release than the one in the files may run, so this is a warning.
 fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Finding> {
-    let named = cluster.operator.as_ref()?;
+    let named = cluster.operator_version.as_ref()?;
     let release = StrimziRelease::up_to(named.as_str())?;
     let who = format!("Strimzi {named}");
     let finding = refusal(cluster, [release].into_iter(), &who)
@@ -143,7 +143,8 @@ fn refusal(
     who: &str,
 ) -> Option<Finding> {
     let releases = Some(Vec::from_iter(releases)).filter(|all| !all.is_empty())?;
-    if let Some(api) = cluster.api.as_ref().filter(|api| !releases.iter().any(|one| one.serves_api(api.as_str())))
+    if let Some(api) =
+        cluster.api_version.as_ref().filter(|api| !releases.iter().any(|one| one.serves_api(api.as_str())))
     {
         let advice = match api.as_str() {
             "v1" => "It came with Strimzi 0.49. Write v1beta2, or upgrade Strimzi and Kafka.",

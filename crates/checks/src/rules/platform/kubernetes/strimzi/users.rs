@@ -34,7 +34,7 @@ fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener])
         return None;
     }
 
-    let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
+    let name = user.known_str()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
     let message = format!(
         "the super user CN={name} is the name of a certificate, but no listener of {} requires one",
         cluster.name

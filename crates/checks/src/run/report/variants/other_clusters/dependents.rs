@@ -84,7 +84,7 @@ pub(super) fn names_of_spared(spared: &[DependentCluster<'_>], own: Option<&Vari
 /// Their names without the folder that they share: `dev` and `prod`.
 pub(crate) fn short_names(variants: &[&Variant]) -> Vec<String> {
     let folders = variants.iter().map(|variant| path::parent(&variant.name));
-    let shared = folders.reduce(|a, b| path::common(a, b)).unwrap_or("");
+    let shared = folders.reduce(|a, b| path::common_folder(a, b)).unwrap_or("");
 
     let mut names = Vec::new();
     for variant in variants {

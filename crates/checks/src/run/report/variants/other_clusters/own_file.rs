@@ -9,7 +9,7 @@ use crate::base::english::these_lines;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
 use crate::base::survey::{NeededAction, NeededChange};
-use kraftlint_reading::compose::{is_default_file, stage_in};
+use kraftlint_reading::compose::{is_default_file, stage_in_name};
 
 const MAPPING: EntryNotation = EntryNotation::Mapping { quotes_numbers: false };
 
@@ -140,7 +140,7 @@ impl OwnFiles<'_, '_> {
         {
             return Some(NewFile { name: override_file, is_found: true });
         }
-        let stage = self.cx.model.stage_of(Some(service)).and_then(|stage| stage_in(&stage.name));
+        let stage = self.cx.model.stage_of(Some(service)).and_then(|stage| stage_in_name(&stage.name));
         let words = stage.as_deref().into_iter().chain(["local", "own"]);
         let mut names = words.map(|word| format!("{stem}.{word}.{extension}"));
         Some(NewFile { name: names.find(|name| self.cx.sources.find(name).is_none())?, is_found: false })
@@ -187,7 +187,7 @@ impl OwnFiles<'_, '_> {
     /// A stage with an env file of its own needs no new compose file, if each value is a variable of that file.
     fn in_env_file(&self, first: ProcessRef, variables: &ServiceVariables) -> Option<OwnLines> {
         let (project, service) = (self.cx.model.deployment_of(first)?, self.cx.model.process(first)?);
-        let file = self.cx.model.stage_of(Some(first))?.own_file?;
+        let file = self.cx.model.stage_of(Some(first))?.distinguishing_file?;
         if !project.env_files.contains(&file)
             || !self.is_own(block_around(self.cx.sources, Span::new(file, 0..0), 0))
         {
@@ -213,7 +213,7 @@ impl OwnFiles<'_, '_> {
 
     /// `SIZE` for the value `${SIZE:-1}`.
     fn sole_variable<'t>(&self, value: &'t Text) -> Option<&'t str> {
-        let first = value.slice().uses().next()?;
+        let first = value.slice().variable_references().next()?;
         let written = self.cx.sources.text(value.place());
         (written.trim_matches(['"', '\'']) == self.cx.sources.text(first.span)).then_some(&first.name)
     }
@@ -224,8 +224,11 @@ fn has_other_uses(project: &Deployment, at: DeploymentRef, source: &str, changed
     for (process, service) in project.processes.iter().enumerate() {
         let is_changed = changed.services.contains(&ProcessRef { deployment: at, process });
         for variable in &service.environment {
-            let uses_it =
-                variable.value.iter().flat_map(|value| value.slice().uses()).any(|one| *one.name == *source);
+            let uses_it = variable
+                .value
+                .iter()
+                .flat_map(|value| value.slice().variable_references())
+                .any(|one| *one.name == *source);
             if uses_it
                 && !(is_changed && changed.values.iter().any(|(name, _)| name == variable.name.as_str()))
             {

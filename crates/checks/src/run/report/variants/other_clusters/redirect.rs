@@ -251,7 +251,8 @@ impl<'m> Redirect<'_, 'm> {
     fn edited(&self, value: &Text, edits: &[&Edit]) -> Option<String> {
         let (sources, parts) = (self.cx.sources, value.slice().spans());
         let secrets = Secrets::new(sources);
-        let is_literal = String::from_iter(parts.iter().map(|part| sources.text(*part))) == value.known()?;
+        let is_literal =
+            String::from_iter(parts.iter().map(|part| sources.text(*part))) == value.known_str()?;
         if !is_literal || parts.iter().any(|part| !secrets.touching(part.file, part.range()).is_empty()) {
             return None;
         }

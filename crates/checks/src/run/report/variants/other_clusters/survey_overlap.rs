@@ -124,7 +124,7 @@ impl<'m> Side<'_, 'm> {
             for (key, value) in
                 written.map(|setting| (setting.key(), &setting.value)).chain(cluster_ids(node))
             {
-                values.extend(value.known().map(|value| ((anchor, key), value)));
+                values.extend(value.known_str().map(|value| ((anchor, key), value)));
             }
         }
         values

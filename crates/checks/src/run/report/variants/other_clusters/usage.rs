@@ -180,7 +180,7 @@ pub(super) fn files_of_node(node: &Node) -> impl Iterator<Item = FileId> {
 
 fn files_of_container(cx: &Context<'_>, process: &Process) -> Vec<FileId> {
     let mut files = Vec::from_iter(process.image.as_ref().map(Text::file));
-    files.extend(process.mounts.iter().filter_map(|mount| cx.sources.find(mount.beside()?)));
+    files.extend(process.mounts.iter().filter_map(|mount| cx.sources.find(mount.source_in_project()?)));
     for variable in &process.environment {
         files.push(variable.name.file());
         files.extend(variable.value.as_ref().map(|value| value.span().file));
@@ -189,8 +189,11 @@ fn files_of_container(cx: &Context<'_>, process: &Process) -> Vec<FileId> {
 }
 
 fn places_of_node(node: &Node) -> Vec<Span> {
-    let own =
-        node.settings.iter().chain(&node.provider_settings).filter(|setting| setting.origin != SettingOrigin::Image);
+    let own = node
+        .settings
+        .iter()
+        .chain(&node.provider_settings)
+        .filter(|setting| setting.origin != SettingOrigin::Image);
     let mut places = places_of_texts(own.flat_map(|setting| [&setting.name, &setting.value]));
     places.extend(node.cluster_ids.iter().map(|id| id.span));
     places
@@ -216,7 +219,7 @@ fn places_of_texts<'t>(texts: impl IntoIterator<Item = &'t Text>) -> Vec<Span> {
     let mut places = Vec::new();
     for text in texts {
         places.extend(text.slice().spans());
-        for variable in text.slice().uses() {
+        for variable in text.slice().variable_references() {
             let whole = variable.span.range();
             let end_of_name = whole.start + "${".len() + variable.name.len();
             places.push(Span::new(variable.span.file, whole.start..end_of_name.min(whole.end)));

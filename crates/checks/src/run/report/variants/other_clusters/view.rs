@@ -203,7 +203,7 @@ impl<'m> ModelView<'m> {
 /// Does the container have a variable of its own for each of the new `entries`? Those of an env file would lose against them.
 fn overrides_all(usage: &LineUsage<'_>, entries: &[(String, String)]) -> bool {
     let Some(process) = usage.process else { return false };
-    let is_set = |name: &str| process.variable(name).is_some_and(|variable| !variable.from_file);
+    let is_set = |name: &str| process.variable(name).is_some_and(|variable| !variable.is_from_env_file);
     !entries.is_empty() && entries.iter().all(|(name, _)| is_set(name))
 }
 

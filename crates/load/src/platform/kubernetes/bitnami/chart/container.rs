@@ -142,7 +142,7 @@ fn readiness_probe(values: &BitnamiValues<'_>, role: ChartRole) -> YamlValue {
 /// Returns the user's probe at `key` if it runs a command and has no template action for Helm to fill in.
 fn custom_probe(values: &BitnamiValues<'_>, role: ChartRole, key: &str) -> YamlValue {
     let probe = values.written(&role.path(key));
-    let has_literal_command = probe.has("exec.command") && probe.texts_with("{{").next().is_none();
+    let has_literal_command = probe.has("exec.command") && probe.scalars_containing("{{").next().is_none();
     if has_literal_command { probe.clone() } else { YamlValue::Missing }
 }
 
@@ -152,7 +152,7 @@ fn memory_limit(values: &BitnamiValues<'_>, role: ChartRole) -> YamlValue {
     let preset = values.text(&role.path("resourcesPreset"));
     match bitnami_chart::memory_of_preset(preset.as_str()) {
         Some(limit) if resources.entries().is_empty() => scalar(generated_text(limit, preset.span())),
-        _ => resources.at("limits.memory").clone(),
+        _ => resources.lookup("limits.memory").clone(),
     }
 }
 

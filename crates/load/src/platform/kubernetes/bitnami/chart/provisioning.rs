@@ -17,7 +17,7 @@ pub(super) fn provisioning_job(builder: &ChartObjectBuilder<'_>) -> Option<YamlV
 
     let span = values.span("provisioning");
     let server = format!("{}:{}", values.full_name(), values.text("service.ports.client"));
-    let mut script = Text::at(span);
+    let mut script = Text::empty_at(span);
     for topic in topics {
         append_create_command(&mut script, values, topic, &server);
     }
@@ -53,14 +53,15 @@ fn append_create_command(script: &mut Text, values: &BitnamiValues<'_>, topic: &
 
 /// Returns the options of `kafka-topics.sh` that describe `topic`, each with its value.
 fn topic_options(values: &BitnamiValues<'_>, topic: &YamlValue, name: Text) -> Vec<(&'static str, Text)> {
-    let value_or =
-        |key: &str, default_path: &str| topic.at(key).parsed().unwrap_or_else(|| values.text(default_path));
+    let value_or = |key: &str, default_path: &str| {
+        topic.lookup(key).canonical_scalar().unwrap_or_else(|| values.text(default_path))
+    };
     let mut options = vec![
         ("--topic", name),
         ("--replication-factor", value_or("replicationFactor", "provisioning.replicationFactor")),
         ("--partitions", value_or("partitions", "provisioning.numPartitions")),
     ];
-    for (key, value) in topic.at("config").entries() {
+    for (key, value) in topic.lookup("config").entries() {
         let mut setting = key.clone();
         setting.push_decoded("=", key.span());
         setting.push(as_helm_prints(value).unwrap_or_else(|| Text::hole(key.span())).slice());
