@@ -31,7 +31,7 @@ class Review:
             "Removed keys. Add a row `gone` to key-changes.tsv": self.removed_keys(),
             "Deprecated keys. Add a row `deprecated` to key-changes.tsv": self.deprecated_keys(),
             "New defaults. If users will notice one, add a row `default` to key-changes.tsv": self.defaults(),
-            "New validators. Add them to crates/knowledge/src/kafka/accepted_values.rs": self.validators(),
+            "New validators. Add them to crates/knowledge/src/kafka/validator.rs": self.validators(),
             "Classes of a new kind. Let crates/knowledge/build.rs accept a second row for them": self.classes(),
             "Changed verdicts. The tests fail for those that kraftlint does not predict": self.verdicts(),
             "What the jars do not say": self.beyond_the_jars(),

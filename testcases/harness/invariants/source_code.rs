@@ -139,7 +139,7 @@ fn bytes_in_checks(complaints: &mut Complaints) {
         "has_word_with(",
         ".build_steps",
         "run.text.as_str(",
-        "built.releases",
+        "built.release_mentions",
         "process.health_test.as_ref(",
         "&process.health_test",
         "&process.command",
@@ -156,8 +156,9 @@ fn bytes_in_checks(complaints: &mut Complaints) {
 /// Checks about Kafka ask the platform for its wording, or what it does. They never ask which one it is.
 fn platforms_in_checks(complaints: &mut Complaints) {
     // Each of these is true on one platform only, or gives what only that one has.
-    let signs = "Platform:: ConfigForm:: Operator:: is_kubernetes( is_workflow( _flat_network( is_from_values( \
-        .is_pod( .are_pods( .pod( .pod_of( .pods( broker_pod_near( .resources( .resources_of( .kubernetes( \
+    let signs = "Platform:: ConfigForm:: Operator:: is_kubernetes( is_workflow( _flat_network( is_from_bitnami_values( \
+        .is_pod( .are_in_same_kubernetes_deployment( .pod( .pod_of( .pods( \
+        broker_pod_near( .resources( .resources_of( .kubernetes( \
         .strimzi( strimzi_cluster( bitnami_releases .has_service( services_named( has_machine_port( \
         network_policies( platform::kubernetes platform::docker";
     // `run/` calls the checks of platforms.
@@ -179,7 +180,7 @@ fn platforms_in_checks(complaints: &mut Complaints) {
         rules/neighbours/program_starts_too_early.rs rules/quorum/unformatted_storage.rs \
         rules/storage/anonymous_data_volume.rs rules/storage/unwritable_data_directory/mod.rs";
     only_in_checks(
-        &["starts_one_by_one(", ".member."],
+        &["starts_one_by_one(", ".operator_member."],
         &["rules/platform/ base/platform/ base/wording/ run/report/ rules/syntax/", rest],
         complaints,
     );

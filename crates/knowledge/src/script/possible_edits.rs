@@ -15,7 +15,7 @@ const MAX_COPIES: usize = 64;
 #[derive(Clone, Copy)]
 struct TrackedEdit<'e> {
     edit: &'e ScriptEdit,
-    /// The settings of the tracked file that the edit may change, which can differ from [`ScriptEdit::reach`].
+    /// The settings of the tracked file that the edit may change, which can differ from [`ScriptEdit::affected_settings`].
     affected_settings: &'e AffectedSettings,
 }
 

@@ -179,7 +179,7 @@ fn identity(all: QuorumViews<'_>, at: NodeRef) -> Option<(Identity, &[u32])> {
 
 /// Recognises nodes with the same id whose files were copied from each other, to set up a voter that has no other node.
 pub(crate) struct CopiedNodes {
-    /// The ids of the nodes whose paths fit each [pattern](by_name::patterns). If they differ, each node has its own host.
+    /// The ids of the nodes whose paths fit each [pattern](by_name::wildcard_patterns). If they differ, each node has its own host.
     ids_by_pattern: HashMap<String, HashSet<i32>>,
     ids: HashSet<i32>,
     controllers: usize,

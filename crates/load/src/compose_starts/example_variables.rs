@@ -16,7 +16,7 @@ struct Example {
     variable_names: HashSet<String>,
 }
 
-/// Sets [`Node::set_in_examples`] for all nodes.
+/// Sets [`Node::variables_set_in_examples`] for all nodes.
 pub(crate) fn add_example_variables(reader: &Reader<'_>, model: &mut Model) {
     let mut examples_by_folder = HashMap::default();
     let mut updates = Vec::new();

@@ -1,6 +1,6 @@
 //! Builds the [list of commands](kraftlint_model::scripts::commands) in scripts, pipelines and containers.
 //!
-//! Earlier phases get the same parsed commands from `reader.routines` and `reader.scripts_with`.
+//! Earlier phases get the same parsed commands from `reader.routines` and `reader.scripts_mentioning`.
 
 use std::sync::Arc;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::host::Host;
 use super::instance::Endpoint;
-pub(crate) use super::process::Process;
+use super::process::Process;
 use crate::compose::launch::StackDeploy;
 use crate::compose::start_environment::StartEnvironment;
 use crate::kubernetes::admission::AdmissionFacts;

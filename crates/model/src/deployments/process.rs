@@ -64,7 +64,7 @@ pub struct Process {
     pub init_containers: Vec<Process>,
     /// The volumes that may be shared with `init_containers`: each mount point, and the volume's name joined with the mounted subfolder.
     pub shared_volumes: Vec<(String, String)>,
-    /// The image that the Dockerfile builds, for a tool or a known program. A node stores its image in `Node::built`.
+    /// The image that the Dockerfile builds, for a tool or a known program. A node stores its image in `Node::built_image`.
     pub built: Option<Box<BuiltImage>>,
     /// Whether the process creates topics and then exits.
     pub is_job: bool,

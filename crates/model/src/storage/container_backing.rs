@@ -2,7 +2,7 @@
 
 use super::dirs::StorageDir;
 use super::mounts::is_at_or_below;
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use kraftlint_knowledge::image::{DataKind, dockerfile};
 use kraftlint_reading::container::{MountKind, MountSource};

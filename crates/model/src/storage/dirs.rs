@@ -1,6 +1,7 @@
 //! The directories in which a node stores its data.
 
-use crate::kafka::node::{Node, SettingLookup};
+use crate::kafka::node::Node;
+use crate::kafka::setting_lookup::SettingLookup;
 use kraftlint_knowledge::image::LogDirs;
 use kraftlint_knowledge::kafka::setting::{Setting, SettingOrigin};
 use kraftlint_reading::source::Span;

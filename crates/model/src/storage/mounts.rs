@@ -1,6 +1,6 @@
 //! Which mount of a process covers a path.
 
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use kraftlint_reading::container::{Mount, MountKind, MountSource};
 
 pub use super::nesting::{is_at_or_below, providing_mount};

@@ -1,6 +1,6 @@
 //! Whether the init containers of a pod may make its disks writable.
 
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use kraftlint_knowledge::image::recognise;
 use kraftlint_knowledge::script::{self, Command};
 use kraftlint_reading::container::{Mount, MountKind};

@@ -7,7 +7,7 @@ use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name};
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
-/// The names of Kafka and of its libraries and tools, normalized by [`bare`] like the other word lists in this file.
+/// The names of Kafka and of its libraries and tools, normalized by [`relaxed_name`] like the other word lists in this file.
 pub(super) const KAFKA_WORDS: [&str; 5] = ["kafka", "sarama", "franzgo", "kgo", "kcat"];
 
 /// Parts of the keys whose values are the addresses of brokers.

@@ -25,7 +25,7 @@ pub(super) struct LimitMention {
     /// The limit that supplies the value, such as `MAX_REQUEST_SIZE` in `max_request_size=MAX_REQUEST_SIZE`. A name that is only read
     /// refers to itself.
     pub(super) refers_to: Option<LimitName>,
-    /// The keys of the enclosing blocks and the name, joined and normalized by [`bare`], such as `outputkafkamaxmessagebytes`.
+    /// The keys of the enclosing blocks and the name, joined and normalized by [`relaxed_name`], such as `outputkafkamaxmessagebytes`.
     pub(super) full_key: String,
     /// The profile or stage in the key or in an enclosing block, as in Quarkus's `%prod.`.
     pub(super) profile: Option<String>,

@@ -4,7 +4,8 @@
 //! cluster that the producer may reach, and is marked as a guess. Any other limit gives no finding, but can keep the check of message
 //! sizes from passing.
 //!
-//! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit, [`producer_targets`] picks the
+//! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit,
+//! [`producer_targets`] picks the
 //! clusters that the program may write to, and [`collector`] records the results for the model.
 
 mod builds;

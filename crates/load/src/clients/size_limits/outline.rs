@@ -2,7 +2,7 @@
 //!
 //! A *statement* is a line with its continuation lines. A *heading* is the statement that opens a block or a `[section]`. A *part* is a
 //! piece of the file that configures one program: a Compose service, a CI job, a YAML document or a command. Keys are normalized by
-//! [`bare`], and offsets are in bytes.
+//! [`relaxed_name`], and offsets are in bytes.
 
 use std::cell::OnceCell;
 use std::ops::Range;

@@ -16,7 +16,7 @@ type ScopedName<'m> = (&'m str, String);
 pub(super) struct LimitReferences<'m> {
     model: &'m Model,
     sources: &'m Sources,
-    /// The values of variables and settings, by their [`bare`] names.
+    /// The values of variables and settings, by their [`relaxed_name`] names.
     variables: HashMap<ScopedName<'m>, Text>,
     /// The names that are set to a number.
     defined_names: HashSet<ScopedName<'m>>,

@@ -187,7 +187,7 @@ struct CandidatesByFolder<'m> {
     inside: HashMap<&'m str, Candidates>,
     /// By the folder of each node, and by all folders above it.
     below: HashMap<&'m str, Candidates>,
-    /// By the folder of each node's application; see [`by_name::home`].
+    /// By the folder of each node's application; see [`by_name::application_root`].
     by_application: HashMap<&'m str, Candidates>,
 }
 

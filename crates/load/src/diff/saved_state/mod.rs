@@ -84,7 +84,7 @@ fn owner_after_change(
     Some(largest.after.map_or(StateOwner::Removed, StateOwner::Cluster))
 }
 
-/// Stores a state in the model and in the cluster that owns it. A second state for one cluster is marked [`StateOwner::Taken`].
+/// Stores a state in the model and in the cluster that owns it. A second state for one cluster is marked [`StateOwner::ClusterHasState`].
 fn attach_state(loaded: &mut LoadedModel, folder: &StateFolder, state: ClusterState, mut owner: StateOwner) {
     let state = Arc::new(state);
     if let StateOwner::Cluster(cluster_ref) = owner

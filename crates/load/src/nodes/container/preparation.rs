@@ -13,7 +13,7 @@ use kraftlint_reading::container::MountKind;
 /// The known contents of the files in shared volumes. A key is the name of the volume, followed by the path in it.
 type VolumeFiles = BTreeMap<String, Text>;
 
-/// Returns the container of `process` after its init containers have run, and their commands for [`StartCommands::preparations`].
+/// Returns the container of `process` after its init containers have run, and their commands for [`StartCommands::init_containers`].
 pub(super) fn run_init_containers<'p, 'r: 'p>(
     reader: &mut Reader<'r>,
     process: &'p Process,

@@ -12,7 +12,7 @@ const JVM_OPTION_VARIABLES: [&str; 4] =
 /// The programs that may clear the environment when they switch the user.
 const USER_SWITCHERS: [&str; 3] = ["runuser", "su", "sudo"];
 
-/// Returns the variables for [`Node::for_scripts`]: those that Kafka's scripts read, and that the start commands leave unchanged.
+/// Returns the variables for [`Node::script_variables`]: those that Kafka's scripts read, and that the start commands leave unchanged.
 pub(super) fn collect(container: &ContainerView<'_>, run: &ContainerRun) -> Vec<Variable> {
     if run.variables_gap.is_some()
         || may_change_kafka_scripts(container, run)

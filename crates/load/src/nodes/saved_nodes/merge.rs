@@ -1,7 +1,7 @@
 //! Completes a node of the model with the `server.properties` that was saved from the running node.
 //!
 //! The saved file may be older than the source files, and must not hide an edit in them. So the values that are certain in the source
-//! files stay. A difference in one of the [`FOUNDING_KEYS`] is reported, and the saved values are then checked separately, in
+//! files stay. A difference in one of the [`CORE_KEYS`] is reported, and the saved values are then checked separately, in
 //! [`SnapshotView::Saved`].
 
 use crate::shared::prelude::*;

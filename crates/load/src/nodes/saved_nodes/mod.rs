@@ -8,7 +8,7 @@
 //! 4. If two revisions are compared, `edits` finds the saved files that are out of date.
 //! 5. The gaps that the saved files close are dropped (`gaps`).
 //!
-//! `Node::is_finished` tells whether a saved file has filled in the settings of a node.
+//! `Node::is_completed_by_snapshot` tells whether a saved file has filled in the settings of a node.
 
 mod edits;
 mod gaps;

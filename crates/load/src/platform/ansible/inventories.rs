@@ -65,7 +65,7 @@ fn find_ini_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileI
     inventories
 }
 
-/// Returns the gap to report if the work on the inventory at `place` has reached a limit. `outcome` is the result of `Budget::part`.
+/// Returns the gap to report if the work on the inventory at `place` has reached a limit. `outcome` is the result of `Budget::run_part`.
 pub(super) fn gap_for_limit<T>(
     outcome: &Result<(T, Option<BudgetLimit>), BudgetLimit>,
     place: Span,

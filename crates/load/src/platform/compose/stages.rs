@@ -58,7 +58,7 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
     }
 }
 
-/// Returns an ordinary stage for `start`. Its [`Stage::first`] is only filled in when the project is added to the model.
+/// Returns an ordinary stage for `start`. Its [`Stage::first_project`] is only filled in when the project is added to the model.
 pub(super) fn ordinary_stage(sources: &Sources, name: String, start: &ComposeStart) -> Stage {
     Stage {
         name,

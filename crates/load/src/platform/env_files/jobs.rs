@@ -35,7 +35,7 @@ pub(super) struct TargetJob<'s> {
     pub(super) target: EnvTarget,
 }
 
-/// Runs the `jobs` until the `budget` runs out. A list of at most [`copies::FEW`] jobs is not charged.
+/// Runs the `jobs` until the `budget` runs out. A list of at most [`copies::MAX_FREE_COPIES`] jobs is not charged.
 pub(super) fn run_all(
     reader: &mut Reader<'_>,
     jobs: Vec<TargetJob<'_>>,

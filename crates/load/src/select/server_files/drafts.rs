@@ -84,7 +84,7 @@ fn coordinators(node: &Node) -> Vec<Coordinator<'_>> {
     }
 }
 
-/// Returns the two [home folders](by_name::home) in which the file's containers may be.
+/// Returns the two [home folders](by_name::application_root) in which the file's containers may be.
 ///
 /// The second is needed for a file in `config/kafka1/`, whose Compose file is above `config/`.
 fn file_homes(file: &ServerFile) -> [&str; 2] {
@@ -92,7 +92,7 @@ fn file_homes(file: &ServerFile) -> [&str; 2] {
     [home, by_name::application_root(path::parent(home))]
 }
 
-/// Returns the container's [home folder](by_name::home), skipping a folder that only holds Kubernetes manifests.
+/// Returns the container's [home folder](by_name::application_root), skipping a folder that only holds Kubernetes manifests.
 fn container_home(container: &Node) -> &str {
     let home = by_name::application_root(&container.folder);
     match path::file_name(home) {

@@ -4,6 +4,9 @@
 //! - A script receives its arguments and the exported variables. `source` also shares the other variables and the functions.
 //! - A program that the user copies or mounts is not trusted because of its name. Only the vendor's entrypoint, copies of Kafka's scripts,
 //!   and helpers that only wait, such as `wait-for-it.sh`, are not followed.
+//! - The cluster id of `RUN kafka-storage.sh format` applies, unless a mount hides the data directory.
+//! - On a vendor's image, its start script applies until a command may have changed it. Installing a package or adding a jar does not.
+//!   Nor does the usual way to run Confluent's image before 7.4 without ZooKeeper.
 //!
 //! These steps make values unknown:
 //!
@@ -14,6 +17,8 @@
 //! | `cp`, `mv` or `rsync` of a folder that is not in the project, or `COPY --from` of any folder | the files that it may replace |
 //! | `tar` or `unzip` at the start, or of one of the user's archives in the build | the files directly in the target folder |
 //! | `[[`, `==` or `source` in an `sh` that may be dash | whatever depends on the construct |
+//!
+//! After a program that cannot be read, placeholders are not judged, nor is the id in a file that several nodes share.
 
 use super::container_files::AddedFiles;
 use super::copied_folders::{ContainerPhase, CopiedFolders, CopiedSource};

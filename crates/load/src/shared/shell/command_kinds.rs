@@ -25,7 +25,7 @@ pub(crate) struct ClusterCommands {
     pub(crate) possible_edits: Vec<ScriptEdit>,
     /// The name and value of each `export NAME=value`, in order.
     pub(crate) exports: Vec<(Text, Text)>,
-    /// See [`Script::uncertain`].
+    /// See [`Script::uncertain_variables`].
     pub(crate) uncertain: Vec<Text>,
     /// See [`Script::random_cluster_id`].
     pub(crate) random_id: Option<Span>,

@@ -110,7 +110,7 @@ impl<'a> DoubtCollector<'a> {
     }
 }
 
-/// Returns each of the [`KEYS`] that a node has, paired with each file that contributes to the setting.
+/// Returns each of the [`CLUSTER_CRITICAL_KEYS`] that a node has, paired with each file that contributes to the setting.
 fn followed_keys(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static str)> {
     let mut all = HashSet::default();
     for node in &model.nodes {

@@ -1,4 +1,4 @@
-//! Finds the [`KEYS`] of the six checks in a text, written as a property or as a variable.
+//! Finds the [`CLUSTER_CRITICAL_KEYS`] of the six checks in a text, written as a property or as a variable.
 
 use std::ops::Range;
 

@@ -27,7 +27,8 @@ pub(crate) fn collect_from_files_with_gaps(reader: &mut Reader<'_>, model: &Mode
 
 /// Collects the comments in all open files that were not rendered. This must run after the last file has been opened.
 ///
-/// Source code that sets a producer's size limit is treated as checked. The comments in the other files go to [`Model::other_comments`].
+/// Source code that sets a producer's size limit is treated as checked. The comments in the other files go to
+/// [`Model::comments_in_searched_files`].
 pub(crate) fn collect_from_all_files(reader: &mut Reader<'_>, model: &mut Model) {
     let producers = model.size_limits.producers.values().flatten();
     let files_with_limit = HashSet::from_iter(producers.map(|producer| producer.value.file()));

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use super::{ConfiguredProgram, EffectiveEntry, Interpretation};
-use crate::deployments::deployment::{Deployment, Process};
+use crate::deployments::deployment::Deployment;
+use crate::deployments::process::Process;
 use crate::{Client, ClientKind, Model, Node, NodeRef, ProcessRef, PropertyFile, PropertyFileKind};
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};

@@ -1,7 +1,7 @@
 //! Which nodes run on one host, or in one network stack.
 
-use crate::deployments::deployment::Process;
 use crate::deployments::instance::Networking;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::kafka::quorum;
 use crate::model::Model;

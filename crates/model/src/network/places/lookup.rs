@@ -2,7 +2,8 @@
 
 use crate::clients::client::{ToolInvocation, ToolRunner};
 use crate::clients::neighbour::Neighbour;
-use crate::deployments::deployment::{Deployment, Platform, Process};
+use crate::deployments::deployment::{Deployment, Platform};
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::{DeploymentRef, ProcessRef};

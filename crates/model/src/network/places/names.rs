@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 use super::service_names::NamedService;
 use super::variants::MAX_VARIANTS;
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::network::stack::NetworkStack;

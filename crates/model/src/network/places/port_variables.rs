@@ -1,7 +1,8 @@
 //! Port mappings that contain an unknown variable. `${PORT}:9092` may publish any host port, but only leads to the listener on 9092.
 
 use super::ports::HostPortTarget;
-use crate::deployments::deployment::{Deployment, Process};
+use crate::deployments::deployment::Deployment;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::DeploymentRef;

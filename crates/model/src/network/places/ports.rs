@@ -1,6 +1,6 @@
 //! Follows a port of a host to the container that publishes it.
 
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::network::stack::NetworkStack;

@@ -2,8 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::deployments::deployment::{Deployment, Process};
+use crate::deployments::deployment::Deployment;
 use crate::deployments::instance::{Endpoint, Networking};
+use crate::deployments::process::Process;
 use crate::table::NodeRef;
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::HashSet;

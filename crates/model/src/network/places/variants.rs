@@ -1,6 +1,6 @@
 //! Compose projects that are variants of one stack. Only one of them runs at a time, so they share no host names.
 
-use crate::deployments::deployment::Process;
+use crate::deployments::process::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::DeploymentRef;

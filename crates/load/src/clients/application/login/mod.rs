@@ -28,11 +28,11 @@ const COMPARED_KEYS: [(ClientKind, &[&str]); 2] = [
 /// The settings that the variables and code of a client contain.
 #[derive(Default)]
 pub(super) struct ClientLogin {
-    /// The settings for [`Client::login`].
+    /// The settings for [`Client::auth_settings`].
     pub(super) settings: KafkaSettings,
-    /// Whether nothing else in the client's files mentions authentication or encryption. See [`Client::is_whole`].
+    /// Whether nothing else in the client's files mentions authentication or encryption. See [`Client::has_all_security_settings`].
     pub(super) is_complete: bool,
-    /// The producer and consumer settings to add to [`Client::parts`].
+    /// The producer and consumer settings to add to [`Client::embedded_clients`].
     pub(super) parts: Vec<(ClientKind, KafkaSettings)>,
 }
 

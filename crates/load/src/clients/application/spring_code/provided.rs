@@ -4,14 +4,14 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 use kraftlint_reading::comments;
 
-/// The [`bare`] form of `group-id`.
+/// The [`relaxed_name`] form of `group-id`.
 pub(super) const GROUP_ID: &str = "groupid";
-/// The [`bare`] start of keys such as `spring.json.trusted.packages`.
+/// The [`relaxed_name`] start of keys such as `spring.json.trusted.packages`.
 pub(super) const JSON_TYPES: &str = "springjson";
-/// The [`bare`] start of `schema.registry.url`.
+/// The [`relaxed_name`] start of `schema.registry.url`.
 pub(super) const SCHEMA_REGISTRY: &str = "schemaregistry";
 
-/// The [`bare`] parts of keys that load further settings, such as `spring.config.import`.
+/// The [`relaxed_name`] parts of keys that load further settings, such as `spring.config.import`.
 const EXTERNAL_SETTINGS: [&str; 7] = [
     "configimport",
     "cloudconfig",
@@ -67,7 +67,7 @@ impl ProvidedSettings {
 }
 
 /// Returns `true` if an argument or the value of a variable, such as `-Dspring.kafka.consumer.group-id=shop`, mentions Spring and
-/// contains the [`bare`] `key_part`.
+/// contains the [`relaxed_name`] `key_part`.
 pub(super) fn passes_spring_setting(process: &Process, key_part: &str) -> bool {
     process.actions().operands().chain(process.variable_values()).any(|text| {
         text.as_str().contains("spring")

@@ -63,9 +63,9 @@ pub(super) struct LimitedPrograms<'m> {
     deployments_by_file: HashMap<FileId, Vec<DeploymentRef>>,
     /// The addresses with which Kafka's tools use a configuration file, by the file's name.
     tool_clues: HashMap<&'m str, Rc<OwnerClues>>,
-    /// A cache of the clues in the [`by_name::ADDRESS_FILES`] of each folder.
+    /// A cache of the clues in the [`by_name::BROKER_ADDRESS_FILES`] of each folder.
     folder_clues: HashMap<&'m str, Vec<Rc<OwnerClues>>>,
-    /// The [`bare`] names of the variables of client containers, each with its application's folder.
+    /// The [`relaxed_name`] names of the variables of client containers, each with its application's folder.
     client_variables: HashSet<(&'m str, String)>,
 }
 
@@ -275,7 +275,7 @@ fn overriding_profile(client: &Client, mention: &LimitMention) -> Option<String>
     if limit.value.span().contains(mention.value_place()) { None } else { client.profile.clone() }
 }
 
-/// Returns the clues in those [`by_name::ADDRESS_FILES`] in `folder` that configure a Kafka client.
+/// Returns the clues in those [`by_name::BROKER_ADDRESS_FILES`] in `folder` that configure a Kafka client.
 ///
 /// No finding points into these files, so they are not opened as sources. Their text gets an empty span in `limit_file` instead.
 fn read_address_files(reader: &Reader<'_>, folder: &str, limit_file: FileId) -> Vec<Rc<OwnerClues>> {

@@ -66,7 +66,8 @@ impl<'t> ModuleOptions<'t> {
         entries.map(|entry| (self.text_with_holes(entry.key), self.text_with_holes(entry.value))).collect()
     }
 
-    /// Returns a scalar with a hole for each `{{ … }}`. A value that has `{% … %}`, is encrypted or is not a scalar becomes a single hole.
+    /// Returns a scalar with a hole for each `{{ … }}`. A value that has `{% … %}`, is encrypted or is not a scalar becomes a
+    /// single hole.
     fn text_with_holes(self, node: NodeId) -> Text {
         if let Some(text) = self.tree.text(node)
             && !text.as_str().contains("{%")

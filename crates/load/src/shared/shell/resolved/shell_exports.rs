@@ -98,7 +98,7 @@ impl ShellExports {
         let argument = command.texts().nth(1);
         // In a unit, `EnvironmentFile=-FILE` marks the file as optional.
         let is_marked_optional = argument.is_some_and(|path| path.starts_with('-'));
-        // The parser sets `delegates` on the `.` command that stands for an `EnvironmentFile`.
+        // The parser sets `only_starts_commands` on the `.` command that stands for an `EnvironmentFile`.
         let is_environment_file = command.only_starts_commands;
 
         let load = VariableImport {
