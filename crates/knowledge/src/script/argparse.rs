@@ -228,7 +228,7 @@ impl ToolGrammar {
         })
     }
 
-    /// Ends parsing if `word` is `@FILE`, which the tool replaces with the lines of that file.
+    /// Ends parsing if `word` is `@FILE` and the tool replaces such a word with the lines of that file.
     fn stop_at_argument_file(&self, word: &ShellWord) -> Result<(), Stop> {
         let text = word.text.as_str();
         let file = text.trim_start_matches('@');

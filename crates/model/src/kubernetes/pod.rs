@@ -93,7 +93,8 @@ impl Pod {
         self.services.iter().any(|service| service.is_for_one_pod())
     }
 
-    /// The ports of the Services that lead to the main container, except for headless Services.
+    /// The ports of the Services that select the pod, except for headless Services. Empty if the pod has several containers, since
+    /// another one may answer.
     pub fn service_ports(&self) -> impl Iterator<Item = (&KubernetesService, &ServicePort)> + Clone {
         let services = self.services.iter().filter(|service| !service.is_headless && !self.labels.is_empty());
         services.flat_map(|service| service.ports.iter().map(|port| (&**service, port)))

@@ -1,6 +1,7 @@
 //! Infers what scripts and systemd units do on the machines of nodes, such as formatting storage or setting up a firewall.
 //!
-//! The files rarely say where a script runs, so the results are only likely, and no error may depend on them.
+//! The files rarely say where a script runs, so most results are only likely, and must not cause an error. Only the cluster id from a
+//! unit's `EnvironmentFile=` and the directory ids of a format command that names its node are certain enough.
 
 pub(crate) mod directory_ids;
 mod drawn_ids;

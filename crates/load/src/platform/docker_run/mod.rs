@@ -28,7 +28,8 @@ struct ScriptWithRuns<'c> {
     runs: Vec<DockerRun>,
 }
 
-/// Returns a deployment for each script in `candidates` that starts Kafka, or a program that connects to it.
+/// Returns a deployment for each script in `candidates` that starts Kafka, or a program that connects to it, in a local container
+/// whose name and arguments are known.
 pub(crate) fn deployments(
     reader: &mut Reader<'_>,
     model: &Model,

@@ -38,7 +38,7 @@ pub(super) fn find_in_file(
     Some(UnreadDeployment { span: Span::new(file, marker), kind: form })
 }
 
-/// Returns the bytes of the first server setting in `text`.
+/// Returns the bytes of the first setting in `text` that only a Kafka server has, if `text` has a second server setting too.
 ///
 /// In the template of a compose file, a Kafka image or a single variable for advertised listeners is enough.
 pub(super) fn find_marker(name: &str, text: &[u8]) -> Option<Range<usize>> {

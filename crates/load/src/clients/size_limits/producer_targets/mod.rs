@@ -198,7 +198,8 @@ impl<'m> ProducerTargets<'m> {
         program.profile.clone().or(by_name::stage_in_path(path::file_name(self.sources.name(program.file))))
     }
 
-    /// Returns the clusters near `file`, sorted by the names of their nodes, or `None` if there are none or too many.
+    /// Returns the clusters near `file`, sorted by the names of their nodes. If there are too many, only those that `brokers` name are
+    /// kept. Returns `None` if none or too many remain.
     fn nearby_candidates(
         &mut self,
         file: FileId,
