@@ -96,6 +96,7 @@ fn rank_receivers<'d>(
     }
 }
 
+/// Decides whether the server variables of `process` are meant for it, given its `evidence` and the receivers of each line.
 fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<'_>>) -> VariableClaim {
     let mut has_roles_or_voters = false;
     let mut has_unshared_identity = false;
@@ -138,6 +139,7 @@ fn image_facts(reader: &Reader<'_>, process: &Process) -> &'static ImageFacts {
     image::identify(name, reader.options_of_process(process).images)
 }
 
+/// Returns `true` if the container has no command of its own, or one that may start a server.
 fn may_start_server(reader: &mut Reader<'_>, process: &Process) -> bool {
     if !process.has_command() {
         return true;

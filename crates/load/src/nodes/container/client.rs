@@ -185,6 +185,7 @@ fn depends_on_any(process: &Process, services: &HashSet<&str>) -> bool {
     dependencies.chain(links).any(|name| services.contains(name.as_str()))
 }
 
+/// Returns `true` if `file` is one of the project's own env files, or gives variables to at least two services.
 fn is_shared_env_file(deployment: &Deployment, file: FileId) -> bool {
     // Compose itself reads `.env`, for all services.
     if deployment.env_files.contains(&file) {

@@ -1,4 +1,5 @@
-//! Finds and reads the server property files that a container gets from a mount or from its Dockerfile.
+//! Finds and reads the server property files that a container gets from a mount or from its Dockerfile, and recognises mounts that stay
+//! empty and so provide no file.
 
 use std::sync::Arc;
 
@@ -12,6 +13,11 @@ use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::jinja::{self, TemplateSyntax};
 use kraftlint_reading::properties;
 use kraftlint_reading::source::ReadError;
+
+/// The folder below which the `apache/kafka` image looks for the user's configuration, in `/mnt/shared/config`.
+///
+/// Docker fills a new volume from the image. Only below this folder is the image assumed to have nothing to copy.
+const USER_CONFIG_ROOT: &str = "/mnt/";
 
 /// A file in a container, with the mount that provides it.
 pub(super) struct MountedFile {
@@ -59,6 +65,7 @@ fn read_bind_mount(
         }
         Err(ReadError::Missing) => unreadable_file(InputGap::missing_mount(mount.target.span(), source)),
         Err(reason) => {
+            // Docker creates a directory in place of a missing bind source, so a directory here is reported as a problem.
             if reason == ReadError::Directory {
                 reader.log.problems.push(ComposeProblem::Unreadable {
                     referenced_at: Some(written_source.span()),
@@ -80,18 +87,18 @@ fn read_inline(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, text: &T
         (properties::parse_text(text.slice()), true)
     };
 
-    let mut incomplete = (!has_all_keys).then(|| InputGap::unfilled_template(mount.target.span()));
+    let mut gap = (!has_all_keys).then(|| InputGap::unfilled_template(mount.target.span()));
     // A line with an unknown key, such as `${EXTRA_SETTINGS}`, may stand for any settings.
     if let Some(line) = parsed.properties.extract_if(.., |line| line.key.known_str().is_none()).last() {
         let why = "they come from a placeholder in this line";
-        incomplete = Some(InputGap::new(line.key.span(), GapCause::Placeholder, why));
+        gap = Some(InputGap::new(line.key.span(), GapCause::Placeholder, why));
     }
 
     reader.log.comments.extend(&parsed.comments);
     let is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
     let settings = standalone::to_settings(&parsed, Text::clone);
     node.inline_file = Some(Arc::new(parsed));
-    ConfigFile { settings, is_blank, gap: incomplete }
+    ConfigFile { settings, is_blank, gap }
 }
 
 fn unreadable_file(gap: InputGap) -> ConfigFile {
@@ -119,6 +126,8 @@ pub(super) fn add_format_files(reader: &mut Reader<'_>, inspected: InspectedCont
 }
 
 /// Returns the configuration file that is mounted where the entrypoint of `image` looks for one.
+///
+/// If the image has a variable for its config folder and the container sets it, only that folder is searched.
 pub(super) fn find_for_entrypoint(
     inspected: InspectedContainer<'_>,
     image: &ImageFacts,
@@ -131,6 +140,7 @@ pub(super) fn find_for_entrypoint(
         return container.mount_at(&path).map(|mount| MountedFile { mount, path });
     }
 
+    // The entrypoint only falls back on its default file, such as `/etc/kafka/docker/server.properties`, if no variable is a setting.
     let is_setting =
         |variable: &Variable| image.key_for_variable(variable.name.as_str(), VersionSet::all()).is_some();
     let default_file = image
@@ -164,7 +174,10 @@ pub(super) fn find_by_content(reader: &mut Reader<'_>, container: &ContainerView
     None
 }
 
-/// Returns `true` if `mount` is a new volume that no other container fills, and neither does this container's image or command.
+/// Returns `true` if `mount` is still empty when the entrypoint runs, because no image, command or other container fills it.
+///
+/// That is only known for one of the process's empty folders, and for a new named volume below [`USER_CONFIG_ROOT`], as in
+/// `config:/mnt/shared/config`, if the variables set the node's roles.
 pub(super) fn stays_empty(inspected: InspectedContainer<'_>, mount: &Mount) -> bool {
     let InspectedContainer { deployment, container, run, .. } = inspected;
     let process = container.process;
@@ -178,9 +191,10 @@ pub(super) fn stays_empty(inspected: InspectedContainer<'_>, mount: &Mount) -> b
         || process.has_pre_start
         || (!container.words.is_empty() && !run.only_leads_to_entrypoint);
     // Without roles in the variables, somebody is meant to fill the volume by hand.
+    let is_configured_by_variables = process.variable("KAFKA_PROCESS_ROLES").is_some();
     !may_fill_volume
-        && process.variable("KAFKA_PROCESS_ROLES").is_some()
-        && mount.target.as_str().starts_with("/mnt/")
+        && is_configured_by_variables
+        && mount.target.as_str().starts_with(USER_CONFIG_ROOT)
         && is_new_unshared_volume(deployment, volume.as_str())
 }
 

@@ -35,12 +35,16 @@ pub(super) fn depends_on_unseen_file(container: &ContainerView<'_>, script: &Scr
     false
 }
 
+/// Returns `true` if `folder` may be part of the image, or is in or above a mount.
 fn may_have_folder(container: &ContainerView<'_>, folder: &str) -> bool {
     SYSTEM_FOLDERS.iter().any(|system| path::is_below(folder, system))
         || container.mount_at(folder).is_some()
         || container.mounts().any(|mount| path::is_below(mount.target.as_str(), folder))
 }
 
+/// Returns `true` if the image or a mount may provide `file`.
+///
+/// `may_exit_with_error` says whether the script has an `exit` other than `exit 0`.
 fn may_have_file(container: &ContainerView<'_>, file: &str, may_exit_with_error: bool) -> bool {
     let Some(mount) = container.mount_at(file) else {
         return FILLED_FOLDERS.contains(&path::parent(file))

@@ -25,6 +25,7 @@ mod script_variables;
 mod shared_ids;
 mod start_file;
 mod start_input;
+mod stray_template;
 mod tools;
 mod unread;
 mod vendor_scripts;
@@ -71,6 +72,7 @@ struct FirstPod {
     workload_name: String,
 }
 
+/// Adds the nodes and clients of one deployment to the model. Pods that an operator creates are skipped.
 fn read_deployment(
     containers: &mut ContainerReader<'_, '_>,
     namer: &mut ContainerNamer,
@@ -130,7 +132,7 @@ fn inline_property_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
 /// Returns `true` if, because of `problem`, a service may lack more than just variables.
 fn may_hide_part_of_service(problem: &ComposeProblem) -> bool {
     match problem {
-        ComposeProblem::MissingReference { referring_key: what, .. } => *what != "env_file",
+        ComposeProblem::MissingReference { referring_key, .. } => *referring_key != "env_file",
         ComposeProblem::Syntax { .. }
         | ComposeProblem::NotUtf8 { .. }
         | ComposeProblem::DuplicateKey { .. }

@@ -44,15 +44,14 @@ impl NamingPaths {
         deployment_ref: DeploymentRef,
         deployment: &Deployment,
     ) -> NamingPaths {
-        let Stages { by_project: stages, starts, folders_without_stage: plain_folders, .. } =
-            &mut model.compose.stages;
+        let Stages { by_project, starts, folders_without_stage, .. } = &mut model.compose.stages;
         let mut path_with_stage = |file: Option<&FileId>| {
             let file =
                 path_below_root(reader, deployment, file.map_or("", |file| reader.sources.name(*file)));
-            let Some(stage) = stages.get(&deployment_ref) else { return file };
+            let Some(stage) = by_project.get(&deployment_ref) else { return file };
 
             let stage_folder = path::child(path::parent(&file), &stage.name).trim_end_matches('/').to_owned();
-            plain_folders.insert(stage_folder.clone(), path::parent(&file).to_owned());
+            folders_without_stage.insert(stage_folder.clone(), path::parent(&file).to_owned());
             path::child(&stage_folder, path::file_name(&file))
         };
 

@@ -38,12 +38,14 @@ pub(super) fn read(
     add_variables(program, environment, &mut settings);
     add_options(program, inspected, &mut settings);
     add_packed_settings(program, &mut settings);
+    // Spring reads further settings from `SPRING_APPLICATION_JSON`, which is treated like a file that was not read.
     let has_all_files = has_read_mounts
         && syntax_error.is_none()
         && neighbour_files::add_kafdrop_settings(reader, container, &mut settings)
         && !environment.iter().any(|variable| variable.name.as_str() == "SPRING_APPLICATION_JSON");
     burrow::apply_client_profiles(&mut settings);
 
+    // If only the variables identify the program, its image is unknown and may set more of them.
     let has_all_variables = program_of_image.is_some()
         && container.variables_gap(run).is_none()
         && !arguments::are_unknown(environment);
@@ -146,12 +148,14 @@ fn may_authenticate_otherwise(
     settings: &KafkaSettings,
 ) -> bool {
     // Spring also reads variables with dots in their names.
-    let mut names = environment.iter().map(|variable| variable.name.as_str());
-    names.any(|name| {
+    let is_unmapped_authentication_variable = |name: &str| {
         name.contains('.') && is_authentication_setting(name) && program.key_for_variable(name).is_none()
-    }) || settings
-        .iter()
-        .any(|setting| program.holds_property_file(setting.key()) && setting.value.slice().is_all_hole())
+    };
+    let is_unknown_property_file =
+        |setting: &Setting| program.holds_property_file(setting.key()) && setting.value.slice().is_all_hole();
+
+    environment.iter().any(|variable| is_unmapped_authentication_variable(variable.name.as_str()))
+        || settings.iter().any(is_unknown_property_file)
 }
 
 /// Returns the value of a variable as `program` receives it. The image of a Java program writes its variables to a property file.

@@ -36,6 +36,7 @@ pub(super) fn add_mounted_settings(
                 };
                 has_read_all &= add_host_files(reader, &files, settings);
             }
+            // Inline YAML is only parsed if its whole text is known.
             MountSource::Content(text)
                 if !settings_files::is_read_as_yaml(target) || text.known_str().is_some() =>
             {

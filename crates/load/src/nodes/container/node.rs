@@ -56,15 +56,16 @@ fn node_without_settings(
     let process = container.process;
     let mut image = node_image::recognise(reader, inspected);
     image.versions = reader.options_of_process(process).kafka_version.unwrap_or(image.versions);
-    let image_known = !image.facts.is_unknown();
-    if !image_known && let Some(family) = node_image::guess_family(inspected) {
+    let is_image_known = !image.facts.is_unknown();
+    if !is_image_known && let Some(family) = node_image::guess_family(inspected) {
         image.facts = image::of_family(family);
     }
 
-    if (image_known && !image.facts.is_kafka()) || !run.purpose.may_start_server() {
+    if (is_image_known && !image.facts.is_kafka()) || !run.purpose.may_start_server() {
         return None;
     }
-    let depends_on_unknown_image = !image_known && run.purpose != ContainerPurpose::Server;
+    // Unless the command starts Kafka, only the variables suggest that an unknown image is a server. Borrowed ones prove nothing.
+    let depends_on_unknown_image = !is_image_known && run.purpose != ContainerPurpose::Server;
     if depends_on_unknown_image && container.claim == VariableClaim::Borrowed {
         return None;
     }
@@ -80,7 +81,7 @@ fn node_without_settings(
         } else {
             None
         },
-        is_image_known: image_known,
+        is_image_known,
         process: Some(process_ref),
         host: deployment.host.clone(),
         template: deployment.host.is_some().then(|| template_name(reader, process)),
@@ -106,7 +107,8 @@ fn fill_settings(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, nod
     }
 
     let is_node = own_start::fill_settings(reader, inspected, node);
-    // A script that lists all variables probably converts them to settings, as the vendors' scripts do.
+    // A script that lists all variables probably converts them to settings, as the vendors' scripts do. The result of the second
+    // attempt is ignored, because the start command already shows that the container is a node.
     let has_no_settings = node.settings.iter().next().is_none();
     if has_no_settings
         && starts_server_directly
@@ -158,6 +160,8 @@ fn network_stack(deployment: &Deployment, process_ref: ProcessRef, process: &Pro
 }
 
 /// Returns the files that configure the container, starting with the file that defines it.
+///
+/// After the first [`ALWAYS_LISTED_FILES`], only files that set one of its variables are included.
 fn configuring_files(deployment: &Deployment, container: &ContainerView<'_>) -> Vec<FileId> {
     let process = container.process;
     let mut files = vec![process.file];

@@ -28,6 +28,8 @@ pub(super) fn mark_as_random(
     if !has_several_pods {
         return;
     }
+
+    // Only an unknown id or an id from an init container can turn out to be random.
     let init_script = &container.init_script;
     if init_script.commands.is_empty()
         && !node.cluster_ids.iter().any(|id| matches!(id.value, IdValue::Unknown))
@@ -73,6 +75,7 @@ impl PodStart<'_> {
         let pipeline = Vec::from_iter(self.commands.iter().copied().filter(is_inside_value));
 
         match pipeline.as_slice() {
+            // A pod's name only counts if it is hashed. Otherwise, a filter such as `head -c 22` may cut off its number.
             [source, hash, rest @ ..] if HASH_PROGRAMS.contains(&hash.program()) => {
                 (prints_random_value(source) || self.prints_pod_identity(source)) && are_text_filters(rest)
             }
@@ -110,6 +113,7 @@ fn are_text_filters(commands: &[&Command]) -> bool {
     commands.iter().all(|command| TEXT_FILTERS.contains(&command.program()))
 }
 
+/// Returns `true` if `command` redirects its output to `file`, or names it and is neither `cat` nor a test.
 fn may_write(command: &Command, file: &str) -> bool {
     command.writes.iter().any(|written| written.as_str() == file)
         || (command.has_word(file) && !matches!(command.program(), "cat" | "[" | "[[" | "test"))

@@ -1,14 +1,17 @@
 //! Adds one container to the model, as a node, a client, a known program or none of these.
 //!
-//! What the container runs decides: a tool is not a node, whatever its image; a start command with a file reads
-//! that file, not the environment; and only the image's own entrypoint maps variables to settings.
+//! The command matters more than the image: a Kafka image that only runs `kafka-topics` is not a node. The tools that a container runs
+//! and the topics that it creates are added too.
+
+use std::borrow::Cow;
 
 use super::client::{self, ClientCandidate};
 use super::run::ContainerRun;
 use super::view::{ContainerView, InspectedContainer, VariableClaim};
-use super::{environment, invisible, neighbour, node, preparation, program, tools, unread};
+use super::{environment, invisible, neighbour, node, preparation, program, stray_template, tools, unread};
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
+use kraftlint_knowledge::image::ContainerEnvironment;
 use kraftlint_knowledge::image::dockerfile::BuiltImage;
 use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::deployments::start_commands::{StartCommands, UnfilteredStart};
@@ -40,13 +43,6 @@ pub(super) struct ContainerReader<'s, 'r> {
     pub(super) is_deployment_complete: bool,
 }
 
-/// What a process that is not a node takes from its Dockerfile. A node stores these itself.
-#[derive(Default)]
-struct ImageParts {
-    variables: Vec<Variable>,
-    built: Option<Box<BuiltImage>>,
-}
-
 impl<'s, 'r> ContainerReader<'s, 'r> {
     pub(super) fn new(reader: &'s mut Reader<'r>, model: &'s mut Model) -> Self {
         ContainerReader {
@@ -70,17 +66,10 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         if process.workload().is_template {
             return;
         }
-        let (variables, invisible) = invisible::remove(&process.environment);
-        let (container, preparations) = self.prepare(process, process_ref);
-        let mut run = program::read(self.reader, &container);
-        let environment = environment::for_entrypoint(&container, &variables, &run);
-        let inspected = InspectedContainer {
-            deployment,
-            process_ref,
-            container: &container,
-            environment: &environment,
-            run: &run,
-        };
+        let mut container = self.analyse(process, process_ref);
+        let tool_calls = std::mem::take(&mut container.run.cluster_commands.calls);
+        let environment = container.environment();
+        let inspected = container.inspect(deployment, process_ref, &environment);
 
         let node = node::read(self.reader, inspected, &name);
         if unread::is_unreadable_pod(inspected, node.as_ref()) {
@@ -88,57 +77,41 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
             return;
         }
         unread::report_gaps(self.reader, inspected, node.as_ref());
-        if node.as_ref().is_some_and(|node| is_stray_template(self.reader, process, node)) {
+        if node.as_ref().is_some_and(|node| stray_template::is_stray_template(self.reader, process, node)) {
             if let Some(process) = deployment.processes.get_mut(process_ref.process) {
                 process.is_stray_template = true;
             }
             return;
         }
 
-        let commands = std::mem::take(&mut run.cluster_commands);
-        let topics: Vec<Topic> = commands
-            .topics
-            .iter()
-            .filter_map(|topic| Topic::from_command(topic, &deployment.folder, Some(process_ref)))
-            .collect();
-        let is_job = run.ends_with_topics_tool && !topics.is_empty();
-        self.model.tools.extend(tools::read(
-            self.reader,
-            &container,
-            process_ref,
-            node.as_ref(),
-            &topics,
-            commands.calls,
-        ));
+        let topics = created_topics(inspected);
+        let is_job = container.run.ends_with_topics_tool && !topics.is_empty();
+        self.model.tools.extend(tools::read(self.reader, inspected, node.as_ref(), &topics, tool_calls));
         self.model.topics.extend(topics);
 
-        let variables_gap = container.variables_gap(&run).cloned();
+        let variables_gap = container.view.variables_gap(&container.run).cloned();
         let image_parts = if let Some(node) = node {
-            self.add_node(node, container, &run, invisible);
+            self.add_node(node, container.view, &container.run, container.invisible);
             ImageParts::default()
         } else {
-            let inspected = InspectedContainer {
-                deployment,
-                process_ref,
-                container: &container,
-                environment: &environment,
-                run: &run,
-            };
-            self.add_formats(deployment, commands.formats);
-            let neighbour = self.add_client(inspected, name);
-            let image_parts = self.take_image_parts(container, neighbour.as_ref());
+            let neighbour = self.read_neighbour(inspected, &name);
+            self.classify_non_node(inspected, name, neighbour.as_ref());
+            self.add_formats(deployment, container.run.cluster_commands.formats);
+            let image_parts = self.take_image_parts(container.view, neighbour.as_ref());
             self.model.neighbours.extend(neighbour);
             image_parts
         };
 
+        let ClusterCommands { scram_users, requests, .. } = container.run.cluster_commands;
+        let started = StartCommands { init_containers: container.init_starts, ..container.run.started };
         let Some(process) = deployment.processes.get_mut(process_ref.process) else { return };
         process.environment.splice(0..0, image_parts.variables);
         process.built = image_parts.built;
         process.is_job = is_job;
-        process.scram_users = commands.scram_users;
-        process.outgoing.connector_requests = commands.requests;
+        process.scram_users = scram_users;
+        process.outgoing.connector_requests = requests;
         process.environment_gap = variables_gap;
-        process.set_started(StartCommands { init_containers: preparations, ..run.started });
+        process.set_started(started);
     }
 
     /// Reads a pod after the first of its workload. This only adds a node, because everything else is the same in each pod.
@@ -149,42 +122,39 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         name: &str,
     ) {
         let Some(process) = deployment.processes.get(process_ref.process) else { return };
-        let (variables, invisible) = invisible::remove(&process.environment);
-        let (container, preparations) = self.prepare(process, process_ref);
-        let run = program::read(self.reader, &container);
-        let environment = environment::for_entrypoint(&container, &variables, &run);
-        let inspected = InspectedContainer {
-            deployment,
-            process_ref,
-            container: &container,
-            environment: &environment,
-            run: &run,
-        };
+        let container = self.analyse(process, process_ref);
+        let environment = container.environment();
+        let inspected = container.inspect(deployment, process_ref, &environment);
 
         if let Some(mut node) = node::read(self.reader, inspected, name)
             && !unread::shows_too_little(deployment, process, &node)
         {
-            node::record_completeness(&mut node, &container, &run, self.is_deployment_complete);
-            node.invisible_characters = invisible;
+            node::record_completeness(
+                &mut node,
+                &container.view,
+                &container.run,
+                self.is_deployment_complete,
+            );
+            node.invisible_characters = container.invisible;
             self.model.add_node(node);
         }
+
+        let started = StartCommands { init_containers: container.init_starts, ..container.run.started };
         if let Some(process) = deployment.processes.get_mut(process_ref.process) {
-            process.set_started(StartCommands { init_containers: preparations, ..run.started });
+            process.set_started(started);
         }
     }
 
-    /// Returns the container of `process` with its claim, and the commands of its init containers.
-    fn prepare<'p>(
-        &mut self,
-        process: &'p Process,
-        process_ref: ProcessRef,
-    ) -> (ContainerView<'p>, Vec<UnfilteredStart>)
+    /// Simulates the init containers of `process`, and works out what its own command does.
+    fn analyse<'p>(&mut self, process: &'p Process, process_ref: ProcessRef) -> AnalysedContainer<'p>
     where
         'r: 'p,
     {
-        let (mut container, preparations) = preparation::run_init_containers(self.reader, process);
-        container.claim = self.claims.get(process_ref.process).copied().unwrap_or_default();
-        (container, preparations)
+        let (variables, invisible) = invisible::remove(&process.environment);
+        let (mut view, init_starts) = preparation::run_init_containers(self.reader, process);
+        view.claim = self.claims.get(process_ref.process).copied().unwrap_or_default();
+        let run = program::read(self.reader, &view);
+        AnalysedContainer { view, run, variables, invisible, init_starts }
     }
 
     fn add_node(
@@ -219,26 +189,32 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
         self.results.formats.push(LocatedScript { folder: deployment.folder.clone(), script });
     }
 
-    /// Records a container that is not a node as a client, or else as unidentified. Returns the known program that it runs, if any.
-    fn add_client(&mut self, inspected: InspectedContainer<'_>, name: String) -> Option<Neighbour> {
-        if !inspected.run.purpose.may_start_server() {
-            self.results.without_server.insert(inspected.process_ref);
-        }
-
-        let mut neighbour = neighbour::read(self.reader, inspected, &name);
-        match client::read(inspected, &name, neighbour.as_ref()) {
-            Some(candidate) => self.clients.push(candidate),
-            None => self.results.unidentified.push((inspected.process_ref, name)),
-        }
-
-        if !self.is_deployment_complete
-            && let Some(neighbour) = &mut neighbour
-        {
+    /// Returns the known program, such as Kafka Connect, that a container runs.
+    fn read_neighbour(&mut self, inspected: InspectedContainer<'_>, name: &str) -> Option<Neighbour> {
+        let mut neighbour = neighbour::read(self.reader, inspected, name)?;
+        // The unread part of the deployment may give the container further settings, mounts or a command.
+        if !self.is_deployment_complete {
             neighbour.is_complete = false;
             neighbour.is_started_by_image = false;
             neighbour.has_unread_files = true;
         }
-        neighbour
+        Some(neighbour)
+    }
+
+    /// Records whether a container that is not a node is a client or unidentified, and whether its command rules out a server.
+    fn classify_non_node(
+        &mut self,
+        inspected: InspectedContainer<'_>,
+        name: String,
+        neighbour: Option<&Neighbour>,
+    ) {
+        if !inspected.run.purpose.may_start_server() {
+            self.results.without_server.insert(inspected.process_ref);
+        }
+        match client::read(inspected, &name, neighbour) {
+            Some(candidate) => self.clients.push(candidate),
+            None => self.results.unidentified.push((inspected.process_ref, name)),
+        }
     }
 
     /// Returns the variables of the container's Dockerfile. The built image is only kept for a known program or a Kafka image.
@@ -255,17 +231,46 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
     }
 }
 
-/// Returns `true` if a service is only a template for other services, such as `x-kafka: &kafka`: it has no node id, a name that
-/// suggests a template, and a YAML anchor.
-fn is_stray_template(reader: &Reader<'_>, process: &Process, node: &Node) -> bool {
-    let mut name_parts = process.name.as_str().split(['-', '_']);
-    node.id_setting().is_none()
-        && name_parts.any(|part| matches!(part, "x" | "base" | "common" | "defaults" | "template"))
-        && is_followed_by_anchor(reader, &process.name)
+/// A container whose init containers and command have been analysed. It owns the data that an [`InspectedContainer`] borrows.
+struct AnalysedContainer<'p> {
+    view: ContainerView<'p>,
+    run: ContainerRun,
+    /// The service's variables, without invisible characters.
+    variables: Cow<'p, [Variable]>,
+    /// The characters that were removed from `variables`.
+    invisible: Vec<InvisibleCharacter>,
+    /// The commands of each init container.
+    init_starts: Vec<UnfilteredStart>,
 }
 
-fn is_followed_by_anchor(reader: &Reader<'_>, key: &Text) -> bool {
-    let after_key =
-        reader.sources.file(key.file()).bytes().get(key.span().end as usize..).unwrap_or_default();
-    after_key.iter().find(|byte| !b": \r\n".contains(byte)) == Some(&b'&')
+impl AnalysedContainer<'_> {
+    /// Returns the variables that the entrypoint receives.
+    fn environment(&self) -> ContainerEnvironment<'_> {
+        environment::for_entrypoint(&self.view, &self.variables, &self.run)
+    }
+
+    fn inspect<'c>(
+        &'c self,
+        deployment: &'c Deployment,
+        process_ref: ProcessRef,
+        environment: &'c ContainerEnvironment<'c>,
+    ) -> InspectedContainer<'c> {
+        InspectedContainer { deployment, process_ref, container: &self.view, environment, run: &self.run }
+    }
+}
+
+/// What a process that is not a node takes from its Dockerfile. A node stores these itself.
+#[derive(Default)]
+struct ImageParts {
+    variables: Vec<Variable>,
+    built: Option<Box<BuiltImage>>,
+}
+
+/// Returns the topics that the container's command creates.
+fn created_topics(inspected: InspectedContainer<'_>) -> Vec<Topic> {
+    let InspectedContainer { deployment, process_ref, run, .. } = inspected;
+    let commands = run.cluster_commands.topics.iter();
+    commands
+        .filter_map(|command| Topic::from_command(command, &deployment.folder, Some(process_ref)))
+        .collect()
 }

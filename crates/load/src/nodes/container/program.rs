@@ -49,7 +49,11 @@ pub(super) fn read(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> Co
         may_add_files: !build_commands.is_empty() || may_add_files_before_entrypoint(script, purpose),
         ends_with_topics_tool: purpose == ContainerPurpose::Client && ends_with_topics_tool(script),
         assignments: entrypoint_index.map(|index| assignments_after(words, index)).unwrap_or_default(),
-        changed_names: if purpose == ContainerPurpose::Server { changed_names(script) } else { Vec::new() },
+        words_changing_variables: if purpose == ContainerPurpose::Server {
+            words_changing_variables(script)
+        } else {
+            Vec::new()
+        },
         variables_gap: variables_gap(script),
         overrides: overrides(words, entrypoint_index),
         started,
@@ -97,6 +101,7 @@ fn sourced_user_file(command: &Command) -> Option<&Text> {
     script::called_script(command).filter(|file| !starts_with_any(file.as_str(), &BUILT_IN_SCRIPTS))
 }
 
+/// Returns `true` if a command before the entrypoint, or any command if there is none, may add a file such as a jar or a key store.
 fn may_add_files_before_entrypoint(script: &Script, purpose: ContainerPurpose) -> bool {
     let runs_entrypoint =
         |command: &Command| command.texts().any(mentions_entrypoint) && !command.only_starts_commands;
@@ -139,7 +144,7 @@ fn assignments_before_entrypoint(script: &Script) -> Vec<(Text, Text)> {
 }
 
 /// Returns all words of the `unset`, `env` and `sed` commands in `script`, followed by the names of the variables that it assigns.
-fn changed_names(script: &Script) -> Vec<Text> {
+fn words_changing_variables(script: &Script) -> Vec<Text> {
     let mut names = Vec::new();
     for command in &script.commands {
         if command.words.first().is_some_and(|word| matches!(word.text.as_str(), "unset" | "env" | "sed")) {
@@ -156,6 +161,7 @@ fn changed_names(script: &Script) -> Vec<Text> {
     names
 }
 
+/// Returns `true` if the last command of `script`, apart from `echo` and the like, is `kafka-topics`.
 fn ends_with_topics_tool(script: &Script) -> bool {
     let commands = script.commands.iter().filter(|command| !command.only_starts_commands);
     let mut programs =
@@ -164,6 +170,7 @@ fn ends_with_topics_tool(script: &Script) -> bool {
     last.is_some_and(|program| program.starts_with("kafka-topics"))
 }
 
+/// Returns the highest purpose among the commands of `script`, ignoring the calls of its own functions.
 fn purpose_of_script(container: &ContainerView<'_>, script: &Script) -> ContainerPurpose {
     let mut purpose = ContainerPurpose::Idle;
     for command in script.commands.iter().filter(|command| !script.functions.contains(command.program())) {
@@ -200,10 +207,13 @@ fn purpose_of_command(container: &ContainerView<'_>, command: &Command) -> Conta
         // The remaining parts of Confluent's entrypoint do not start anything.
         _ if program_path.starts_with("/etc/confluent/docker/") => ContainerPurpose::Idle,
         _ if program_path.has_hole() => ContainerPurpose::Unknown,
+        // Formatting needs no connection to a broker.
         "kafka-storage" => ContainerPurpose::Idle,
         // MirrorMaker takes its addresses from its own file, and they are usually those of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => ContainerPurpose::Idle,
+        // Of the checks in Confluent's `cub`, only `kafka-ready` is treated as a client of the brokers.
         "cub" if !command.has_word("kafka-ready") => ContainerPurpose::Idle,
+        // These scripts start or stop a service, so they are not clients like Kafka's other tools below.
         "kafka-rest-start"
         | "kafka-rest-stop"
         | "kafka-server-start"

@@ -48,7 +48,7 @@ pub(super) struct ContainerRun {
     pub(super) assignments: Vec<Text>,
     /// The names of the variables that the start assigns, and all words of its `unset`, `env` and `sed` commands. Only collected for
     /// [`ContainerPurpose::Server`].
-    pub(super) changed_names: Vec<Text>,
+    pub(super) words_changing_variables: Vec<Text>,
     /// Why the start may export unknown variables, for example because it sources a file.
     pub(super) variables_gap: Option<InputGap>,
     /// Each `--override key=value` after an entrypoint that passes its arguments to the server, such as Bitnami's `run.sh`.

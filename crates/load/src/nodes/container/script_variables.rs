@@ -21,12 +21,13 @@ pub(super) fn collect(container: &ContainerView<'_>, run: &ContainerRun) -> Vec<
         return Vec::new();
     }
 
+    // JVM options may name files that the build or the start adds, such as an agent's jar. Switching the user may drop the options.
     let includes_jvm_options = !run.may_add_files && !run.started.script.may_run(&USER_SWITCHERS);
     let reaches_scripts = |variable: &Variable| {
         let name = variable.name.as_str();
         let is_read = HEAP_AND_JMX_VARIABLES.contains(&name)
             || (includes_jvm_options && JVM_OPTION_VARIABLES.contains(&name));
-        is_read && !run.changed_names.iter().any(|word| word.as_str().starts_with(name))
+        is_read && !run.words_changing_variables.iter().any(|word| word.as_str().starts_with(name))
     };
 
     let service_variables = &container.process.environment;
@@ -37,7 +38,8 @@ pub(super) fn collect(container: &ContainerView<'_>, run: &ContainerRun) -> Vec<
 /// Returns `true` if the build, the start or a mount may change Kafka's scripts, as in `sed -i … bin/kafka-run-class.sh`.
 fn may_change_kafka_scripts(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
     let build_steps = container.built.iter().flat_map(|built| &built.runs);
-    let mut words = build_steps.flat_map(|step| step.actions().operands()).chain(&run.changed_names);
+    let mut words =
+        build_steps.flat_map(|step| step.actions().operands()).chain(&run.words_changing_variables);
     words.any(|word| word.as_str().contains("kafka-run-class") || word.as_str() == "patch")
         || container.mounts().any(|mount| mount.target.as_str().contains("/bin/kafka-"))
 }

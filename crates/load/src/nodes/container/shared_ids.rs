@@ -3,7 +3,9 @@
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
 
-/// Makes the id and the addresses of such nodes unknown, because the program probably gives each node its own.
+/// Makes the id and the addresses unknown for nodes that share the line with their id, if an unread program may rewrite its file.
+///
+/// That program probably gives each node its own values.
 pub(super) fn forget_shared_identities(reader: &Reader<'_>, nodes: &mut [Node]) {
     if reader.assumed.rewritten_nodes.is_empty() {
         return;

@@ -16,8 +16,9 @@ pub(super) fn read(
     config: &Text,
 ) {
     let InspectedContainer { container, run, .. } = inspected;
-    let sample = sample_file_releases(reader, container, node).map(|versions| (versions, config.span()));
-    let start = ContainerStart { sample_files: sample, ..start_input::for_container(container) };
+    let sample_files =
+        sample_file_releases(reader, container, node).map(|versions| (versions, config.span()));
+    let start = ContainerStart { sample_files, ..start_input::for_container(container) };
     let commands = &run.started.script.commands;
     let server_index = commands.iter().rposition(script::starts_server).unwrap_or(commands.len());
     let (before_server, from_server) = commands.split_at(server_index);
@@ -53,15 +54,20 @@ pub(super) fn read(
     }
     edited::apply_uncertainty(reader, node, &uncertainty);
     if has_unknown_edit {
-        edited::forget_values(node, |_| true);
-        node.settings_gap.get_or_insert_with(|| {
-            InputGap::new(
-                config.span(),
-                GapCause::StartScript,
-                format!("{config} is changed before Kafka starts"),
-            )
-        });
+        forget_all_values(node, config);
     }
+}
+
+/// Makes all values of `node` unknown, because a command changes the file at `config` in a way that could not be simulated.
+fn forget_all_values(node: &mut Node, config: &Text) {
+    edited::forget_values(node, |_| true);
+    node.settings_gap.get_or_insert_with(|| {
+        InputGap::new(
+            config.span(),
+            GapCause::StartScript,
+            format!("{config} is changed before Kafka starts"),
+        )
+    });
 }
 
 /// Records the data directories that `command` formats, if it is the only one of the `formats` and its property file is fully known.
@@ -95,6 +101,7 @@ fn apply_edited_file(
     reader.log.comments.extend(&parsed.comments);
     edited::apply_properties(node, parsed, config_span, config_file::value_converter(node));
     name_settings_after_variables(node, &start.variables);
+    // A generic base image sets no variables for Kafka, so a value such as `$UNSET` really is empty.
     if start.has_generic_base_image {
         let empty_settings = node.settings.iter().filter(|setting| setting.value.as_str().is_empty());
         reader.assumed.keys_left_empty.extend(empty_settings.map(|setting| setting.name.span()));

@@ -12,8 +12,8 @@ const DISTRIBUTIONS_WITHOUT_DASH: [&str; 9] =
 
 /// Returns the state in which the start commands of `container` begin.
 pub(super) fn for_container<'c>(container: &'c ContainerView<'_>) -> ContainerStart<'c> {
-    // A plain base is a general-purpose image, such as `eclipse-temurin`.
-    let has_plain_base = container.is_built_on_public_image() && container.image_facts().is_unknown();
+    // A generic base image is one for any purpose, such as `eclipse-temurin`.
+    let has_generic_base_image = container.is_built_on_public_image() && container.image_facts().is_unknown();
     // Without a script or a `$` in the command, the variables need not be collected.
     let may_use_variables = container.mounts().next().is_some()
         || container.built.is_some()
@@ -23,19 +23,19 @@ pub(super) fn for_container<'c>(container: &'c ContainerView<'_>) -> ContainerSt
         added_files: container.contents(),
         built_image: container.built.as_ref(),
         words: &container.words,
-        folder: working_directory(container, has_plain_base).unwrap_or_default(),
+        folder: working_directory(container, has_generic_base_image).unwrap_or_default(),
         variables: if may_use_variables { environment::for_shell(container) } else { Vec::new() },
         has_no_other_variables: may_use_variables && are_all_variables_known(container),
-        has_generic_base_image: has_plain_base,
+        has_generic_base_image,
         has_service_links: matches!(container.process.networking(), Networking::Flat),
-        sh_may_be_dash: sh_may_be_dash(container, has_plain_base),
+        sh_may_be_dash: sh_may_be_dash(container, has_generic_base_image),
         is_entrypoint: Box::new(|word| container.names_entrypoint(word)),
         sample_files: None,
     }
 }
 
 /// Returns the working directory that the service or else the Dockerfile sets, or `None` if it is unknown.
-fn working_directory<'c>(container: &'c ContainerView<'_>, has_plain_base: bool) -> Option<&'c str> {
+fn working_directory<'c>(container: &'c ContainerView<'_>, has_generic_base_image: bool) -> Option<&'c str> {
     let mut options = container.process.other_options.iter();
     if let Some(option) = options.rfind(|option| is_working_directory_option(&option.name)) {
         return option.value.known_str();
@@ -43,7 +43,7 @@ fn working_directory<'c>(container: &'c ContainerView<'_>, has_plain_base: bool)
 
     // Without a `WORKDIR`, the folder is `/`, but a vendor's base image may have a working directory of its own.
     let folder = container.built.as_ref()?.workdir.as_str();
-    if has_plain_base || folder != "/" { Some(folder) } else { None }
+    if has_generic_base_image || folder != "/" { Some(folder) } else { None }
 }
 
 fn is_working_directory_option(name: &str) -> bool {
@@ -58,7 +58,7 @@ fn are_all_variables_known(container: &ContainerView<'_>) -> bool {
 }
 
 /// Returns `true` if the image may be based on Debian or Ubuntu, where `sh` is dash. Most public images are, and so is Bitnami's.
-fn sh_may_be_dash(container: &ContainerView<'_>, has_plain_base: bool) -> bool {
+fn sh_may_be_dash(container: &ContainerView<'_>, has_generic_base_image: bool) -> bool {
     let image = container.image_reference().map_or("", Text::as_str);
-    (has_plain_base && !contains_any(image, &DISTRIBUTIONS_WITHOUT_DASH)) || image.contains("bitnami")
+    (has_generic_base_image && !contains_any(image, &DISTRIBUTIONS_WITHOUT_DASH)) || image.contains("bitnami")
 }

@@ -20,8 +20,10 @@ pub(super) fn is_unreadable_pod(inspected: InspectedContainer<'_>, node: Option<
     }
 }
 
-/// Returns `true` if a container shows too little to be a node, because its settings come from elsewhere. With an unknown image, only
-/// a pod that has Kafka and sets `process.roles` is a node.
+/// Returns `true` if too little is known about the settings of `node` to check it.
+///
+/// With a known image or entrypoint, that is the case if `process.roles` is missing and may come from elsewhere. Otherwise, the node
+/// must set `process.roles` and be in a pod that has Kafka.
 pub(super) fn shows_too_little(deployment: &Deployment, process: &Process, node: &Node) -> bool {
     let has_roles = node.settings.get("process.roles").is_some();
     if node.is_image_known || uses_entrypoint(process.actions()) {

@@ -51,6 +51,7 @@ fn may_run_unread_script(container: &ContainerView<'_>, run: &ContainerRun, targ
 
     let has_no_command = container.words.is_empty();
     let is_unused = (has_no_command || run.only_leads_to_entrypoint) && never_runs(image, target);
+    // Without a command, nothing calls a script that the Dockerfile adds next to the vendor's, unless the entrypoint reads it.
     let is_added_tool = container.built.is_some() && has_no_command && !is_read_at_start(target);
     !is_unused && !is_added_tool
 }
@@ -71,6 +72,7 @@ fn generates_settings(file: &Text) -> bool {
     has_start_scripts(file.as_str()) && !file.as_str().ends_with("/ensure")
 }
 
+/// Returns `true` if `command` adapts Confluent's scripts to KRaft mode, or appends `export CLUSTER_ID=…` to a file.
 fn is_known_patch(command: &Command) -> bool {
     prepares_for_kraft(command) || (command.appends && command.has_word_with("export CLUSTER_ID="))
 }
@@ -79,12 +81,12 @@ fn is_known_patch(command: &Command) -> bool {
 pub(super) fn are_patched_for_kraft(inspected: InspectedContainer<'_>, node: &Node) -> bool {
     let InspectedContainer { container, environment, run, .. } = inspected;
     // Confluent 7.4 has Kafka 3.4.
-    if node.image.family() != Family::Confluent
-        || node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0
-    {
+    let may_be_7_4_or_later = node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0;
+    if node.image.family() != Family::Confluent || may_be_7_4_or_later {
         return false;
     }
 
+    // The scripts also require `KAFKA_ADVERTISED_LISTENERS`, so a node without that variable needs one more patch.
     let has_all_patches = REQUIRED_KRAFT_PATCHES.into_iter().all(|text| has_kraft_patch(run, text))
         && (environment.get("KAFKA_ADVERTISED_LISTENERS").is_some()
             || has_kraft_patch(run, "KAFKA_ADVERTISED_LISTENERS"));

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::spring_boot;
 use crate::shared::files::rendered::ClientFile;
 use crate::shared::prelude::*;
-use crate::shared::programs::framework::{self, ApplicationProfile};
+use crate::shared::programs::framework::{self, ApplicationProfile, ProfileClients};
 use crate::shared::programs::program::{self, EmbeddedClientSettings};
 use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::properties::standalone;
@@ -53,7 +53,7 @@ pub(super) fn add_client_file(
         standalone::build_client(file, &reader.names.name_for_file(path), path::parent(path), kind, parsed);
     assume_external_jaas_config(reader, file, &mut client);
     reader.log.note(path, true, "client properties");
-    add_client_with_document(reader, model, client, file, parsed);
+    add_client_and_property_file(reader, model, client, file, parsed);
 }
 
 /// Adds a known program, such as Kafka Connect, with the Kafka clients that its file configures.
@@ -79,16 +79,16 @@ fn add_program_file(
         ));
     }
 
-    let title = program::file_description(program);
+    let description = program::file_description(program);
     let Some(settings) = EmbeddedClientSettings::new(program, &program::property_entries(parsed)) else {
-        reader.log.note(path, false, format!("{title}, without Kafka's clients"));
+        reader.log.note(path, false, format!("{description}, without Kafka's clients"));
         return;
     };
-    reader.log.note(path, true, title);
+    reader.log.note(path, true, description);
 
     let client = standalone::build_program_client(file, &name, folder, settings);
     if program.parser == PropertiesParser::Java {
-        add_client_with_document(reader, model, client, file, parsed);
+        add_client_and_property_file(reader, model, client, file, parsed);
     } else {
         add_client(reader, model, client);
     }
@@ -107,14 +107,14 @@ pub(super) fn add_applications(
     }
 
     let clients = framework::resolve_clients(applications, &reader.sources);
-    for (application, (settings, profile)) in applications.iter().zip(clients) {
+    for (application, ProfileClients { settings, required_profile }) in applications.iter().zip(clients) {
         let path = reader.sources.name(application.file).to_owned();
         let (name, folder) = (application.name(&reader.sources, reader.names), path::parent(&path));
         if !application.program.connections.is_empty() {
             let entries = application.entries.clone();
-            let program =
+            let neighbour =
                 program::neighbour_from_file(application.program, application.file, &name, folder, entries);
-            model.neighbours.push(Neighbour { profile: profile.clone(), ..program });
+            model.neighbours.push(Neighbour { profile: required_profile.clone(), ..neighbour });
         }
 
         let Some(settings) = settings else { continue };
@@ -126,7 +126,7 @@ pub(super) fn add_applications(
         {
             client.versions = versions;
         }
-        add_client(reader, model, Client { profile, ..client });
+        add_client(reader, model, Client { profile: required_profile, ..client });
     }
 }
 
@@ -134,7 +134,7 @@ pub(super) fn add_applications(
 pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered: &ClientFile) {
     let file = rendered.text.file();
     let (first_client, first_neighbour) = (model.clients.len(), model.neighbours.len());
-    let incomplete = add_rendered(reader, model, rendered);
+    let gap = add_rendered(reader, model, rendered);
 
     // A file in `kafka_2.13-3.9.1/config` is for the programs of that release.
     let release = mention::find_releases(path::parent(&rendered.path)).pop();
@@ -145,7 +145,7 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
         client.name = client.name.replacen(&template_name, &rendered.name, 1);
         client.files = vec![reader.sources.template_of(file)];
         client.folder.clone_from(&rendered.folder);
-        client.settings_gap.clone_from(&incomplete);
+        client.settings_gap.clone_from(&gap);
         if let Some(release) = &release
             && client.versions == VersionSet::all()
         {
@@ -155,7 +155,7 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
     for neighbour in model.neighbours.iter_mut().skip(first_neighbour) {
         neighbour.name = neighbour.name.replacen(&template_name, &rendered.name, 1);
         neighbour.folder.clone_from(&rendered.folder);
-        neighbour.is_complete &= incomplete.is_none();
+        neighbour.is_complete &= gap.is_none();
     }
 }
 
@@ -168,10 +168,11 @@ fn add_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered: &ClientFil
     });
 
     if role_of(&rendered.path) == Some(Role::Yaml) {
-        let incomplete = unknown_lines.filter(|gap| reader.sources.text(gap.span).starts_with(ANY_LINES));
+        // In YAML, only the marker that stands for whole unknown lines counts as a gap.
+        let gap = unknown_lines.filter(|gap| reader.sources.text(gap.span).starts_with(ANY_LINES));
         let applications = ApplicationProfile::from_yaml(&reader.yaml(file)).unwrap_or_default();
         add_applications(reader, model, &applications);
-        return incomplete;
+        return gap;
     }
 
     parsed.properties.retain(|line| line.key.known_str().is_some());
@@ -202,7 +203,7 @@ fn assume_external_jaas_config(reader: &Reader<'_>, file: FileId, client: &mut C
 }
 
 /// Adds `client`, and records its file as a Java property file, so that the syntax is checked too.
-fn add_client_with_document(
+fn add_client_and_property_file(
     reader: &Reader<'_>,
     model: &mut Model,
     client: Client,

@@ -89,11 +89,11 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
     let (before_server, _) = script.commands.split_at(server_start.unwrap_or(script.commands.len()));
     walk.run(before_server, |_, _| {});
     let (edited_file, mut uncertainty) = walk.last_known_file(copy_path);
-    let ScriptWalk { disk, build_commands: build, .. } = walk;
+    let ScriptWalk { disk, build_commands, .. } = walk;
     reader.log.left_out.extend(script::size_limit_gap(&disk));
 
     let is_copy = |path: &Text| disk.resolve_path(path.as_str()) == *copy_path;
-    let mut formats = Script { commands: build, ..Script::default() }.format_calls();
+    let mut formats = Script { commands: build_commands, ..Script::default() }.format_calls();
     formats.extend(script.format_calls());
     // The format commands in separate script files are matched with their nodes later.
     add_formats(node, formats, |format| {

@@ -40,6 +40,7 @@ pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, text: &Text)
     let mut used_sources = HashSet::default();
     for (index, (config, parsed)) in configs.into_iter().zip(parsed_configs).enumerate() {
         let mut sources = source_files(&config.file.text);
+        // If several nodes are made from one file, only the first replaces the node of that file.
         sources.retain(|source| *source != text.file() && used_sources.insert(*source));
 
         let name = if index == 0 { base_name.to_owned() } else { format!("{base_name}-{}", index + 1) };
@@ -122,6 +123,7 @@ impl<'t> Installer<'t> {
     /// Returns `true` unless each of `configs` is an unchanged copy of a separate text that is also found without this script.
     fn creates_new_files(&self, configs: &[InstalledConfig]) -> bool {
         let origins: HashSet<Span> = configs.iter().map(|config| config.file.text.place()).collect();
+        // Several copies of one text are several nodes, but the text alone only gives one.
         if origins.len() < configs.len() {
             return true;
         }

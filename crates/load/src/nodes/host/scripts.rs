@@ -205,6 +205,7 @@ fn add_installed_nodes(
     }
     let edits_property_file =
         commands.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"));
+    // An install script writes a property file, or unpacks Kafka's archive and uses the sample file in it.
     let may_install = edits_property_file || reader.code_contains(text.file(), &[".tgz"]);
     if !may_install || !installs::add_nodes(reader, model, text) {
         return false;

@@ -102,10 +102,11 @@ impl<'c> TemplateContext<'c> {
         }
 
         let is_renumbered = self.renumbered.covers(template.path);
+        // A template such as `kafka1.properties.j2` is meant for one host, and not for a whole inventory group.
         let is_for_one_host =
             by_name::is_host_name(path::file_name(name).split('.').next().unwrap_or_default());
-        let keeps_id = node.id().is_none() || !is_renumbered;
-        if keeps_id && !is_for_one_host && !is_shadowed {
+        let keeps_written_id = node.id().is_none() || !is_renumbered;
+        if keeps_written_id && !is_for_one_host && !is_shadowed {
             node.group_quorum_span =
                 group_templates::quorum_from_group(reader, &node, template.text.as_str());
         }
@@ -159,7 +160,8 @@ fn may_be_generated_from(node: &Node, template: &Properties) -> bool {
 ///
 /// The template then describes the cluster of that node, and not an additional node.
 fn shares_voter(node: &Node, template: &Properties) -> bool {
-    let mut lists = template.properties.iter().filter(|p| p.key.as_str().starts_with("controller.quorum."));
+    let mut lists =
+        template.properties.iter().filter(|line| line.key.as_str().starts_with("controller.quorum."));
     lists.any(|list| {
         let Some(node_list) = value_in_file(node, list.key.as_str()) else { return false };
         let mut addresses =

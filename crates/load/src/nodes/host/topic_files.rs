@@ -21,10 +21,10 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, pars
 
     let explicit_name = TOPIC_NAME_KEYS.into_iter().find_map(value).map(|name| name.as_str().trim());
     let name = explicit_name.or_else(|| topic_name_from_path(path)).map(str::to_owned);
-    let limit = value(SIZE_LIMIT_KEY).cloned();
+    let max_message_bytes = value(SIZE_LIMIT_KEY).cloned();
 
-    reader.log.note(path, limit.is_some(), FILE_NOTE);
-    model.topic_files.entry(None).or_default().push(TopicFile { file, name, max_message_bytes: limit });
+    reader.log.note(path, max_message_bytes.is_some(), FILE_NOTE);
+    model.topic_files.entry(None).or_default().push(TopicFile { file, name, max_message_bytes });
 }
 
 /// Returns the topic that `file` is named after: `orders` for `orders.properties` and for `topic-orders.properties`.

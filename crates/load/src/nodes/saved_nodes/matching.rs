@@ -1,4 +1,6 @@
 //! Matches each saved node with a node of the model: by the name of its folder, else by its host name, its id or its listeners.
+//!
+//! A saved node is a folder with the `server.properties` or `meta.properties` files that were copied from a running node.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -81,7 +83,7 @@ fn nodes_of_saved_stages(model: &Model, nodes: &[NodeRef], saved_nodes: &[SavedN
 struct StageScore {
     /// The number of settings and cluster ids in the stage's nodes that a saved node also has.
     shared_values: usize,
-    is_live: bool,
+    is_production: bool,
 }
 
 /// Returns the score of each stage of the `nodes`, by its name.
@@ -106,7 +108,7 @@ fn score_stages<'m>(
         });
         let score = scores
             .entry(stage.name.as_str())
-            .or_insert(StageScore { shared_values: 0, is_live: stage.is_production() });
+            .or_insert(StageScore { shared_values: 0, is_production: stage.is_production() });
         score.shared_values +=
             keys_and_values(node).chain(cluster_ids).filter(|pair| saved_values.contains(pair)).count();
     }
@@ -146,14 +148,18 @@ pub(super) fn is_single_running_node(model: &Model, node: &Node) -> bool {
     if node.operator_member.is_some() {
         return true;
     }
+    // A file that belongs to no host may be a template, unless it is complete and has a known id.
     if node.process.is_none() {
         return node.host.is_some() || (node.settings_gap.is_none() && node.id().is_some());
     }
 
-    let is_whole_set =
+    let stands_for_all_pods =
         model.pod(node).is_some_and(|pod| pod.fixed_spec.is_some()) && model.ordinal(node).is_none();
-    let is_image = matches!(model.platform(node.process), Platform::Dockerfile);
-    model.instance_count(node) == Some(1) && !is_whole_set && !is_image && !has_placeholder_release_name(node)
+    let is_dockerfile = matches!(model.platform(node.process), Platform::Dockerfile);
+    model.instance_count(node) == Some(1)
+        && !stands_for_all_pods
+        && !is_dockerfile
+        && !has_placeholder_release_name(node)
 }
 
 /// Returns `true` if the node's chart was rendered with Helm's default `release-name`, so that its real pods and Services have other names.

@@ -20,21 +20,20 @@ use kraftlint_reading::text::Holes as _;
 /// Records for each node the only command that may format it, and whether it gets a random cluster id of its own.
 pub(crate) fn assign_to_nodes(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     for (node_ref, candidates) in collect_candidates(reader, model, clusters) {
-        let Some(Node { format_calls: formats, machine_setup: scripted, .. }) = model.nodes.get_mut(node_ref)
-        else {
+        let Some(Node { format_calls, machine_setup, .. }) = model.nodes.get_mut(node_ref) else {
             continue;
         };
-        if candidates.iter().all(|candidate| candidate.drawn_id.is_some()) {
+        if candidates.iter().all(|candidate| candidate.random_id.is_some()) {
             // Prefer a script that every host seems to run.
-            scripted.random_id = candidates
+            machine_setup.random_id = candidates
                 .iter()
-                .filter_map(|candidate| candidate.drawn_id.clone())
+                .filter_map(|candidate| candidate.random_id.clone())
                 .min_by_key(|id| id.limiting_path_word.is_some());
         }
-        if formats.is_empty()
+        if format_calls.is_empty()
             && let [only] = candidates.as_slice()
         {
-            scripted.format.clone_from(&only.format);
+            machine_setup.format.clone_from(&only.format);
         }
     }
 }
@@ -57,7 +56,7 @@ fn collect_candidates(
             let script_path = script_nodes::path_below_setup(reader, model, file);
             for run in &runs {
                 let candidate =
-                    FormatCandidate::new(script, run, &runs, narrowing_word(&script_path, &run.format));
+                    FormatCandidate::new(script, run, &runs, limiting_word(&script_path, &run.format));
                 for node in &run.nodes {
                     candidates.add(node.node_ref, candidate.clone());
                 }
@@ -93,17 +92,18 @@ struct FormatCandidate {
     /// The command, or `None` if some of its nodes may skip it.
     format: Option<FormatCall>,
     /// The cluster id, if a new one is generated for each node.
-    drawn_id: Option<RandomClusterId>,
+    random_id: Option<RandomClusterId>,
 }
 
 impl FormatCandidate {
+    /// Describes `run`, which is one of `all_runs` in `script`. `limiting_word` is a word in the script's path such as `first`.
     fn new(
         script: &Script,
         run: &FormatRun<'_>,
         all_runs: &[FormatRun<'_>],
-        narrowing_word: Option<&str>,
+        limiting_word: Option<&str>,
     ) -> FormatCandidate {
-        let narrowed_by = if run.nodes.len() > 1 { narrowing_word.map(str::to_owned) } else { None };
+        let limiting_path_word = if run.nodes.len() > 1 { limiting_word.map(str::to_owned) } else { None };
         let formats_all_nodes = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
         // A script's only format command may run on just one host, in which case one id is generated.
         let id_span = if formats_all_nodes || all_runs.len() > 1 {
@@ -114,12 +114,8 @@ impl FormatCandidate {
 
         let is_standalone = run.format.standalone.is_some();
         FormatCandidate {
-            format: (formats_all_nodes && narrowed_by.is_none()).then(|| run.format.clone()),
-            drawn_id: id_span.map(|place| RandomClusterId {
-                place,
-                limiting_path_word: narrowed_by,
-                is_standalone,
-            }),
+            format: (formats_all_nodes && limiting_path_word.is_none()).then(|| run.format.clone()),
+            random_id: id_span.map(|place| RandomClusterId { place, limiting_path_word, is_standalone }),
         }
     }
 }
@@ -224,7 +220,7 @@ fn may_skip_hosts(script: &Script, format: &Command) -> bool {
 }
 
 /// Returns the word in `script_path` which suggests that not every host runs the script, such as `first` in `format-first.sh`.
-fn narrowing_word<'p>(script_path: &'p str, format: &FormatCall) -> Option<&'p str> {
+fn limiting_word<'p>(script_path: &'p str, format: &FormatCall) -> Option<&'p str> {
     let word = by_name::host_restricting_word(script_path)?;
     // `--initial-controllers` is meant for every controller, even if the script's file name has a word such as `backup`.
     let is_for_all_controllers =

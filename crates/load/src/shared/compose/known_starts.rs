@@ -131,6 +131,7 @@ fn to_up_call(
 /// Looks up the project that a call starts. Returns `None` if there is none, or if the call uses other files than a project's own.
 fn project_of(call: &ComposeCall, projects: &ProjectsByPath<'_>) -> Option<ProjectAtPath> {
     let (folder, command) = (&call.folder, &call.command);
+    // In these cases, the call may use other variables, other files or another folder than the project that was loaded.
     let has_env_file_option = call.option_values("--env-file").next().is_some();
     let has_unknown_files = command.files.is_empty() && call.variables.by_name.contains_key("COMPOSE_FILE");
     let has_conditional_cd = folder.is_conditional && !folder.path_from_base.is_empty();

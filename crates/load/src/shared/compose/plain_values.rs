@@ -187,6 +187,7 @@ pub(crate) struct KnownStarts<'s> {
 }
 
 impl<'s> KnownStarts<'s> {
+    /// Adds `start` if it is a proven call in a script, or a command that a guide describes. Other starts are ignored.
     pub(crate) fn add(&mut self, start: &'s ComposeStart, index: &CallIndex<'s>) {
         self.is_chosen_by_user |= start.evidence == StartEvidence::User;
         match start.verb_span {
@@ -215,10 +216,10 @@ impl<'s> KnownStarts<'s> {
         usage: &VariableInCompose,
         env_files: &[FileId],
     ) -> Option<Doubt> {
-        let of_calls =
+        let call_effects =
             self.calls.iter().map(|call| effect_of_call(&reader.sources, index, call, usage, env_files));
-        let of_guides = self.described.iter().filter_map(|start| effect_of_guide(reader, start, usage));
-        let mut effects = Vec::from_iter(of_calls.chain(of_guides));
+        let guide_effects = self.described.iter().filter_map(|start| effect_of_guide(reader, start, usage));
+        let mut effects = Vec::from_iter(call_effects.chain(guide_effects));
         // If the variable has no plain value, a command that does not set it is no evidence that it stays empty.
         if usage.source == PlainValueSource::Nowhere {
             effects.retain(|effect| matches!(effect, Effect::Replaces { .. }));
@@ -226,6 +227,7 @@ impl<'s> KnownStarts<'s> {
 
         let replaces_outside_trial =
             |effect: &Effect<'_>| matches!(effect, Effect::Replaces { is_trial: false, .. });
+        // A value in `.env` is assumed to be used somewhere. So is a default that only builds, tests and demos replace.
         let is_probably_used = match usage.source {
             PlainValueSource::EnvFile => true,
             PlainValueSource::Default => !effects.iter().any(replaces_outside_trial),
@@ -261,6 +263,7 @@ pub(crate) fn replaced_value_doubt(name: &str, file: &str) -> Doubt {
     Doubt::assumed(DoubtedClaim::ReplacedValueIsUsed, text)
 }
 
+/// Returns what `call` does to the plain value of `usage`. `env_files` are the env files of the project.
 fn effect_of_call<'c>(
     sources: &Sources,
     index: &CallIndex<'_>,

@@ -31,8 +31,8 @@ pub(crate) struct LoadLog {
 
 impl LoadLog {
     /// Records how a file was used. A later note replaces an earlier one.
-    pub(crate) fn note(&mut self, path: &str, used: bool, description: impl Into<String>) {
-        self.notes.push(FileNote { path: path.to_owned(), is_used: used, description: description.into() });
+    pub(crate) fn note(&mut self, path: &str, is_used: bool, description: impl Into<String>) {
+        self.notes.push(FileNote { path: path.to_owned(), is_used, description: description.into() });
     }
 
     /// Charges `steps` for comparing a script with nodes. If that exceeds the budget, records the script as skipped and returns `false`.

@@ -278,8 +278,8 @@ impl<'a> Reader<'a> {
     pub(crate) fn script(&self, file: FileId) -> Arc<Script> {
         let mut scripts = self.scripts.borrow_mut();
         let script = scripts.entry(file).or_insert_with(|| match self.script_with_messages(file) {
-            whole if whole.has_messages() => Arc::new(Script::clone(&whole).without_messages()),
-            whole => whole,
+            script if script.has_messages() => Arc::new(Script::clone(&script).without_messages()),
+            script => script,
         });
         Arc::clone(script)
     }

@@ -35,7 +35,9 @@ pub(crate) fn final_firewalls(steps: &[FirewallStep]) -> Vec<Firewall> {
 struct FirewallState {
     /// An unconditional step turns the firewall on or uses it. If none does, a rule's condition is probably that of the whole firewall.
     is_always_on: bool,
+    /// The step that turns the firewall on, or else the first that needs it to be running.
     started_at: Option<Span>,
+    /// The last step that may turn the firewall on.
     maybe_started_at: Option<Span>,
     is_stopped: bool,
     default_zone: String,
@@ -101,6 +103,7 @@ impl FirewallState {
         }
     }
 
+    /// Removes the ports of `entry` from the rules with the same action. If the step may not run, those rules only become uncertain.
     fn remove(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
         // It is unknown which entry the step removes.
         if entry.key.as_str().has_hole() || entry.zone.as_str().has_hole() {
@@ -127,6 +130,7 @@ impl FirewallState {
                 if !certainly_runs_after(step, &rule) {
                     existing.rules.push(overlap.uncertain());
                 } else if overlap.allows() {
+                    // The removed rule is kept, so that a finding can explain why the port is closed.
                     self.untracked_rules.push(FirewallRule {
                         action: FirewallAction::Ineffective(IneffectiveRuleReason::Removed),
                         ..overlap
@@ -136,6 +140,7 @@ impl FirewallState {
         }
     }
 
+    /// Removes the rules of all entries, as `ufw reset` does. A rule that the step may not affect only becomes uncertain.
     fn reset(&mut self, step: &FirewallStep) {
         for (_, position) in self.index.drain() {
             let Some(entry) = self.entries.get_mut(position) else { continue };

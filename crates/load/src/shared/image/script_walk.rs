@@ -18,7 +18,7 @@
 //! | `tar` or `unzip` at the start, or of one of the user's archives in the build | the files directly in the target folder |
 //! | `[[`, `==` or `source` in an `sh` that may be dash | whatever depends on the construct |
 //!
-//! After a program that cannot be read, placeholders are not judged, nor is the id in a file that several nodes share.
+//! After a program that cannot be read, placeholders are not checked, nor is the id in a file that several nodes share.
 
 use super::container_files::AddedFiles;
 use super::copied_folders::{ContainerPhase, CopiedFolders, CopiedSource};
@@ -122,16 +122,16 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     /// Returns the commands that run when the container starts, without applying them to the disk.
     pub(crate) fn find_start_commands(&mut self) -> StartCommands {
         let script = self.follow_start();
-        let called = std::mem::take(&mut self.script_calls);
-        let whole = if self.reader.options.is_compared {
+        let script_calls = std::mem::take(&mut self.script_calls);
+        let unfiltered = if self.reader.options.is_compared {
             self.unfiltered_start()
         } else {
             UnfilteredStart::default()
         };
         StartCommands {
             script: script.without_messages(),
-            script_calls: called,
-            unfiltered: whole,
+            script_calls,
+            unfiltered,
             init_containers: Vec::new(),
         }
     }
@@ -180,7 +180,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         requested_path: Option<&str>,
         action: impl FnOnce(&mut SimulatedDisk, &mut script::OriginalFiles<'_>) -> T,
     ) -> T {
-        let ScriptWalk { reader, start, added_files, copied_folders, disk, files_read: read, .. } = self;
+        let ScriptWalk { reader, start, added_files, copied_folders, disk, files_read, .. } = self;
         action(disk, &mut |name| {
             let (added_files, path) = match copied_folders.source_of(name, *added_files) {
                 Some(CopiedSource::File { added_files, path }) => (added_files, path),
@@ -201,7 +201,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
                 return None;
             }
             let text = added_files.text_at(reader, &path)?;
-            read.push(text.file());
+            files_read.push(text.file());
             Some(text)
         })
     }
@@ -255,6 +255,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
                 text.as_str().starts_with("#!") && !by_name::has_shell_shebang(text.as_str().as_bytes());
             return if is_other_language { None } else { Some(text) };
         }
+        // In the build, a program that is run directly is only opened if it is named like a shell script.
         if self.is_in_build() && launch == ScriptLaunch::Direct && !by_name::has_shell_script_name(path) {
             return None;
         }

@@ -155,13 +155,15 @@ pub(crate) fn add_yaml_applications(
     }
 }
 
-/// Returns two values for each of the `applications`: its client settings, if it has any, and the profile that must be chosen for them.
-///
-/// The profile is `None` if the settings apply by default, and `!prod` if they only apply without the profile `prod`.
-pub(crate) fn resolve_clients(
-    applications: &[ApplicationProfile],
-    sources: &Sources,
-) -> Vec<(Option<EmbeddedClientSettings>, Option<String>)> {
+/// The Kafka clients that an [`ApplicationProfile`] configures, together with the settings for all profiles.
+pub(crate) struct ProfileClients {
+    pub(crate) settings: Option<EmbeddedClientSettings>,
+    /// The profile that must be chosen. `None` if the settings apply by default, and `!prod` if they only apply without `prod`.
+    pub(crate) required_profile: Option<String>,
+}
+
+/// Returns the clients of each of the `applications`, in the same order.
+pub(crate) fn resolve_clients(applications: &[ApplicationProfile], sources: &Sources) -> Vec<ProfileClients> {
     let mut index = ProfileIndex::default();
     for application in applications {
         index.add(application, sources);
@@ -191,17 +193,14 @@ impl<'a> ProfileIndex<'a> {
     }
 
     /// Returns the client settings of `application`, merged with the common ones, and the profile that must be chosen for them.
-    fn resolve(
-        &self,
-        application: &ApplicationProfile,
-        sources: &Sources,
-    ) -> (Option<EmbeddedClientSettings>, Option<String>) {
+    fn resolve(&self, application: &ApplicationProfile, sources: &Sources) -> ProfileClients {
         let ApplicationProfile { program, entries, .. } = application;
         let bootstrap = application.effective_bootstrap();
         let (base_path, profile) = application.base_path_and_profile(sources);
         let common: &[ProgramEntry] = self.common_entries.get(&base_path).map_or(&[], Vec::as_slice);
-        let parts = match profile {
+        let settings_by_kind = match profile {
             None => program::client_settings_by_kind(program, common),
+            // A profile without client settings of its own would only repeat the common ones.
             Some(_) if program::client_settings_by_kind(program, entries).is_empty() => Vec::new(),
             Some(_) => program::client_settings_by_kind(program, &[common, entries].concat()),
         };
@@ -217,7 +216,8 @@ impl<'a> ProfileIndex<'a> {
                 .find(|name| self.profiles_with_address.contains(&(base_path.clone(), **name)))
                 .map(|name| format!("!{name}")),
         };
-        (EmbeddedClientSettings { bootstrap, settings_by_kind: parts }.non_empty(), required_profile)
+        let settings = EmbeddedClientSettings { bootstrap, settings_by_kind }.non_empty();
+        ProfileClients { settings, required_profile }
     }
 }
 

@@ -1,4 +1,4 @@
-//! Extracts the settings of the Kafka clients inside a program from its file, variables or options.
+//! Converts the file entries and options of a program, such as Kafka Connect, to its own settings and those of its Kafka clients.
 //!
 //! The facts about each program are in [`kraftlint_knowledge::neighbour`].
 
@@ -100,26 +100,27 @@ fn librdkafka_producer_limit(entries: &[ProgramEntry]) -> Option<(ClientSetting,
 
     let ProgramEntry { key: name, value } =
         entries.iter().rfind(|entry| entry.key.as_str() == "message.max.bytes")?.clone();
-    let target =
+    let client_setting =
         ClientSetting { key: "max.request.size".to_owned(), kinds: &[ConfigScope::Producer], rank: 0 };
-    Some((target, Setting::new(name, value, SettingOrigin::File)))
+    Some((client_setting, Setting::new(name, value, SettingOrigin::File)))
 }
 
 /// Groups settings by the kinds of clients that they are for. A setting that no client knows belongs to the program, and is dropped.
 pub(crate) fn group_by_client_kind(
     mut settings: Vec<(ClientSetting, Setting)>,
 ) -> Vec<(ClientKind, KafkaSettings)> {
-    settings.order_by_key(|(target, _)| target.rank);
+    settings.order_by_key(|(client_setting, _)| client_setting.rank);
 
     let mut groups = Vec::new();
     for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
         let Some(scope) = kind.scope() else { continue };
         let client_settings: KafkaSettings = settings
             .iter()
-            .filter(|(target, _)| {
-                target.kinds.contains(&scope) && EmbeddedClients::is_kafka_key(scope, &target.key)
+            .filter(|(client_setting, _)| {
+                client_setting.kinds.contains(&scope)
+                    && EmbeddedClients::is_kafka_key(scope, &client_setting.key)
             })
-            .map(|(target, setting)| setting.clone().for_key(target.key.as_str()))
+            .map(|(client_setting, setting)| setting.clone().for_key(client_setting.key.as_str()))
             .collect();
         if !client_settings.is_empty() {
             groups.push((kind, client_settings));

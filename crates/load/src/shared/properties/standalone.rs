@@ -153,7 +153,7 @@ pub(crate) fn build_program_client(
     folder: &str,
     embedded: EmbeddedClientSettings,
 ) -> Client {
-    let EmbeddedClientSettings { bootstrap, settings_by_kind: parts } = embedded;
+    let EmbeddedClientSettings { bootstrap, settings_by_kind } = embedded;
     let first = bootstrap.first().map(|(key, _)| key.span());
     Client {
         name: name.to_owned(),
@@ -164,7 +164,7 @@ pub(crate) fn build_program_client(
         bootstrap,
         uses_default_bootstrap: false,
         settings: KafkaSettings::default(),
-        embedded_clients: parts,
+        embedded_clients: settings_by_kind,
         auth_settings: KafkaSettings::default(),
         has_all_security_settings: false,
         settings_gap: None,

@@ -13,12 +13,12 @@ pub(crate) fn repeated_keys(tree: &YamlTree) -> Vec<TemplateMistake> {
     let mut mistakes = Vec::new();
     for problem in tree.problems() {
         let YamlProblem::DuplicateKey { first, second } = problem else { continue };
-        let mistake = TemplateMistakeKind::DuplicateKey {
+        let kind = TemplateMistakeKind::DuplicateKey {
             key: tree.str(*second).unwrap_or_default().to_owned(),
             first: tree.span(*first),
             has_same_value: value_source(first) == value_source(second),
         };
-        mistakes.push(TemplateMistake { span: tree.span(*second), kind: mistake });
+        mistakes.push(TemplateMistake { span: tree.span(*second), kind });
     }
     mistakes
 }

@@ -146,14 +146,16 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         resolved: &ResolvedCommand<'_>,
     ) -> Option<ComposeCall> {
         let mut words = resolved.unwrapped.texts();
+        // `$COMPOSE up` is parsed like `compose up`.
         let is_called_through_variable = runs_unknown_variable(self.sources, resolved, "COMPOSE");
         if is_called_through_variable {
             *words.first_mut()? = "compose";
         }
+        // `echo docker stack deploy …` only prints the command.
         let is_message = matches!(resolved.unwrapped.name(), "echo" | "printf");
         let line = CommandLine::parse(&words)
             .or_else(|| compose::parse_stack_deploy(&words).filter(|_| !is_message))?;
-        // `line.verb` is an index into `words`, which also has the program.
+        // `line.verb_index` is an index into `words`, which also has the program.
         let (verb, arguments) = resolved.unwrapped.arguments.get(line.verb_index - 1..)?.split_first()?;
 
         let environment = self.passed_environment(verb.span, resolved.exports(), resolved.is_conditional);
@@ -312,6 +314,8 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     }
 
     /// Returns `true` if the routine is a unit, playbook or pipeline that leaves containers running on the machine that executes it.
+    ///
+    /// Tests are excluded, and so are Taskfiles, which developers run on their own machines.
     fn runs_on_server(&self, shell: &ShellSession) -> bool {
         let file = path::file_name(self.routine_path());
         matches!(shell.origin, CommandOrigin::Job | CommandOrigin::Task | CommandOrigin::Unit)

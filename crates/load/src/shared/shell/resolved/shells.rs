@@ -70,6 +70,7 @@ struct ShellStack {
     subshells: Vec<Shell>,
     /// The launchers that enclose the latest command, with the innermost last.
     launchers: Vec<Launcher>,
+    /// Whether the latest command may not run. A remote shell that it starts inherits this, as after `[ … ] && ssh host …`.
     is_latest_command_conditional: bool,
 }
 
@@ -95,7 +96,7 @@ impl ShellStack {
     /// Applies the next command to its shell, and resolves it.
     fn run<'c>(&mut self, command: &'c Command) -> ResolvedCommand<'c> {
         self.enter_shell_of(command);
-        let bare = UnwrappedCommand::new(command);
+        let unwrapped = UnwrappedCommand::new(command);
         let depth = self.subshells.len();
         // `.` and `eval` run other commands, too, but do so in the current shell.
         let is_launcher = command.only_starts_commands && !matches!(command.program(), "." | "eval");
@@ -113,20 +114,21 @@ impl ShellStack {
             shell.apply(command);
         }
 
+        // A command that a launcher starts directly gets the launcher's environment, which `sudo` or `env` may have changed.
         let (shell_exports, folder) = match self.launchers.last() {
             Some(launcher) if is_on_same_host && launcher.depth == depth => {
                 (&launcher.exports, &launcher.folder)
             }
             _ => (&shell.environment.exports, &shell.folder),
         };
-        let folder = match folder_set_by_wrapper(bare) {
+        let folder = match folder_set_by_wrapper(unwrapped) {
             Some(target) => Rc::new(folder.enter(target)),
             None => Rc::clone(folder),
         };
         let is_conditional = shell.is_conditional || command.is_conditional;
         let resolved = ResolvedCommand {
             command,
-            unwrapped: bare,
+            unwrapped,
             folder,
             is_conditional,
             shell_exports: Rc::clone(shell_exports),
@@ -252,6 +254,7 @@ impl Shell {
 /// Returns the folder to which a wrapper changes, such as `kafka` in `env -C kafka` or `sudo --chdir=kafka`.
 fn folder_set_by_wrapper(command: UnwrappedCommand<'_>) -> Option<&str> {
     let mut words = command.wrappers.iter().map(|word| word.text.as_str());
+    // `env` calls the option `-C`, and `sudo` calls it `-D`.
     let short_option = if words.clone().any(|word| word == "env") { "-C" } else { "-D" };
     let option = words.find(|word| *word == short_option || word.starts_with("--chdir"))?;
     option.strip_prefix("--chdir=").or_else(|| words.next())

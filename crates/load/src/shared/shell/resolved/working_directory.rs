@@ -37,10 +37,10 @@ impl ShellDirectory {
         if let Some(rest) = target.strip_prefix(HOLE)
             && (rest.is_empty() || rest.starts_with('/'))
         {
-            let way = path::normalise(rest.trim_start_matches('/'));
+            let path_from_base = path::normalise(rest.trim_start_matches('/'));
             return ShellDirectory {
                 path,
-                path_from_base: way,
+                path_from_base,
                 has_unknown_base: true,
                 ..ShellDirectory::default()
             };
@@ -55,8 +55,8 @@ impl ShellDirectory {
 
     /// Returns the working directory after a change to an unknown folder, such as `popd` without a `pushd`.
     pub(super) fn enter_unknown(&self) -> ShellDirectory {
-        let way = HOLE.to_string();
-        ShellDirectory { path: resolve_shell_path(&self.path, &way), path_from_base: way, ..*self }
+        let path_from_base = HOLE.to_string();
+        ShellDirectory { path: resolve_shell_path(&self.path, &path_from_base), path_from_base, ..*self }
     }
 
     /// Returns the folders of the repository that this directory may be, the most likely first.

@@ -24,9 +24,9 @@ pub(crate) fn from_make_targets(
         line_end += line.len();
 
         if let Some((name, prerequisites)) = parse_rule(line) {
-            let needs = prerequisites.split_whitespace().map(str::to_owned).collect();
+            let prerequisites = prerequisites.split_whitespace().map(str::to_owned).collect();
             targets.push(Routine {
-                prerequisites: needs,
+                prerequisites,
                 place,
                 ..Routine::new(sources, file, name, RoutinePurpose::Unknown)
             });

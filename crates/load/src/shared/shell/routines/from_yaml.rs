@@ -148,6 +148,7 @@ impl StepFinder<'_> {
         let key = tree.str(key).filter(|key| is_command_key(key))?;
         let step = self.steps_by_value.entry(tree.resolve(value)?).or_insert_with(|| {
             let items = tree.items_or_self(&value).iter().filter_map(|item| tree.text(*item)).collect();
+            // A list holds the words of one command, as in `command: [sh, run.sh]`, except under the keys that list whole commands.
             let has_lines = !tree.is_sequence(value)
                 || key.ends_with("script")
                 || matches!(key, "cmds" | "commands" | "runcmd");
@@ -163,6 +164,7 @@ fn session_for_mapping(tree: &YamlTree, mapping: NodeId, outer: &ShellSession) -
         origin: outer.origin,
         folder: working_directory(tree, mapping).unwrap_or_else(|| outer.folder.clone()),
         conditions: outer.conditions.clone(),
+        // The inputs of an SSH action have `host` next to `script`.
         is_remote: tree.get(mapping, "host").is_some(),
         ..ShellSession::default()
     }
